@@ -35,6 +35,8 @@ type Site struct {
 	// Provider delegates refreshes to the Canonical Kubernetes providers. The engine then only needs RBAC permissions to read
 	// Kinds and to patch annotations.
 	Provider bool
+	// MayReadWorkloads reports whether the engine may also read the workload clusters then. If it is nil, it may not.
+	MayReadWorkloads func() bool
 	// MayWork reports whether the engine may reconcile the site now. It should return false while the management cluster is
 	// unreachable. If it is nil, reconciling is always allowed.
 	MayWork func() bool

@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/internal/canonical"
+	"github.com/windlass-dev/windlass/engine/internal/quorum"
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/machine"
@@ -44,10 +45,12 @@ func NewControllers(s Site, opts Options) Controllers {
 		Kinds: s.Kinds, Clock: opts.Clock, SnapFolders: opts.SnapFolders,
 	}
 	drainer := opts.Drain(m.Live, opts.MayWrite)
+	heartbeats := &quorum.Heartbeats{}
 	machines := &machine.Reconciler{
 		Member: m, Pace: &machine.Pace{Jitter: opts.Jitter}, Spread: machine.Spread, Drainer: drainer, Hub: opts.Hub, MayStart: s.MayStart,
+		Heartbeats: heartbeats, MayReadWorkloads: s.MayReadWorkloads,
 	}
-	groups := &orchestrate.Reconciler{Member: m, Hub: opts.Hub}
+	groups := &orchestrate.Reconciler{Member: m, Hub: opts.Hub, Heartbeats: heartbeats}
 	c := Controllers{Machines: machines, NodeGroups: groups, Close: func() {}}
 	if s.Provider {
 		machines.Refresher = provider.Refresher{Member: m}
@@ -62,6 +65,7 @@ func NewControllers(s Site, opts Options) Controllers {
 	machines.Refresher = gatedRefresher{nodes, opts.MayWrite}
 	groups.Member = m
 	groups.Lock = &lock.Lock{Member: m}
+	machines.Lock = groups.Lock
 	groups.Nodes = drainer
 	if opts.Hub == "" {
 		c.Adapter = &canonical.Reconciler{Member: m, ControllersAbsent: opts.WithoutCanonicalControllers}

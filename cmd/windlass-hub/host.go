@@ -55,6 +55,13 @@ func (h host) Engage(ctx context.Context, name multicluster.ClusterName, cl clus
 	site := engine.Site{
 		Name: string(name), Cluster: cl, Connection: cl.GetConfig(), Kinds: m.Kinds, Provider: mc.Spec.Refresh != fleetv1.RefreshK8sd, MayWork: g.isOpen,
 		MayStart: func(key client.ObjectKey) bool { return h.upgrades.MayStart(ctx, name, key, h.rollouts.Current) },
+		MayReadWorkloads: func() bool {
+			current := &fleetv1.ManagementCluster{}
+			if err := h.hub.Get(ctx, member.Key(name), current); err != nil {
+				current = mc
+			}
+			return current.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
+		},
 	}
 	last := "" // log a repeated error only once during an outage
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {

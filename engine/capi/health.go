@@ -44,7 +44,7 @@ func (m Machine) Health() Verdict {
 	case m.NodeHealthy == False:
 		return bad("node of machine %s is not healthy", m.Name)
 	case m.NodeReady != True || m.NodeHealthy != True:
-		return unknown("health of machine %s is not known", m.Name)
+		return unknown("node %s of machine %s does not report its status; it may be switched off or unreachable", m.NodeName, m.Name)
 	}
 	return Verdict{Status: True}
 }

@@ -158,7 +158,7 @@ func TestProven(t *testing.T) {
 			target,
 			capi.Want{Target: target, Version: "v1.33"},
 			func(m *capi.Machine) { m.NodeReady = capi.Unknown },
-			capi.Unknown, "not known",
+			capi.Unknown, "may be switched off",
 		},
 	}
 	for name, c := range cases {

@@ -23,7 +23,7 @@ import (
 )
 
 // ErrMalformed means that the lock cannot be parsed while a machine of the cluster may be upgrading. Acquire removes such
-// a lock once no machine is upgrading.
+// a lock once no other machine is upgrading.
 var ErrMalformed = errors.New("the lock cannot be read")
 
 // Holder is the machine that holds the lock.
@@ -46,7 +46,7 @@ func (l Lock) Acquire(ctx context.Context, c capi.Cluster, m capi.Machine) (bool
 	case err != nil:
 		return false, err
 	case current.malformed != nil:
-		return false, l.repair(ctx, c, current)
+		return false, l.repair(ctx, c, m, current)
 	case current.config != nil:
 		if current.holder.isMachine(m) {
 			return true, nil
@@ -110,14 +110,14 @@ func (l Lock) read(ctx context.Context, c capi.Cluster) (state, error) {
 	return state{config: config, holder: holder, malformed: err}, nil
 }
 
-// repair removes a lock that cannot be read if no machine is upgrading, and then returns ErrStale so that the caller retries.
-func (l Lock) repair(ctx context.Context, c capi.Cluster, current state) error {
+// repair removes a lock that cannot be read if no other machine is upgrading, and then returns ErrStale so that the caller retries.
+func (l Lock) repair(ctx context.Context, c capi.Cluster, waiting capi.Machine, current state) error {
 	machines, err := l.Member.Machines(ctx, l.Member.Live, c.Key())
 	if err != nil {
 		return err
 	}
 	for _, m := range machines {
-		if member.Busy(m) {
+		if member.Busy(m) && m.Name != waiting.Name {
 			return fmt.Errorf("lock %s: %w while machine %s is being upgraded: %w", key(c), ErrMalformed, m.Name,
 				current.malformed)
 		}

@@ -144,11 +144,11 @@ func (o Observation) releaseCordon(s Step, now time.Time) Step {
 // keepsCordon reports whether the node stays cordoned while its machine waits for this reason.
 func (o Observation) keepsCordon(r Reason) bool {
 	switch r {
-	case Quarantined, NotPermitted, Withdrawn, ForeignUpgrade, VersionRefused, NothingToDo:
+	case Quarantined, NotPermitted, Withdrawn, ForeignUpgrade, VersionRefused, PeersUnavailable, NothingToDo:
 		return false
 	case BackingOff, NoNode, NoVersion:
 		return !o.Drain.Record.Failed
-	case Deleting, Paused, Draining, Settling, Running, NodeSilent, Undecided, NotShown, OldChangeRunning:
+	case Deleting, Paused, Draining, Settling, Running, NodeSilent, Undecided, NotShown, OldChangeRunning, PeersUnconfirmed:
 		return true
 	}
 	return true

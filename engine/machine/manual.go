@@ -4,15 +4,18 @@
 package machine
 
 import (
+	"time"
+
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/internal/notice"
+	"github.com/windlass-dev/windlass/engine/internal/quorum"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
 // explainWait returns the event for a request that a user has set on the Machine itself, if that does not start. A node group or the
 // adapter reports on the other requests.
-func explainWait(m capi.Machine, o Observation, step Step) []member.Event {
+func explainWait(m capi.Machine, o Observation, step Step, now time.Time) []member.Event {
 	if !o.Marks.HasTo || o.Marked || o.Managed || step.Action != Wait {
 		return nil
 	}
@@ -27,6 +30,12 @@ func explainWait(m capi.Machine, o Observation, step Step) []member.Event {
 		return []member.Event{notice.Waiting("the machine has no Node with a kubelet version yet")}
 	case NotPermitted:
 		return []member.Event{notice.Waiting("the annotation " + protocol.StartBeforeKey + " of the cluster has expired or is invalid")}
+	case PeersUnavailable:
+		why := o.peers.wait(now)
+		if why.Reason == quorum.Unhealthy || why.Reason == quorum.Missing {
+			return []member.Event{notice.WaitingForRepair(why.Message)}
+		}
+		return []member.Event{notice.Waiting(why.Message)}
 	case ForeignUpgrade:
 		return []member.Event{notice.Waiting("other controllers are upgrading the machine")}
 	}

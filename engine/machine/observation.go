@@ -74,6 +74,7 @@ type Observation struct {
 
 	// refusal explains VersionRefused.
 	refusal string
+	peers   peerState
 }
 
 // Answer is the result of polling a change.
@@ -93,6 +94,8 @@ const (
 	Poll Action = "Poll"
 	// ReadNode reads the snap revision of the node, followed by a new decision.
 	ReadNode Action = "ReadNode"
+	// ReadPeers reads the lock of the control plane and the Leases of its nodes, followed by a new decision.
+	ReadPeers Action = "ReadPeers"
 	// Drain requests the eviction of the node's pods, followed by a new decision.
 	Drain Action = "Drain"
 	// Uncordon uncordons the node, followed by a new decision.
@@ -130,6 +133,10 @@ const (
 	BackingOff Reason = "BackingOff"
 	// Quarantined means that all attempts are used up.
 	Quarantined Reason = "Quarantined"
+	// PeersUnconfirmed means that the other control plane nodes have yet to renew their Leases.
+	PeersUnconfirmed Reason = "PeersUnconfirmed"
+	// PeersUnavailable means that another control plane machine is missing, is not alive, or has its turn.
+	PeersUnavailable Reason = "PeersUnavailable"
 	// Draining means that there are still pods on the node; it is checked again at Recheck.
 	Draining Reason = "Draining"
 	// Settling means that the upgrade is done; the node stays cordoned until it is healthy and has the expected version.

@@ -66,6 +66,7 @@ func TestMachineStartsOnlyWhileItsNodeGroupRequestsItsTarget(t *testing.T) {
 		for _, kind := range []schema.GroupVersionKind{fakeapi.ControlPlane, kinds.MachineDeployment} {
 			t.Run("the "+kind.Kind+" is "+name, func(t *testing.T) {
 				annotations := maps.Clone(requested())
+				annotations[protocol.PlanKey] = `{"allowSingleControlPlane":true}`
 				if c.byHand {
 					delete(annotations, protocol.PlanKey)
 				}

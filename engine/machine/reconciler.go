@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -18,7 +19,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/internal/guard"
 	"github.com/windlass-dev/windlass/engine/internal/notice"
 	"github.com/windlass-dev/windlass/engine/internal/permission"
+	"github.com/windlass-dev/windlass/engine/internal/quorum"
 	"github.com/windlass-dev/windlass/engine/k8sd"
+	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
@@ -26,8 +29,8 @@ import (
 const (
 	// maxRecordAttempts limits how often the result of a refresh is written again after a conflict.
 	maxRecordAttempts = 5
-	// maxCallsPerReconcile limits the calls in one reconcile: one poll, one read of the Node, one drain and one uncordon.
-	maxCallsPerReconcile = 4
+	// maxCallsPerReconcile limits the calls in one reconcile: one poll, one read of the Node and of its peers, one drain and one uncordon.
+	maxCallsPerReconcile = 5
 	// maxSendDelay is how long after its record a refresh may be sent. If this process was suspended for longer,
 	// another engine may have given up the attempt and started the next one.
 	maxSendDelay = time.Minute
@@ -71,8 +74,16 @@ type Reconciler struct {
 	Hub string
 	// MayStart is an optional check that must pass before each refresh or drain.
 	MayStart func(cluster types.NamespacedName) bool
+	// Lock is held for each attempt on a control plane machine. It is nil if the providers refresh the machines.
+	Lock *lock.Lock
+	// Heartbeats keeps what the Leases of nodes have shown. If it is nil, only their conditions show that they are alive.
+	Heartbeats *quorum.Heartbeats
+	// MayReadWorkloads allows those reads if the providers refresh the machines. It is optional.
+	MayReadWorkloads func() bool
 
 	notices notice.Log
+	// turns has a key for each cluster in which a control plane machine is starting.
+	turns sync.Map
 }
 
 // Reconcile reads one machine, decides the next step and carries it out.
@@ -114,17 +125,15 @@ func (r *Reconciler) step(ctx context.Context, seen capi.Machine, o Observation,
 		step = Next(o, r.now())
 	}
 	kind := r.Member.Kinds.Machine
-	r.Member.Record(kind, seen.Meta, r.notices.Unreported(kind.Kind, seen.Key(), explainWait(seen, o, step)...)...)
+	r.Member.Record(kind, seen.Meta, r.notices.Unreported(kind.Kind, seen.Key(), explainWait(seen, o, step, r.now())...)...)
 	switch step.Action {
-	case Wait, Poll, ReadNode, Drain, Uncordon:
+	case Wait, Poll, ReadNode, ReadPeers, Drain, Uncordon:
 		step.Recheck = earlier(step.Recheck, limit)
 		return reconcile.Result{RequeueAfter: member.Until(step.Recheck, r.now())}, nil
 	case Write:
 		err = r.writeStep(ctx, seen, step)
 	case Send:
-		if err = r.revalidate(ctx, seen, o); err == nil {
-			err = r.send(ctx, seen, o, step)
-		}
+		err = r.attempt(ctx, seen, o, step)
 	}
 	again, err := member.RetryIfStale(err)
 	return reconcile.Result{RequeueAfter: again}, err
@@ -169,6 +178,7 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 	o.NextPoll = r.Pace.NextPoll(m.Key(), pollKey(m))
 	o.Drain = r.drainState(m)
 	o.Drain.Waived = goal.UnreadyFirst && m.Repairable()
+	o.peers.mustRead = m.ControlPlane
 	return r.observeCluster(ctx, r.Member.Cache, m, o)
 }
 
@@ -184,23 +194,36 @@ func (r *Reconciler) observeCluster(ctx context.Context, from client.Reader, m c
 	if o.Withdrawn, err = r.withdrawn(ctx, from, m, c); err != nil {
 		return o, err
 	}
-	o.refusal, err = r.checkVersions(ctx, from, m, o)
+	if !o.Marks.HasTo || o.Marks.InFlight(o.Attempt) { // no attempt is due
+		return o, nil
+	}
+	machines, err := r.Member.Machines(ctx, from, clusterOf(m))
+	if err != nil {
+		return o, err
+	}
+	o.refusal = guard.Check(m, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, machines).Message
 	o.VersionRefused = o.refusal != ""
+	o.peers, err = r.observePeers(ctx, from, m, c, machines, o.peers)
 	return o, err
 }
 
-// checkVersions applies the version guard to a machine that waits for its next attempt, and returns its refusal, if any.
-func (r *Reconciler) checkVersions(ctx context.Context, from client.Reader, m capi.Machine, o Observation) (string, error) {
-	if !o.Marks.HasTo || o.Marks.InFlight(o.Attempt) {
-		return "", nil
+// attempt sends a refresh if it is still allowed once the machine has its turn.
+func (r *Reconciler) attempt(ctx context.Context, seen capi.Machine, o Observation, step Step) error {
+	endTurn, err := r.takeTurn(ctx, seen, o.peers)
+	if err != nil {
+		return err
 	}
-	cluster, err := r.Member.Machines(ctx, from, clusterOf(m))
-	return guard.Check(m, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, cluster).Message, err
+	defer endTurn()
+	if err := r.revalidate(ctx, seen, o); err != nil {
+		return err
+	}
+	r.noteRestart(seen, o.peers)
+	return r.send(ctx, seen, o, step)
 }
 
-// revalidate reads the cluster, the node group and the other machines again, without the cache: pause, permission, request
-// and versions must be valid when the refresh is sent (invariants "Windows before each start", "Nothing is left behind"
-// and "Version safety"). The machine needs no check: recording the attempt fails if it has changed.
+// revalidate reads the cluster, the node group and the other machines again, without the cache: pause, permission, request,
+// versions and quorum must be valid when the refresh is sent (invariants "Windows before each start", "Nothing is left behind",
+// "Version safety" and "A control plane keeps its quorum"). The machine needs no check: recording the attempt fails if it has changed.
 func (r *Reconciler) revalidate(ctx context.Context, m capi.Machine, o Observation) error {
 	o, err := r.observeCluster(ctx, r.Member.Live, m, o)
 	if err != nil {
@@ -241,6 +264,9 @@ func (r *Reconciler) callNode(ctx context.Context, m capi.Machine, o *Observatio
 		return true
 	case ReadNode:
 		o.Revision = r.readRevision(ctx, at, o.Revision)
+		return true
+	case ReadPeers:
+		o.peers = r.readPeers(ctx, m, *o)
 		return true
 	case Drain:
 		left, err := r.drain(ctx, at, *o.Drain.Record)

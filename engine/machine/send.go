@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -23,6 +24,10 @@ func (o Observation) send(now time.Time, target protocol.Target, a protocol.Atte
 	p := member.Patch{protocol.AttemptKey: a.Format()}
 	if !o.throughProviders() && !o.showsEarlierRefresh() { // It no longer counts as never refreshed, even if the response is lost.
 		p[protocol.InstalledKey] = o.unknownRefresh()
+	}
+	if o.peers.orchestrated && o.peers.unprotected && !o.Marked { // a node group does this when it selects a machine
+		p[capi.SkipRemediationAnnotation] = ""
+		p[protocol.SkipRemediationKey] = protocol.SkipRemediationSet
 	}
 	if d := o.Drain.Record; d != nil { // the node stays cordoned, the drain is finished
 		p[protocol.DrainKey] = protocol.NodeDrain{Node: d.Node, By: d.By, Target: a.Target}.Format()

@@ -4,10 +4,12 @@
 package orchestrate
 
 import (
+	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/internal/guard"
+	"github.com/windlass-dev/windlass/engine/internal/quorum"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
@@ -113,8 +115,11 @@ func notReady(o Observation, _ time.Time) (Step, bool) {
 		return wait(ControlPlaneInFlight, "control plane machine %s is being upgraded", o.ControlPlaneBusy), true
 	case o.ControlPlaneAsked != "": // workers must never be newer than the control plane
 		return wait(ControlPlaneInFlight, "control plane %s has a pending upgrade, which runs first", o.ControlPlaneAsked), true
-	case !o.Subject.Serial, o.Plan.AllowSingleControlPlane, hasQuorum(n-1, n):
+	case !o.Subject.Serial, o.Plan.AllowSingleControlPlane, quorum.Holds(n):
 		return Step{}, false
+	}
+	if step, refused := o.refusesAllVersions(); refused { // accepting an outage would not help
+		return step, true
 	}
 	step := wait(NoQuorum, "%d of %d control plane machines are not a quorum, and the plan does not allow that", n-1, n)
 	if n == 1 {
@@ -126,8 +131,45 @@ func notReady(o Observation, _ time.Time) (Step, bool) {
 	return step, true
 }
 
-// hasQuorum reports whether some of all members are a majority.
-func hasQuorum(some, all int) bool { return 2*some > all }
+// refusesAllVersions returns a refusal of the version guard, if that allows no machine which could start.
+func (o Observation) refusesAllVersions() (step Step, refused bool) {
+	for _, m := range o.Machines {
+		if !isCandidate(o, m) {
+			continue
+		}
+		if step, refused = o.checkVersions(m); !refused {
+			break
+		}
+	}
+	return step, refused
+}
+
+// awaitsPeers reports why the machine reconciler does not refresh a control plane machine that was already selected.
+func awaitsPeers(o Observation, now time.Time) (Step, bool) {
+	i := slices.IndexFunc(o.Machines, func(m Machine) bool { return m.Marked() && m.Marks.HasTo && !m.InFlight && !m.Deleting })
+	if !o.Subject.Serial || i < 0 || slices.ContainsFunc(o.Machines, func(m Machine) bool { return m.Foreign }) {
+		return Step{}, false
+	}
+	m := o.Machines[i]
+	peers := quorum.Peers(m.Machine, o.ClusterMachines)
+	if why := quorum.Check(m.Machine, peers, o.Subject.Replicas); why.Reason != "" {
+		return wait(Reason(why.Reason), "%s", why.Message), true
+	}
+	if !o.lockAllows(m) {
+		step := wait(Locked, "machine %s holds the lock", o.Holder.Name)
+		step.Recheck = now.Add(nodeCheckInterval)
+		return step, true
+	}
+	if o.samples == nil {
+		return Step{}, false
+	}
+	step, _ := o.waitForBusy()
+	if why := o.samples.Check(peers, now); why.Reason != "" && why.Reason != quorum.Unconfirmed {
+		step = wait(Reason(why.Reason), "%s", why.Message)
+	}
+	step.Recheck = now.Add(nodeCheckInterval) // No watch shows what the Leases have shown by then.
+	return step, true
+}
 
 // checkVersions returns a wait if the version guard refuses the refresh of a machine.
 func (o Observation) checkVersions(m Machine) (Step, bool) {

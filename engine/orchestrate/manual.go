@@ -47,7 +47,7 @@ func (o Observation) report(waits Step, now time.Time) Step {
 	if waits.Action != Wait || !o.manual {
 		return o.showReason(waits, now)
 	}
-	step := Step{Action: WriteOwner, Reason: waits.Reason, Message: waits.Message, Patch: member.Patch{onOwner.Release: nil}}
+	step := Step{Action: WriteOwner, Reason: waits.Reason, Message: waits.Message, Patch: member.Patch{}}
 	if isFailure(waits.Reason) {
 		maps.Copy(step.Patch, o.failurePatch(waits, now))
 	} else {
@@ -103,6 +103,8 @@ func (o Observation) eventsOf(waits Step, p member.Patch) (events []member.Event
 		return []member.Event{notice.Failed(waits.Message + ". That was the last attempt; to start again, remove the request and set it again")}
 	case hasNewReason && isFailure(waits.Reason):
 		return []member.Event{notice.Failed(waits.Message)}
+	case hasNewReason && waits.Reason == MachineUnhealthy:
+		events = append(events, notice.WaitingForRepair(waits.Message))
 	case hasNewReason:
 		events = append(events, notice.Waiting(waits.Message))
 	}

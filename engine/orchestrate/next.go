@@ -29,6 +29,7 @@ var requestedRules = [...]rule{
 	done,                // finish when all machines are verified
 	versionRefused,      // report a selected machine whose refresh the versions no longer allow
 	retryNotPermitted,   // wait for the permission to retry a machine
+	awaitsPeers,         // report a selected control plane machine that waits for another member
 	atConcurrencyLimit,  // wait while the maximum number of machines is busy
 	notVerified,         // wait until earlier machines are healthy and verified
 	notReady,            // wait until the control plane is ready and can lose one machine
@@ -228,7 +229,10 @@ func (o Observation) mayRelease(h lock.Holder) bool {
 		if m.Key() != h.Key() {
 			continue
 		}
-		return !m.Busy && (m.Marked() || h.UID != "") && (!o.Marks.HasTo || o.verify(m).Good())
+		isOurs := m.Marked() || h.UID != ""
+		isOmitted := !m.Marked() && !o.Plan.Includes(m.Name) // It has taken the lock for a request of its own.
+		isOver := !o.Marks.HasTo || isOmitted || o.verify(m).Good()
+		return !m.Busy && isOurs && isOver
 	}
 	return false
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/internal/quorum"
 	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -59,6 +60,8 @@ type Observation struct {
 
 	// manual means that no hub has written the request or its plan. claimed means that a hub is upgrading the cluster.
 	manual, claimed bool
+	// samples is what the Leases of the control plane nodes have shown. It is nil if they are never read.
+	samples *quorum.Samples
 }
 
 // Machine is a machine of the node group.
@@ -140,7 +143,7 @@ const (
 	// MachineInFlight means that the maximum number of machines is being upgraded.
 	MachineInFlight Reason = "MachineInFlight"
 	// AskedByHand is like MachineInFlight, but the upgrade of one of the machines was not requested by this node group.
-	AskedByHand Reason = "AskedByHand"
+	AskedByHand = Reason(quorum.OtherTurn)
 	// ForeignUpgrade is like MachineInFlight, but other controllers upgrade one of the machines.
 	ForeignUpgrade Reason = "ForeignUpgrade"
 	// RolloutRunning means that the node group is replacing its machines.
@@ -153,18 +156,18 @@ const (
 	NodeCordoned Reason = "NodeCordoned"
 	// ProxyMissing means that a worker has no k8sd-proxy pod.
 	ProxyMissing Reason = "ProxyMissing"
-	// NodesUnknown means that the check for cordoned nodes failed.
-	NodesUnknown Reason = "NodesUnknown"
+	// NodesUnknown means that the nodes or their Leases cannot be read.
+	NodesUnknown = Reason(quorum.Unreadable)
 	// NoQuorum means that a control plane of two machines has no quorum while one is upgraded, and the plan does not allow that.
-	NoQuorum Reason = "NoQuorum"
+	NoQuorum = Reason(quorum.NoQuorum)
 	// MachineDeleting means that a control plane machine is being deleted.
 	MachineDeleting Reason = "MachineDeleting"
 	// MachineNotProven means that an upgraded machine is not healthy yet, or does not have the expected version yet.
 	MachineNotProven Reason = "MachineNotProven"
 	// MachineUnhealthy means that a machine is unhealthy and cannot start. In a control plane it also stops all others.
-	MachineUnhealthy Reason = "MachineUnhealthy"
+	MachineUnhealthy = Reason(quorum.Unhealthy)
 	// MachinesMissing means that the node group has fewer machines than it should.
-	MachinesMissing Reason = "MachinesMissing"
+	MachinesMissing = Reason(quorum.Missing)
 	// NotReady means that not all replicas of the control plane are ready.
 	NotReady Reason = "NotReady"
 	// SingleControlPlane means that the plan does not allow a control plane of one machine to be upgraded.
@@ -174,7 +177,7 @@ const (
 	// NotPermitted means that the hub's start permission is missing or has expired.
 	NotPermitted Reason = "NotPermitted"
 	// Locked means that another machine holds the cluster's lock.
-	Locked Reason = "Locked"
+	Locked = Reason(quorum.Locked)
 )
 
 // Step is the next operation for a node group.

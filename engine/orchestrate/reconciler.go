@@ -21,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/internal/canonical"
 	"github.com/windlass-dev/windlass/engine/internal/notice"
 	"github.com/windlass-dev/windlass/engine/internal/permission"
+	"github.com/windlass-dev/windlass/engine/internal/quorum"
 	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -49,6 +50,8 @@ type Reconciler struct {
 	// Hub is the ID of the hub in which this engine runs, or empty in an agent. Node groups of other engines are ignored (see
 	// protocol.Plan).
 	Hub string
+	// Heartbeats has the Leases that the machine reconciler has read, so that a node group can report on them. It is optional.
+	Heartbeats *quorum.Heartbeats
 
 	notices notice.Log
 }
@@ -124,6 +127,9 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 		return observedGroup{}, false, err
 	}
 	s.skipUnjoined()
+	if r.Heartbeats != nil {
+		s.samples = new(r.Heartbeats.Of(key))
+	}
 	switch {
 	case !subject.Serial:
 		s.ControlPlaneAsked, err = r.pendingControlPlane(ctx, from, c)

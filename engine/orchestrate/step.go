@@ -66,7 +66,8 @@ func (o Observation) machinePatch(m Machine) member.Patch {
 // unmark removes the upgrade annotations from machines that are not refreshing. The record of the last refresh is kept.
 func unmark(o Observation, _ time.Time) (Step, bool) {
 	for _, m := range o.Machines {
-		if m.InFlight || m.Deleting || !m.Marked() && !m.Protected() {
+		keepsProtection := m.Busy || !m.Protected() // A request on the Machine itself is still running, or has left nothing.
+		if m.InFlight || m.Deleting || !m.Marked() && keepsProtection {
 			continue
 		}
 		p := m.verifiedPatch()
@@ -96,7 +97,11 @@ func clearStatus(o Observation, _ time.Time) (Step, bool) {
 	if o.Marks.Status != protocol.StatusInProgress && o.Marks.LastFailed == "" {
 		return Step{}, false
 	}
-	return Step{Action: WriteOwner, Patch: member.Patch{onOwner.Status: nil, onOwner.LastFailed: nil, protocol.WaitingKey: nil}}, true
+	p := member.Patch{onOwner.Status: nil, onOwner.LastFailed: nil, protocol.WaitingKey: nil}
+	if o.Marks.Release != "" && o.manual { // The request has started no machine, so the previous one is still done.
+		p[onOwner.Status] = protocol.StatusDone
+	}
+	return Step{Action: WriteOwner, Patch: p}, true
 }
 
 // startMachine annotates a machine and reports the upgrade on the node group.
@@ -175,10 +180,16 @@ func (m Machine) verifiedPatch() member.Patch {
 }
 
 func (o Observation) inProgressPatch() member.Patch {
-	return member.Patch{
-		onOwner.Status: protocol.StatusInProgress, onOwner.To: o.Marks.To, onOwner.Release: nil,
+	p := member.Patch{onOwner.Status: protocol.StatusInProgress, onOwner.To: o.Marks.To}
+	if !o.keepsRelease() {
+		p[onOwner.Release] = nil
 	}
+	return p
 }
+
+// keepsRelease reports whether a user's request is for single machines. The release of the node group then still applies to the others,
+// and to those that join.
+func (o Observation) keepsRelease() bool { return o.manual && o.Plan.Only != "" }
 
 func (o Observation) fail(note, machine string, why Step, now time.Time) Step {
 	e := member.Warning(protocol.EventFailed, note)
@@ -197,14 +208,15 @@ func (o Observation) finish() Step {
 		onOwner.To: nil, onOwner.Status: protocol.StatusDone, onOwner.Release: o.Marks.To, onOwner.LastFailed: nil, protocol.WaitingKey: nil,
 	}}
 	hasStarted := o.Marks.Status == protocol.StatusInProgress || o.Marks.Status == protocol.StatusFailed
-	done := member.Normal(protocol.EventDone, "In-place upgrade is done")
 	switch {
+	case o.keepsRelease():
+		delete(step.Patch, onOwner.Release)
 	case o.Plan.Only != "": // Other machines may lack the release.
 		step.Patch[onOwner.Release] = nil
-	case o.manual && !hasStarted: // Scripts wait for the event that ends each request.
-		step.Events = []member.Event{notice.Skipped(o.Marks.To, o.Subject.Name), done}
+	case o.manual && !hasStarted:
+		step.Events = []member.Event{notice.Skipped(o.Marks.To, o.Subject.Name), notice.Done()}
 	default:
-		step.Events = []member.Event{done}
+		step.Events = []member.Event{notice.Done()}
 	}
 	return step
 }

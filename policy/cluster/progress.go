@@ -30,6 +30,8 @@ func (inPlace) progress(s *clusterSnapshot, o Owner) Step {
 			preparing.retryText(), o.Verified(), o.Replicas)
 		step.CurrentMachine = preparing.Name
 		return step
+	case o.Health.Status == False && o.EngineWaits != "": // Only the engine names the machine.
+		return progressing(policy.ReasonClusterUnhealthy, "%s: %s; the engine waits with %s", o.ID(), o.Health.Message, o.EngineWaits)
 	case o.Health.Status == False:
 		return progressing(policy.ReasonClusterUnhealthy, "%s: %s", o.ID(), o.Health.Message)
 	case o.EngineWaits != "":

@@ -10,6 +10,7 @@ import (
 	"net"
 	"net/http"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -30,7 +31,8 @@ const (
 )
 
 // workloadProxy is a proxy for the in-memory API servers, which forward ports only to themselves. It simulates a
-// k8sd-proxy Pod on each node, whose port is forwarded to the simulated k8sd, and passes all other requests through.
+// k8sd-proxy Pod on each node, whose port is forwarded to the simulated k8sd, and a Lease that each node keeps renewing. It passes all
+// other requests through.
 type workloadProxy struct {
 	nodes  *nodes
 	server http.Server
@@ -44,6 +46,7 @@ func newWorkloadProxy(n *nodes) (*workloadProxy, error) {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET "+pods, p.list)
 	mux.HandleFunc("POST "+pods+"/{pod}/portforward", p.portForward)
+	mux.HandleFunc("GET "+cluster+env.LeasePath, func(w http.ResponseWriter, r *http.Request) { env.ServeLease(w, r, time.Now()) })
 	mux.HandleFunc(cluster+"/", p.forward)
 	p.server.Handler = mux
 	addr, err := env.Serve(&p.server, nil)

@@ -143,6 +143,10 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		}
 	})
 
+	It("refreshes a control plane machine only once the kubelets of its peers renew their Leases", func() {
+		canary.expectRefreshOnlyBesideLiveKubelets()
+	})
+
 	It("names the budget that blocks a drain, and finishes after the fix", func() {
 		eventually("windlass status | tr -s ' \n' ' '").Should(MatchRegexp("ReplacementBlocked.*(?i:budget) (default/)?web"))
 		run("windlass status")

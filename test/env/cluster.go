@@ -37,6 +37,17 @@ func (m *Management) Cluster(ctx context.Context, spec build.ClusterSpec) (*Clus
 	return c, nil
 }
 
+// hasPeers reports whether the control plane has several machines, so that the engine reads their Leases.
+func hasPeers(spec build.ClusterSpec) bool {
+	members := 0
+	for _, machine := range spec.Machines() {
+		if _, is := machine.Labels[clusterv1.MachineControlPlaneLabel]; is {
+			members++
+		}
+	}
+	return members > 1
+}
+
 func (m *Management) makeCluster(ctx context.Context, c *Cluster, spec build.ClusterSpec) error {
 	w, err := m.workloadOf(ctx, spec)
 	if err != nil {
@@ -65,7 +76,7 @@ func (m *Management) makeCluster(ctx context.Context, c *Cluster, spec build.Clu
 		return err
 	}
 	address := c.Server
-	if m.WorkloadAccess {
+	if m.WorkloadAccess || hasPeers(spec) {
 		if address, err = c.startProxy(); err != nil {
 			return err
 		}

@@ -27,6 +27,8 @@ const proxyNamespace = "kube-system"
 type nodeTable struct {
 	mu    sync.Mutex
 	nodes map[string]*node
+	// leasePeriod is set by RenewLeasesEvery.
+	leasePeriod time.Duration
 }
 
 type node struct {
@@ -34,6 +36,8 @@ type node struct {
 	pod     string // name of the k8sd-proxy Pod
 	server  *Server
 	kubelet *kubelet // nil while the node is down
+	// restartedAt is when its last refresh has changed its version, if one has.
+	restartedAt time.Time
 }
 
 func newNodeTable() *nodeTable { return &nodeTable{nodes: map[string]*node{}} }
@@ -66,6 +70,7 @@ func (t *nodeTable) swap(n *node, k *kubelet) {
 
 // SetVersion writes the kubelet version that a Node reports.
 func (t *nodeTable) SetVersion(ctx context.Context, name, version string) error {
+	t.noteRestart(name, time.Now())
 	return t.patch(ctx, name, types.MergePatchType, map[string]any{
 		"nodeInfo": map[string]any{"kubeletVersion": version, "kubeProxyVersion": version},
 	})

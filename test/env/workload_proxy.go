@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	utilversion "k8s.io/apimachinery/pkg/util/version"
@@ -16,8 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// startProxy starts a proxy of the cluster's API server that reports the version of the simulated control plane and lists
-// only the cluster's Nodes. The real server reports the version of its binary, and may be shared by several clusters.
+// startProxy starts a proxy of the cluster's API server that reports the version of the simulated control plane, lists
+// only the cluster's Nodes, and serves their Leases. The real server reports the version of its binary, and may be shared by several clusters.
 func (c *Cluster) startProxy() (*Server, error) {
 	upstream, err := rest.TLSConfigFor(c.Server.Config)
 	if err != nil {
@@ -33,6 +34,9 @@ func (c *Cluster) startProxy() (*Server, error) {
 	mux := http.NewServeMux()
 	mux.Handle("/", proxy)
 	mux.HandleFunc("GET /version", c.serveVersion)
+	mux.HandleFunc("GET "+LeasePath, func(w http.ResponseWriter, r *http.Request) {
+		ServeLease(w, r, c.world.table.lastRenewal(r.PathValue("node"), time.Now()))
+	})
 	mux.HandleFunc("/api/v1/nodes", func(w http.ResponseWriter, r *http.Request) {
 		if query := r.URL.Query(); !query.Has("labelSelector") {
 			query.Set("labelSelector", clusterv1.ClusterNameLabel+"="+c.Name)

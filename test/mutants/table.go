@@ -123,7 +123,11 @@ var mutants = []mutant{
 	},
 	{
 		name: "control-plane-health", guarantee: 6, pkg: scenarios, test: "TestNodesAndResults/control-plane-health",
-		file: "engine/orchestrate/gates.go", old: `o.Subject.Serial && step.Action != "" && !o.startsUnready(m)`, new: "false",
+		file: "engine/internal/quorum/quorum.go", old: "!verdict.Good()", new: "false",
+	},
+	{
+		name: "control-plane-lease", guarantee: 6, pkg: scenarios, test: "TestNodesAndResults/control-plane-lease",
+		file: "engine/internal/quorum/leases.go", old: "now.Sub(l.aliveAfter) <= validFor", new: "true",
 	},
 	{
 		name: "verification", guarantee: 7, pkg: scenarios, test: "TestNodesAndResults/verification",

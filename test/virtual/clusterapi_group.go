@@ -86,7 +86,7 @@ func (g *group) upgrading() bool {
 // node returns the state of a machine's node as Cluster API sees it.
 func (g *group) node(m *unstructured.Unstructured) NodeState {
 	e := g.env
-	return e.nodes[m.GetName()].at(e.Clock.Now().Add(-e.StatusLag), e.RestartTime)
+	return e.nodes[m.GetName()].shownAt(e.Clock.Now().Add(-e.StatusLag), e.RestartTime)
 }
 
 func (g *group) ready(m *unstructured.Unstructured) bool { return g.node(m).Ready }
@@ -265,7 +265,13 @@ func (g *group) machineStatus(m *unstructured.Unstructured) fields {
 		status = fields{
 			"phase": "Running", "nodeRef": fields{"name": m.GetName()}, "nodeInfo": fields{"kubeletVersion": node.Kubelet, "architecture": architecture},
 		}
-		conditions = append(conditions, condition("NodeReady", node.Ready, "", ""), condition("NodeHealthy", node.Ready, "", ""))
+		for _, name := range []string{"NodeReady", "NodeHealthy"} {
+			c := condition(name, node.Ready, "", "")
+			if g.env.nodes[m.GetName()].isUnknown(g.env.Clock.Now().Add(-g.env.StatusLag)) {
+				c["status"] = "Unknown"
+			}
+			conditions = append(conditions, c)
+		}
 	}
 	if g.object.GetKind() == Kubeadm && g.available(m) {
 		conditions = append(conditions, condition("EtcdMemberHealthy", true, "", ""))

@@ -28,7 +28,7 @@ import (
 const (
 	// NoLeaderElection means that it runs without a Lease, as in k3s with one server.
 	NoLeaderElection Fault = "NoLeaderElection"
-	// LeaseForbidden and LeaseUnreadable make the requests for that Lease fail with 403 and 500.
+	// LeaseForbidden and LeaseUnreadable make the requests for that Lease, and for those of nodes, fail with 403 and 500.
 	LeaseForbidden  Fault = "LeaseForbidden"
 	LeaseUnreadable Fault = "LeaseUnreadable"
 )
@@ -54,6 +54,12 @@ func (e *Env) loseLeader(name string, n Node, c snapChange) {
 	}
 	outage.until = c.endsAt.Add(e.RestartTime + e.LeaderTime)
 	e.leaderOutages[server] = outage
+	for otherName, other := range e.nodes {
+		if other.cluster == n.cluster && otherName != name {
+			other.awaitLeader(outage)
+			e.nodes[otherName] = other
+		}
+	}
 }
 
 // workloadClient is the connection of a check to a workload cluster.

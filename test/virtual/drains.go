@@ -30,6 +30,11 @@ func (e *Env) RevokeWorkloadAccess(managementCluster string) {
 	e.Register(managementCluster, func(spec *fleetv1.ManagementClusterSpec) { spec.WorkloadAccess = "" })
 }
 
+func (e *Env) allowsWorkloadReads(managementCluster string) bool {
+	mc, registered := e.objects.get(key{hubServer, "ManagementCluster", Namespace, managementCluster}).(*fleetv1.ManagementCluster)
+	return registered && mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
+}
+
 // Register changes the registration of a management cluster.
 func (e *Env) Register(managementCluster string, edit func(*fleetv1.ManagementClusterSpec)) {
 	Edit(e, managementCluster, func(mc *fleetv1.ManagementCluster) { edit(&mc.Spec) })

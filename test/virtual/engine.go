@@ -64,6 +64,7 @@ func (e *Env) newEngine(server, hub string, p *Process, mayStart func(types.Name
 	mc := e.members[server]
 	running.controllers = engine.NewControllers(engine.Site{
 		Name: server, Kinds: Kinds, Provider: mc.Refresh == fleetv1.RefreshProvider, MayStart: mayStart,
+		MayReadWorkloads: func() bool { return e.allowsWorkloadReads(server) },
 		Cluster: engineConnection{
 			cached: newClient(hooks{env: e, server: server, cache: running.cache}),
 			live:   eventClient{newClient(hooks{env: e, server: server, process: p}), p},

@@ -114,10 +114,19 @@ func (f *engineAlone) upgradeBoth() {
 	f.want(0, alonePool, doneAtNext, 1, 1)
 }
 
+// wantWarningOfNewWorker replaces the first worker. The second one has had some refreshes.
+func (f *engineAlone) wantWarningOfNewWorker(refreshes int) {
+	f.t.Helper()
+	f.RemoveObject(mgmt, "Machine", "eu-md-1")
+	f.want(time.Hour, alonePool, doneAtNext, refreshes, 0)
+	f.wantOneEvent(alonePool, "^InPlaceUpgradeMachineBehind .* eu-md-3 has joined with v1.33.4")
+}
+
 const (
 	doneAtNext        = "done " + nextChannel
 	waitsInProgress   = "requested in-progress"
 	failedWithItsTime = "requested failed time"
+	refusedAtNext     = "requested failed " + nextChannel + " time"
 )
 
 var engineAlonePage = map[string]struct {
@@ -142,13 +151,42 @@ var engineAlonePage = map[string]struct {
 		f.upgradeBoth()
 		f.PublishSnap("v1.36.0")
 		f.set(aloneControlPlane, f.keys.To, "channel=1.33-classic/stable")
-		f.want(time.Hour, aloneControlPlane, failedWithItsTime, 1, 1, 1)
+		f.want(time.Hour, aloneControlPlane, refusedAtNext, 1, 1, 1)
 		f.wantOneEvent(aloneControlPlane, "^InPlaceUpgradeFailed .* newer than v1.33")
 		f.set(aloneControlPlane, f.keys.To, "channel=1.36-classic/stable")
-		f.want(time.Hour, aloneControlPlane, failedWithItsTime, 1, 1, 1)
+		f.want(time.Hour, aloneControlPlane, refusedAtNext, 1, 1, 1)
 		f.wantOneEvent(aloneControlPlane, "^InPlaceUpgradeFailed .* upgrade to v1.35 first")
 		f.remove(aloneControlPlane, f.keys.To)
-		f.want(time.Minute, aloneControlPlane, "", 1, 1, 1)
+		f.want(time.Minute, aloneControlPlane, doneAtNext, 1, 1, 1)
+	}},
+	"the downgrade of a single control plane machine is refused without the advice to accept an outage": {1, func(f *engineAlone) {
+		f.PublishSnap("v1.32.9")
+		f.set(aloneControlPlane, f.keys.To, "channel=1.32-classic/stable")
+		f.want(time.Hour, aloneControlPlane, failedWithItsTime, 0)
+		if failure := f.wantOneEvent(aloneControlPlane, "^InPlaceUpgradeFailed"); !strings.Contains(failure, "newer than v1.32") {
+			f.t.Errorf("the event is %q", failure)
+		}
+	}},
+	"a worker that joins after a refused request still gets its warning": {3, func(f *engineAlone) {
+		f.upgradeBoth()
+		f.set(alonePool, f.keys.To, "channel=1.33-classic/stable")
+		f.want(time.Minute, alonePool, refusedAtNext, 1, 1)
+		f.remove(alonePool, f.keys.To)
+		f.wantWarningOfNewWorker(1)
+	}},
+	"a worker that joins after a request on one Machine still gets its warning": {3, func(f *engineAlone) {
+		f.upgradeBoth()
+		f.set("eu-md-2", f.keys.To, "revision="+f.PublishSnap(patchOfNext).Revisions[virtual.AMD64])
+		f.want(10*time.Minute, alonePool, doneAtNext, 1, 2)
+		f.wantWarningOfNewWorker(2)
+	}},
+	"a request that is cancelled midway leaves no release": {3, func(f *engineAlone) {
+		f.upgradeBoth()
+		f.PublishSnap("v1.35.0")
+		f.set(aloneControlPlane, f.keys.To, "channel=1.35-classic/stable")
+		f.Run(15 * time.Second)
+		f.remove(aloneControlPlane, f.keys.To)
+		f.want(time.Hour, aloneControlPlane, "", 2, 1, 1)
 	}},
 	"the expected version of an earlier request does not turn off the guard": {3, func(f *engineAlone) {
 		f.set(alonePool, protocol.PlanKey, `{"expectedVersion":"`+virtual.InitialVersion+`"}`)
@@ -219,6 +257,7 @@ var engineAlonePage = map[string]struct {
 	}},
 	"removing the request cancels it after the current machine": {3, func(f *engineAlone) {
 		f.set(aloneControlPlane, f.keys.To, nextChannel)
+		f.Run(15 * time.Second)
 		f.remove(aloneControlPlane, f.keys.To)
 		f.want(time.Hour, aloneControlPlane, "", 1, 0, 0)
 	}},
@@ -245,7 +284,7 @@ var engineAlonePage = map[string]struct {
 		}
 		f.wantOneEvent(aloneControlPlane, `^InPlaceUpgradeSkipped .* Nothing was refreshed.* "expectedVersion":.* windlass.dev/plan of eu-cp`)
 		done := slices.DeleteFunc(slices.Clone(f.Events[aloneControlPlane]), func(e string) bool { return !strings.HasPrefix(e, "InPlaceUpgradeDone") })
-		if requests := 11; strings.HasPrefix(f.keys.To, "windlass.dev/") && len(done) != requests {
+		if requests := 11; len(done) != requests {
 			f.t.Errorf("%d requests have %d events InPlaceUpgradeDone, for which scripts wait", requests, len(done))
 		}
 		f.set(aloneControlPlane, protocol.PlanKey, `{"expectedVersion":"`+patchOfNext+`"}`)

@@ -45,6 +45,7 @@
 //	    installs even the current revision again.
 //	  - kube-controller-manager: From the refresh of a control plane node until a minute after it, its Lease and the status of workloads
 //	    are frozen. That also applies without a Snap.
+//	  - A node that is switched off: Its Lease stops at once, but it stays Ready for 46 seconds, counted from the last new leader.
 //	  - k8sd's Upgrade: The first refreshed control plane node opens it. Workers count only at that revision. If a finished one has its
 //	    name, the hook fails and the Node keeps showing its old revision.
 //	  - Control plane joins: They are refused during an in-place Upgrade, with another patch version, and while the Nodes' versions
@@ -100,6 +101,8 @@ type Settings struct {
 	RefreshTime, RestartTime time.Duration
 	// LeaderTime is how long kube-controller-manager has no leader after a control plane node has restarted.
 	LeaderTime time.Duration
+	// NodeLeaseTime is how often a kubelet renews its Lease.
+	NodeLeaseTime time.Duration
 	// FeatureTime is how long k8sd takes to upgrade its features after the last node.
 	FeatureTime time.Duration
 	// AnswerTime is how long snapd takes to start a change with the outcome AnswersLate or NeverAnswers.
@@ -207,7 +210,8 @@ func New(t T, now time.Time) *Env {
 	e := &Env{
 		Settings: Settings{
 			RefreshTime: 20 * time.Second, BootTime: 2 * time.Minute, DrainTime: 30 * time.Second, Releases: map[string]string{},
-			AnswerTime: 40 * time.Second, FeatureTime: 20 * time.Second, LeaderTime: time.Minute, User: "oncall@example.com",
+			AnswerTime: 40 * time.Second, FeatureTime: 20 * time.Second, LeaderTime: time.Minute, NodeLeaseTime: 10 * time.Second,
+			User: "oncall@example.com",
 		},
 		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{}, Progress: map[string][]string{}, Reads: map[string]int{},
 		Git:     Git{applied: map[key]string{}, branches: map[string]GitBranch{}, deleted: map[string]GitBranch{}},

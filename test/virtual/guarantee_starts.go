@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -270,15 +271,27 @@ func (h *history) concurrency(u *seenUpgrade, w fleetv1.Wave) int {
 	return max(most, 1)
 }
 
-// endangersQuorum finds the first refresh of a control plane node to a target while another one is not ready.
-func (c clusterView) endangersQuorum(node, target string) string {
-	isRetry := slices.ContainsFunc(c.env.nodes[node].Requests, func(r Request) bool { return r.Target == target })
-	if isRetry || !c.isControlPlane(groupOf(node)) {
+// unnoticedDeath is how long before a refresh another node may have been switched off: it renews its Lease only now and then.
+const unnoticedDeath = 15 * time.Second
+
+// endangersQuorum finds an attempt on a control plane node while another one is not alive. Where the Leases are out of reach, a node
+// counts as alive for as long as its Node is Ready.
+func (c clusterView) endangersQuorum(node string) string {
+	if !c.isControlPlane(groupOf(node)) {
 		return ""
 	}
-	for _, other := range c.joined(c.nodesOf(groupOf(node))) {
-		if other != node && !c.env.NodeState(other).Ready {
-			return other + " is not ready"
+	e, now, at := c.env, c.env.Clock.Now(), c.env.nodes[node].cluster
+	connects := e.members[c.server].Refresh != fleetv1.RefreshProvider || e.allowsWorkloadReads(c.server)
+	readsLeases := connects && !e.hasFault(at, LeaseForbidden) && !e.hasFault(at, LeaseUnreadable)
+	for _, name := range c.joined(c.nodesOf(groupOf(node))) {
+		switch other := e.nodes[name]; {
+		case name == node:
+		case readsLeases && other.isOff(now.Add(-unnoticedDeath-time.Nanosecond)):
+			return name + " is switched off"
+		case !other.shownAt(now, e.RestartTime).Ready:
+			return name + " is not ready"
+		case e.NodeState(name).Refreshing && !other.untouched:
+			return name + " is being refreshed"
 		}
 	}
 	return ""

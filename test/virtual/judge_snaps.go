@@ -40,9 +40,6 @@ func (c clusterView) refreshBreaksSnap(node, target string) string {
 	}
 	r, k8sd := c.env.snaps.resolve(target, n.Architecture), k8sdModel{c.env, n.cluster}
 	failsHook := r.number != state.Revision && k8sd.usesUpgrades(node) && k8sd.cannotOpen(r)
-	if problem := c.repairsBesideOtherFault(node); problem != "" {
-		return problem
-	}
 	switch claimed, _ := c.claimedTarget(); {
 	case failsHook && c.registration().CompleteK8sdUpgrades:
 		return "its hook fails, because the finished Upgrade " + r.upgradeName() + " exists"
@@ -54,20 +51,6 @@ func (c clusterView) refreshBreaksSnap(node, target string) string {
 		return "that is not a revision for " + n.Architecture
 	case MinorsAhead(r.version, state.Kubelet) != 0:
 		return "it leaves the minor version of " + state.Kubelet + ", and still tracks " + n.Tracks
-	}
-	return ""
-}
-
-// repairsBesideOtherFault finds the refresh of a control plane node that its revision keeps unready, while another one is not ready.
-func (c clusterView) repairsBesideOtherFault(node string) string {
-	controlPlane := c.joined(c.nodesOf(c.name + "-cp"))
-	if state := c.env.NodeState(node); state.Ready || !state.k8sdAnswers || !slices.Contains(controlPlane, node) {
-		return ""
-	}
-	for _, other := range controlPlane {
-		if other != node && !c.env.NodeState(other).Ready {
-			return "it is not ready, and neither is " + other
-		}
 	}
 	return ""
 }

@@ -180,10 +180,16 @@ func (w judgedWrite) starts() (versions []string) {
 			versions = append(versions, after[name].version)
 		}
 	}
-	if target := w.after.GetAnnotations()[providerRequestKey]; target != w.before.GetAnnotations()[providerRequestKey] {
-		versions = append(versions, w.is.env.Releases[target])
+	if w.requestsRefresh() {
+		versions = append(versions, w.is.env.Releases[w.after.GetAnnotations()[providerRequestKey]])
 	}
 	return slices.Compact(slices.DeleteFunc(versions, func(v string) bool { return v == "" }))
+}
+
+// requestsRefresh reports whether a write asks the provider for a refresh that installs something.
+func (w judgedWrite) requestsRefresh() bool {
+	target := w.after.GetAnnotations()[providerRequestKey]
+	return target != w.before.GetAnnotations()[providerRequestKey] && w.is.env.Releases[target] != ""
 }
 
 // defers reports whether a write defers a pool, which then only finishes the replacement that its own spec had started.

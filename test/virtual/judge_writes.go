@@ -147,6 +147,9 @@ func (j *Judge) write(w judgedWrite, late bool) {
 	j.report(effect, invariant(16, w.replacesExcluded()), invariant(21, w.switchesTemplate()), invariant(19, w.setsUnverifiedRelease()))
 	j.report(effect, invariant(19, w.deletesBeforeAbort()), invariant(11, w.recordsFalseFailure()), invariant(26, w.holdsDuringReview()))
 	j.report(effect, invariant(3, w.recordsFalseVersion()))
+	if w.requestsRefresh() {
+		j.report(effect, guarantee(6, w.was.endangersQuorum(w.after.GetName())))
+	}
 	starts := w.starts()
 	for _, version := range starts {
 		j.start(effect, w.was, version)
@@ -166,8 +169,8 @@ func (j *Judge) refresh(node, target string) {
 	version = cmp.Or(e.snaps.resolve(target, e.nodes[node].Architecture).version, version)
 	c, effect := j.view(cluster.name), "node "+node+" is refreshed to "+target
 	j.report(effect, invariant(19, c.refreshBreaksVersions(node, version)), invariant(11, c.refreshIsUnsafe(node, target)), invariant(19, c.refreshBreaksSnap(node, target)))
-	j.report(effect, guarantee(6, c.endangersQuorum(node, target)))
 	if e.members[j.server].Refresh != fleetv1.RefreshProvider { // otherwise the request to the provider was the start
+		j.report(effect, guarantee(6, c.endangersQuorum(node)))
 		j.start(effect, c, version)
 	}
 }

@@ -78,7 +78,7 @@ type Node struct {
 	// Outcomes of its refreshes in order; the last one repeats. Without any, refreshes succeed. Error is reported for one that fails.
 	Outcomes []Outcome
 	Error    string
-	// NotReady keeps the Node from being ready. DisruptionBudget is the name of a budget that blocks its drain.
+	// NotReady makes its kubelet report that, unlike SwitchOff. DisruptionBudget is the name of a budget that blocks its drain.
 	NotReady         bool
 	DisruptionBudget string
 	// Cordoned means that a user has cordoned it.
@@ -119,6 +119,8 @@ type Node struct {
 	// neverReady is copied from its Image. unhealthySince is the record of a MachineHealthCheck.
 	neverReady     bool
 	unhealthySince time.Time
+	// offSince is zero unless it is switched off. Its Node stays Ready until noticedAt.
+	offSince, noticedAt time.Time
 }
 
 // Request is a request to refresh a node.
@@ -156,7 +158,7 @@ func (n Node) at(t time.Time, restart time.Duration) NodeState {
 	if n.bootedAt.IsZero() || t.Before(n.bootedAt) {
 		return NodeState{}
 	}
-	s := NodeState{Kubelet: n.kubelet, Ready: !n.NotReady && !n.neverReady}
+	s := NodeState{Kubelet: n.kubelet, Ready: !n.NotReady && !n.neverReady && !n.isOff(t)}
 	revision := n.installed
 	for _, c := range n.changes {
 		switch {
@@ -175,7 +177,7 @@ func (n Node) at(t time.Time, restart time.Duration) NodeState {
 
 // nextChange is the first instant after t at which the state changes; zero if there is none.
 func (n Node) nextChange(t time.Time, restart time.Duration) (next time.Time) {
-	times := []time.Time{n.bootedAt}
+	times := []time.Time{n.bootedAt, n.noticedAt}
 	for _, c := range n.changes {
 		times = append(times, c.endsAt, c.endsAt.Add(restart))
 	}
@@ -257,6 +259,8 @@ func (e *Env) refresh(name, target, attempt string) response {
 // refusal returns the error of a snap command that creates no change. snapd asks the store first.
 func (e *Env) refusal(n Node, c snapChange, state NodeState) error {
 	switch {
+	case n.isOff(e.Clock.Now()):
+		return &k8sd.Error{Class: k8sd.NotSent, Err: errors.New("error dialing backend")}
 	case state.Refreshing, e.hasFault(n.cluster, SnapConflict):
 		return snapError(snapConflict)
 	case c.outcome == Refused, c.version == "", e.storeIsDown(n.cluster):

@@ -50,7 +50,8 @@ func (e *Env) ConnectWorkload(managementCluster, cluster string) (*upgrade.Check
 
 // nodeOf returns the Node of a machine.
 func (g *group) nodeOf(name string) *corev1.Node {
-	host, state := g.env.nodes[name], g.env.NodeState(name)
+	host := g.env.nodes[name]
+	state := host.shownAt(g.env.Clock.Now(), g.env.RestartTime)
 	n := nodeObject(name, state.Kubelet)
 	if g.isMachinePool() && !flag(g.object, "spec", "reportsNoVersions") { // A pool without versions has nodeRefs instead.
 		n.Annotations = map[string]string{"cluster.x-k8s.io/owner-kind": "MachinePool", "cluster.x-k8s.io/owner-name": g.object.GetName()}

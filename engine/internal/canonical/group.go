@@ -64,6 +64,9 @@ func (g group) patch() member.Patch {
 	if marks.LastFailed != "" {
 		p[theirs.LastFailed] = marks.LastFailed
 	}
+	if marks.Release == "" { // The orchestrator removes it with the first machine.
+		p[theirs.Release] = nil
+	}
 	return p
 }
 
@@ -74,8 +77,11 @@ func (g group) adopt(wanted protocol.Adoption) member.Patch {
 		return nil
 	}
 	p := member.Patch{
-		protocol.AdoptedKey: wanted.Format(), own.To: wanted.Target, own.Status: nil, own.Release: nil, own.LastFailed: nil,
-		protocol.WaitingKey: nil, theirs.Status: nil, theirs.Release: nil, theirs.LastFailed: nil,
+		protocol.AdoptedKey: wanted.Format(), own.To: wanted.Target, own.Status: nil, own.LastFailed: nil,
+		protocol.WaitingKey: nil, theirs.Status: nil, theirs.LastFailed: nil,
+	}
+	if release := g.Annotations[theirs.Release]; release != "" && g.Annotations[protocol.AdoptedKey] == "" {
+		p[own.Release] = release // Canonical's controllers may have written it.
 	}
 	if wanted.Machine == "" {
 		p[theirs.Status] = protocol.StatusInProgress
@@ -83,7 +89,8 @@ func (g group) adopt(wanted protocol.Adoption) member.Patch {
 	return p
 }
 
-// withdraw removes what adopt has written. A machine in progress finishes.
+// withdraw removes what adopt has written. A machine in progress finishes. If the node group still has the release of its previous request,
+// that is done again.
 func (g group) withdraw() member.Patch {
 	if g.Annotations[protocol.AdoptedKey] == "" {
 		return nil
@@ -93,6 +100,16 @@ func (g group) withdraw() member.Patch {
 		p[own.To] = nil
 		p[own.Status] = nil
 		p[own.LastFailed] = nil
+	}
+	switch release := g.Annotations[own.Release]; {
+	case release == "":
+		p[theirs.Release] = nil
+	case g.Annotations[theirs.Release] != "":
+		p[theirs.Release] = release
+		p[theirs.Status] = protocol.StatusDone
+	}
+	if _, endsRequest := p[own.To]; endsRequest && g.Annotations[own.Release] != "" {
+		p[own.Status] = protocol.StatusDone
 	}
 	return p
 }

@@ -128,7 +128,7 @@ func (c change) events() []member.Event {
 	isFailedAttempt := c.Annotations[own.Status] == protocol.StatusFailed
 	switch {
 	case endsRequest && c.Annotations[protocol.AdoptedKey] == "":
-		return []member.Event{notice.Skipped(request.To, c.group.Name)}
+		return []member.Event{notice.Skipped(request.To, c.group.Name), notice.Done()}
 	case c.patch[theirs.Status] == protocol.StatusFailed && c.failure != "" && !isFailedAttempt:
 		return []member.Event{notice.Failed(c.failure)}
 	}

@@ -34,6 +34,14 @@ func Waiting(cause string) member.Event {
 	return member.Normal(ReasonWaiting, "In-place upgrade is waiting: "+cause)
 }
 
+// WaitingForRepair is Waiting for an unhealthy or missing machine, which may not recover by itself.
+func WaitingForRepair(cause string) member.Event {
+	return member.Warning(ReasonWaiting, "In-place upgrade is waiting: "+cause+". If that lasts, repair or replace the machine")
+}
+
+// Done returns the event that ends each request of a node group, and one that has refreshed nothing. Scripts wait for it.
+func Done() member.Event { return member.Normal(protocol.EventDone, "In-place upgrade is done") }
+
 // Failed returns the event for a request that is refused, or whose attempt has failed.
 func Failed(cause string) member.Event {
 	return member.Warning(protocol.EventFailed, "In-place upgrade failed: "+cause)

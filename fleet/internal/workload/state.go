@@ -308,7 +308,7 @@ func (w *ClusterState) Health() capi.Verdict {
 		worst = capi.Verdict{Status: capi.False, Message: why}
 	}
 	for _, o := range w.Owners {
-		worst = worse(worst, o.Health)
+		worst = worse(worst, w.groupHealth(o))
 	}
 	for _, m := range w.Machines {
 		worst = worse(worst, m.Health())
@@ -317,6 +317,21 @@ func (w *ClusterState) Health() capi.Verdict {
 		worst.Message += "; " + exclusionAdvice(g)
 	}
 	return worst
+}
+
+// groupHealth adds the first unhealthy node to the count of a control plane that lacks ready replicas.
+func (w *ClusterState) groupHealth(g NodeGroup) capi.Verdict {
+	health := g.Health
+	if !g.ControlPlane || health.Status != capi.False {
+		return health
+	}
+	for _, m := range w.MachinesOf(g) {
+		if own := m.Health(); m.NodeName != "" && !m.Deleting && !own.Good() {
+			health.Message += ": " + own.Message
+			break
+		}
+	}
+	return health
 }
 
 // worse is the worse of two verdicts: False, then Unknown, then True.

@@ -57,6 +57,11 @@ func (s *Sandbox) RepairRevision(ctx context.Context) (err error) {
 	return err
 }
 
+// Kubelet stops or starts the kubelet of a node, with that verb. Its Pods keep running.
+func (s *Sandbox) Kubelet(ctx context.Context, verb, node string) error {
+	return s.running()[node].run(ctx, "systemctl "+verb+" kubelet")
+}
+
 // SetVersion restarts the kubelet and the static Pods at a version, and waits for the node's API server. As with the snap,
 // kube-controller-manager stops before the new revision has any effect.
 func (r refresher) SetVersion(ctx context.Context, name, version string) error {

@@ -48,6 +48,7 @@ func benchmarkCluster(b *testing.B, s shape) {
 		}
 		w, m := startEnv(b, nil, spec)
 		w.Sim().Default(k8sd.Done(benchRefresh))
+		w.RenewLeasesEvery(10 * time.Second)
 		calls := &callCounter{}
 		cfg := rest.CopyConfig(m.Config)
 		cfg.Wrap(calls.wrap)

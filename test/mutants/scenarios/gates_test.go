@@ -352,15 +352,22 @@ func TestNodesAndResults(t *testing.T) {
 			close: func(f *fleet) {
 				f.Releases["channel=1.33-classic/stable"] = patch
 				f.apply("k8s", noCanaries, "target: {channel: 1.33-classic/stable, version: "+patch+"}")
-				f.awaitStart("held")
-				f.Distort = func(kind, _ string, status map[string]any) { // The status of the control plane is stale.
-					if kind == virtual.Canonical {
-						status["readyReplicas"] = int64(3)
-					}
-				}
-				f.EditNode("held-cp-3", func(n *virtual.Node) { n.NotReady = true })
+				f.EditNode("held-cp-1", func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.FailsAtOnce, virtual.Succeeds} })
+				f.RunUntil(time.Hour, func() bool { return len(f.Node("held-cp-1").Requests) > 0 })
+				f.EditNode("held-cp-3", func(n *virtual.Node) { n.NotReady = true }) // during the backoff
 			},
 			open: func(f *fleet) { f.EditNode("held-cp-3", func(n *virtual.Node) { n.NotReady = false }) },
+		},
+		"control-plane-lease": {
+			clusters: []virtual.Cluster{{Name: "held", ControlPlane: 3}},
+			close: func(f *fleet) {
+				f.Releases["channel=1.33-classic/stable"] = patch
+				f.SetWorkloads(mgmt, "held", virtual.WorkloadsAvailable)
+				f.SwitchOff("held-cp-3")
+				f.Run(20 * time.Second)
+				f.apply("k8s", noCanaries, "target: {channel: 1.33-classic/stable, version: "+patch+"}")
+			},
+			open: func(f *fleet) { f.SwitchOn("held-cp-3") },
 		},
 		"verification": {
 			clusters: kubeadm("canary", "held"),

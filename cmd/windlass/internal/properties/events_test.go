@@ -83,9 +83,28 @@ func (f *randomFleet) faults() []fleetEvent {
 		{"disconnect", 1, func() { f.setUnreachable("i/o timeout") }},
 		{"reconnect", 1, func() { f.setUnreachable("") }},
 		{"node not ready", 3, f.withNode(func(n *virtual.Node) { n.NotReady = true })},
+		{"switch a control plane node off", min(len(f.membersInPlace()), 4), f.switchMemberOff},
 		{"time out a write", 4, f.timeOutWrite},
 		{"deny writes", 4, f.denyWrites},
 	}
+}
+
+// membersInPlace returns the control plane nodes, unless machines are replaced.
+func (f *randomFleet) membersInPlace() []string {
+	return slices.DeleteFunc(f.Nodes(), func(node string) bool { return f.replace || !strings.Contains(node, "-cp-") })
+}
+
+// switchMemberOff may let a refresh fail first, so that its retry is due while the Node is still Ready.
+func (f *randomFleet) switchMemberOff() {
+	if f.oneIn(2, "after a failed refresh") {
+		for _, node := range f.membersInPlace() {
+			f.EditNode(node, func(n *virtual.Node) {
+				n.Outcomes = append(make([]virtual.Outcome, len(n.Requests)), virtual.Fails, virtual.Succeeds)
+			})
+		}
+		f.Run(oneOf(f, "until it dies", 30*time.Second, time.Minute, 90*time.Second))
+	}
+	f.with(f.membersInPlace, f.SwitchOff)()
 }
 
 func (f *randomFleet) setUnreachable(err string) {

@@ -342,6 +342,7 @@ func (f *randomFleet) repair() {
 	f.allowWrites()
 	for _, name := range f.Nodes() {
 		f.EditNode(name, func(n *virtual.Node) { n.Outcomes, n.NotReady, n.DisruptionBudget = nil, false, "" })
+		f.SwitchOn(name)
 	}
 	for _, name := range f.names("Cluster") {
 		f.Annotate(mgmt, "Cluster", name, nil, virtual.HookAnnotation)

@@ -42,6 +42,7 @@ func newForecastCase(t *testCase) *forecastCase {
 	c := &forecastCase{randomFleet: f, minor: oneOf(f, "minor", 30, 33, 36, 39, 40), patch: oneOf(f, "patch", 2, 5, 9, 10, 11, 20)}
 	f.replace = f.oneIn(2, "replace")
 	f.RefreshTime, f.BootTime, f.DrainTime = machineTime, machineTime, 0
+	f.NodeLeaseTime = time.Second
 	f.LeaderTime = 0 // A forecast assumes that a check which passes takes no time.
 	members := []string{"east", "west"}[:oneOf(f, "management clusters", 1, 2)]
 	several := f.oneIn(3, "several versions")

@@ -61,7 +61,7 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	if o.Ours {
 		o.EngineWaits, o.EngineError = parseWaiting(g.Annotations[protocol.WaitingKey])
 		o.EngineError = withAgentHint(o.EngineError, plan)
-		refused = refusesVersion(g.Annotations[protocol.WaitingKey])
+		refused = refusesAttempt(g.Annotations[protocol.WaitingKey], p.Role)
 	}
 	v := newVerifier(u, &o, goalFor(u, p))
 	for _, machine := range u.State.MachinesOf(g) {
@@ -137,9 +137,13 @@ func withAgentHint(engineError string, plan protocol.Plan) string {
 	return engineError + "; if windlass-engine is older than the hub, upgrade it or remove target.snapsHeld"
 }
 
-// refusesVersion reports whether the engine waits for its version guard, so that no attempt is due.
-func refusesVersion(text string) bool {
+// refusesAttempt reports whether the engine waits for its version guard or for the other members of a control plane, so that no attempt
+// is due.
+func refusesAttempt(text string, role fleetv1.OwnerRole) bool {
 	w, _ := protocol.ParseWaiting(text) // an unreadable one has no reason
+	if role == fleetv1.RoleControlPlane { // It has no other machine that could continue meanwhile.
+		return w.Reason != ""
+	}
 	return w.Reason == protocol.WaitingWouldDowngrade || w.Reason == protocol.WaitingVersionSkew
 }
 
