@@ -74,12 +74,7 @@ func (o Observation) requested(now time.Time) Step {
 	if o.Refreshes >= o.plan().MaxAttempts {
 		return o.exhausted(now, a)
 	}
-	return o.attempt(now, target, a)
-}
-
-// attempt starts the drain or the refresh. The other members are checked again in each step of a drain, and so also after its last.
-func (o Observation) attempt(now time.Time, target protocol.Target, a protocol.Attempt) Step {
-	if step, waits := o.awaitPeers(now); waits {
+	if step, waits := o.peers.await(now); waits { // in each step of a drain, and so also after its last
 		return step
 	}
 	if step, draining := o.drain(now, a); draining {

@@ -62,12 +62,12 @@ func (p peerState) wait(now time.Time) quorum.Wait {
 	return quorum.Wait{}
 }
 
-// awaitPeers returns a step unless the control plane can do without this machine now.
-func (o Observation) awaitPeers(now time.Time) (Step, bool) {
-	if o.peers.byMachines.Reason == "" && o.peers.mustRead {
+// await returns a step unless the control plane can do without the machine now.
+func (p peerState) await(now time.Time) (Step, bool) {
+	if p.byMachines.Reason == "" && p.mustRead {
 		return Step{Action: ReadPeers}, true
 	}
-	switch o.peers.wait(now).Reason { //nolint:exhaustive // the others take longer
+	switch p.wait(now).Reason { //nolint:exhaustive // the others take longer
 	case "":
 		return Step{}, false
 	case quorum.Unconfirmed:
@@ -76,8 +76,11 @@ func (o Observation) awaitPeers(now time.Time) (Step, bool) {
 	return waitUntil(PeersUnavailable, now.Add(peerInterval)), true
 }
 
-// observePeers updates what the Machines show, given all of the cluster. It keeps the results of readPeers.
-func (r *Reconciler) observePeers(
+// peerCheck has the reads and writes of a Reconciler that concern the other members.
+type peerCheck struct{ *Reconciler }
+
+// observe updates what the Machines show, given all of the cluster. It keeps the results of read.
+func (r peerCheck) observe(
 	ctx context.Context, from client.Reader, m capi.Machine, c capi.Cluster, machines []capi.Machine, p peerState,
 ) (peerState, error) {
 	if !m.ControlPlane {
@@ -102,8 +105,8 @@ func (r *Reconciler) observePeers(
 	return p, nil
 }
 
-// readPeers reads the lock, and then the Leases of all members. That of the machine itself saves the next one a wait.
-func (r *Reconciler) readPeers(ctx context.Context, m capi.Machine, o Observation) peerState {
+// read reads the lock, and then the Leases of all members. That of the machine itself saves the next one a wait.
+func (r peerCheck) read(ctx context.Context, m capi.Machine, o Observation) peerState {
 	p := o.peers
 	p.mustRead = false
 	if p.byLock = r.checkLock(ctx, m, p); p.byLock.Reason != "" {
@@ -125,13 +128,13 @@ func (r *Reconciler) readPeers(ctx context.Context, m capi.Machine, o Observatio
 }
 
 // mayReadLeases is true whenever the engine connects to the workload cluster anyway.
-func (r *Reconciler) mayReadLeases(o Observation) bool {
+func (r peerCheck) mayReadLeases(o Observation) bool {
 	_, delegates := r.Refresher.(providerRefresher)
 	hasAccess := r.MayReadWorkloads != nil && r.MayReadWorkloads()
 	return !delegates || o.Plan.Drain != nil || hasAccess
 }
 
-func (r *Reconciler) checkLock(ctx context.Context, m capi.Machine, p peerState) quorum.Wait {
+func (r peerCheck) checkLock(ctx context.Context, m capi.Machine, p peerState) quorum.Wait {
 	if r.Lock == nil || !p.orchestrated {
 		return quorum.Wait{}
 	}
@@ -149,7 +152,7 @@ func (r *Reconciler) checkLock(ctx context.Context, m capi.Machine, p peerState)
 
 // takeTurn keeps the other machines of a control plane from starting, until the returned function is called. By then the record of the
 // attempt does that. With the providers there is no lock, so the turn is also taken within this process.
-func (r *Reconciler) takeTurn(ctx context.Context, m capi.Machine, p peerState) (end func(), err error) {
+func (r peerCheck) takeTurn(ctx context.Context, m capi.Machine, p peerState) (end func(), err error) {
 	if !m.ControlPlane {
 		return func() {}, nil
 	}
@@ -168,7 +171,7 @@ func (r *Reconciler) takeTurn(ctx context.Context, m capi.Machine, p peerState) 
 }
 
 // noteRestart makes the next machine wait for a renewal from after this refresh.
-func (r *Reconciler) noteRestart(m capi.Machine, p peerState) {
+func (r peerCheck) noteRestart(m capi.Machine, p peerState) {
 	if p.samples != nil {
 		r.Heartbeats.Update(clusterOf(m), r.now(), func(s quorum.Samples) quorum.Samples { return s.WithRestart(m.NodeName) })
 	}

@@ -203,13 +203,13 @@ func (r *Reconciler) observeCluster(ctx context.Context, from client.Reader, m c
 	}
 	o.refusal = guard.Check(m, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, machines).Message
 	o.VersionRefused = o.refusal != ""
-	o.peers, err = r.observePeers(ctx, from, m, c, machines, o.peers)
+	o.peers, err = peerCheck{r}.observe(ctx, from, m, c, machines, o.peers)
 	return o, err
 }
 
 // attempt sends a refresh if it is still allowed once the machine has its turn.
 func (r *Reconciler) attempt(ctx context.Context, seen capi.Machine, o Observation, step Step) error {
-	endTurn, err := r.takeTurn(ctx, seen, o.peers)
+	endTurn, err := peerCheck{r}.takeTurn(ctx, seen, o.peers)
 	if err != nil {
 		return err
 	}
@@ -217,7 +217,7 @@ func (r *Reconciler) attempt(ctx context.Context, seen capi.Machine, o Observati
 	if err := r.revalidate(ctx, seen, o); err != nil {
 		return err
 	}
-	r.noteRestart(seen, o.peers)
+	peerCheck{r}.noteRestart(seen, o.peers)
 	return r.send(ctx, seen, o, step)
 }
 
@@ -266,7 +266,7 @@ func (r *Reconciler) callNode(ctx context.Context, m capi.Machine, o *Observatio
 		o.Revision = r.readRevision(ctx, at, o.Revision)
 		return true
 	case ReadPeers:
-		o.peers = r.readPeers(ctx, m, *o)
+		o.peers = peerCheck{r}.read(ctx, m, *o)
 		return true
 	case Drain:
 		left, err := r.drain(ctx, at, *o.Drain.Record)

@@ -256,3 +256,11 @@ func (x Incident) IsBroken() bool {
 	unresolved := x.State == IncidentBroken || x.State == IncidentSuspended
 	return unresolved && x.Result == "" && !x.DueAt.IsZero()
 }
+
+// hasIncidentOf reports whether an incident of the linked policy stops an artifact of a version, or is about to.
+func (l Link) hasIncidentOf(version string) bool {
+	return slices.ContainsFunc(l.Status.Incidents, func(x Incident) bool {
+		own, _ := SplitArtifact(x.Artifact)
+		return x.State != IncidentEnded && own == version
+	})
+}

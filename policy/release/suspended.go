@@ -53,17 +53,15 @@ func (s *State) linkedSuspension(use finding.Use, t Target) policy.Waiting {
 // reportsFaultOf reports whether a version has a fault in this linked policy, which then recovers or requires action itself. That ends
 // when a user cancels its rollout.
 func (l Link) reportsFaultOf(version string) bool {
-	hasVersion := func(artifact string) bool {
-		own, _ := SplitArtifact(artifact)
-		return own == version
-	}
 	isCancelled := func(step StepStatus) bool { return step.Version == version && step.Phase == policy.PhaseCancelled }
-	hasFailed := func(e Entry) bool { return e.Evidence == policy.EvidenceFailed && hasVersion(e.Artifact) }
-	hasBroken := func(x Incident) bool { return x.State != IncidentEnded && hasVersion(x.Artifact) }
+	hasFailed := func(e Entry) bool {
+		own, _ := SplitArtifact(e.Artifact)
+		return e.Evidence == policy.EvidenceFailed && own == version
+	}
 	if slices.ContainsFunc(l.Status.Steps, isCancelled) {
 		return false
 	}
-	return slices.ContainsFunc(l.Status.Evidence, hasFailed) || slices.ContainsFunc(l.Status.Incidents, hasBroken)
+	return slices.ContainsFunc(l.Status.Evidence, hasFailed) || l.hasIncidentOf(version)
 }
 
 // retryWait returns the wait of a policy while this linked one repeats a failed canary or trial of a release. The retry has removed the failure

@@ -52,8 +52,8 @@ func Peers(m capi.Machine, cluster []capi.Machine) []capi.Machine {
 // itself does not count, since its refresh may be the repair. replicas is the size that the control plane should have, or nil.
 func Check(m capi.Machine, peers []capi.Machine, replicas *int32) Wait {
 	for _, peer := range peers {
-		// A machine that a node group has selected goes before the request of a user.
-		if mayBeRefreshing(peer) || isSelected(peer) && !isSelected(m) {
+		goesFirst := isSelected(peer) && !isSelected(m) // The request of a node group goes before that on a Machine.
+		if goesFirst || mayBeRefreshing(peer) {
 			return Wait{OtherTurn, "control plane machine " + peer.Name + " is being upgraded"}
 		}
 	}

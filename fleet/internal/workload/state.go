@@ -308,7 +308,7 @@ func (w *ClusterState) Health() capi.Verdict {
 		worst = capi.Verdict{Status: capi.False, Message: why}
 	}
 	for _, o := range w.Owners {
-		worst = worse(worst, w.groupHealth(o))
+		worst = worse(worst, groupHealth(o, w.Machines))
 	}
 	for _, m := range w.Machines {
 		worst = worse(worst, m.Health())
@@ -320,13 +320,13 @@ func (w *ClusterState) Health() capi.Verdict {
 }
 
 // groupHealth adds the first unhealthy node to the count of a control plane that lacks ready replicas.
-func (w *ClusterState) groupHealth(g NodeGroup) capi.Verdict {
+func groupHealth(g NodeGroup, machines []capi.Machine) capi.Verdict {
 	health := g.Health
 	if !g.ControlPlane || health.Status != capi.False {
 		return health
 	}
-	for _, m := range w.MachinesOf(g) {
-		if own := m.Health(); m.NodeName != "" && !m.Deleting && !own.Good() {
+	for _, m := range machines {
+		if own := m.Health(); m.ControlPlane && m.NodeName != "" && !m.Deleting && !own.Good() {
 			health.Message += ": " + own.Message
 			break
 		}

@@ -140,7 +140,7 @@ func withAgentHint(engineError string, plan protocol.Plan) string {
 // refusesAttempt reports whether the engine waits for its version guard or for the other members of a control plane, so that no attempt
 // is due.
 func refusesAttempt(text string, role fleetv1.OwnerRole) bool {
-	w, _ := protocol.ParseWaiting(text) // an unreadable one has no reason
+	w, _ := protocol.ParseWaiting(text)   // an unreadable one has no reason
 	if role == fleetv1.RoleControlPlane { // It has no other machine that could continue meanwhile.
 		return w.Reason != ""
 	}
