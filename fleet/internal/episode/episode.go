@@ -181,9 +181,9 @@ func (o observer) works(wc *fleetv1.WorkloadCluster, e *fleetv1.Episode) bool {
 		worksHalfway := hasStopped && hasRecovered
 		return last.Status.Phase == fleetv1.UpgradeSucceeded || worksHalfway
 	}
-	// After a verdict against the release, no check observes the cluster any more.
+	// After a verdict against the release, no check observes the cluster until its next upgrade.
 	hasVerdict := slices.ContainsFunc(o.incidents, func(x release.Incident) bool { return x.Upgrade == last.Name && x.State == release.IncidentFailed })
-	return !hasVerdict || wc.Status.Verified.WentBack() || o.healthDecides(wc)
+	return !hasVerdict || wc.Status.Verified.WentBack() || o.healthDecides(wc) || o.passesItsChecks(wc)
 }
 
 // healthDecides reports whether a cluster has had incidents, and its machines were the cause of each. No check then has to pass.
