@@ -169,7 +169,7 @@ func (h *history) usableRelease(p *fleetv1.RolloutPolicySpec, c clusterView) (ta
 		if listed.Values != nil {
 			candidate.Values = *listed.Values
 		}
-		if version == "" || isBlocked(listed, candidate.Values) || !mayReach(p.Target, current, version) {
+		if version == "" || h.lostBlocks[version] || isBlocked(listed, candidate.Values) || !mayReach(p.Target, current, version) {
 			continue
 		}
 		if !found || CompareVersions(version, target.Version) > 0 {

@@ -114,7 +114,24 @@ func (e *Env) Obstacle(managementCluster, name string, target fleetv1.Target) st
 			return g.object.GetName() + " " + problem
 		}
 	}
-	return cmp.Or(c.variableObstacle(target), c.imageObstacle(target), c.gitObstacle())
+	return cmp.Or(c.variableObstacle(target), c.imageObstacle(target), c.templateObstacle(target), c.gitObstacle())
+}
+
+// templateObstacle finds a pool that was added with a template of its own, which one template for all workers would replace.
+func (c clusterView) templateObstacle(t fleetv1.Target) string {
+	if t.ClusterAPI == nil || t.ClusterAPI.Templates.Workers == "" || specVersion(c.object) != "" {
+		return ""
+	}
+	pools := slices.DeleteFunc(slices.Clone(c.groups), func(g *group) bool { return g.object.GetKind() != "MachineDeployment" || g.excluded() })
+	for _, g := range pools {
+		isOlder := func(other *group) bool {
+			return other.object.GetCreationTimestamp().Time.Before(g.object.GetCreationTimestamp().Time) && other.template() != g.template()
+		}
+		if g.template() != c.wantedImage(g, t) && slices.ContainsFunc(pools, isOlder) {
+			return g.object.GetName() + " would lose its own template"
+		}
+	}
+	return ""
 }
 
 // isRKE2Rebuild reports whether two versions differ only in their build of RKE2.

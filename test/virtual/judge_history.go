@@ -32,6 +32,8 @@ type history struct {
 	// checks has the latest result of each in an upgrade, and failing those whose latest result in a cluster is a failure.
 	checks  map[checkKey]fleetv1.CheckResult
 	failing map[clusterCheck]bool
+	// lostBlocks are the versions that a deleted catalog has blocked, and about which no later one has decided.
+	lostBlocks map[string]bool
 	// listedAt is when a catalog first had each version, and voided are the Approvals that an edit has voided.
 	listedAt map[string]time.Time
 	voided   map[types.UID]bool
@@ -92,6 +94,7 @@ func newHistory(e *Env) *history {
 		checks:      map[checkKey]fleetv1.CheckResult{},
 		failing:     map[clusterCheck]bool{},
 		listedAt:    map[string]time.Time{},
+		lostBlocks:  map[string]bool{},
 		voided:      map[types.UID]bool{},
 		copies:      map[types.UID]bool{},
 		replacedFor: map[string]fleetv1.Target{},
@@ -120,6 +123,7 @@ func (h *history) fork(e *Env) *history {
 		checks:      maps.Clone(h.checks),
 		failing:     maps.Clone(h.failing),
 		listedAt:    maps.Clone(h.listedAt),
+		lostBlocks:  maps.Clone(h.lostBlocks),
 		voided:      maps.Clone(h.voided),
 		copies:      maps.Clone(h.copies),
 		replacedFor: maps.Clone(h.replacedFor),
@@ -143,6 +147,11 @@ func (h *history) observe(before, after client.Object) {
 		h.observeMachine(o)
 		h.observeSoaks(cmp.Or(o.GetLabels()[clusterNameLabel], o.GetName()))
 	}
+	if deleted, is := before.(*fleetv1.VersionCatalog); is && after == nil {
+		for _, v := range deleted.Spec.Versions {
+			h.lostBlocks[v.Version] = h.lostBlocks[v.Version] || v.Blocked
+		}
+	}
 	switch o := after.(type) {
 	case *fleetv1.Freeze:
 		h.observeEdit(before, o)
@@ -150,6 +159,9 @@ func (h *history) observe(before, after client.Object) {
 		h.observeEdit(before, o)
 		for _, v := range o.Spec.Versions {
 			h.listedAt[v.Version] = earlier(h.listedAt[v.Version], h.env.Clock.Now())
+			if v.Blocked || v.Accepted {
+				delete(h.lostBlocks, v.Version)
+			}
 		}
 	case *fleetv1.RolloutPolicy:
 		h.observeEdit(before, o)

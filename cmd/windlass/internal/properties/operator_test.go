@@ -193,11 +193,11 @@ func (f *randomFleet) commitInterveningVersions() {
 // releaseHolds runs the commands that status lists for holds.
 func (f *randomFleet) releaseHolds() {
 	for _, item := range f.required() {
-		if item.Hold != nil {
-			f.runCommand(item.Steps[len(item.Steps)-1].Command("", ""))
-		}
-		for _, step := range item.Steps[len(item.Steps)-len(item.CausedHolds):] {
-			f.runCommand(step.Command("", ""))
+		hasHolds := item.Hold != nil || len(item.CausedHolds) > 0
+		for _, step := range item.Steps {
+			if hasHolds && step.Verb == "cleanup" {
+				f.runCommand(step.Command("", ""))
+			}
 		}
 	}
 }

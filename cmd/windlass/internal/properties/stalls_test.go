@@ -238,7 +238,7 @@ func (f *randomFleet) isStuck(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 		return false
 	}
 	if cu.Status.Phase == fleetv1.UpgradeFailed {
-		return true
+		return f.stops.catalog.blockedAt[ro.Spec.Target.Version].IsZero()
 	}
 	isAwaited := func(other *fleetv1.ClusterUpgrade) bool {
 		return other.UID != cu.UID && other.Spec.Canary && other.Status.Phase != fleetv1.UpgradeSucceeded
