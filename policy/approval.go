@@ -20,13 +20,14 @@ const artifactsNamed = 3
 // checked before each start, so an expired approval or a changed plan blocks the next cluster. gate has the number of approvals.
 func (s *rolloutSnapshot) approvals(w *wave, gate *Wave) (given []string, why *Waiting) {
 	needed := gate.ApprovalsNeeded()
-	if needed <= 0 {
+	if needed <= 0 && !s.hasKeptRejection() {
 		return nil, nil
 	}
 	var rejected *Approval
 	latest := s.latestApprovals(w.Name, s.decisionTime)
 	for i := range latest {
 		switch a := &latest[i]; {
+		case needed <= 0 && !a.Kept:
 		case !a.Rejected:
 			given = append(given, a.By)
 		case rejected == nil:
@@ -161,13 +162,12 @@ func (f *Fleet) Requested(by string) bool {
 
 func (f *Fleet) requesterMissing() bool { return f.RequestedBy == "" && !f.RequesterOptional }
 
-// latestApprovals returns each author's newest approval or rejection for this wave and digest, sorted by author. An approval
-// must be verified and must not come from a requester. A rejection counts regardless, so that the check fails closed. If the
-// newest entry has expired, it is dropped and no older one takes its place.
+// latestApprovals returns each author's newest approval or rejection that counts for a wave, sorted by author. If the newest entry
+// has ended, it is dropped and no older one takes its place.
 func (f *Fleet) latestApprovals(wave string, m *decisionTime) []Approval {
 	var all []Approval
 	for _, a := range f.Approvals {
-		if a.Wave == wave && a.Digest == f.Digest && (a.Rejected || a.Verified && a.By != "" && !f.Requested(a.By)) {
+		if a.Wave == wave && f.accepts(&a) {
 			all = append(all, a)
 		}
 	}
@@ -178,6 +178,46 @@ func (f *Fleet) latestApprovals(wave string, m *decisionTime) []Approval {
 	all = slices.CompactFunc(all, func(x, y Approval) bool { return x.By == y.By })
 	return slices.DeleteFunc(all, func(a Approval) bool {
 		m.recheckAt(a.ExpiresAt)
-		return !a.ExpiresAt.IsZero() && !m.now.Before(a.ExpiresAt) || !a.Rejected && f.requesterMissing()
+		switch {
+		case !a.ExpiresAt.IsZero() && !m.now.Before(a.ExpiresAt):
+			return true
+		case a.Rejected:
+			return f.isWithdrawn(&a)
+		}
+		return f.requesterMissing()
 	})
+}
+
+// accepts reports whether an Approval applies to the plan. An approval must be verified, and must not come from a requester. A
+// rejection counts regardless, so that the check fails closed.
+func (f *Fleet) accepts(a *Approval) bool {
+	if a.Rejected {
+		return a.Kept || a.Digest == f.Digest
+	}
+	return a.Digest == f.Digest && a.Verified && a.By != "" && !f.Requested(a.By)
+}
+
+// isWithdrawn reports whether the author of a rejection has approved its wave since. That approval need not count itself: its plan may
+// have changed again, or its author may have become a requester by correcting the policy.
+func (f *Fleet) isWithdrawn(rejection *Approval) bool {
+	return slices.ContainsFunc(f.Approvals, func(a Approval) bool {
+		return !a.Rejected && a.Verified && a.By == rejection.By && a.Wave == rejection.Wave && a.At.After(rejection.At)
+	})
+}
+
+// keptRejections returns the names of the rejections that have counted, and that still block a wave.
+func (f *Fleet) keptRejections(wave string, m *decisionTime) (names []string) {
+	if !f.hasKeptRejection() {
+		return nil
+	}
+	for _, a := range f.latestApprovals(wave, m) {
+		if a.Kept {
+			names = append(names, a.Name)
+		}
+	}
+	return names
+}
+
+func (f *Fleet) hasKeptRejection() bool {
+	return slices.ContainsFunc(f.Approvals, func(a Approval) bool { return a.Kept })
 }

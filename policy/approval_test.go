@@ -35,6 +35,7 @@ func rejects(a *policy.Approval)     { a.Rejected, a.Reason = true, "the databas
 func unverified(a *policy.Approval)  { a.Verified = false }
 func ofOtherPlan(a *policy.Approval) { a.Digest = "d0" }
 func ofOtherWave(a *policy.Approval) { a.Wave = "w2" }
+func kept(a *policy.Approval)        { a.Kept = true }
 func expires(hours int) func(*policy.Approval) {
 	return func(a *policy.Approval) { a.ExpiresAt = noon.Add(time.Duration(hours) * time.Hour) }
 }
@@ -96,6 +97,44 @@ func TestApprovalsAreCountedBeforeEveryStart(t *testing.T) {
 				t.Errorf("waiting is %+v, of the wave %+v", d.Waiting, d.Waves[1].Waiting)
 			}
 			checkStable(t, f, noon)
+		})
+	}
+}
+
+func TestWhatARejectionOutlasts(t *testing.T) {
+	no := approval("bob", 2, rejects, ofOtherPlan, kept)
+	for name, tc := range map[string]struct {
+		needed    int
+		approvals []policy.Approval
+		blocks    bool
+	}{
+		"another digest":                        {1, []policy.Approval{no}, true},
+		"the removal of approval":               {0, []policy.Approval{no}, true},
+		"an older approval of its author":       {1, []policy.Approval{no, approval("bob", 3)}, true},
+		"an approval of another wave":           {1, []policy.Approval{no, approval("bob", 1, ofOtherWave)}, true},
+		"an unverified approval":                {1, []policy.Approval{no, approval("bob", 1, unverified)}, true},
+		"a newer rejection that never counted":  {1, []policy.Approval{no, approval("bob", 1, rejects, ofOtherPlan)}, true},
+		"not an approval of any plan":           {1, []policy.Approval{no, approval("bob", 1, ofOtherPlan)}, false},
+		"not an approval without a gate":        {0, []policy.Approval{no, approval("bob", 1)}, false},
+		"not the approval of a requester":       {1, []policy.Approval{approval("carol", 2, rejects, kept), approval("carol", 1)}, false},
+		"not its expiry":                        {1, []policy.Approval{approval("bob", 2, rejects, ofOtherPlan, kept, expires(0))}, false},
+		"one that had lapsed stays lapsed":      {1, []policy.Approval{approval("bob", 2, rejects, ofOtherPlan)}, false},
+		"one of a wave without a gate is inert": {0, []policy.Approval{approval("bob", 2, rejects), approval("dave", 2, rejects, ofOtherWave, kept)}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := build(fleet(1, 1), sets(done), approvals(append(tc.approvals, approval("alice", 1))...))
+			f.Waves[1].Approvals = tc.needed
+			type result struct {
+				Intents    string
+				Rejections []string
+			}
+			want, d := result{Intents: "c1=Run"}, policy.Decide(f, noon)
+			if tc.blocks {
+				want = result{Rejections: []string{"bob"}}
+			}
+			if diff := cmp.Diff(want, result{outcomeOf(d).Intents, d.Waves[1].Rejections}); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
 		})
 	}
 }

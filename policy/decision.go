@@ -85,6 +85,8 @@ type WaveState struct {
 	// Approvals and Approved count the required and the valid approvals. ApprovedBy lists the approvers.
 	Approvals, Approved int
 	ApprovedBy          []string
+	// Rejections are the names of the Approvals that block the wave. The caller stores them, and marks them as Kept from then on.
+	Rejections []string
 	// SoakClock must be stored by the caller. SoakUntil is when the soak ends if all clusters stay healthy. It is zero unless a
 	// soak is running.
 	SoakClock Clock

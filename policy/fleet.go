@@ -150,6 +150,8 @@ type Approval struct {
 	// Rejected means that the author rejects the wave for the given Reason.
 	Rejected bool
 	Reason   string
+	// Kept marks a rejection that has already counted. It keeps counting with another digest, and in a wave that needs no approval.
+	Kept bool
 	// At is the creation time. ExpiresAt is zero if the Approval does not expire.
 	At, ExpiresAt time.Time
 	// Verified means that the API server has checked that By created the Approval.

@@ -274,6 +274,7 @@ func (s *rolloutSnapshot) waveState(i int, phase Phase) WaveState {
 	}
 	state.ApprovedBy, _ = s.approvals(w, gate)
 	state.Approved = len(state.ApprovedBy)
+	state.Rejections = s.keptRejections(w.Name, s.decisionTime)
 	if i < s.current {
 		state.SoakClock, state.SoakUntil, state.Soaking = w.soak.clock, w.soak.until, !w.soak.over
 	}

@@ -50,10 +50,10 @@ func TestTheStatusReportsWhetherAnApprovalCounts(t *testing.T) {
 			func(p *parts) { p.ro.Status = fleetv1.RolloutStatus{} }, "False DigestChanged: Rollout k8s has no plan yet",
 		},
 		"another plan":     {func(p *parts) { p.a.Spec.PlanDigest = "d0" }, "False DigestChanged: the plan is d1 now"},
-		"by the requester": {func(p *parts) { p.p.Spec.Change.RequestedBy = "jane" }, "False RequestedBySelf: jane has requested this change (change.requestedBy of the policy)"},
+		"by the requester": {func(p *parts) { p.p.Spec.Change.RequestedBy = "jane" }, "False RequestedBySelf: jane has requested this change, so another user must approve it"},
 		"by an earlier requester": {
 			func(p *parts) { p.ro.Status.RequestedBy = []string{"jane", "joe"} },
-			"False RequestedBySelf: jane has requested this change (change.requestedBy of the policy)",
+			"False RequestedBySelf: jane has requested this change, so another user must approve it",
 		},
 		"the requester is unknown": {
 			func(p *parts) { p.p.Spec.Change = nil },

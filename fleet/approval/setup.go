@@ -47,12 +47,13 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		Complete(watchdog.Track("approval", r))
 }
 
-// planChanged reports whether a Rollout has another plan than before, or other waves that need approvals.
+// planChanged reports whether a Rollout has another plan than before, or other requesters, rejections or waves that need approvals.
 func planChanged(before, after *fleetv1.Rollout) bool {
 	b, a := &before.Status, &after.Status
 	return b.Digest != a.Digest || b.Settings != a.Settings || (b.Plan == nil) != (a.Plan == nil) ||
+		!slices.Equal(b.RequestedBy, a.RequestedBy) ||
 		!slices.EqualFunc(b.Waves, a.Waves, func(x, y fleetv1.WaveStatus) bool {
-			return x.Name == y.Name && (x.Approvals == nil) == (y.Approvals == nil)
+			return x.Name == y.Name && (x.Approvals == nil) == (y.Approvals == nil) && slices.Equal(x.Rejections, y.Rejections)
 		})
 }
 

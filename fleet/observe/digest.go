@@ -22,17 +22,27 @@ func ApprovalDigest(h Hub, f policy.Fleet) (digest string, covered plan.Settings
 		return "", plan.Settings{}
 	}
 	covered = Settings(h, f)
-	approved := slices.ContainsFunc(f.Approvals, func(a policy.Approval) bool {
-		return !a.Rejected && a.Digest == h.Rollout.Status.Digest && !f.Requested(a.By)
-	})
 	if stored, err := plan.ParseSettings(h.Rollout.Status.Settings); err == nil {
 		stored = stored.WithFullHashes(covered)
-		covered = plan.Covered(stored, covered, approved)
+		covered = plan.Covered(stored, covered, approvalInputs{h, f}.isApproved())
 		if digest := h.Rollout.Status.Digest; plan.IsFormat1Digest(digest) && !plan.Widens(stored, covered) && !plan.Widens(covered, stored) {
 			return digest, covered // Existing Approvals reference this digest.
 		}
 	}
 	return plan.Digest(string(h.Rollout.UID), h.Rollout.Status.Plan.Hash, covered), covered
+}
+
+// approvalInputs are the objects from which the requesters and the digest of a rollout follow.
+type approvalInputs struct {
+	Hub
+	fleet policy.Fleet
+}
+
+// isApproved reports whether a user has approved a wave for the stored digest.
+func (h approvalInputs) isApproved() bool {
+	return slices.ContainsFunc(h.fleet.Approvals, func(a policy.Approval) bool {
+		return !a.Rejected && a.Digest == h.Rollout.Status.Digest && !h.fleet.Requested(a.By)
+	})
 }
 
 // Settings returns the current settings of a rollout. Those for which edits apply immediately come from the policy, and
@@ -47,6 +57,9 @@ func Settings(h Hub, f policy.Fleet) plan.Settings {
 	s.ByCluster = slices.Sorted(slices.Values(spec.CalendarsByCluster))
 	s.PatchedBy = spec.PatchedBy
 	s.Calendars, s.Checks = calendarSettings(h, f), checkSettings(h)
+	if inherited, _ := (approvalInputs{h, f}).inheritedCalendars(); inherited != nil {
+		s.CalendarChanges, s.LastCalendarChange = int(inherited.Changes), inherited.LastChange
+	}
 	if f.Trials.Enabled && !f.HasCanaries && !value(h.Rollout.Status.Plan).Migrated {
 		s.Trials = &plan.TrialSettings{Soak: f.Expedite.Shorten(f.Trials.Soak), Approvals: f.Trials.Approvals}
 	}

@@ -109,26 +109,25 @@ func Fleet(h Hub) policy.Fleet {
 		Method:     Method(ro.Spec.Target.ClusterAPI),
 		Committed:  ro.Status.Plan != nil,
 		PlanReason: h.PlanReason, PlanMessage: h.PlanMessage,
-		Paused:          h.Policy != nil && h.Policy.Spec.Paused,
-		Recovers:        h.Policy.RecoversAutomatically(),
-		Cancelled:       !ro.DeletionTimestamp.IsZero() || h.Policy == nil,
-		Superseded:      h.Superseded,
-		Blocked:         state.Block(record.Target),
-		CatalogHold:     state.Hold(record),
-		ResumedAt:       fleetv1.Instant(ro.Status.ResumedAt),
-		Members:         b.members(),
-		OtherActive:     b.otherActive,
-		BesideActive:    b.otherStepsActive + b.linkedActive(),
-		Proven:          Proven(ro.Status.Proven),
-		OnMovedHalt:     ro.Spec.Target.OnMoved != fleetv1.OnMovedContinue,
-		Waves:           b.waves(),
-		Limits:          b.limits(),
-		Freezes:         b.freezes(),
-		Approvals:       b.approvals(),
-		LastWaiting:     lastWaiting(ro),
-		RequestedBefore: requesters(h),
-		Unreachable:     policy.Unreachable{Grace: fleetv1.DefaultUnreachableGrace, MaxUnknown: -1},
-		Expedite:        h.expedite(),
+		Paused:       h.Policy != nil && h.Policy.Spec.Paused,
+		Recovers:     h.Policy.RecoversAutomatically(),
+		Cancelled:    !ro.DeletionTimestamp.IsZero() || h.Policy == nil,
+		Superseded:   h.Superseded,
+		Blocked:      state.Block(record.Target),
+		CatalogHold:  state.Hold(record),
+		ResumedAt:    fleetv1.Instant(ro.Status.ResumedAt),
+		Members:      b.members(),
+		OtherActive:  b.otherActive,
+		BesideActive: b.otherStepsActive + b.linkedActive(),
+		Proven:       Proven(ro.Status.Proven),
+		OnMovedHalt:  ro.Spec.Target.OnMoved != fleetv1.OnMovedContinue,
+		Waves:        b.waves(),
+		Limits:       b.limits(),
+		Freezes:      b.freezes(),
+		Approvals:    b.approvals(),
+		LastWaiting:  lastWaiting(ro),
+		Unreachable:  policy.Unreachable{Grace: fleetv1.DefaultUnreachableGrace, MaxUnknown: -1},
+		Expedite:     h.expedite(),
 
 		OthersAwaitCatchUp: b.othersAwaitCatchUp(),
 		CatchUpFor:         fleetv1.DefaultCatchUpUntil,
@@ -155,6 +154,7 @@ func Fleet(h Hub) policy.Fleet {
 	f.ChannelKnownUntil = channel.KnownUntil
 	f.Caveat = h.caveat(state, record.Target)
 	f.Ended = ro.Status.EndedAt != nil
+	f.RequestedBefore = approvalInputs{h, f}.requesters()
 	f.Digest, _ = ApprovalDigest(h, f)
 	f.RequesterOptional = plan.IsFormat1Digest(f.Digest)
 	return f
@@ -174,23 +174,6 @@ func applySettings(f *policy.Fleet, s *fleetv1.RolloutPolicySpec) {
 	if s.CatchUp != nil {
 		setIfGiven(&f.CatchUpFor, s.CatchUp.Until)
 	}
-}
-
-// requesters returns every user who requested the rollout's target, including in earlier rollouts of its policy. An
-// edit by another user therefore does not allow them to approve.
-func requesters(h Hub) []string {
-	all := slices.Clone(h.Rollout.Status.RequestedBy)
-	for _, ro := range h.Rollouts {
-		if !h.Siblings[ro.UID] || !sameExceptValues(ro.Spec.Target, h.Rollout.Spec.Target) {
-			continue
-		}
-		for _, by := range ro.Status.RequestedBy {
-			if !slices.Contains(all, by) {
-				all = append(all, by)
-			}
-		}
-	}
-	return all
 }
 
 // lastWaiting converts status.waiting of a Rollout.

@@ -92,6 +92,7 @@ func (b *builder) approvals() []policy.Approval {
 		list = append(list, policy.Approval{
 			Name: a.Name, By: s.By, Wave: s.Wave, Digest: s.PlanDigest, Rejected: s.Decision != fleetv1.DecisionApproved,
 			Reason: s.Reason, At: a.CreationTimestamp.Time, ExpiresAt: floor(s.ExpiresAt),
+			Kept:     b.hub.Rollout.Status.KeepsRejection(a),
 			Verified: b.hub.AuthorsVerified != nil && b.hub.AuthorsVerified(a),
 		})
 	}

@@ -33,6 +33,7 @@ func setSummary(r *fleetv1.RolloutRecordSpec, h observe.Hub, s fleetv1.RolloutSt
 		r.Actions = append([]fleetv1.RecordedAction{*restart}, r.Actions...)
 	}
 	r.CheckHistory, r.Caveat = s.CheckHistory, s.Caveat
+	r.LoweredApprovals = s.LoweredApprovals
 	r.Done, r.Failed, r.Deferred = s.Done, s.Failed, s.Deferred
 	r.CreatedAt, r.StartedAt, r.EndedAt = fleetv1.WholeSeconds(ro.CreationTimestamp.Time), s.StartedAt, s.EndedAt
 	if c := meta.FindStatusCondition(s.Conditions, fleetv1.ReadyCondition); c != nil {

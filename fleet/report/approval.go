@@ -65,7 +65,7 @@ func Approval(a *fleetv1.Approval, g Gate, now time.Time) (s fleetv1.ApprovalSta
 // note explains an Approval that counts, if its effect is not obvious.
 func (g *Gate) note(a *fleetv1.Approval) string {
 	switch {
-	case g.Rollout.Status.Plan != nil && !g.isNeeded(a):
+	case g.Rollout.Status.Plan != nil && !g.isNeeded(a) && !g.Rollout.Status.KeepsRejection(a):
 		return fmt.Sprintf("wave %s needs no approval", a.Spec.Wave)
 	case a.Spec.Decision != fleetv1.DecisionApproved:
 		return fmt.Sprintf("no cluster of wave %s starts while this rejection exists", a.Spec.Wave)
@@ -87,19 +87,27 @@ func (g *Gate) refusal(a *fleetv1.Approval, now time.Time) (reason, message stri
 	if reason, message := g.authorProblem(a); reason != "" {
 		return reason, message
 	}
-	if a.Spec.PlanDigest != g.Rollout.Status.Digest {
+	// A rejection that has ended is no longer kept, but it was not the edit that ended it.
+	if !g.isForPlan(a) && a.Spec.Decision == fleetv1.DecisionApproved {
 		return fleetv1.DigestChangedReason, g.digestChanged(a)
 	}
-	if newer := g.newer(a); newer != nil {
+	switch newer := g.newer(a); {
+	case newer != nil:
 		return fleetv1.ReplacedReason, newer.Name + " of the same author is newer"
-	}
-	if !g.ExpiresAt.IsZero() && !now.Before(g.ExpiresAt) {
+	case !g.ExpiresAt.IsZero() && !now.Before(g.ExpiresAt):
 		return fleetv1.ExpiredReason, "expired at " + formatTime(g.ExpiresAt)
+	case !g.isForPlan(a):
+		return fleetv1.DigestChangedReason, g.digestChanged(a)
 	}
 	if g.RequesterUnknown && g.isNeeded(a) && a.Spec.Decision == fleetv1.DecisionApproved {
 		return fleetv1.RequesterUnknownReason, "the policy does not name the requester of the change; set spec.change.requestedBy"
 	}
 	return "", ""
+}
+
+// isForPlan reports whether an Approval names the current digest, or is a rejection that outlasts edits.
+func (g *Gate) isForPlan(a *fleetv1.Approval) bool {
+	return a.Spec.PlanDigest == g.Rollout.Status.Digest || g.Rollout.Status.KeepsRejection(a)
 }
 
 // authorProblem returns why the author of an Approval may not approve. Anyone may reject.
@@ -109,7 +117,7 @@ func (g *Gate) authorProblem(a *fleetv1.Approval) (reason, message string) {
 	case why != "":
 		return fleetv1.AuthorUnverifiedReason, why
 	case g.isRequester(a.Spec.By):
-		return fleetv1.RequestedBySelfReason, a.Spec.By + " has requested this change (change.requestedBy of the policy)"
+		return fleetv1.RequestedBySelfReason, a.Spec.By + " has requested this change, so another user must approve it"
 	}
 	return "", ""
 }
@@ -156,15 +164,12 @@ func (g *Gate) widenedSettings() []string {
 	return plan.Wider(approved, now)
 }
 
-// newer returns a later Approval by the same author for the same wave and plan, or nil.
+// newer returns a later Approval by the same author that replaces one, or nil.
 func (g *Gate) newer(a *fleetv1.Approval) *fleetv1.Approval {
 	newest := a
 	for _, o := range g.Others {
-		same := o.Spec.By == a.Spec.By && o.Spec.Wave == a.Spec.Wave && o.Spec.PlanDigest == a.Spec.PlanDigest &&
-			o.Spec.Rollout == a.Spec.Rollout
-		authorProblem, _ := g.authorProblem(o)
-		known := len(o.Spec.Unknown) == 0 || o.Spec.Decision == fleetv1.DecisionRejected
-		if same && o.DeletionTimestamp.IsZero() && known && authorProblem == "" && takesPrecedence(o, newest) {
+		same := o.Spec.By == a.Spec.By && o.Spec.Wave == a.Spec.Wave && o.Spec.Rollout == a.Spec.Rollout
+		if same && o.DeletionTimestamp.IsZero() && g.replaces(o, a) && takesPrecedence(o, newest) {
 			newest = o
 		}
 	}
@@ -172,6 +177,17 @@ func (g *Gate) newer(a *fleetv1.Approval) *fleetv1.Approval {
 		return nil
 	}
 	return newest
+}
+
+// replaces reports whether a newer Approval takes the place of an older one. Any verified approval withdraws a rejection.
+func (g *Gate) replaces(newer, older *fleetv1.Approval) bool {
+	switch {
+	case newer.Spec.Decision == fleetv1.DecisionRejected:
+		return g.isForPlan(newer)
+	case len(newer.Spec.Unknown) > 0, g.Unverified(newer) != "":
+		return false
+	}
+	return older.Spec.Decision != fleetv1.DecisionApproved || g.isForPlan(newer)
 }
 
 // takesPrecedence orders the Approvals of one author: the newest first, and a rejection first if two were created in the

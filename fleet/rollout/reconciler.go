@@ -245,15 +245,15 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	return reconcile.Result{RequeueAfter: ratelimit.Soonest(resync.Until(r.Clock, next, now), predictAfter)}, err
 }
 
-// onlyDetailsChanged reports whether a status may be written later. Requesters and failed checks could not be derived again.
+// onlyDetailsChanged reports whether a status may be written later. Edits and failed checks could not be derived again.
 func onlyDetailsChanged(previous, current *fleetv1.RolloutStatus) bool {
-	return current.Phase == previous.Phase && current.Wave == previous.Wave && current.EndedAt == nil && slices.Equal(current.RequestedBy, previous.RequestedBy) &&
+	return current.Phase == previous.Phase && current.Wave == previous.Wave && current.EndedAt == nil && !recordsEdit(previous, current) &&
 		len(current.CheckHistory.Failures) == len(previous.CheckHistory.Failures)
 }
 
 // precedesStarts reports whether a status has to be stored before the starts that follow from it.
 func precedesStarts(previous, current *fleetv1.RolloutStatus) bool {
-	return report.Closes(*previous, *current) || evidenceChanged(previous, current)
+	return report.Closes(*previous, *current) || evidenceChanged(previous, current) || recordsEdit(previous, current)
 }
 
 // evidenceChanged reports whether an artifact has a new result, which is written before the starts that follow from it.
@@ -272,6 +272,8 @@ func (r *Reconciler) status(h observe.Hub, f policy.Fleet, d policy.Decision, no
 	if digest == "" {
 		return s
 	}
+	s.InheritedCalendars = observe.InheritedCalendars(h, f)
+	s.LoweredApprovals = loweredApprovals(h, covered, now)
 	if text := covered.Text(); len(text) <= fleetv1.MaxSettings {
 		s.Settings = text // If they do not fit, the next digest covers the settings that are current then.
 	}

@@ -35,6 +35,10 @@ type Settings struct {
 	PatchedBy []string `json:"patchedBy,omitempty"`
 	// Calendars lists the calendars that apply to the rollout, in any order. A calendar with several time zones appears once.
 	Calendars []CalendarSettings `json:"calendars,omitempty"`
+	// CalendarChanges counts how often a calendar has ceased to apply to a cluster of a minor upgrade, and LastCalendarChange describes
+	// the last time. Calendars does not show that while the calendar still applies to another cluster.
+	CalendarChanges    int    `json:"calendarChanges,omitempty"`
+	LastCalendarChange string `json:"lastCalendarChange,omitempty"`
 	// MaxUnknown mirrors policy.Unreachable.MaxUnknown. A negative value means the MaxConcurrency of the wave.
 	MaxUnknown int `json:"maxUnknown,omitempty"`
 	// Grace mirrors policy.Unreachable.Grace.

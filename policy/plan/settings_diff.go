@@ -119,6 +119,8 @@ func (d *settingsDiff) calendars() {
 	}
 	d.addIf(unspecified(d.previous) || unspecified(d.current), "neither calendars nor anyTime is set")
 	d.addIf(!slices.Equal(d.previous.PatchedBy, d.current.PatchedBy), "patchedBy was changed")
+	isChanged := d.previous.CalendarChanges != d.current.CalendarChanges || d.previous.LastCalendarChange != d.current.LastCalendarChange
+	d.addIf(isChanged, "%s", d.current.LastCalendarChange)
 	if len(d.previous.ByCluster) > 0 { // Either change opens clusters that had no calendar.
 		d.addIf(len(d.current.ByCluster) == 0, "calendarsByCluster was removed")
 		for _, name := range d.current.ByCluster {

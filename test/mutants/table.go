@@ -22,6 +22,10 @@ var mutants = []mutant{
 		file: "policy/approval.go", old: "case len(given) < needed:", new: "case false:",
 	},
 	{
+		name: "rejection", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/rejection",
+		file: "policy/approval.go", old: "return a.Kept || a.Digest == f.Digest", new: "return a.Digest == f.Digest",
+	},
+	{
 		name: "freeze", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/freeze",
 		file: "fleet/observe/stops.go", old: "if f.All || len(f.Clusters) > 0 {", new: "if false {",
 	},

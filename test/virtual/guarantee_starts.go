@@ -54,7 +54,7 @@ func (h *history) judgeStart(holder claim, isProposal bool) {
 	}
 }
 
-// VoidApprovals tells the judge that the test has made an edit after which the existing Approvals do not count.
+// VoidApprovals tells the judge that the test has made an edit after which the existing approvals do not count. Rejections still do.
 func (j *Judge) VoidApprovals() {
 	for _, a := range List[*fleetv1.Approval](j.env) {
 		j.env.history.voided[a.UID] = true
@@ -70,14 +70,18 @@ func (h *history) lacksApprovals(u *seenUpgrade) string {
 		}
 	}
 	var given int32
+	rollback := h.rollouts[u.rollout].Spec.Rollback
+	// No edit ends a rejection, not even the removal of the gate.
+	wasGated := needed > 0 || waveOf(u.plannedWith, u.approvedAs).Approval != nil
 	for user, a := range h.newestApprovals(u) {
 		hasExpired := a.Spec.ExpiresAt != nil && a.Spec.ExpiresAt.Time.Before(h.env.Clock.Now())
 		isRequester := p.Change != nil && p.Change.RequestedBy == user
+		isAuthor := rollback != nil && rollback.By == user
 		switch {
-		case needed == 0, hasExpired, h.voided[a.UID]:
+		case !wasGated, hasExpired:
 		case a.Spec.Decision == fleetv1.DecisionRejected:
 			return user + " has rejected wave " + u.approvedAs
-		case !isRequester:
+		case !isRequester && !isAuthor && !h.voided[a.UID]:
 			given++
 		}
 	}

@@ -8,79 +8,128 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/objects"
-	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/plan"
-	"github.com/windlass-dev/windlass/policy/release"
 )
-
-// clustersShown is how many clusters of a wave are listed.
-const clustersShown = 20
 
 // Approve approves or rejects a wave for the current plan, and prints the clusters and settings that this covers. An empty
 // name selects the wave that is waiting for approval.
 func (p *Commands) Approve(ctx context.Context, decision fleetv1.Decision, rollout, name string) error {
-	ro, err := p.rollout(ctx, rollout)
+	candidates, err := review{commands: p}.candidates(ctx, rollout)
 	if err != nil {
 		return err
 	}
+	ro := candidates[0]
 	wave, err := waveToApprove(ro, name)
-	if err != nil {
-		return err
+	if err != nil && len(candidates) == 2 && cmp.Or(name, fleetv1.WaveRollback) == fleetv1.WaveRollback {
+		ro = candidates[1]
+		wave, err = waveToApprove(ro, name)
 	}
-	if decision == fleetv1.DecisionRejected && wave.Approvals == nil {
+	if err != nil {
+		return mentionRollbacks(err, candidates[1:])
+	}
+	if decision == fleetv1.DecisionRejected && wave.Approvals == nil && len(wave.Rejections) == 0 {
 		return fmt.Errorf("wave %s needs no approval, so a rejection would not stop it; use %s freeze --policy %s -n %s", wave.Name, p.Program,
 			ro.Spec.Policy.Name, p.Namespace)
 	}
-	return review{p, decision, ro, []*fleetv1.WaveStatus{wave}}.run(ctx)
+	return review{commands: p, decision: decision, rollout: ro, waves: []*fleetv1.WaveStatus{wave}}.run(ctx)
 }
 
-// ApproveWaves is Approve for several waves. Without names, it approves all that need an approval and can still start a cluster.
+// ApproveWaves is Approve for several waves. Without names, it approves all that need an approval and can still start a cluster. For a
+// policy, that includes its rollbacks.
 func (p *Commands) ApproveWaves(ctx context.Context, rollout string, names []string) error {
-	ro, err := p.rollout(ctx, rollout)
-	if err != nil {
+	candidates, err := review{commands: p}.candidates(ctx, rollout)
+	switch {
+	case err != nil:
 		return err
+	case len(names) == 1 && len(candidates) > 1:
+		return p.Approve(ctx, fleetv1.DecisionApproved, rollout, names[0])
+	case len(names) > 0:
+		candidates = candidates[:1]
+	}
+	// A digest identifies the one rollout that the user has reviewed.
+	isReviewed := func(ro *fleetv1.Rollout) bool { return strings.HasPrefix(ro.Status.Digest, p.Digest) }
+	if i := slices.IndexFunc(candidates, isReviewed); p.Digest != "" {
+		candidates = []*fleetv1.Rollout{candidates[max(i, 0)]}
+	}
+	reviewed := 0
+	for _, ro := range candidates {
+		r := review{commands: p, decision: fleetv1.DecisionApproved, rollout: ro, followsAnother: reviewed > 0}
+		if r.waves, err = r.wavesNamed(ctx, names); err != nil {
+			return err
+		}
+		if len(r.waves) == 0 {
+			continue
+		}
+		if err := r.run(ctx); err != nil {
+			return err
+		}
+		reviewed++
+	}
+	if ro := candidates[0]; reviewed == 0 {
+		return cmp.Or(checkPlanned(ro), fmt.Errorf("rollout %s has no wave that needs an approval and can still start a cluster", ro.Name))
+	}
+	return nil
+}
+
+// candidates returns the rollout that a name refers to. For the name of a policy, its rollbacks that lack an approval follow.
+func (r review) candidates(ctx context.Context, name string) ([]*fleetv1.Rollout, error) {
+	p := r.commands
+	current, err := p.rollout(ctx, name)
+	if err != nil || current.Name == name {
+		return []*fleetv1.Rollout{current}, err
+	}
+	all, err := objects.List[fleetv1.Rollout](ctx, p.Hub, client.InNamespace(p.Namespace))
+	all = slices.DeleteFunc(all, func(ro *fleetv1.Rollout) bool {
+		return !ro.IsRollback() || ro.Spec.Policy != current.Spec.Policy || ro.UID == current.UID || len(unapprovedWaves(ro)) == 0
+	})
+	return append([]*fleetv1.Rollout{current}, all...), err
+}
+
+// mentionRollbacks adds the rollbacks that the user may have meant to an error about the current rollout.
+func mentionRollbacks(err error, rollbacks []*fleetv1.Rollout) error {
+	var names []string
+	for _, ro := range rollbacks {
+		names = append(names, ro.Name+" ("+ro.Spec.Rollback.Cluster+")")
 	}
 	if len(names) == 0 {
-		upgrades, err := p.upgrades(ctx, ro)
+		return err
+	}
+	return fmt.Errorf("%w; these rollbacks need an approval: %s", err, policy.JoinNames(names))
+}
+
+// wavesNamed finds waves of the rollout. Without names, it returns all that need an approval and can still start a cluster.
+func (r review) wavesNamed(ctx context.Context, names []string) (waves []*fleetv1.WaveStatus, err error) {
+	ro := r.rollout
+	if len(names) == 0 {
+		upgrades, err := r.commands.upgrades(ctx, ro)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		names = append(unapprovedWaves(ro), wavesAwaitedInCatchUp(ro, upgrades)...)
 	}
-	var waves []*fleetv1.WaveStatus
 	for _, name := range names {
 		wave, err := waveToApprove(ro, name)
 		if err != nil && len(unapprovedWaves(ro)) > 1 {
-			return fmt.Errorf("%w; --all approves all that need it", err)
+			return nil, fmt.Errorf("%w; --all approves all that need it", err)
 		}
 		if err != nil {
-			return err
+			return nil, err
 		}
 		if !slices.Contains(waves, wave) {
 			waves = append(waves, wave)
 		}
 	}
-	if len(waves) == 0 {
-		return cmp.Or(checkPlanned(ro), fmt.Errorf("rollout %s has no wave that needs an approval and can still start a cluster", ro.Name))
-	}
-	return review{p, fleetv1.DecisionApproved, ro, waves}.run(ctx)
+	return waves, nil
 }
 
 // unapprovedWaves returns the names of the waves that lack an approval for a cluster that can still start, or be retried.
@@ -115,6 +164,10 @@ type review struct {
 	decision fleetv1.Decision
 	rollout  *fleetv1.Rollout
 	waves    []*fleetv1.WaveStatus
+	// followsAnother means that the command has already printed the review of another rollout.
+	followsAnother bool
+	// state is the namespace before the decision.
+	state *hubstate.State
 }
 
 // run shows the waves, and then creates an Approval for each. All have the same digest.
@@ -124,15 +177,18 @@ func (r review) run(ctx context.Context) error {
 	if err != nil || len(r.waves) == 0 {
 		return err
 	}
-	approvals, err := objects.List[fleetv1.Approval](ctx, p.Hub, client.InNamespace(p.Namespace))
-	if err != nil {
+	if r.state, err = hubstate.Read(ctx, p.Hub, hubstate.Scope{Namespace: p.Namespace, With: hubstate.Rollouts}); err != nil {
 		return err
 	}
-	approvals = slices.DeleteFunc(approvals, func(a *fleetv1.Approval) bool { return a.Spec.Rollout != ro.Name })
+	if r.followsAnother {
+		p.printf("")
+	}
 	for _, wave := range r.waves {
-		if err := p.showWave(ctx, ro, wave, approvalsOf(wave, approvals)); err != nil {
+		if err := p.showWave(ctx, ro, wave, r.approvalsOf(wave)); err != nil {
 			return err
 		}
+		r.showBypass(wave)
+		r.showRejections(wave)
 	}
 	if p.asText() && r.decision != fleetv1.DecisionRejected {
 		_, _ = io.WriteString(p.Out, minor.Text(minor.ReadRisks(ctx, p.Hub, []*fleetv1.Rollout{ro}, nil), p.HubFlags))
@@ -141,7 +197,7 @@ func (r review) run(ctx context.Context) error {
 		return err
 	}
 	p.printf("")
-	return r.submit(ctx, approvals)
+	return r.submit(ctx)
 }
 
 // withoutFinishedWaves drops the waves in which no cluster can still start, and says so. An approval that comes before the next release
@@ -177,14 +233,19 @@ func mayNeedApprovalOf(w *fleetv1.WaveStatus) func(*fleetv1.ClusterUpgrade) bool
 	}
 }
 
-func approvalsOf(wave *fleetv1.WaveStatus, all []*fleetv1.Approval) []*fleetv1.Approval {
-	return slices.DeleteFunc(slices.Clone(all), func(a *fleetv1.Approval) bool { return a.Spec.Wave != wave.Name })
+func (r review) approvalsOf(wave *fleetv1.WaveStatus) []*fleetv1.Approval {
+	return slices.DeleteFunc(slices.Clone(r.state.Approvals), func(a *fleetv1.Approval) bool {
+		return a.Spec.Rollout != r.rollout.Name || a.Spec.Wave != wave.Name
+	})
 }
 
-func (r review) submit(ctx context.Context, earlier []*fleetv1.Approval) error {
+func (r review) submit(ctx context.Context) error {
 	p, ro := r.commands, r.rollout
 	by, err := p.userName(ctx)
 	if err != nil {
+		return err
+	}
+	if err := r.refuseRequester(by); err != nil {
 		return err
 	}
 	does := "approve"
@@ -204,10 +265,10 @@ func (r review) submit(ctx context.Context, earlier []*fleetv1.Approval) error {
 			o.Name += "-" + strconv.Itoa(i+1)
 			p.printf("Wave %s:", wave.Name)
 		}
-		if i > 0 && p.Output == "yaml" {
+		if follows := i > 0 || r.followsAnother; follows && p.Output == "yaml" {
 			_, _ = io.WriteString(p.Out, "---\n")
 		}
-		result := func() (string, error) { return approvalResult(o, wave, approvalsOf(wave, earlier)) }
+		result := func() (string, error) { return r.result(o, wave) }
 		if _, err := p.submit(ctx, request{kind: "Approval", object: o, list: &fleetv1.ApprovalList{}, role: editor, result: result}); err != nil {
 			return err
 		}
@@ -239,6 +300,7 @@ func waveToApprove(ro *fleetv1.Rollout, name string) (*fleetv1.WaveStatus, error
 	for i := range ro.Status.Waves {
 		w := &ro.Status.Waves[i]
 		missing := w.Approvals != nil && w.Approvals.Given < w.Approvals.Needed && (w.CompletedAt == nil || catchingUp)
+		missing = missing || len(w.Rejections) > 0
 		if w.Name == name || name == "" && missing {
 			return w, nil
 		}
@@ -255,155 +317,4 @@ func waveToApprove(ro *fleetv1.Rollout, name string) (*fleetv1.WaveStatus, error
 	}
 	return nil, fmt.Errorf("no wave of rollout %s is waiting for approval; specify one: %s", ro.Name,
 		strings.Join(gated, ", "))
-}
-
-// approvalResult returns the outcome from the status of an Approval.
-func approvalResult(o *fleetv1.Approval, wave *fleetv1.WaveStatus, earlier []*fleetv1.Approval) (string, error) {
-	valid := meta.FindStatusCondition(o.Status.Conditions, fleetv1.ValidCondition)
-	switch {
-	case valid == nil:
-		return "", nil
-	case valid.Status != metav1.ConditionTrue:
-		return "", &RefusedError{fmt.Sprintf("%s is not valid: %s: %s", o.Name, valid.Reason, valid.Message)}
-	case o.Spec.Decision == fleetv1.DecisionRejected:
-		return fmt.Sprintf("Rejected by %s. No cluster of wave %s starts until you approve it or delete Approval %s.",
-			o.Spec.By, wave.Name, o.Name), nil
-	case wave.Approvals == nil:
-		return fmt.Sprintf("Approved by %s, although wave %s needs no approval.", o.Spec.By, wave.Name), nil
-	}
-	needed, given := int(wave.Approvals.Needed), int(wave.Approvals.Given)
-	if !slices.Contains(wave.Approvals.By, o.Spec.By) {
-		given++
-	}
-	text := fmt.Sprintf("Approved by %s: %d of %s.", o.Spec.By, min(given, needed), format.Plural(needed, "approval"))
-	for _, a := range earlier {
-		if a.Spec.Decision == fleetv1.DecisionRejected && a.Spec.By != o.Spec.By && a.Spec.PlanDigest == o.Spec.PlanDigest &&
-			!meta.IsStatusConditionFalse(a.Status.Conditions, fleetv1.ValidCondition) {
-			return fmt.Sprintf("%s No cluster starts until %s, who rejected the wave, approves it or deletes Approval %s.", text, a.Spec.By, a.Name), nil
-		}
-	}
-	if given < needed {
-		return text + " The wave needs more approvals.", nil
-	}
-	return text + " Its clusters start in order, inside their maintenance windows.", nil
-}
-
-// showWave prints the clusters and settings of a wave, and the changes since an earlier approval.
-func (p *Commands) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv1.WaveStatus, approvals []*fleetv1.Approval) error {
-	upgrades, err := p.upgrades(ctx, ro)
-	if err != nil {
-		return err
-	}
-	upgrades = slices.DeleteFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Wave != wave.Name })
-	target := images.DescribeTarget(observe.Text(ro.Spec.Target), ro.Spec.Target.Values)
-	if ro.IsRollback() {
-		target = "be " + ro.Spec.Rollback.Result()
-	} else if ro.Spec.Target.Version != "" {
-		target += ", minimum version " + ro.Spec.Target.Version
-	}
-	p.printf("Wave %s of rollout %s: %s to %s.", wave.Name, ro.Name, format.Plural(len(upgrades), "cluster"), target)
-	for _, cu := range upgrades[:min(len(upgrades), clustersShown)] {
-		p.item("%s%s", cu.Path(), phaseOrStart(cu, p.Now))
-	}
-	if more := len(upgrades) - clustersShown; more > 0 {
-		p.item("and %d more; %s status %s -n %s lists all", more, p.Program, ro.Spec.Policy.Name, p.Namespace)
-	}
-	if !ro.IsRollback() {
-		p.showValues(ro.Spec.Target, upgrades)
-	}
-	p.printf("Settings: %s.", settings(ro, wave))
-	if ro.Status.Caveat != "" {
-		p.printf("Warning: %s.", ro.Status.Caveat)
-	}
-	p.showOverrides(ro)
-	for _, e := range ro.Status.CheckHistory.Edits {
-		p.printf("At %s, check %s %s.", e.Time.UTC().Format("2006-01-02 15:04 MST"), e.Check, e.Message)
-	}
-	for _, a := range approvals {
-		if valid := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition); valid != nil && valid.Reason == fleetv1.DigestChangedReason {
-			p.printf("Since %s %s it, %s.", a.Spec.By, strings.ToLower(string(cmp.Or(a.Spec.Decision, fleetv1.DecisionApproved))), valid.Message)
-		}
-	}
-	return nil
-}
-
-// showValues prints the values that the clusters get, such as their node images.
-func (p *Commands) showValues(target fleetv1.Target, upgrades []*fleetv1.ClusterUpgrade) {
-	clusters := map[string]int{}
-	for _, cu := range upgrades {
-		if _, values := release.SplitArtifact(cu.Spec.Artifact); values != "" {
-			clusters[values]++
-		}
-	}
-	for _, values := range slices.Sorted(maps.Keys(clusters)) {
-		p.printf("Values for %s: %s", format.Plural(clusters[values], "cluster"), values)
-	}
-	if fixed := images.Label(target.WithValues(nil)); fixed != "" {
-		p.printf("Values in the policy: %s", fixed)
-	}
-}
-
-// showOverrides prints the checks that have not passed, and the actions with which the rollout has continued nevertheless.
-func (p *Commands) showOverrides(ro *fleetv1.Rollout) {
-	for _, f := range ro.Status.CheckHistory.Failures {
-		if !f.PassedLater {
-			p.printf("Warning: check %s at %s is %s for %s: %s.", f.Name, f.At, f.Result, cmp.Or(f.Cluster, "a wave"), format.Line(f.Message))
-		}
-	}
-	for _, a := range ro.Status.Actions {
-		if slices.Contains([]fleetv1.Verb{fleetv1.VerbPromote, fleetv1.VerbResume, fleetv1.VerbSkip}, a.Verb) {
-			p.printf("%s has requested %s: %s.", a.By, a.Verb, format.Line(a.Reason))
-		}
-	}
-}
-
-// phaseOrStart returns the phase of a cluster that has started, and otherwise its predicted start.
-func phaseOrStart(cu *fleetv1.ClusterUpgrade, now time.Time) string {
-	switch begins, urgent := cu.Spec.Predicted, cu.Spec.Urgent; {
-	case cu.Status.Phase != "" && cu.Status.Phase != fleetv1.UpgradePending:
-		return ": " + string(cu.Status.Phase)
-	case urgent != nil && now.Before(urgent.Until.Time):
-		return ": next (UpgradeNow)"
-	case begins == nil || begins.Window == "" && begins.StartAt == nil:
-		return ""
-	case begins.Window == "":
-		return ": expected " + begins.StartAt.UTC().Format("Mon 2006-01-02 15:04 MST")
-	default:
-		return ": expected " + begins.Window
-	}
-}
-
-// settings describes the wave settings and calendars that the digest covers.
-func settings(ro *fleetv1.Rollout, wave *fleetv1.WaveStatus) string {
-	terms := forecast.Terms{
-		Canary: wave.Canary, MaxConcurrency: int(wave.MaxConcurrency), MaxFailures: int(wave.MaxFailures),
-	}
-	if wave.Approvals != nil { // a management cluster may require more than the policy
-		terms.Approvals = int(wave.Approvals.Needed)
-	}
-	covered, err := plan.ParseSettings(ro.Status.Settings)
-	if err != nil { // they were too long to store
-		return terms.String()
-	}
-	for _, w := range covered.Waves {
-		if w.Name == wave.Name {
-			terms.MaxConcurrency, terms.MaxFailures = w.MaxConcurrency, w.MaxFailures
-			terms.Soak, terms.Deadline = format.Duration(w.Soak), format.Duration(w.Deadline)
-		}
-	}
-	var calendars []string
-	for _, c := range covered.Calendars {
-		calendars = append(calendars, c.Name)
-	}
-	parts := []string{terms.String()}
-	for _, c := range covered.Checks {
-		if (fleetv1.PolicyCheck{Waves: c.Waves}).AppliesTo(wave.Name) {
-			parts = append(parts, fmt.Sprintf("check %s at %s", c.Name, c.At))
-		}
-	}
-	text := strings.Join(parts, "; ")
-	if len(calendars) == 0 {
-		return text + "; at any time"
-	}
-	return text + "; calendars: " + strings.Join(calendars, ", ")
 }

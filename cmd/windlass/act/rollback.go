@@ -49,6 +49,7 @@ func (p rollbackCommand) rollBack(ctx context.Context, a Action) error {
 	if err != nil {
 		return err
 	}
+	p.warnOfApproval(state, wc, undo, by)
 	o := &fleetv1.RolloutAction{
 		ObjectMeta: p.meta(Command(a.Verb), undo.Rollout),
 		Spec: fleetv1.RolloutActionSpec{
@@ -148,7 +149,7 @@ func (p rollbackCommand) showWait(ro *fleetv1.Rollout) {
 	case policy.ReasonIs(w.Reason, policy.ForWindow), w.Reason == policy.ReasonWindowTooShort:
 		p.suggest("Start it outside its maintenance windows, which requires the ClusterRole "+emergency+":", bypass("calendar"))
 	case w.Reason == policy.ReasonAwaitingApproval:
-		p.suggest("Approve it with:", fmt.Sprintf(`%s approve %s -n %s --reason="…"`, p.Program, ro.Name, p.Namespace))
+		p.suggest("A user other than "+policy.JoinNames(ro.Status.RequestedBy)+" approves it with:", fmt.Sprintf(`%s approve %s -n %s --reason="…"`, p.Program, ro.Name, p.Namespace))
 	case w.Reason == policy.ReasonPaused:
 		p.suggestUnpausing(ro.Spec.Policy.Name)
 	}

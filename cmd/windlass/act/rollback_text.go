@@ -98,3 +98,28 @@ func replacedNodes(kubelets []fleetv1.VersionCount, undone string) string {
 	}
 	return fmt.Sprintf("That replaces %s.", format.Plural(n, "running Node"))
 }
+
+// warnOfApproval warns the author of a rollback who could otherwise approve it. In a team of two, nobody would be left.
+func (p rollbackCommand) warnOfApproval(state *hubstate.State, wc *fleetv1.WorkloadCluster, undo *fleetv1.RolloutRollback, by string) {
+	undone := observe.ByName(state.UpgradesOf(wc.Namespace, wc.Path()))[undo.Upgrade]
+	ro := state.Rollout(wc.Namespace, undo.Rollout)
+	if undone == nil || ro == nil {
+		return
+	}
+	of, mc := state.Policy(ro.Namespace, ro.Spec.Policy.Name), state.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster)
+	if of == nil || of.Spec.Change == nil || cmp.Or(of.Spec.Change.RequestedBy, by) == by {
+		return
+	}
+	hasMinimum := mc != nil && mc.Spec.MinApprovals > 0
+	if hasMinimum || needsApproval(&of.Spec, cmp.Or(undone.Spec.PolicyWave, undone.Spec.Wave)) {
+		p.printf("Warning: the rollback needs an approval, which neither you nor %s, who requested the policy, can give. If no third user "+
+			"can approve, let %[1]s request the rollback instead. One that already waits must be cancelled first.", of.Spec.Change.RequestedBy)
+	}
+}
+
+func needsApproval(s *fleetv1.RolloutPolicySpec, wave string) bool {
+	if wave == fleetv1.WaveCanaries {
+		return s.Canaries.Approval != nil
+	}
+	return slices.ContainsFunc(s.Waves, func(w fleetv1.Wave) bool { return w.Name == wave && w.Approval != nil })
+}

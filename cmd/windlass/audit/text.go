@@ -24,7 +24,7 @@ const indent = "  "
 func (r Report) Text(w io.Writer) error {
 	p := &page{}
 	p.head(r)
-	p.approvals(r.Approvals)
+	p.approvals(r.Approvals, r.LoweredApprovals)
 	p.actions(r.Actions)
 	p.freezes(r.Freezes)
 	p.checks(r.CheckHistory)
@@ -106,8 +106,8 @@ func outsideWindowSummary(clusters []fleetv1.RecordedCluster) string {
 	return "machines of " + format.Plural(n, "cluster") + " may have been upgraded outside a window: see below"
 }
 
-func (p *page) approvals(all []fleetv1.RecordedApproval) {
-	if len(all) > 0 {
+func (p *page) approvals(all []fleetv1.RecordedApproval, edits []fleetv1.LoweredApproval) {
+	if len(all)+len(edits) > 0 {
 		p.title("APPROVALS")
 	}
 	for _, a := range all {
@@ -121,6 +121,10 @@ func (p *page) approvals(all []fleetv1.RecordedApproval) {
 			text += "; not valid at the end of the rollout: " + cmp.Or(a.Valid, "not checked")
 		}
 		p.dated(a.At, text)
+	}
+	for _, e := range edits {
+		editor := cmp.Or(e.By, "a user whom the policy does not name")
+		p.dated(&e.Time, fmt.Sprintf("%s lowered the approvals of wave %s from %d to %d", editor, e.Wave, e.From, e.To))
 	}
 }
 

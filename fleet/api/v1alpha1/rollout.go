@@ -178,12 +178,21 @@ type RolloutStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=8192
 	Settings string `json:"settings,omitempty"`
-	// requestedBy lists each change.requestedBy that the policy has had. Approvals of these users do not count.
+	// requestedBy lists each change.requestedBy that the policy has had, the author of a rollback, and whoever has taken a calendar from
+	// a cluster of a minor upgrade by editing a patch policy. Approvals of these users do not count.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=20
 	// +kubebuilder:validation:items:MaxLength=256
 	RequestedBy []string `json:"requestedBy,omitempty"`
+	// loweredApprovals are the last edits after which a wave needs fewer approvals, the oldest first.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=25
+	LoweredApprovals []LoweredApproval `json:"loweredApprovals,omitempty"`
+	// inheritedCalendars is set for a policy with patchedBy.
+	// +optional
+	InheritedCalendars *InheritedCalendars `json:"inheritedCalendars,omitempty"`
 	// wave is the name of the current wave.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63

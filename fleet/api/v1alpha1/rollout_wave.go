@@ -66,6 +66,12 @@ type WaveStatus struct {
 	// approvals counts the required and the given approvals. It is absent if none is required.
 	// +optional
 	Approvals *WaveApprovals `json:"approvals,omitempty"`
+	// rejections are the names of up to 10 Approvals that block the wave. They keep doing so if the digest changes, or approval is removed.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=10
+	// +kubebuilder:validation:items:MaxLength=253
+	Rejections []string `json:"rejections,omitempty"`
 	// soak is set once the wave's soak has started.
 	// +optional
 	Soak *WaveSoak `json:"soak,omitempty"`

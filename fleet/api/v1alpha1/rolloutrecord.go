@@ -172,6 +172,11 @@ type RolloutRecordSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=22
 	Waves []WaveStatus `json:"waves,omitempty"`
+	// loweredApprovals are the last edits after which a wave needed fewer approvals, the oldest first.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=25
+	LoweredApprovals []LoweredApproval `json:"loweredApprovals,omitempty"`
 	// approvals are the Approvals of the rollout that existed when it ended, the oldest first; at most the last 100.
 	// +optional
 	// +listType=atomic

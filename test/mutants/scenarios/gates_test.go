@@ -58,6 +58,14 @@ const (
 
 func only(cluster string) string { return "clusters: {names: [mgmt/shop/" + cluster + "]}" }
 
+// decide approves or rejects the wave rest.
+func (f *fleet) decide(name string, decision fleetv1.Decision) {
+	ro := f.rollout("k8s")
+	f.Create(&fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.ApprovalSpec{
+		Rollout: ro.Name, Wave: "rest", PlanDigest: ro.Status.Digest, Decision: decision, By: f.User, Reason: "test",
+	}})
+}
+
 func TestApprovalsAndStops(t *testing.T) {
 	runGates(t, map[string]gate{
 		"approval": {
@@ -65,12 +73,17 @@ func TestApprovalsAndStops(t *testing.T) {
 			close: func(f *fleet) {
 				f.apply("k8s", "waves: [{name: rest, rest: true, approval: {count: 1}}]", "change: {requestedBy: author}")
 			},
-			open: func(f *fleet) {
-				ro := f.rollout("k8s")
-				f.Create(&fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Name: "yes"}, Spec: fleetv1.ApprovalSpec{
-					Rollout: ro.Name, Wave: "rest", PlanDigest: ro.Status.Digest, Decision: fleetv1.DecisionApproved, By: f.User, Reason: "test",
-				}})
+			open: func(f *fleet) { f.decide("yes", fleetv1.DecisionApproved) },
+		},
+		"rejection": {
+			clusters: kubeadm("canary", "held"),
+			close: func(f *fleet) {
+				f.apply("k8s", "waves: [{name: rest, rest: true, approval: {count: 1}}]", "change: {requestedBy: author}")
+				f.Run(time.Minute)
+				f.decide("no", fleetv1.DecisionRejected)
+				f.edit("k8s", func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = nil })
 			},
+			open: func(f *fleet) { f.decide("yes", fleetv1.DecisionApproved) },
 		},
 		"freeze": {
 			clusters: kubeadm("held"),

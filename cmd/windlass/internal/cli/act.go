@@ -177,7 +177,7 @@ func approveCommand(o *options) *cobra.Command {
 			return nil
 		},
 	}
-	command.Flags().BoolVar(&all, "all", false, "All waves that need an approval and can still start a cluster")
+	command.Flags().BoolVar(&all, "all", false, "All waves and rollbacks that need an approval and can still start a cluster")
 	digestFlag(command.Flags())
 	return withActionFlags(o, command, "canaries checked, no alerts", func(ctx context.Context, p *act.Commands, args []string) error {
 		if len(args) == 1 && !all {
@@ -190,8 +190,8 @@ func approveCommand(o *options) *cobra.Command {
 func rejectCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use: "reject <rollout or policy> [wave]", Short: "Reject a wave of a rollout",
-		Long: "No cluster of the wave starts until you approve it. Clusters in progress continue; freeze stops them.\n" +
-			"The default wave is the one waiting for approval.",
+		Long: "No cluster of the wave starts until you approve it, whatever is edited. Clusters in progress continue;\n" +
+			"freeze stops them. The default wave is the one waiting for approval.",
 		Example:           "  windlass reject production rest --reason \"alerts in eu-1 since the upgrade\"",
 		ValidArgsFunction: o.completePolicies,
 		Args: func(c *cobra.Command, args []string) error {

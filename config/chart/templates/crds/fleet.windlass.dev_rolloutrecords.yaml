@@ -681,6 +681,46 @@ spec:
                 maxItems: 100
                 type: array
                 x-kubernetes-list-type: atomic
+              loweredApprovals:
+                description: loweredApprovals are the last edits after which a wave
+                  needed fewer approvals, the oldest first.
+                items:
+                  description: LoweredApproval is an edit of the policy after which
+                    a wave needs fewer approvals.
+                  properties:
+                    by:
+                      description: by is change.requestedBy of the edited policy.
+                        It is absent if the policy names no requester.
+                      maxLength: 256
+                      type: string
+                    from:
+                      description: from is approval.count before the edit.
+                      format: int32
+                      minimum: 1
+                      type: integer
+                    time:
+                      description: time is when the hub saw the edit.
+                      format: date-time
+                      type: string
+                    to:
+                      description: to is approval.count after the edit. It is absent
+                        if approval was removed.
+                      format: int32
+                      minimum: 0
+                      type: integer
+                    wave:
+                      description: wave is the name of the wave.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                  required:
+                  - from
+                  - time
+                  - wave
+                  type: object
+                maxItems: 25
+                type: array
+                x-kubernetes-list-type: atomic
               message:
                 description: message explains the reason.
                 maxLength: 1024
@@ -1034,6 +1074,16 @@ spec:
                       description: promotedAt is when a user ended its soak early.
                       format: date-time
                       type: string
+                    rejections:
+                      description: rejections are the names of up to 10 Approvals
+                        that block the wave. They keep doing so if the digest changes,
+                        or approval is removed.
+                      items:
+                        maxLength: 253
+                        type: string
+                      maxItems: 10
+                      type: array
+                      x-kubernetes-list-type: set
                     skipped:
                       description: skipped counts the clusters that are ineligible,
                         were removed, or were skipped by a user.

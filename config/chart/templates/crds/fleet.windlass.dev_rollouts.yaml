@@ -1338,6 +1338,110 @@ spec:
                 format: int32
                 minimum: 0
                 type: integer
+              inheritedCalendars:
+                description: inheritedCalendars is set for a policy with patchedBy.
+                properties:
+                  calendars:
+                    description: calendars lists the clusters to which each calendar
+                      applied when the rollout was approved. Until then, they are
+                      the current ones.
+                    items:
+                      description: AppliedCalendar is a MaintenanceCalendar with the
+                        clusters to which it applies.
+                      properties:
+                        clusters:
+                          description: clusters is a big-endian number in which the
+                            bit for spec.position of each of those ClusterUpgrades
+                            is set.
+                          format: byte
+                          maxLength: 32768
+                          type: string
+                        name:
+                          description: name of the calendar.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    maxItems: 200
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  changes:
+                    description: changes counts how often a calendar has ceased to
+                      apply to a cluster. It is part of the digest, so each change
+                      needs new approvals.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  lastChange:
+                    description: lastChange describes the last of those changes.
+                    maxLength: 512
+                    type: string
+                  policies:
+                    description: policies identify the fields of each patch policy
+                      that assign calendars to clusters.
+                    items:
+                      description: PolicyHash identifies some fields of a RolloutPolicy.
+                      properties:
+                        hash:
+                          description: hash of the fields.
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                        name:
+                          description: name of the policy.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - hash
+                      - name
+                      type: object
+                    maxItems: 20
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
+              loweredApprovals:
+                description: loweredApprovals are the last edits after which a wave
+                  needs fewer approvals, the oldest first.
+                items:
+                  description: LoweredApproval is an edit of the policy after which
+                    a wave needs fewer approvals.
+                  properties:
+                    by:
+                      description: by is change.requestedBy of the edited policy.
+                        It is absent if the policy names no requester.
+                      maxLength: 256
+                      type: string
+                    from:
+                      description: from is approval.count before the edit.
+                      format: int32
+                      minimum: 1
+                      type: integer
+                    time:
+                      description: time is when the hub saw the edit.
+                      format: date-time
+                      type: string
+                    to:
+                      description: to is approval.count after the edit. It is absent
+                        if approval was removed.
+                      format: int32
+                      minimum: 0
+                      type: integer
+                    wave:
+                      description: wave is the name of the wave.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                  required:
+                  - from
+                  - time
+                  - wave
+                  type: object
+                maxItems: 25
+                type: array
+                x-kubernetes-list-type: atomic
               missed:
                 description: missed is the last maintenance window that passed while
                   clusters were waiting.
@@ -1476,8 +1580,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               requestedBy:
-                description: requestedBy lists each change.requestedBy that the policy
-                  has had. Approvals of these users do not count.
+                description: |-
+                  requestedBy lists each change.requestedBy that the policy has had, the author of a rollback, and whoever has taken a calendar from
+                  a cluster of a minor upgrade by editing a patch policy. Approvals of these users do not count.
                 items:
                   maxLength: 256
                   type: string
@@ -1714,6 +1819,16 @@ spec:
                       description: promotedAt is when a user ended its soak early.
                       format: date-time
                       type: string
+                    rejections:
+                      description: rejections are the names of up to 10 Approvals
+                        that block the wave. They keep doing so if the digest changes,
+                        or approval is removed.
+                      items:
+                        maxLength: 253
+                        type: string
+                      maxItems: 10
+                      type: array
+                      x-kubernetes-list-type: set
                     skipped:
                       description: skipped counts the clusters that are ineligible,
                         were removed, or were skipped by a user.
