@@ -85,7 +85,7 @@ SHORT_SUITES := ./test/integration/rollout ./test/integration/api
 SHORT := $(SHORT_SUITES) ./cmd/windlass/internal/cli ./test/virtual ./policy/simulate
 LONG := $(addprefix ./test/integration/,tasks provider hub capi clusterapi upgrade install clusterapi/minor security host engine ...) ./test/env
 # make test-suites omits these packages, and the specs with the label suite.Slow().
-ONLY_SLOW := $(addprefix ./test/integration/,argocd scale clusterapi/extension)
+ONLY_SLOW := $(addprefix ./test/integration/,argocd scale tasks clusterapi/extension clusterapi/minor)
 SLOW_SUITES = $(sort $(dir $(shell grep -rlF 'suite.Slow()' ./test/integration))) $(ONLY_SLOW)
 .PHONY: test test-long test-scenarios test-suites test-slow-suites test-sweeps
 test test-scenarios test-suites test-slow-suites test-sweeps: export RAPID_SEED := $(RAPID_SEED)
