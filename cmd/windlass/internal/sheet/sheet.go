@@ -7,6 +7,7 @@ package sheet
 import (
 	"encoding/csv"
 	"io"
+	"regexp"
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
@@ -33,12 +34,12 @@ func WriteForExcel(w io.Writer, rows [][]string) error {
 // punctuation keeps the messages of Windlass readable in any encoding.
 var punctuation = strings.NewReplacer("–", "-", "…", "...", "→", "->")
 
+// formula matches where a spreadsheet could start a formula. One that splits at semicolons, as in much of Europe, ignores the quotes
+// around a cell that follows a comma. It may also drop spaces and quotes from the start of its own cell.
+var formula = regexp.MustCompile(`((?:^|;)[ "]*)([=+@-])`)
+
 // cell returns text as a single line that a spreadsheet cannot evaluate as a formula. Messages and versions come from
 // management clusters and are untrusted.
 func cell(text string) string {
-	text = punctuation.Replace(format.Line(text))
-	if strings.ContainsAny(text[:min(len(text), 1)], "=+-@") {
-		return "'" + text
-	}
-	return text
+	return formula.ReplaceAllString(punctuation.Replace(format.Line(text)), "$1'$2")
 }
