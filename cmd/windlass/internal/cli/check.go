@@ -6,6 +6,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -18,9 +19,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/typed"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
-	k8sversion "github.com/windlass-dev/windlass/policy/version"
 )
 
 // checkFlags holds the flags of the commands that run checks.
@@ -42,8 +43,15 @@ func (t *checkFlags) add(flags *pflag.FlagSet) {
 }
 
 func (t *checkFlags) validate() error {
-	if _, err := k8sversion.Parse(t.to); t.to != "" && err != nil {
-		return fmt.Errorf("--to %q must be a Kubernetes version, for example v1.34 or v1.34.2", t.to)
+	if t.to != "" {
+		to, err := typed.Version("--to", t.to)
+		if err != nil {
+			return fmt.Errorf("--to %q must be a Kubernetes version, for example v1.34 or v1.34.2", t.to)
+		}
+		if !strings.HasPrefix(t.to, "v") { // Checks get ${version} as it was typed.
+			to = strings.TrimPrefix(to, "v")
+		}
+		t.to = to
 	}
 	return format.Check(t.output, "text")
 }

@@ -60,7 +60,7 @@ func versionsCommand(o *options) *cobra.Command {
 	flags.StringArrayVar(&v.contexts, "member-context", nil, "Context of your kubeconfig for a management cluster; can be repeated")
 	flags.StringVar(&v.kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: as for kubectl")
 	flags.StringSliceVar(&v.namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
-	flags.StringSliceVar(&v.below, "below", nil, "List the clusters below this version by name. With several, each applies to its minor version")
+	flags.StringSliceVar(&v.below, "below", nil, "List the clusters below this version by name. With several, the highest of each minor version applies to it")
 	outputFlag(command, &v.output, "table", "csv")
 	return command
 }

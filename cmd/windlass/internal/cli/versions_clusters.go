@@ -19,21 +19,22 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// mayBeBelow compares a kubelet with the limit of its minor version, or else with the highest one. An unknown version may be below any.
+// mayBeBelow compares a kubelet with the highest limit of its minor version, or else with the highest of all. An unknown version may be
+// below any.
 func mayBeBelow(kubelet string, limits []string) bool {
 	if _, err := version.Parse(kubelet); err != nil {
 		return true
 	}
-	for _, limit := range limits {
-		if version.MinorOf(limit) != version.MinorOf(kubelet) {
-			continue
-		}
+	own := slices.DeleteFunc(slices.Clone(limits), func(limit string) bool { return version.MinorOf(limit) != version.MinorOf(kubelet) })
+	if len(own) == 0 {
+		return slices.ContainsFunc(limits, func(limit string) bool { return version.LaterMinor(limit, kubelet) })
+	}
+	return slices.ContainsFunc(own, func(limit string) bool {
 		if version.OnlyMinor(limit) {
 			return false
 		}
 		return version.OnlyMinor(kubelet) || version.Downgrades(limit, kubelet)
-	}
-	return slices.ContainsFunc(limits, func(limit string) bool { return version.LaterMinor(limit, kubelet) })
+	})
 }
 
 func unreachableWarnings(members []*fleetv1.ManagementCluster) (all []string) {

@@ -297,6 +297,7 @@ func TestADraftWithExceptionsFor600Clusters(t *testing.T) {
 		})
 		const except = "except: selectors: - matchLabels: team: p1 - matchLabels: team: p2 names: - mgmt/shop/s2"
 		f.drafted(nextMinor+" --except team=p1 --except team=p2"+fleet, except, "key: tier operator: In values: - production - staging")
+		f.want("policy new --minor 1.34.x"+fleet, "upTo: v1.34 minorUpgrade: Allow")
 		draft := saved(t, f.want("policy new --minor v1.34 --except team=p1 --except team=p2"+fleet, except, "name: production-rest-2"))
 		f.want("plan minor-1-34 -f "+draft+fleet, "597 of 597 .* Succeeded")
 	})

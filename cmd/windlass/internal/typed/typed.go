@@ -6,6 +6,8 @@ package typed
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -21,13 +23,43 @@ func Versions(what string, values ...string) (all []string, err error) {
 			words = []string{value}
 		}
 		for _, word := range words {
-			if _, err := version.Parse(word); err != nil {
+			v, ok := normalize(word)
+			if !ok {
 				return nil, fmt.Errorf("%s %q is not a Kubernetes version; write, for example, v1.35.9 or v1.36", what, word)
 			}
-			all = append(all, "v"+strings.TrimPrefix(word, "v"))
+			all = append(all, v)
 		}
 	}
 	return all, nil
+}
+
+var (
+	// anyPatch are the suffixes with which a minor version stands for all its patches.
+	anyPatch = []string{".x", ".X", ".*"}
+	// The suffix of a vendor starts with a separator. After a minor version, a number would be a patch with the wrong separator.
+	patchSuffix = regexp.MustCompile(`^[-+_]`)
+	minorSuffix = regexp.MustCompile(`^[-+_][A-Za-z]`)
+)
+
+// normalize is stricter than version.Parse, which takes any text after the numbers for the suffix of a vendor. That would read the
+// typo v1.35.1o as v1.35.1.
+func normalize(word string) (string, bool) {
+	word = strings.TrimSuffix(word, ".")
+	v, err := version.Parse(word)
+	if err != nil {
+		return "", false
+	}
+	word = "v" + strings.TrimPrefix(word, "v")
+	switch suffix := v.Build(); {
+	case suffix == "":
+		return word, true
+	case !version.OnlyMinor(word):
+		return word, patchSuffix.MatchString(suffix)
+	case slices.Contains(anyPatch, suffix):
+		return strings.TrimSuffix(word, suffix), true
+	default:
+		return word, minorSuffix.MatchString(suffix)
+	}
 }
 
 // Version is Versions for a value that takes only one.

@@ -19,6 +19,15 @@ func TestVersionsAreSplitAndCompleted(t *testing.T) {
 		"v1.34.2 v1.35.9":     "v1.34.2 v1.35.9",
 		" v1.34.2, 1.35.9;":   "v1.34.2 v1.35.9",
 		"v1.34.2 and v1.35.9": `--below "and" is not a Kubernetes version; write, for example, v1.35.9 or v1.36`,
+		"1.36.x v1.35.*":      "v1.36 v1.35",
+		"1.36. v1.35.9.":      "v1.36 v1.35.9",
+		"v1.36.0-rc.1":        "v1.36.0-rc.1",
+		"v1.35.9-gke.1":       "v1.35.9-gke.1",
+		"v1.35+k3s1":          "v1.35+k3s1",
+		"1.36.x.1":            `--below "1.36.x.1" is not a Kubernetes version; write, for example, v1.35.9 or v1.36`,
+		"v1.35.1o":            `--below "v1.35.1o" is not a Kubernetes version; write, for example, v1.35.9 or v1.36`,
+		"v1.35-9":             `--below "v1.35-9" is not a Kubernetes version; write, for example, v1.35.9 or v1.36`,
+		"v1.35.9/v1.36.5":     `--below "v1.35.9/v1.36.5" is not a Kubernetes version; write, for example, v1.35.9 or v1.36`,
 		"":                    `--below "" is not a Kubernetes version; write, for example, v1.35.9 or v1.36`,
 	} {
 		all, err := Versions("--below", value)
