@@ -299,7 +299,8 @@ func TestStatusReportsTheClusterOwnersRequests(t *testing.T) {
 		"held":                  {map[string]string{fleetv1.HoldAnnotation: "audit"}, shown{Holds: "audit"}},
 		"held without a reason": {map[string]string{fleetv1.HoldAnnotation: ""}, shown{Holds: "no reason was reported"}},
 		"an invalid time": {map[string]string{fleetv1.DeferUntilAnnotation: "soon"}, shown{
-			Holds: `fleet.windlass.dev/defer-until "soon" has no time; use, for example: 2026-12-01T02:00:00Z; the reason`,
+			Holds: `fleet.windlass.dev/defer-until "soon" is neither a date nor a time; write, for example, 2026-12-01, 2026-12-01T02:00 or ` +
+				"2026-12-01T02:00:00Z. A reason follows after a semicolon",
 		}},
 		"API server downtime is allowed": {
 			map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"}, shown{Single: true},

@@ -30,19 +30,18 @@ func ReadOwnerRequest(annotations map[string]string, deferKey, holdKey string) O
 	var r OwnerRequest
 	r.HoldReason, r.Hold = annotations[holdKey]
 	r.HoldReason = strings.TrimSpace(r.HoldReason)
-	text, found := annotations[deferKey]
+	value, found := annotations[deferKey]
 	if !found {
 		return r
 	}
-	when, why, _ := strings.Cut(text, ";")
+	when, why, _ := strings.Cut(value, ";")
 	r.DeferReason = strings.TrimSpace(why)
-	for _, layout := range [...]string{time.RFC3339, "2006-01-02T15:04Z07:00", time.DateOnly} {
-		if t, err := time.Parse(layout, strings.TrimSpace(when)); err == nil {
-			r.DeferUntil = t.UTC()
-			return r
-		}
+	until, err := text.ParseInstant(strings.TrimSpace(when), time.UTC)
+	if err != nil {
+		r.Problem = fmt.Sprintf("%s %v. A reason follows after a semicolon", deferKey, err)
+		return r
 	}
-	r.Problem = fmt.Sprintf("%s %q has no time; use, for example: 2026-12-01T02:00:00Z; the reason", deferKey, text)
+	r.DeferUntil = until
 	return r
 }
 

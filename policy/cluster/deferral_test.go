@@ -44,7 +44,18 @@ func TestReadOwnerRequestParsesAnnotations(t *testing.T) {
 			cluster.OwnerRequest{DeferUntil: midnight, DeferReason: "sale", Hold: true, HoldReason: "audit"},
 		},
 		"an invalid time": {map[string]string{"defer": "tomorrow; sale"}, cluster.OwnerRequest{
-			DeferReason: "sale", Problem: `defer "tomorrow; sale" has no time; use, for example: 2026-12-01T02:00:00Z; the reason`,
+			DeferReason: "sale", Problem: `defer "tomorrow" is neither a date nor a time; write, for example, 2026-12-01, 2026-12-01T02:00 or ` +
+				"2026-12-01T02:00:00Z. A reason follows after a semicolon",
+		}},
+		"a time after a space": {map[string]string{"defer": "2026-09-27 10:00"}, cluster.OwnerRequest{DeferUntil: midnight.Add(10 * time.Hour)}},
+		"a time without a zone": {
+			map[string]string{"defer": "2026-09-27T10:00; sale"}, cluster.OwnerRequest{DeferUntil: midnight.Add(10 * time.Hour), DeferReason: "sale"},
+		},
+		"seconds without a zone":      {map[string]string{"defer": "2026-09-27T00:00:00"}, cluster.OwnerRequest{DeferUntil: midnight}},
+		"a time that the CLI printed": {map[string]string{"defer": "Sun 2026-09-27 00:00 UTC"}, cluster.OwnerRequest{DeferUntil: midnight}},
+		"the abbreviation of a zone": {map[string]string{"defer": "2026-09-27 10:00 CET"}, cluster.OwnerRequest{
+			Problem: `defer "2026-09-27 10:00 CET" is not in the time zone UTC; use UTC or an offset, for example 2026-12-01T02:00:00+01:00. ` +
+				"A reason follows after a semicolon",
 		}},
 		"a date without a time": {map[string]string{"defer": "2026-09-27"}, cluster.OwnerRequest{DeferUntil: midnight}},
 	} {

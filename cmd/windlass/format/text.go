@@ -48,30 +48,14 @@ func Duration(d time.Duration) string {
 	return text.Setting(d)
 }
 
-// Instant reads the date or time of a flag, also in the formats that the CLI prints; an empty text means the default.
-func Instant(flag, text string, zone *time.Location, fallback time.Time) (time.Time, error) {
-	if text == "" {
+// Instant reads the date or time of a flag, also in the formats that the CLI prints; an empty value means the default.
+func Instant(flag, value string, zone *time.Location, fallback time.Time) (time.Time, error) {
+	if value == "" {
 		return fallback, nil
 	}
-	weekday, rest := "", text
-	if len(text) > len("Mon ") && text[3] == ' ' {
-		weekday, rest = text[:3], text[4:]
+	t, err := text.ParseInstant(value, zone)
+	if err != nil {
+		return time.Time{}, fmt.Errorf("%s %w", flag, err)
 	}
-	layouts := []string{
-		time.RFC3339, time.DateOnly, "2006-01-02T15:04", "2006-01-02 15:04", time.DateTime, "2006-01-02 15:04Z07:00", "2006-01-02 15:04 MST",
-	}
-	for _, layout := range layouts {
-		switch t, err := time.ParseInLocation(layout, rest, zone); {
-		case err != nil:
-		case strings.HasSuffix(layout, "MST") && t.Location() != zone && t.Location() != time.UTC: // it would be read as UTC
-			return time.Time{}, fmt.Errorf("%s %q is not in the time zone %s; use UTC or an offset, for example 2026-12-01T02:00:00+01:00",
-				flag, text, zone)
-		case weekday != "" && !strings.EqualFold(weekday, t.Format("Mon")):
-			return time.Time{}, fmt.Errorf("%s %q: that date is a %s", flag, text, t.Weekday())
-		default:
-			return t.UTC(), nil
-		}
-	}
-	return time.Time{}, fmt.Errorf("%s %q is neither a date nor a time; write, for example, 2026-12-01, "+
-		"2026-12-01T02:00 or 2026-12-01T02:00:00Z", flag, text)
+	return t, nil
 }

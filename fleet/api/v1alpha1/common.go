@@ -56,7 +56,7 @@ const (
 	// TimeZoneAnnotation holds a region, for calendars with `timeZoneFrom: Cluster`.
 	// +windlass:annotation=users;Cluster, ManagementCluster
 	TimeZoneAnnotation = "fleet.windlass.dev/time-zone"
-	// DeferUntilAnnotation holds `<RFC 3339 time or date>; <reason>`, which defers the upgrade for at most `deferral.max`.
+	// DeferUntilAnnotation holds `<time or date>; <reason>`, which defers the upgrade for at most `deferral.max`.
 	// +windlass:annotation=users;Cluster
 	DeferUntilAnnotation = "fleet.windlass.dev/defer-until"
 	// HoldAnnotation holds a reason, which defers the upgrade for at most `deferral.max`.

@@ -66,6 +66,12 @@ func TestTheWrongCommandToContinueNamesTheRightOne(t *testing.T) {
 func TestTypedValuesAreNotDroppedSilently(t *testing.T) {
 	v := newViews(t, "a")
 	v.says("versions --below v1.32.2;1.33.9", "mgmt/shop/a v1.33.4")
+	for _, limits := range []string{"v1.33.2,v1.33.9", "v1.33.9,v1.33.2", "v1.33,v1.33.9", "1.34.x"} {
+		v.says("versions --below "+limits, "mgmt/shop/a v1.33.4")
+	}
+	v.says("versions --below v1.33.2,v1.33.4", "No cluster is below")
+	v.says("policy new --minor 1.35.x.1", `--minor "1.35.x.1" is not a Kubernetes version`)
+	v.says("preflight --to v1.34.1o", `--to "v1.34.1o" must be a Kubernetes version`)
 	v.says("report --since 3m", "--since 3m means minutes")
 	v.says("report --since 3d", "!means minutes")
 	v.says("policy new --follow --window Sat_22:00-04:00 --zone Europe/Berlin --zone Asia/Tokyo", `--zone takes one value, so only "Asia/Tokyo" counts`, "--zone cluster")
@@ -74,6 +80,20 @@ func TestTypedValuesAreNotDroppedSilently(t *testing.T) {
 	v.says("freeze --cluster a --cluster a --for 1h --for 1h --reason=test", "!takes one value")
 	v.says("--help", "--context", "windlass options", "!--client-key")
 	v.says("options", "--context", "--client-key")
+}
+
+func TestTheAnnotationsOfAClusterOwnerAreReadAndPrintedAsTyped(t *testing.T) {
+	v := newViews(t, "a", "b")
+	v.env.Annotate(mgmt, "Cluster", "a", map[string]string{fleetv1.HoldAnnotation: "migration;=2+2"})
+	until := v.env.Clock.Now().Add(5 * time.Hour).UTC()
+	v.env.Annotate(mgmt, "Cluster", "b", map[string]string{fleetv1.DeferUntilAnnotation: until.Format("2006-01-02 15:04")})
+	v.addPolicy("prod", "target: {version: v1.33.9, clusterAPI: {}}, clusters: {all: true}, canaries: {none: true}", "anyTime: true",
+		"waves: [{name: rest, rest: true}]")
+	v.env.Run(4 * time.Hour)
+	v.says("clusters -o csv", "migration;'=2", "!;=")
+	v.says("versions --below v1.33.9", "mgmt/shop/b v1.33.4")
+	v.env.Run(4 * time.Hour)
+	v.says("versions --below v1.33.9", "mgmt/shop/a v1.33.4", "!mgmt/shop/b")
 }
 
 func TestAManifestKeepsItsBytes(t *testing.T) {
