@@ -110,16 +110,27 @@ func isHalted(s *fleetv1.RolloutStatus) bool {
 	return s.Phase == fleetv1.RolloutHalted && w.Until == nil && s.Until != fleetv1.UntilEvent
 }
 
-// recoveries returns an event for each new action that the hub has taken by itself.
+// recoveries returns the events for each new action that the hub has taken by itself.
 func recoveries(before, after *fleetv1.RolloutStatus) (all []Event) {
 	for _, a := range after.Recoveries() {
-		if !slices.ContainsFunc(before.Actions, func(known fleetv1.RecordedAction) bool { return known.Name == a.Name }) {
-			what := "Continued"
-			if observe.FollowsRecovery(after, a) {
-				what = "Recovered"
-			}
-			all = append(all, Event{Type: eventNormal, What: what, Action: "Deciding", Message: fleetv1.Bound(a.Reason + "; " + a.Message)})
+		if slices.ContainsFunc(before.Actions, func(known fleetv1.RecordedAction) bool { return known.Name == a.Name }) {
+			continue
+		}
+		message := fleetv1.Bound(a.Reason + "; " + a.Message)
+		if observe.FollowsRecovery(after, a) {
+			all = append(all, Event{Type: eventNormal, What: "Recovered", Action: "Deciding", Message: message})
+		} else {
+			all = append(all, continued("Deciding", message)...)
 		}
 	}
 	return all
+}
+
+// continued returns the events for a hub that continues by itself, although no cluster is known to have recovered. The Kubernetes event
+// Recovered is a released interface for that too. Chats do not get it, since it would tell people that a broken cluster works.
+func continued(action, message string) []Event {
+	return []Event{
+		{Type: eventNormal, What: "Continued", Action: action, Message: message},
+		{Type: eventNormal, What: "Recovered", Action: ProgressAction, Message: message},
+	}
 }

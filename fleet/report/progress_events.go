@@ -10,7 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// ProgressAction is the action of the events about waves and single clusters. They are for kubectl, and no webhook gets them.
+// ProgressAction is the action of the events that are only for kubectl, such as those about waves and single clusters. No webhook gets them.
 const ProgressAction = "Upgrading"
 
 // WaveEvents returns an event for each wave that has started or completed between two stored statuses.

@@ -58,6 +58,30 @@ func TestACorrectedImageSupersedesAHaltOnlyWithAutomaticRecovery(t *testing.T) {
 	f.wantRecoveries(fleetv1.VerbRestart)
 }
 
+func TestASupersededHaltHasTheEventRecoveredButChatsGetOnlyContinued(t *testing.T) {
+	t.Parallel()
+	f := recoveringFleet(t, "bad", automatic)
+	f.await(time.Hour, "eu", "^Failed")
+	f.setValues(virtual.InitialVersion, "good")
+	f.wantFleet(2*time.Hour, 2, "good", "good")
+	name := f.rollout().Name
+	messages := func(events []string, prefix string) (found []string) {
+		for _, e := range events {
+			if message, is := strings.CutPrefix(e, prefix); is {
+				found = append(found, message)
+			}
+		}
+		return found
+	}
+	continued := messages(f.Events[name], "Continued Deciding ")
+	if len(continued) == 0 || len(messages(f.Events[name], "Recovered ")) > 0 {
+		t.Errorf("chats get %q, want Continued and not Recovered", f.Events[name])
+	}
+	if recovered := messages(f.Progress[name], "Recovered Upgrading "); !slices.Equal(continued, recovered) {
+		t.Errorf("the events Recovered have %q, want %q", recovered, continued)
+	}
+}
+
 func TestAFailedClusterTriesTheNextImageWithTheApprovalsOfItsOwnWave(t *testing.T) {
 	t.Parallel()
 	f := recoveringFleet(t, "good", automatic)
