@@ -35,7 +35,8 @@ func reportCommand(o *options) *cobra.Command {
 		Short: "Report how quickly the fleet was patched, or print the record of a rollout or a cluster",
 		Long: "With --since or --period, report shows the share of clusters and patches within an objective, who is behind and why,\n" +
 			"failures, rollbacks, and exceptions with their authors. -o html prints one file to mail or to print.\n\n" +
-			"With --cluster, it prints each upgrade of that cluster with its times, approvers, checks and exceptions.\n\n" +
+			"With --cluster, it prints each upgrade of that cluster with its times, approvers, checks and exceptions.\n" +
+			"Together with a period or a rollout, --cluster selects a cluster of the kubeconfig, as in other commands.\n\n" +
 			"With a rollout, it prints its audit record: its approvals and actions, when each cluster was upgraded, and\n" +
 			"any upgrade outside a maintenance window. That also works after the rollout and its policy were deleted.",
 		Example: "  windlass report --since 30d --objective 14d\n  windlass report --period 2026-Q4 --group-by region -o html > report.html\n" +
@@ -43,8 +44,11 @@ func reportCommand(o *options) *cobra.Command {
 		Args:              checkReportArgs,
 		ValidArgsFunction: o.completeRecords,
 		RunE: func(c *cobra.Command, args []string) error {
-			if c.Flags().Changed("cluster") {
+			if wantsHistory(c, args) {
 				return r.printHistory(c)
+			}
+			if err := r.selectKubeconfigCluster(); err != nil {
+				return err
 			}
 			if len(args) == 0 {
 				return r.printPeriod(c)
@@ -56,7 +60,7 @@ func reportCommand(o *options) *cobra.Command {
 	flags.StringVar(&r.Since, "since", "", "Start of the period, as a duration such as 30d or a date in UTC")
 	flags.StringVar(&r.Until, "until", "", "End of the period, as a time or the start of a date in UTC. Default: now")
 	flags.StringVar(&r.Period, "period", "", "A month or a quarter in UTC, such as 2026-12 or 2026-Q4")
-	flags.StringVar(&r.cluster, "cluster", "", "Print the history of this cluster")
+	flags.StringVar(&r.cluster, "cluster", "", "Print the history of this cluster. With a period or a rollout: the kubeconfig's cluster to use")
 	flags.StringVar(&r.Objective, "objective", patchreport.DefaultObjective, "How long a cluster may lack a patch")
 	flags.StringVar(&r.Policy, "policy", "", "Include only the clusters of this policy")
 	flags.StringVarP(&r.Selector, "selector", "l", "", "Include only the clusters with these labels")
@@ -68,12 +72,32 @@ func reportCommand(o *options) *cobra.Command {
 
 var periodFlags = []string{"since", "until", "period", "objective", "policy", "selector", "group-by"}
 
+// wantsHistory reports whether --cluster names a workload cluster. With a rollout or a period it is the global flag that it hides.
+func wantsHistory(c *cobra.Command, args []string) bool {
+	has := c.Flags().Changed
+	return has("cluster") && len(args) == 0 && !has("since") && !has("period")
+}
+
+// selectKubeconfigCluster passes --cluster on to the global flag. It must run before the kubeconfig is loaded.
+func (r *reportOptions) selectKubeconfigCluster() error {
+	if r.cluster == "" {
+		return nil
+	}
+	*r.flags.ClusterName = r.cluster
+	// Connecting to the hub reports a kubeconfig that cannot be read.
+	if raw, err := r.flags.ToRawKubeConfigLoader().RawConfig(); err == nil && raw.Clusters[r.cluster] == nil {
+		return fmt.Errorf("--cluster %q is not a cluster of the kubeconfig, which it selects together with a period or a rollout; "+
+			"for the history of a workload cluster, give only --cluster", r.cluster)
+	}
+	return nil
+}
+
 func checkReportArgs(c *cobra.Command, args []string) error {
 	has := c.Flags().Changed
 	switch {
-	case has("cluster"):
-		if len(args) > 0 || slices.ContainsFunc(periodFlags, has) {
-			return errors.New("--cluster prints the whole history of one cluster; omit the rollout and the flags of a period")
+	case wantsHistory(c, args):
+		if slices.ContainsFunc(periodFlags, has) {
+			return errors.New("--cluster prints the whole history of one cluster; omit the flags of a period")
 		}
 		return nil
 	case has("period") && slices.ContainsFunc([]string{"since", "until"}, has):
