@@ -42,6 +42,8 @@ type Settings struct {
 	CompleteK8sdUpgrades *bool
 	// RenewToken lets the hub renew its token.
 	RenewToken *bool
+	// MinApprovals is the number of approvals that each wave with one of its clusters needs, whatever its policy requires.
+	MinApprovals *int32
 	// EngineImage, EnginePullSecrets and EngineAPIPorts set the fields of Agent. Nil keeps the current value.
 	EngineImage       *string
 	EnginePullSecrets []string
@@ -51,7 +53,11 @@ type Settings struct {
 	EngineValues                               *AgentValues
 }
 
-const allNamespaces = "*"
+const (
+	allNamespaces = "*"
+	// mostApprovals is the limit of the CRD. Files for Git are written without a hub that could validate them.
+	mostApprovals = 10
+)
 
 // Registration merges the settings with those of a ManagementCluster, which is new if it has no UID.
 func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, error) {
@@ -62,6 +68,7 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	old.Spec.Refresh = old.Spec.Refresher()
 	r := Registration{Name: old.Name, Spec: old.Spec, Agent: s.agent(stateOf(old).Agent)}
 	r.Spec.RenewToken = ptr.Deref(s.RenewToken, old.Spec.RenewToken)
+	r.Spec.MinApprovals = ptr.Deref(s.MinApprovals, old.Spec.MinApprovals)
 	drains := old.Status.Engine != nil && old.Status.Engine.Drain
 	if err := s.check(); err != nil {
 		return r, err
@@ -169,6 +176,9 @@ func (s Settings) checkCompatible(r Registration, drains bool) error {
 func (s Settings) check() error {
 	if slices.Contains(s.AddNamespaces, allNamespaces) {
 		return errors.New("--add-namespaces '*' is not a namespace; use --namespaces '*' for all")
+	}
+	if n := ptr.Deref(s.MinApprovals, 0); n < 0 || n > mostApprovals {
+		return fmt.Errorf("--min-approvals %d must be 0 to %d, for example 1", n, mostApprovals)
 	}
 	for _, flag := range []struct {
 		name, value string

@@ -46,7 +46,7 @@ func summarize(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1
 	if r.guardsVersions() {
 		lines = append(lines, describeGuard(s.ServerVersion))
 	}
-	lines = append(lines, describeSnapWrites(r.Spec)...)
+	lines = slices.Concat(lines, describeSnapWrites(r.Spec), describeApprovals(r.Spec))
 	if r.hasAgent() && len(r.Agent.ControlPlaneKinds)+len(r.Agent.SnapFolders) > 0 {
 		lines = append(lines, "The hub's own --control-plane-kinds and --snap-folders must include those of the agent; set them in the chart value args.")
 	}
@@ -61,6 +61,14 @@ func summarize(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1
 		next += " The hub has read-only access; to allow upgrades, register again with --access Upgrade."
 	}
 	return append(lines, next)
+}
+
+func describeApprovals(spec fleetv1.ManagementClusterSpec) []string {
+	if spec.MinApprovals == 0 {
+		return nil
+	}
+	return []string{"Each wave with one of its clusters needs at least " + text.Count(spec.MinApprovals, "approval") +
+		", so its policy needs change.requestedBy."}
 }
 
 // describeToken describes how the hub's token is renewed.

@@ -42,6 +42,7 @@ func registerCommand(o *options) *cobra.Command {
 	var there memberFlags
 	var drain, clusterAPI, rollbackPatches, guardVersions, renewToken, skipVerify, workerRelease, k8sdUpgrades bool
 	var engineImage string
+	var minApprovals int32
 	var chosen preset
 	command := &cobra.Command{
 		Use:   "register <name> --member-context <context>",
@@ -59,6 +60,7 @@ func registerCommand(o *options) *cobra.Command {
 			given.GuardVersions = ifSet(c, "guard-versions", &guardVersions)
 			given.SetWorkerRelease = ifSet(c, "set-worker-release", &workerRelease)
 			given.CompleteK8sdUpgrades = ifSet(c, "complete-k8sd-upgrades", &k8sdUpgrades)
+			given.MinApprovals = ifSet(c, "min-approvals", &minApprovals)
 			if there.context == "" && there.kubeconfig == "" && given.MemberOut == "" {
 				return errors.New("--member-context is required: the context of your kubeconfig for the management cluster; " +
 					"kubectl config get-contexts lists them")
@@ -91,6 +93,7 @@ func registerCommand(o *options) *cobra.Command {
 	flags.BoolVar(&guardVersions, "guard-versions", false, "Keep other clients, such as kubectl and Helm, from undoing the hub's upgrades; requires --cluster-api")
 	flags.BoolVar(&workerRelease, "set-worker-release", false, "Let the hub set the snap of new workers in their MachineDeployment after an in-place upgrade")
 	flags.BoolVar(&k8sdUpgrades, "complete-k8sd-upgrades", false, "Let the hub complete and delete k8sd's Upgrade objects in workload clusters; requires --workload-access")
+	flags.Int32Var(&minApprovals, "min-approvals", 0, "Approvals that each wave with one of its clusters needs, whatever its policy requires: 0 to 10. Default: 0")
 	flags.StringVar(&chosen.name, "preset", "", "A set of flags: patches")
 	registrationFlags(flags, &given)
 	command.MarkFlagsMutuallyExclusive("add-namespaces", "hub-out")

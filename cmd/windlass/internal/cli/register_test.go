@@ -40,16 +40,17 @@ func TestTheRegisterPageMatchesTheCommand(t *testing.T) {
 func TestAManagementClusterIsChosenByFlagsOfItsOwn(t *testing.T) {
 	h := newHub(t)
 	for args, says := range map[string]string{
-		"register mgmt-a":                                  "--member-context is required",
-		"register mgmt-a --preset=patches":                 `context "mgmt-a" does not exist`,
-		"register mgmt-a --preset=all":                     `--preset "all" is unknown; use patches`,
-		"register --member-context=hub":                    "specify one management cluster: windlass register <name>",
-		"register mgmt-a --member-context=nowhere":         `loading the management cluster's kubeconfig: context "nowhere" does not exist`,
-		"register mgmt-a --member-context=hub":             "; specify the address",
-		"register mgmt-a --member-context=hub -A":          "use --namespace instead of --all-namespaces",
-		"register mgmt-a --member-context=hub --access=rw": `--access "rw" is unknown; use ReadOnly or Upgrade`,
-		"unregister mgmt-a":                                "there is no ManagementCluster mgmt-a in namespace fleet",
-		"unregister mgmt-a --context=nowhere":              "nowhere",
+		"register mgmt-a":                                         "--member-context is required",
+		"register mgmt-a --preset=patches":                        `context "mgmt-a" does not exist`,
+		"register mgmt-a --preset=all":                            `--preset "all" is unknown; use patches`,
+		"register --member-context=hub":                           "specify one management cluster: windlass register <name>",
+		"register mgmt-a --member-context=nowhere":                `loading the management cluster's kubeconfig: context "nowhere" does not exist`,
+		"register mgmt-a --member-context=hub":                    "; specify the address",
+		"register mgmt-a --member-context=hub -A":                 "use --namespace instead of --all-namespaces",
+		"register mgmt-a --member-context=hub --access=rw":        `--access "rw" is unknown; use ReadOnly or Upgrade`,
+		"register mgmt-a --member-context=hub --min-approvals=11": "--min-approvals 11 must be 0 to 10",
+		"unregister mgmt-a":                                       "there is no ManagementCluster mgmt-a in namespace fleet",
+		"unregister mgmt-a --context=nowhere":                     "nowhere",
 	} {
 		if code, _, errs := windlass(t, strings.Fields(args)...); code != exitError || !strings.Contains(errs, says) {
 			t.Errorf("%s: exit %d: %s", args, code, errs)
