@@ -376,6 +376,38 @@ spec:
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
+  name: windlass-registrars
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: authorizer.group("fleet.windlass.dev").resource("managementclusters").namespace(request.namespace).check("create").allowed()
+      && !authorizer.requestResource.check("get").allowed()
+    name: by-registrar
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - ""
+      apiVersions:
+      - v1
+      operations:
+      - DELETE
+      resources:
+      - secrets
+  validations:
+  - expression: (!has(request.options.propagationPolicy) || request.options.propagationPolicy
+      == "Background") && (!has(request.options.orphanDependents) || !request.options.orphanDependents)
+    message: the response would contain the Secret, which you may not read; delete
+      it with --cascade=background
+    reason: Forbidden
+  - expression: '!has(oldObject.metadata.finalizers) || size(oldObject.metadata.finalizers)
+      == 0'
+    message: the Secret has finalizers, so the response would contain it; only a user
+      who may read it can delete it
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
   name: windlass-hub-secrets
 spec:
   failurePolicy: Fail
@@ -1166,6 +1198,15 @@ metadata:
   name: windlass-pipelines
 spec:
   policyName: windlass-pipelines
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: windlass-registrars
+spec:
+  policyName: windlass-registrars
   validationActions:
   - Deny
 ---

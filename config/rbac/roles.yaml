@@ -153,6 +153,13 @@ rules:
   - patch
   - delete
 - apiGroups:
+  - fleet.windlass.dev
+  resources:
+  - workloadclusters
+  - clusterupgrades
+  verbs:
+  - list
+- apiGroups:
   - ""
   resources:
   - secrets
@@ -195,6 +202,7 @@ rules:
   - windlass-freezes
   - windlass-hub-secrets
   - windlass-pipelines
+  - windlass-registrars
   - windlass-verbs
   resources:
   - validatingadmissionpolicies

@@ -55,6 +55,15 @@ func (h Hub) upgrading(ctx context.Context, name string, exempt func(*fleetv1.Cl
 	return clusters, nil
 }
 
+// checkReadable fails if the user may not list the clusters that await reads. By then the registration would already be stored.
+func (h Hub) checkReadable(ctx context.Context) error {
+	err := h.List(ctx, &fleetv1.WorkloadClusterList{}, client.InNamespace(h.Namespace), client.Limit(1))
+	if apierrors.IsForbidden(err) {
+		return fmt.Errorf("%w. Nothing was changed; ask for the ClusterRole windlass-viewer in namespace %s", err, h.Namespace)
+	}
+	return err
+}
+
 const pollInterval = 250 * time.Millisecond
 
 // await polls a ManagementCluster until the hub has connected with the latest spec and has recorded its clusters. On

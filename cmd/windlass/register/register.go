@@ -197,6 +197,9 @@ func (p *Registrar) check(ctx context.Context, old *fleetv1.ManagementCluster, r
 	if o.HubOut != "" {
 		return nil
 	}
+	if err := p.Hub.checkReadable(ctx); err != nil {
+		return err
+	}
 	if err := errors.Join(p.checkGranted(ctx, old, r, o), p.checkKeptVariables(ctx, r, o)); err != nil {
 		return err
 	}

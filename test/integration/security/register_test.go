@@ -41,7 +41,7 @@ var _ = It("registers a management cluster, revokes permissions, and leaves noth
 		Expect(err).NotTo(HaveOccurred())
 	}
 
-	hub := register.Hub{Client: userClient(ctx, "rita", "windlass-registrar", "windlass-viewer"), Namespace: env.HubNamespace}
+	hub := register.Hub{Client: userClient(ctx, "rita", "windlass-registrar"), Namespace: env.HubNamespace}
 	said := &bytes.Buffer{}
 	rita := func(suffix string) (*register.Registrar, *fleetv1.ManagementCluster) {
 		said.Reset()
@@ -74,9 +74,10 @@ var _ = It("registers a management cluster, revokes permissions, and leaves noth
 	Eventually(tryEarlierPatch).WithArguments(ctx, member).Should(MatchError(HaveSuffix("with --rollback-patches")))
 	Expect(again("t", register.Settings{RollbackPatches: new(true)})).To(And(ContainSubstring("to an earlier patch"), Not(ContainSubstring("Warning"))))
 	Eventually(tryEarlierPatch).WithArguments(ctx, member).Should(Succeed())
-	Expect(again("u", register.Settings{GuardVersions: new(true)})).To(And(ContainSubstring("keeps other clients"), Not(ContainSubstring("Warning"))))
+	Expect(again("u", register.Settings{GuardVersions: new(true), MinApprovals: new(int32(1))})).To(And(ContainSubstring("keeps other clients"), Not(ContainSubstring("Warning"))))
 	Expect(again("v", register.Settings{})).To(ContainSubstring("keeps other clients"))
 	_, registered := rita("")
+	Expect(registered.Spec.MinApprovals).To(BeEquivalentTo(1))
 	Expect(meta.IsStatusConditionTrue(registered.Status.Conditions, fleetv1.WriteConfinedCondition)).To(BeTrue(), "%+v", registered.Status.Conditions)
 
 	Expect(again("c", register.Settings{Access: "ReadOnly"})).To(ContainSubstring("The hub has read-only access"))

@@ -7,6 +7,7 @@ package security_test
 
 import (
 	"context"
+	"slices"
 	"testing"
 	"time"
 
@@ -75,7 +76,11 @@ func userClientIn(ctx context.Context, namespace, name string, roles ...string) 
 	cfg.Impersonate = rest.ImpersonationConfig{UserName: name}
 	c, err := client.NewWithWatch(cfg, client.Options{Scheme: testEnv.Hub.Scheme()})
 	Expect(err).NotTo(HaveOccurred())
-	Eventually(func() error { return c.List(ctx, &fleetv1.RolloutList{}, client.InNamespace(namespace)) }).
+	var readable client.ObjectList = &fleetv1.RolloutList{}
+	if slices.Equal(roles, []string{"windlass-registrar"}) {
+		readable = &fleetv1.ManagementClusterList{}
+	}
+	Eventually(func() error { return c.List(ctx, readable, client.InNamespace(namespace)) }).
 		WithContext(ctx).Should(Succeed()) // until the authorizer has seen the binding
 	return c
 }

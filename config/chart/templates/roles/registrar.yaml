@@ -11,6 +11,9 @@ rules:
 - apiGroups: [fleet.windlass.dev]
   resources: [managementclusters, clusterrepositories]
   verbs: [get, list, watch, create, update, patch, delete]
+- apiGroups: [fleet.windlass.dev]
+  resources: [workloadclusters, clusterupgrades] # register and unregister report the clusters, and refuse to interrupt an upgrade
+  verbs: [list]
 - apiGroups: [""]
   resources: [secrets] # the hub's credentials; update and patch would also show those of others
-  verbs: [create, delete]
+  verbs: [create, delete] # the admission policy windlass-registrars refuses the deletions that would show them

@@ -34,6 +34,7 @@ rules:
   - windlass-freezes
   - windlass-hub-secrets
   - windlass-pipelines
+  - windlass-registrars
   - windlass-verbs
   resources:
   - validatingadmissionpolicies
