@@ -14,7 +14,7 @@ var (
 	ReasonNoClusters = declare(OfPlanning, "NoClusters", ByPerson,
 		"the policy selects no eligible cluster: change `clusters` or `target`")
 	ReasonClusterNotFound = declare(OfPlanning, "ClusterNotFound", ByPerson,
-		"a name in `clusters`, `canaries` or `waves` matches no selected cluster, or there is no canary: correct it, or set `canaries: {none: true}`", SharedCause)
+		"a name in `clusters`, `canaries` or `waves` matches no selected cluster, one in `clusters.except` has never matched a cluster, or there is no canary: correct it, or set `canaries: {none: true}`", SharedCause)
 	ReasonCanaryIneligible = declare(OfPlanning, "CanaryIneligible", ByPerson,
 		"a canary is ineligible: choose another canary or target")
 	ReasonClustersInNoWave = declare(OfPlanning, "ClustersInNoWave", ByPerson,

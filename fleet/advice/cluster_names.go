@@ -33,38 +33,50 @@ func (a advisor) unmatchedNames(p *fleetv1.RolloutPolicy, listed []Item) []Item 
 	return s.itemsFor(action(policy.ReasonClusterNotFound, strings.Join(unmatched.Never, "; "), nil), what)
 }
 
-// DoubtfulNames warns of cluster names that may be misspelled, in one policy or in all. They require no action, because their
-// clusters may have been deleted before the hub recorded names.
+// DoubtfulNames warns of cluster names and excepted labels that may be misspelled, in one policy or in all. They require no action,
+// because their clusters may have been deleted before the hub recorded names, or may get the label later.
 func DoubtfulNames(s *hubstate.State, policyName string) (warnings []string) {
 	for _, p := range s.Policies {
 		if cmp.Or(policyName, p.Name) != p.Name {
 			continue
 		}
-		if unknown := clusternames.Find(s.Series(p)).Unknown; len(unknown) > 0 {
-			warnings = append(warnings, "Policy "+s.Qualify(p.Namespace, p.Name)+": "+doubtful(unknown))
+		series := s.Series(p)
+		for _, warning := range doubts(series, clusternames.Find(series)) {
+			warnings = append(warnings, "Policy "+s.Qualify(p.Namespace, p.Name)+": "+warning)
 		}
 	}
 	slices.Sort(warnings)
 	return warnings
 }
 
-func doubtful(messages []string) string {
-	return strings.Join(messages, "; ") + ". Correct the name, or remove it if the cluster was deleted"
+func doubts(s observe.Series, unmatched clusternames.Unmatched) (warnings []string) {
+	if len(unmatched.Unknown) > 0 {
+		warnings = append(warnings, strings.Join(unmatched.Unknown, "; ")+". Correct the name, or remove it if the cluster was deleted")
+	}
+	if selectors := clusternames.UnmatchedSelectors(s); len(selectors) > 0 {
+		warnings = append(warnings, strings.Join(selectors, "; ")+". If that is a mistake, the clusters that were meant are upgraded")
+	}
+	return warnings
 }
 
-// NameWarnings describes the cluster names in a policy that are not known to have matched, for a plan. The policy may come from a
-// file, which lacks the history that a hub has.
+// NameWarnings describes the cluster names and excepted labels in a policy that are not known to have matched, for a plan or an
+// approval. The policy may come from a file, which lacks the history that a hub has.
 func NameWarnings(s observe.Series) (warnings []string) {
 	unmatched := clusternames.Find(s)
 	if len(unmatched.Never) > 0 {
 		effect := "requires action"
-		if unmatched.Blocks {
+		switch {
+		case !unmatched.Blocks:
+		case slices.ContainsFunc(s.Rollouts, isPlannedAndOpen):
+			effect = "continues the current rollout, but plans no other"
+		default:
 			effect = "plans no rollout"
 		}
 		warnings = append(warnings, strings.Join(unmatched.Never, "; ")+". If the name has never matched, the hub "+effect+" until you correct or remove it")
 	}
-	if len(unmatched.Unknown) > 0 {
-		warnings = append(warnings, doubtful(unmatched.Unknown))
-	}
-	return warnings
+	return append(warnings, doubts(s, unmatched)...)
+}
+
+func isPlannedAndOpen(ro *fleetv1.Rollout) bool {
+	return ro.Status.Digest != "" && ro.Status.EndedAt == nil
 }

@@ -116,3 +116,64 @@ func TestAMisspelledNameDoesNotStopARunningRollout(t *testing.T) {
 	f.wantPhase(fleetv1.RolloutSucceeded, "3/3")
 	f.wantAdvice("^ClusterNotFound")
 }
+
+func excepting(cluster string) func(*fleetv1.RolloutPolicySpec) {
+	return func(s *fleetv1.RolloutPolicySpec) {
+		s.Clusters.Except = &fleetv1.ClusterExceptions{Names: []string{path(cluster)}}
+	}
+}
+
+func TestAMisspelledExceptionDoesNotUpgradeTheClusterThatWasMeant(t *testing.T) {
+	t.Parallel()
+	for name, recovery := range map[string]func(*fleetv1.RolloutPolicySpec){"automatic": automatic, "manual": func(*fleetv1.RolloutPolicySpec) {}} {
+		t.Run(name, func(t *testing.T) {
+			f := namedFleet(t)
+			f.apply(inPlace(), recovery, excepting("bnak"))
+			f.Run(2 * time.Hour)
+			f.wantRefreshes("bank", 0)
+			f.wantAdvice("^ClusterNotFound")
+
+			f.edit(excepting("bank"))
+			f.wantPhase(fleetv1.RolloutSucceeded, "2/2")
+			f.wantRefreshes("bank", 0)
+			f.wantAdvice("^$")
+		})
+	}
+}
+
+func TestTheExceptionOfADeletedClusterStopsNothing(t *testing.T) {
+	t.Parallel()
+	for name, beforeRestart := range map[string]func(*fixture){
+		"deleted under this release": func(*fixture) {},
+		"deleted under a release that did not record exceptions": func(f *fixture) {
+			p := f.policy(policyName)
+			stored := p.DeepCopy()
+			p.Status.ClusterNames.Except = nil
+			if err := f.Operator().Status().Patch(f.t.Context(), p, client.MergeFrom(stored)); err != nil {
+				f.t.Fatal(err)
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := namedFleet(t)
+			f.apply(inPlace(), excepting("bank"))
+			f.wantPhase(fleetv1.RolloutSucceeded, "2/2")
+			f.RemoveCluster(mgmt, "bank")
+			f.Run(time.Hour)
+			f.StopHub()
+			beforeRestart(f)
+			f.StartHub()
+			f.Run(time.Minute)
+
+			f.Releases["channel="+channel] = "v1.33.10"
+			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target.Version = "v1.33.10" })
+			f.wantPhase(fleetv1.RolloutSucceeded, "2/2")
+			f.wantRefreshes("us", 2)
+			f.wantAdvice("^$")
+
+			f.edit(excepting("su"))
+			f.Run(time.Minute)
+			f.wantAdvice("^ClusterNotFound")
+		})
+	}
+}

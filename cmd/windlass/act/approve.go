@@ -136,6 +136,7 @@ func (r review) run(ctx context.Context) error {
 	}
 	if p.asText() && r.decision != fleetv1.DecisionRejected {
 		_, _ = io.WriteString(p.Out, minor.Text(minor.ReadRisks(ctx, p.Hub, []*fleetv1.Rollout{ro}, nil), p.HubFlags))
+		r.warnOfUnmatchedNames(ctx)
 	}
 	if err := p.checkDigest(ro.Status.Digest); err != nil {
 		return err

@@ -393,6 +393,7 @@ spec:
                     properties:
                       names:
                         description: names of clusters, as <management cluster>/<namespace>/<name>.
+                          No rollout is planned while one has never matched a cluster.
                         items:
                           maxLength: 360
                           type: string
@@ -1925,6 +1926,30 @@ spec:
                 description: clusterNames tells the name of a deleted cluster in the
                   spec from one that has never matched.
                 properties:
+                  except:
+                    description: except is the history of the names in spec.clusters.except.
+                      It is absent if there are none, or no hub has recorded them
+                      yet.
+                    properties:
+                      matched:
+                        description: matched are the names that match a cluster, or
+                          once did.
+                        items:
+                          maxLength: 360
+                          type: string
+                        maxItems: 100
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      unknown:
+                        description: unknown are the names that matched no cluster
+                          when a hub first recorded them for an existing policy.
+                        items:
+                          maxLength: 360
+                          type: string
+                        maxItems: 100
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
                   matched:
                     description: matched are the names that match a selected cluster,
                       or once did.

@@ -43,7 +43,7 @@ type ClusterExceptions struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=50
 	Selectors []metav1.LabelSelector `json:"selectors,omitempty"`
-	// names of clusters, as <management cluster>/<namespace>/<name>.
+	// names of clusters, as <management cluster>/<namespace>/<name>. No rollout is planned while one has never matched a cluster.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=100

@@ -154,6 +154,25 @@ type ClusterNames struct {
 	// +kubebuilder:validation:MaxItems=8600
 	// +kubebuilder:validation:items:MaxLength=360
 	Unknown []string `json:"unknown,omitempty"`
+	// except is the history of the names in spec.clusters.except. It is absent if there are none, or no hub has recorded them yet.
+	// +optional
+	Except *ExceptedNames `json:"except,omitempty"`
+}
+
+// ExceptedNames is the history of the names in spec.clusters.except.
+type ExceptedNames struct {
+	// matched are the names that match a cluster, or once did.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	// +kubebuilder:validation:items:MaxLength=360
+	Matched []string `json:"matched,omitempty"`
+	// unknown are the names that matched no cluster when a hub first recorded them for an existing policy.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	// +kubebuilder:validation:items:MaxLength=360
+	Unknown []string `json:"unknown,omitempty"`
 }
 
 // ClustersBehind are clusters that are not at the target of a policy.

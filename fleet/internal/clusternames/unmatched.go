@@ -24,7 +24,7 @@ type Unmatched struct {
 	// Never has a message for each name that has never matched, and Unknown for each that may be that of a deleted cluster.
 	Never, Unknown []string
 	// Blocks means that no rollout is planned, because the cluster that was meant would lose an approval or a check
-	// (invariant "Canaries go first").
+	// (invariant "Canaries go first"), or its exception (invariant "No implicit widening").
 	Blocks bool
 }
 
@@ -34,29 +34,37 @@ type entry struct {
 	name string
 }
 
-// Find returns nothing without automatic recovery, where any absent name prevents the plan.
+// Find reads only spec.clusters.except without automatic recovery, where any other absent name prevents the plan.
 func Find(s observe.Series) Unmatched {
-	if !s.Policy.RecoversAutomatically() {
+	if !s.Policy.RecoversAutomatically() && s.Policy.Spec.Clusters.Except == nil {
 		return Unmatched{}
 	}
-	record := Record(s)
-	matched, wasUnknown := sets.New(record.Matched...), sets.New(record.Unknown...)
+	record, spec := Record(s), &s.Policy.Spec
 	existing, unread := paths(s.Inventory.Clusters), unreadManagementClusters(s.Inventory)
-	var gated, others, unknown []entry
-	for _, f := range fieldsOf(&s.Policy.Spec) {
+	var harmful, others, unknown []entry
+	add := func(f field, matched, wasUnknown sets.Set[string]) {
 		for _, name := range f.names {
 			switch managementCluster, _, _ := strings.Cut(name, "/"); {
 			case matched.Has(name), unread.Has(managementCluster):
 			case wasUnknown.Has(name):
 				unknown = append(unknown, entry{f, name})
-			case f.gate != "" && !existing.Has(name): // A cluster that is not selected is not upgraded.
-				gated = append(gated, entry{f, name})
+			case f.harm != "" && !existing.Has(name): // A cluster that is not selected is not upgraded.
+				harmful = append(harmful, entry{f, name})
 			default:
 				others = append(others, entry{f, name})
 			}
 		}
 	}
-	return Unmatched{Never: describeAll(slices.Concat(gated, others), existing), Unknown: describeAll(unknown, existing), Blocks: len(gated) > 0}
+	if except := record.Except; except != nil {
+		add(exceptField(spec), sets.New(except.Matched...), sets.New(except.Unknown...))
+	}
+	if s.Policy.RecoversAutomatically() {
+		matched, wasUnknown := sets.New(record.Matched...), sets.New(record.Unknown...)
+		for _, f := range fieldsOf(spec) {
+			add(f, matched, wasUnknown)
+		}
+	}
+	return Unmatched{Never: describeAll(slices.Concat(harmful, others), existing), Unknown: describeAll(unknown, existing), Blocks: len(harmful) > 0}
 }
 
 // unreadManagementClusters returns the management clusters that may have clusters which the inventory lacks (invariant "Isolated outages").
@@ -92,14 +100,18 @@ func (e entry) describe(existing sets.Set[string]) string {
 	if existing.Has(e.name) {
 		return fmt.Sprintf("%s: %s exists, but spec.clusters does not select it", e.path, e.name)
 	}
-	message := fmt.Sprintf("%s: no cluster is named %s", e.path, e.name)
-	if nearest := e.nearest(existing); nearest != "" {
-		message += " (did you mean " + nearest + "?)"
-	}
-	if e.gate != "" {
-		message += ", so the cluster that was meant would lack " + e.gate
+	message := fmt.Sprintf("%s: no cluster is named %s%s", e.path, e.name, didYouMean(e.nearest(existing)))
+	if e.harm != "" {
+		message += ", so the cluster that was meant would " + e.harm
 	}
 	return message
+}
+
+func didYouMean(nearest string) string {
+	if nearest == "" {
+		return ""
+	}
+	return " (did you mean " + nearest + "?)"
 }
 
 // nearest returns a cluster that the field lacks: one of the same name elsewhere, or else one with a similar path.

@@ -94,3 +94,50 @@ func TestFind(t *testing.T) {
 		})
 	}
 }
+
+func TestFindInExceptions(t *testing.T) {
+	const (
+		typo    = "m/shop/eu-l"
+		message = "spec.clusters.except.names: no cluster is named " + typo + " (did you mean m/shop/eu-1?), so the cluster that was meant would be upgraded"
+	)
+	blocks, doubtful := clusternames.Unmatched{Never: []string{message}, Blocks: true}, clusternames.Unmatched{Unknown: []string{message}}
+	for name, tc := range map[string]struct {
+		name string
+		// The policy has generation 2.
+		status fleetv1.RolloutPolicyStatus
+		want   clusternames.Unmatched
+	}{
+		"an existing cluster":              {name: "m/shop/eu-1"},
+		"a management cluster is not read": {name: "unread/shop/us-1"},
+		"a new policy":                     {name: typo, want: blocks},
+		"the first exception of a policy": {
+			name: typo, status: fleetv1.RolloutPolicyStatus{ObservedGeneration: 1, ClusterNames: &fleetv1.ClusterNames{}}, want: blocks,
+		},
+		"a deleted cluster": {name: typo, status: fleetv1.RolloutPolicyStatus{
+			ObservedGeneration: 2, ClusterNames: &fleetv1.ClusterNames{Except: &fleetv1.ExceptedNames{Matched: []string{typo}}},
+		}},
+		"a deleted cluster that a wave has named": {
+			name: typo, status: fleetv1.RolloutPolicyStatus{ObservedGeneration: 1, ClusterNames: &fleetv1.ClusterNames{Matched: []string{typo}}},
+		},
+		"a hub that has recorded only other names": {
+			name: typo, status: fleetv1.RolloutPolicyStatus{ObservedGeneration: 2, ClusterNames: &fleetv1.ClusterNames{}}, want: doubtful,
+		},
+	} {
+		for _, recovery := range []fleetv1.Recovery{"", fleetv1.RecoveryAutomatic} {
+			t.Run(name+"/"+string(recovery), func(t *testing.T) {
+				s := series()
+				s.Policy.Generation = 2
+				s.Policy.Status = tc.status
+				s.Policy.Spec.Recovery = recovery
+				s.Policy.Spec.Clusters.Except = &fleetv1.ClusterExceptions{Names: []string{tc.name}}
+				if diff := cmp.Diff(tc.want, clusternames.Find(s)); diff != "" {
+					t.Errorf("(-want +got):\n%s", diff)
+				}
+				s.Policy.Status = fleetv1.RolloutPolicyStatus{ObservedGeneration: 2, ClusterNames: clusternames.Record(s)}
+				if diff := cmp.Diff(tc.want, clusternames.Find(s)); diff != "" {
+					t.Errorf("from the stored status (-want +got):\n%s", diff)
+				}
+			})
+		}
+	}
+}

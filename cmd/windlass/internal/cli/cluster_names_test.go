@@ -45,3 +45,28 @@ func TestTheCommandsNameAMisspelledCluster(t *testing.T) {
 		q.wantText(q.windlass(command), "Correct the name, or remove it if the cluster was deleted")
 	}
 }
+
+func TestTheCommandsNameAMisspelledException(t *testing.T) {
+	const manifest = `{apiVersion: fleet.windlass.dev/v1alpha1, kind: RolloutPolicy, metadata: {name: k8s, namespace: fleet}, spec: {
+  target: {version: v1.33.9, clusterAPI: {}}, anyTime: true, change: {requestedBy: jane},
+  clusters: {all: true, except: {names: [mgmt/shop/bnak], selectors: [{matchLabels: {team: shpo}}]}}, canaries: {names: [mgmt/shop/lab]},
+  waves: [{name: rest, rest: true, approval: {count: 1}}]}}`
+	q := newQuickStart(t, "--follow", awsClusters("lab", "bank", "store", "web")...)
+	q.transcript.Reset()
+	q.write("policy.yaml", manifest)
+	q.windlass("plan -f ./policy.yaml")
+	q.env.Create(policyOf(t, manifest))
+	q.env.Run(time.Minute)
+	q.windlass("status")
+
+	virtual.Edit(q.env, "k8s", func(p *fleetv1.RolloutPolicy) { p.Spec.Clusters.Except.Names = []string{"mgmt/shop/bank"} })
+	q.env.Run(3 * time.Hour)
+	// The rollout has its plan by now.
+	virtual.Edit(q.env, "k8s", func(p *fleetv1.RolloutPolicy) {
+		p.Spec.Clusters.Except.Names = []string{"mgmt/shop/bank", "mgmt/shop/stoer"}
+	})
+	q.env.Run(time.Minute)
+	q.windlass("approve k8s --reason=preview --dry-run=server")
+	golden.Equal(t, "testdata/misspelled-exception.txt", q.transcript.String())
+	q.wantText(q.windlass("doctor"), "no cluster has the label team=shpo")
+}
