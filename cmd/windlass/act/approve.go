@@ -177,7 +177,7 @@ func (r review) run(ctx context.Context) error {
 	if err != nil || len(r.waves) == 0 {
 		return err
 	}
-	if r.state, err = hubstate.Read(ctx, p.Hub, hubstate.Scope{Namespace: p.Namespace, With: hubstate.Rollouts}); err != nil {
+	if r.state, err = p.readState(ctx, hubstate.Rollouts); err != nil {
 		return err
 	}
 	if r.followsAnother {
@@ -192,7 +192,7 @@ func (r review) run(ctx context.Context) error {
 	}
 	if p.asText() && r.decision != fleetv1.DecisionRejected {
 		_, _ = io.WriteString(p.Out, minor.Text(minor.ReadRisks(ctx, p.Hub, []*fleetv1.Rollout{ro}, nil), p.HubFlags))
-		r.warnOfUnmatchedNames(ctx)
+		r.warnOfUnmatchedNames()
 	}
 	if err := p.checkDigest(ro.Status.Digest); err != nil {
 		return err

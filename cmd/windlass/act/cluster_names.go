@@ -3,23 +3,13 @@
 
 package act
 
-import (
-	"context"
-
-	"github.com/windlass-dev/windlass/fleet/advice"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-)
+import "github.com/windlass-dev/windlass/fleet/advice"
 
 // warnOfUnmatchedNames tells an approver of the names and excepted labels in the policy that match no cluster. The list of a wave does not
 // show that one of its clusters was meant to stay behind.
-func (r review) warnOfUnmatchedNames(ctx context.Context) {
-	p, ro := r.commands, r.rollout
+func (r review) warnOfUnmatchedNames() {
+	p, ro, s := r.commands, r.rollout, r.state
 	if ro.IsRollback() { // It has one cluster, whatever the policy selects.
-		return
-	}
-	s, err := p.readState(ctx, hubstate.Rollouts)
-	if err != nil {
-		p.printf("Warning: the cluster names in policy %s were not checked: %v.", ro.Spec.Policy.Name, err)
 		return
 	}
 	owner := s.Policy(ro.Namespace, ro.Spec.Policy.Name)
