@@ -1080,7 +1080,7 @@ spec:
       + "; known fields: name"'
   - expression: variables.spec_versions_each == ""
     messageExpression: '"spec.versions[]: unknown field " + variables.spec_versions_each
-      + "; known fields: accepted, blocked, blockedValues, values, version"'
+      + "; known fields: accepted, blockReason, blocked, blockedValues, values, version"'
   - expression: variables.spec_versions_each_values_each == ""
     messageExpression: '"spec.versions[].values[]: unknown field " + variables.spec_versions_each_values_each
       + "; known fields: clusters, name, value"'
@@ -1104,8 +1104,8 @@ spec:
       in ["name"]), "\"" + k + "\"").join(", ") : ""'
     name: spec_secretRef
   - expression: 'has(object.spec.versions) ? object.spec.versions.map(e0, dyn(e0).map(k,
-      !(k in ["accepted", "blocked", "blockedValues", "values", "version"]), "\""
-      + k + "\"").join(", ")).filter(s, s != "").join(", ") : ""'
+      !(k in ["accepted", "blockReason", "blocked", "blockedValues", "values", "version"]),
+      "\"" + k + "\"").join(", ")).filter(s, s != "").join(", ") : ""'
     name: spec_versions_each
   - expression: 'has(object.spec.versions) ? object.spec.versions.map(e0, has(e0.values)
       ? e0.values.map(e1, dyn(e1).map(k, !(k in ["clusters", "name", "value"]), "\""

@@ -97,6 +97,8 @@ func (s Series) lagStatus(lags []ClusterLag) *fleetv1.PolicyLag {
 			Since: metav1.NewTime(l.Since), Has: l.Has, Wants: l.Wants, Missed: int32(l.Missed), Clusters: strings.Join(keys[l], ","),
 		})
 	}
+	unselected := unselectedLags(s, lags)
+	status.Groups = append(status.Groups, unselected[:min(len(unselected), maxLagGroups-len(status.Groups))]...)
 	return status
 }
 
@@ -120,7 +122,9 @@ func recordedLags(p *fleetv1.RolloutPolicy) func(cluster string) release.Lag {
 // distinctLags implements release.Status.Lags.
 func distinctLags(p *fleetv1.RolloutPolicy) (all []release.Lag) {
 	for _, g := range value(p.Status.Lag).Groups {
-		all = append(all, lagOf(g))
+		if !g.Unselected {
+			all = append(all, lagOf(g))
+		}
 	}
 	return all
 }

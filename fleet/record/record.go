@@ -19,6 +19,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/history"
+	"github.com/windlass-dev/windlass/fleet/internal/start"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
@@ -29,6 +30,7 @@ func Parts(h observe.Hub, s fleetv1.RolloutStatus) []*fleetv1.RolloutRecord {
 	all := slices.Collect(slices.Chunk(list, clustersPerPart(list)))
 	parts := []*fleetv1.RolloutRecord{part(h.Rollout, 1, len(all)+1)}
 	setSummary(&parts[0].Spec, h, s)
+	parts[0].Spec.Approvals = approvals(h, list)
 	for i, some := range all {
 		next := part(h.Rollout, i+2, len(all)+1)
 		next.Spec.Clusters = some
@@ -96,38 +98,19 @@ func clusters(h observe.Hub) []fleetv1.RecordedCluster {
 	return list
 }
 
-// startOf returns when an upgrade started, or nil. A deferral or a retry clears status.startedAt, also after the first machines, but each
-// node group keeps the time of its request.
-func startOf(s *fleetv1.ClusterUpgradeStatus) *metav1.Time {
-	if s.StartedAt != nil {
-		return s.StartedAt
-	}
-	for _, group := range s.Owners {
-		if group.GrantedAt != nil {
-			return group.GrantedAt
-		}
-	}
-	return nil
-}
-
-// hasStarted also applies after a retry that has only repeated the checks or the verification.
-func hasStarted(s *fleetv1.ClusterUpgradeStatus) bool {
-	return startOf(s) != nil || s.Starts > 0 || s.Windows > 0
-}
-
 func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 	s := &cu.Status
 	c := fleetv1.RecordedCluster{
 		Name: cu.Path(), UID: cu.Spec.Cluster.UID, Wave: cu.Spec.Wave, From: cu.Spec.From, Action: cu.Spec.Action,
 		Result: cmp.Or(s.Phase, fleetv1.UpgradePending), Reason: s.Reason, Message: fleetv1.BoundTo(fleetv1.MaxText, s.Message),
-		BehindSince: cu.Spec.BehindSince, StartedAt: startOf(s), EndedAt: s.EndedAt, Attempts: s.Attempts, Windows: s.Windows,
+		BehindSince: cu.Spec.BehindSince, StartedAt: start.Time(s), EndedAt: s.EndedAt, Attempts: s.Attempts, Windows: s.Windows,
 	}
 	if why := cu.Spec.Ineligible; why != nil {
 		c.Result, c.Reason, c.Message = fleetv1.UpgradeIneligible, why.Reason, fleetv1.BoundTo(fleetv1.MaxText, why.Message)
 		return c
 	}
 	c.BehindAtStart = cu.Spec.BehindAtStart
-	c.Variables = boundVariables(cu.Spec.Variables)
+	c.Variables = start.BoundVariables(cu.Spec.Variables)
 	if repo := cu.Spec.Repository; repo != nil {
 		commit := cmp.Or(s.Commit, &fleetv1.CommitStatus{})
 		c.Repository, c.Commit = repo.Name, commit.Hash
@@ -136,7 +119,8 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 			c.AppliedAt = commit.AppliedAt
 		}
 	}
-	if hasStarted(s) {
+	if start.Happened(s) {
+		c.Start = cu.Spec.Start
 		var kubelets []string
 		for _, m := range s.Machines {
 			kubelets = append(kubelets, m.Kubelet)
@@ -152,11 +136,23 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 	if c.StartedAt != nil {
 		c.OutsideWindow = cmp.Or(cu.Spec.OutsideWindow, c.OutsideWindow)
 	}
-	if urgent := cu.Spec.Urgent; urgent != nil && c.StartedAt.Before(&urgent.Until) {
-		c.Bypass = urgent.Bypass
-	}
-	if cu.Spec.AnyTime && !slices.Contains(c.Bypass, fleetv1.BypassCalendar) {
-		c.Bypass = append(slices.Clip(c.Bypass), fleetv1.BypassCalendar)
-	}
+	c.Bypass = bypasses(cu, c)
 	return c
+}
+
+// bypasses returns the restrictions that were lifted for a cluster. Without a recorded start, the spec has only those of the last action.
+func bypasses(cu *fleetv1.ClusterUpgrade, c fleetv1.RecordedCluster) (all []fleetv1.Bypass) {
+	if c.Start != nil {
+		for _, b := range c.Start.Bypass {
+			all = append(all, fleetv1.Bypass(b))
+		}
+		return all
+	}
+	if urgent := cu.Spec.Urgent; urgent != nil && c.StartedAt.Before(&urgent.Until) {
+		all = urgent.Bypass
+	}
+	if cu.Spec.AnyTime && !slices.Contains(all, fleetv1.BypassCalendar) {
+		all = append(slices.Clip(all), fleetv1.BypassCalendar)
+	}
+	return all
 }

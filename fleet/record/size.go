@@ -5,7 +5,6 @@ package record
 
 import (
 	"encoding/json"
-	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -13,14 +12,14 @@ import (
 const (
 	// partSize is the number of bytes for which fleetv1.MaxRecordedClusters is chosen.
 	partSize = 100 << 10
-	// maxVariables is the limit of RecordedCluster.Variables.
-	maxVariables = 4
+	// maxBlocks is the limit of RolloutRecordSpec.Blocks.
+	maxBlocks = 10
 	// commitSize is the size of the longest commit hash, with the keys of the commit and its repository.
 	commitSize = 64 + len(`"repository":"","commit":"",`)
 )
 
-// clustersPerPart leaves room for variables and commits. It depends only on the plan and on the names of branches, so that a repeated
-// write produces the same parts.
+// clustersPerPart leaves room for variables, starts and commits. It depends only on the plan, the starts and the names of branches, so
+// that a repeated write produces the same parts.
 func clustersPerPart(clusters []fleetv1.RecordedCluster) int {
 	largest := 0
 	for _, c := range clusters {
@@ -34,23 +33,12 @@ func clustersPerPart(clusters []fleetv1.RecordedCluster) int {
 		if text, err := json.Marshal(c.Variables); err == nil && len(c.Variables) > 0 {
 			size += len(text)
 		}
+		if text, err := json.Marshal(c.Start); err == nil && c.Start != nil {
+			size += len(text)
+		}
 		largest = max(largest, size)
 	}
 	return max(1, partSize/(partSize/fleetv1.MaxRecordedClusters+largest))
-}
-
-// boundVariables returns the changes that fit into a record. If there are too many, it first omits overrides that repeat a change.
-func boundVariables(changes []fleetv1.VariableChange) (kept []fleetv1.VariableChange) {
-	if len(changes) <= maxVariables {
-		return changes
-	}
-	for _, c := range changes {
-		repeats := func(k fleetv1.VariableChange) bool { return k.Field() == c.Field() && k.From == c.From && k.To == c.To }
-		if len(kept) < maxVariables && !slices.ContainsFunc(kept, repeats) {
-			kept = append(kept, c)
-		}
-	}
-	return kept
 }
 
 // boundValues returns the first values that fit into half of a part. The API does not limit the size of their selectors.

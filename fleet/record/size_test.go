@@ -6,6 +6,7 @@ package record_test
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -29,6 +30,10 @@ func TestPartsWithVariablesAndValuesStayBelowTheirLimit(t *testing.T) {
 	}
 	for i := range int32(60) {
 		cu := upgrade(fmt.Sprint(long, i), i, fleetv1.ClusterUpgradeStatus{Message: long + long})
+		cu.Status.Starts = 1
+		cu.Spec.Start = &fleetv1.UpgradeStart{
+			Variables: changes[:4], Approvals: slices.Repeat([]fleetv1.CountedApproval{{Name: long, By: long}}, fleetv1.MaxApprovers),
+		}
 		cu.Spec.Variables, h.Upgrades = changes, append(h.Upgrades, cu)
 	}
 	var clusters []fleetv1.RecordedCluster

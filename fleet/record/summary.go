@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -18,7 +19,7 @@ import (
 )
 
 // setSummary sets the fields that concern the whole rollout: the policy, the result, the totals, and the actions,
-// Approvals and Freezes.
+// Freezes and blocks.
 func setSummary(r *fleetv1.RolloutRecordSpec, h observe.Hub, s fleetv1.RolloutStatus) {
 	ro := h.Rollout
 	r.Policy, r.Target, r.Version = ro.Spec.Policy.Name, observe.Text(ro.Spec.Target), ro.Spec.Target.Version
@@ -47,30 +48,41 @@ func setSummary(r *fleetv1.RolloutRecordSpec, h observe.Hub, s fleetv1.RolloutSt
 			r.Reference, r.RequestedBy = change.Reference, change.RequestedBy
 		}
 	}
-	r.Approvals, r.Freezes = approvals(h.Approvals, s.Waves), freezes(h, fleetv1.Instant(s.EndedAt))
+	r.Freezes = freezes(h, fleetv1.Instant(s.EndedAt))
+	r.Blocks = blocks(h)
 }
 
-// wasUsed reports whether an Approval counted while its wave ran. A later one of the same user replaces it, and it may expire.
-func wasUsed(a *fleetv1.Approval, all []*fleetv1.Approval, waves []fleetv1.WaveStatus) bool {
-	i := slices.IndexFunc(waves, func(w fleetv1.WaveStatus) bool { return w.Name == a.Spec.Wave })
-	if i < 0 || a.Spec.Decision != fleetv1.DecisionApproved || waves[i].StartedAt == nil || waves[i].Approvals == nil {
-		return false
+// blocks returns the blocks of the rollout's release that were not removed before it was created.
+func blocks(h observe.Hub) (list []fleetv1.RecordedBlock) {
+	if h.Catalog == nil {
+		return nil
 	}
-	w := &waves[i]
-	inTime := w.ClosedAt == nil || a.CreationTimestamp.Before(w.ClosedAt)
-	wasReplaced := slices.ContainsFunc(all, func(other *fleetv1.Approval) bool {
-		isLater := other.Spec.Wave == w.Name && other.Spec.By == a.Spec.By && a.CreationTimestamp.Before(&other.CreationTimestamp)
-		return isLater && !w.StartedAt.Before(&other.CreationTimestamp)
-	})
-	return inTime && !wasReplaced && slices.Contains(w.Approvals.By, a.Spec.By)
+	target := &h.Rollout.Spec.Target
+	for _, b := range h.Catalog.Status.Blocks {
+		wasOver := b.Until != nil && !b.Until.After(h.Rollout.CreationTimestamp.Time)
+		if b.Covers(target.Version, target.Values) && !wasOver {
+			list = append(list, b)
+		}
+	}
+	return list[max(0, len(list)-maxBlocks):]
 }
 
-func approvals(all []*fleetv1.Approval, waves []fleetv1.WaveStatus) []fleetv1.RecordedApproval {
+// approvals returns the Approvals of the rollout. The Hub of a report also has those of other rollouts.
+func approvals(h observe.Hub, clusters []fleetv1.RecordedCluster) []fleetv1.RecordedApproval {
+	used := map[string]bool{}
+	for _, c := range clusters {
+		for _, a := range ptr.Deref(c.Start, fleetv1.UpgradeStart{}).Approvals {
+			used[a.Name] = true
+		}
+	}
 	var list []fleetv1.RecordedApproval
-	for _, a := range all {
+	for _, a := range h.Approvals {
+		if a.Spec.Rollout != h.Rollout.Name {
+			continue
+		}
 		given := fleetv1.RecordedApproval{
 			Name: a.Name, Wave: a.Spec.Wave, Decision: a.Spec.Decision, By: a.Spec.By, At: fleetv1.WholeSeconds(a.CreationTimestamp.Time),
-			PlanDigest: a.Spec.PlanDigest, Reason: a.Spec.Reason, Reference: a.Spec.Reference, Used: wasUsed(a, all, waves),
+			PlanDigest: a.Spec.PlanDigest, Reason: a.Spec.Reason, Reference: a.Spec.Reference, Used: used[a.Name],
 		}
 		if c := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition); c != nil {
 			given.Valid = c.Reason

@@ -47,7 +47,10 @@ func setBlockedTime(s *fleetv1.ClusterUpgradeStatus, step cluster.Step, at metav
 // countWindows counts the periods in which machines were allowed to start and one did.
 func countWindows(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, machineStarted bool, at metav1.Time) {
 	open := mayStart(cu, at.Time)
-	if machineStarted && s.CurrentWindow == nil && (open || s.Windows == 0) {
+	// An upgrade that waits for its turn also sees the machines that another one starts.
+	isOwn := s.StartedAt != nil || s.Claimed
+	isNewPeriod := s.CurrentWindow == nil && (open || s.Windows == 0)
+	if machineStarted && isOwn && isNewPeriod {
 		s.Windows++
 		s.CurrentWindow = &at
 	}

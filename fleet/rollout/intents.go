@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/start"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
@@ -24,6 +25,7 @@ func intents(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) (s
 	}
 	byName, changed := observe.ByName(h.Upgrades), map[string]bool{}
 	behindAtStart, outsideWindow := lagsAtStart(h, d, byName, now), workOutsideWindows(h, f, now)
+	starts := &start.Recorder{Hub: h, Fleet: f, Decision: d, Now: now}
 	var wants []desiredSpec
 	for _, change := range d.Intents {
 		changed[change.ID] = true
@@ -35,10 +37,11 @@ func intents(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) (s
 		spec.WindowEnd = windowEnd(cu)
 		spec.Trial = isTrial(cu, d)
 		spec.AnyTime = anyTime(cu, spec.Intent)
-		if since, starts := behindAtStart[cu.Name]; starts {
+		if since, found := behindAtStart[cu.Name]; found {
 			spec.BehindAtStart = since
 		}
 		spec.OutsideWindow = outsideWindow(cu, spec)
+		spec.Start = starts.WithIntent(cu, spec)
 		wants = append(wants, desiredSpec{cu, spec})
 	}
 	for _, cu := range h.Upgrades {
@@ -51,6 +54,7 @@ func intents(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) (s
 		spec.Trial = isTrial(cu, d)
 		spec.AnyTime = anyTime(cu, spec.Intent)
 		spec.OutsideWindow = outsideWindow(cu, spec)
+		spec.Start = starts.WithoutIntent(cu, spec)
 		if mayDiffer(&spec, &cu.Spec) {
 			wants = append(wants, desiredSpec{cu, spec})
 		}
@@ -70,7 +74,7 @@ func intents(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) (s
 // mayDiffer compares the fields that change without the intent. Most upgrades have no hold, and need no deep comparison.
 func mayDiffer(a, b *fleetv1.ClusterUpgradeSpec) bool {
 	return a.Trial != b.Trial || a.AnyTime != b.AnyTime || a.Hold != b.Hold || a.NotAfterFor != b.NotAfterFor || a.NotAfterPool != b.NotAfterPool ||
-		a.WindowEnd != b.WindowEnd || a.OutsideWindow != b.OutsideWindow
+		a.WindowEnd != b.WindowEnd || a.OutsideWindow != b.OutsideWindow || a.Start != b.Start
 }
 
 func isTrial(cu *fleetv1.ClusterUpgrade, d policy.Decision) bool {

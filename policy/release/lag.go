@@ -43,16 +43,16 @@ type LagInput struct {
 	Artifact  func(release int) string
 	// skips reports whether the cluster cannot get a version. It may be nil.
 	skips func(version string) bool
-	// CreatedAt is the earliest time at which the policy can have selected the cluster.
+	// CreatedAt is when the hub learned of the cluster.
 	CreatedAt time.Time
 	// Recorded is the previous result. It is nil if the policy has no records, and zero if the cluster lacked nothing or was
-	// not selected.
+	// never selected.
 	Recorded *Lag
 }
 
 // Lag is how far a cluster is behind. It is zero if the cluster lacks no release.
 type Lag struct {
-	// Since is the oldest unblocked publication that it lacks, or its selection if that is later.
+	// Since is the oldest unblocked publication that it lacks, or its registration or first selection if that is later.
 	Since time.Time
 	// Has is its artifact, or only its version if that is not known. Wants is the newest artifact for it, if there is one.
 	Has, Wants string

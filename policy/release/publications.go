@@ -140,7 +140,7 @@ func (s *State) Lags(now time.Time) (all []ClusterLag) {
 		}
 		for _, w := range group.clusters {
 			in := LagInput{
-				Kubelet: OldestKubelet(w.Included(s.Settings.Order)), Releases: releases, CreatedAt: policy.Later(w.CreatedAt, s.Settings.CreatedAt),
+				Kubelet: OldestKubelet(w.Included(s.Settings.Order)), Releases: releases, CreatedAt: w.CreatedAt,
 				Installed: func(i int) bool { return group.publications[i].isInstalled(w, timelines[w.ID], s.Settings.Order) },
 				Artifact:  func(i int) string { return group.publications[i].target.completeArtifact(w) },
 				skips:     w.SkipsRebuild,
@@ -151,7 +151,7 @@ func (s *State) Lags(now time.Time) (all []ClusterLag) {
 				in.Recorded = new(lag)
 			}
 			if in.Kubelet != "" && !version.OnlyMinor(in.Kubelet) && !lostCatalog {
-				lag = LagOf(in, now.Truncate(time.Second))
+				lag = continuedLag(&s.Status, w, in, now.Truncate(time.Second))
 			}
 			if !lag.Since.IsZero() {
 				lag.Since = lag.Since.UTC()
@@ -163,6 +163,20 @@ func (s *State) Lags(now time.Time) (all []ClusterLag) {
 		return cmp.Or(a.Lag.Since.Compare(b.Lag.Since), cmp.Compare(a.Cluster.ID, b.Cluster.ID))
 	})
 	return all
+}
+
+// continuedLag is LagOf. A cluster that is new to the policy keeps the lag that it had in another one, as after a rename.
+func continuedLag(status *Status, w *Workload, in LagInput, now time.Time) Lag {
+	lag := LagOf(in, now)
+	isRecorded := in.Recorded != nil && !in.Recorded.Since.IsZero()
+	if lag.Since.IsZero() || isRecorded || status.InheritedLag == nil {
+		return lag
+	}
+	if inherited := status.InheritedLag(w.ID); !inherited.Since.IsZero() {
+		in.Recorded = &inherited
+		return LagOf(in, now)
+	}
+	return lag
 }
 
 // OnEarlierMinor returns the IDs of the policy's clusters that have not reached the minor version of each target.

@@ -84,6 +84,8 @@ type Status struct {
 	// Lag returns the recorded lag of a cluster. It is nil if the policy has no records. Lags are the distinct ones.
 	Lag  func(cluster string) Lag
 	Lags []Lag
+	// InheritedLag returns the lag that another policy with the same catalog has recorded for a cluster, or zero. It may be nil.
+	InheritedLag func(cluster string) Lag
 	// Expedited has until when releases are expedited, by Target.Name.
 	Expedited map[string]time.Time
 	// Fixes has the last expedited release of each minor version.

@@ -852,6 +852,93 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
+              start:
+                description: start is written with the intent Run. It is absent if
+                  a hub without this field has started the cluster.
+                properties:
+                  approvals:
+                    description: approvals are those that counted, one for each user.
+                      A retry or a continuation adds further users.
+                    items:
+                      description: CountedApproval identifies an Approval that has
+                        let a cluster start.
+                      properties:
+                        at:
+                          description: at is when it was created.
+                          format: date-time
+                          type: string
+                        by:
+                          description: by is its author.
+                          maxLength: 256
+                          type: string
+                        name:
+                          description: name of the Approval, which may no longer exist.
+                          maxLength: 253
+                          type: string
+                      required:
+                      - by
+                      - name
+                      type: object
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  bypass:
+                    description: bypass lists the restrictions that an action has
+                      lifted, at the start or later, such as Calendar.
+                    items:
+                      maxLength: 32
+                      type: string
+                    maxItems: 6
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  from:
+                    description: from are the kubelet versions that its machines had,
+                      the oldest first.
+                    items:
+                      maxLength: 64
+                      type: string
+                    maxItems: 5
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  variables:
+                    description: variables are the first changes of its variables
+                      or image fields, from the values that it had.
+                    items:
+                      description: VariableChange is the change of a string in the
+                        variables of a Cluster.
+                      properties:
+                        from:
+                          description: from is the previous value.
+                          maxLength: 253
+                          type: string
+                        name:
+                          description: name of the variable, such as amiID.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        path:
+                          description: 'path of a string or an integer inside an object
+                            variable, such as image.name. Default: the whole variable.'
+                          maxLength: 128
+                          type: string
+                        pool:
+                          description: 'pool selects one override: the name of a pool
+                            in spec.topology.workers, or control-plane. Default: the
+                            variable of the Cluster.'
+                          maxLength: 63
+                          type: string
+                        to:
+                          description: to is the new value.
+                          maxLength: 253
+                          type: string
+                      required:
+                      - name
+                      - to
+                      type: object
+                    maxItems: 4
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               timeZone:
                 description: timeZone is the cluster's time zone at planning, if it
                   had one. Calendars with timeZoneFrom use it.

@@ -2015,6 +2015,11 @@ spec:
                     that leaves no other trace once it is over. No decision reads
                     it.
                   properties:
+                    by:
+                      description: by is the client that has reverted the cluster,
+                        if that is known.
+                      maxLength: 200
+                      type: string
                     cluster:
                       description: cluster as <management cluster>/<namespace>/<name>.
                         It is absent for a pause of the policy.
@@ -2029,12 +2034,13 @@ spec:
                       maxLength: 64
                       type: string
                     kind:
-                      description: kind is Broken, Hold, Pause, or Behind for a cluster
-                        that lacked a release until it was deleted.
+                      description: kind is Broken, Reverted, Hold, Pause, or Behind
+                        for a cluster that lacked a release until it was deleted.
                       maxLength: 32
                       type: string
                     message:
-                      description: message is the fault, or the owner's reason.
+                      description: message is the fault, the reverted values, or the
+                        owner's reason.
                       maxLength: 200
                       type: string
                     rollout:
@@ -2343,9 +2349,15 @@ spec:
                           type: integer
                         since:
                           description: since is the oldest unblocked publication that
-                            they lack, or their selection if that is later.
+                            they lack, or their registration or first selection if
+                            that is later.
                           format: date-time
                           type: string
+                        unselected:
+                          description: unselected is true if the policy no longer
+                            selects them. Their lag continues if a policy with the
+                            same catalog does.
+                          type: boolean
                         wants:
                           description: wants is the newest version that has values
                             for them, with those values.

@@ -158,6 +158,11 @@ spec:
                       description: accepted allows it although the source has withdrawn
                         it, or a deleted catalog has blocked it. blocked takes precedence.
                       type: boolean
+                    blockReason:
+                      description: blockReason explains the latest block of the version
+                        or of its values. Reports show it.
+                      maxLength: 256
+                      type: string
                     blocked:
                       description: blocked keeps policies from following it, and halts
                         its rollouts. A version without a build blocks all its builds.
@@ -291,6 +296,43 @@ spec:
           status:
             description: status is the observed state.
             properties:
+              blocks:
+                description: blocks are the last 200 blocks, the oldest first, including
+                  those that were removed.
+                items:
+                  description: RecordedBlock is a period in which a VersionCatalog
+                    has blocked a release. No decision reads it.
+                  properties:
+                    from:
+                      description: from is when the hub saw the block appear. It is
+                        absent if the block is older than the catalog, or than this
+                        field.
+                      format: date-time
+                      type: string
+                    reason:
+                      description: reason is the first blockReason that was given
+                        for it.
+                      maxLength: 256
+                      type: string
+                    until:
+                      description: until is absent while it lasts.
+                      format: date-time
+                      type: string
+                    value:
+                      description: value is the blocked value as NAME=VALUE. It is
+                        absent if the whole version is blocked.
+                      maxLength: 320
+                      type: string
+                    version:
+                      description: version, as it is listed in spec.versions.
+                      maxLength: 64
+                      type: string
+                  required:
+                  - version
+                  type: object
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
               conditions:
                 description: conditions contains Ready, which is True if the last
                   read of the versions succeeded.

@@ -223,6 +223,9 @@ type ClusterUpgradeSpec struct {
 	// behindAtStart is like behindSince, but as of the start of a minor upgrade, which may be weeks after its plan.
 	// +optional
 	BehindAtStart *metav1.Time `json:"behindAtStart,omitempty"`
+	// start is written with the intent Run. It is absent if a hub without this field has started the cluster.
+	// +optional
+	Start *UpgradeStart `json:"start,omitempty"`
 	// variables are the changes of variables that were planned. Without a ClusterClass, they are those of image fields in machine
 	// templates, and name is the field.
 	// +optional

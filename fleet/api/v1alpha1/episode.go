@@ -22,13 +22,15 @@ const (
 	EpisodeHold EpisodeKind = "Hold"
 	// EpisodePause means that the Cluster or the policy was paused.
 	EpisodePause EpisodeKind = "Pause"
+	// EpisodeReverted means that another client has set a cluster back to an earlier version or node image.
+	EpisodeReverted EpisodeKind = "Reverted"
 	// EpisodeBehind means that a cluster lacked a release until it was deleted. The lag of an existing cluster is in status.lag.
 	EpisodeBehind EpisodeKind = "Behind"
 )
 
 // Episode is a period that a report has to know, and that leaves no other trace once it is over. No decision reads it.
 type Episode struct {
-	// kind is Broken, Hold, Pause, or Behind for a cluster that lacked a release until it was deleted.
+	// kind is Broken, Reverted, Hold, Pause, or Behind for a cluster that lacked a release until it was deleted.
 	// +required
 	// +kubebuilder:validation:MaxLength=32
 	Kind EpisodeKind `json:"kind"`
@@ -42,10 +44,14 @@ type Episode struct {
 	// until is absent while it lasts.
 	// +optional
 	Until *metav1.Time `json:"until,omitempty"`
-	// message is the fault, or the owner's reason.
+	// message is the fault, the reverted values, or the owner's reason.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
 	Message string `json:"message,omitempty"`
+	// by is the client that has reverted the cluster, if that is known.
+	// +optional
+	// +kubebuilder:validation:MaxLength=200
+	By string `json:"by,omitempty"`
 	// rollout is the name of the Rollout after whose upgrade the cluster broke.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253

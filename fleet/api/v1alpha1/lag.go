@@ -16,7 +16,7 @@ type PolicyLag struct {
 
 // LagGroup is the clusters that have the same lag.
 type LagGroup struct {
-	// since is the oldest unblocked publication that they lack, or their selection if that is later.
+	// since is the oldest unblocked publication that they lack, or their registration or first selection if that is later.
 	// +required
 	Since metav1.Time `json:"since"`
 
@@ -33,6 +33,10 @@ type LagGroup struct {
 	// missed counts how often that was replaced before they got it.
 	// +optional
 	Missed int32 `json:"missed,omitempty"`
+
+	// unselected is true if the policy no longer selects them. Their lag continues if a policy with the same catalog does.
+	// +optional
+	Unselected bool `json:"unselected,omitempty"`
 
 	// clusters has a short hash for each WorkloadCluster, separated by commas. windlass versions -o yaml lists their names.
 	// +required

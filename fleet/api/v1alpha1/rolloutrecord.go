@@ -187,7 +187,12 @@ type RolloutRecordSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	Freezes []RecordedFreeze `json:"freezes,omitempty"`
-	// episodes are the faults, holds, pauses and lags of deleted clusters that the policy had stored when the rollout ended.
+	// blocks are the last 10 blocks of its release that applied during the rollout, the oldest first.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	Blocks []RecordedBlock `json:"blocks,omitempty"`
+	// episodes are the faults, reverts, holds, pauses and lags of deleted clusters that the policy had stored when the rollout ended.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200
@@ -237,7 +242,7 @@ type RecordedApproval struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Valid string `json:"valid,omitempty"`
-	// used means that it was valid when clusters of its wave started, whatever has happened to it since.
+	// used means that it counted when a cluster started, whatever has happened to it since.
 	// +optional
 	Used bool `json:"used,omitempty"`
 	// reason that the author gave.
@@ -325,6 +330,9 @@ type RecordedCluster struct {
 	// behindAtStart is like behindSince, but as of the start of a minor upgrade.
 	// +optional
 	BehindAtStart *metav1.Time `json:"behindAtStart,omitempty"`
+	// start is absent if the cluster did not start, or if a hub without this field has started it.
+	// +optional
+	Start *UpgradeStart `json:"start,omitempty"`
 	// variables are the first planned changes of its variables or of the image fields in its machine templates.
 	// +optional
 	// +listType=atomic

@@ -139,6 +139,11 @@ type ListedVersion struct {
 	// +kubebuilder:validation:items:MaxLength=320
 	// +kubebuilder:validation:items:Pattern=`^[A-Za-z][A-Za-z0-9]*=.+$`
 	BlockedValues *[]string `json:"blockedValues,omitempty"`
+
+	// blockReason explains the latest block of the version or of its values. Reports show it.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	BlockReason string `json:"blockReason,omitempty"`
 }
 
 // CatalogMinor is the end of life of a minor version. It is reported, and forces nothing.
@@ -177,6 +182,11 @@ type VersionCatalogStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=600
 	Versions []SeenVersion `json:"versions,omitempty"`
+	// blocks are the last 200 blocks, the oldest first, including those that were removed.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=200
+	Blocks []RecordedBlock `json:"blocks,omitempty"`
 	// minors has the end-of-life dates that were read from endOfLifeURL.
 	// +optional
 	// +listType=atomic

@@ -17,6 +17,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/catalog/seen"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -69,7 +70,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 func nextRead(c *fleetv1.VersionCatalog, policies []*fleetv1.RolloutPolicy, now time.Time) time.Time {
 	s := &c.Status
 	switch {
-	case s.ObservedGeneration != c.Generation, s.LastReadRequest != readRequest(c):
+	case s.ObservedGeneration != c.Generation, s.LastReadRequest != readRequest(c), seen.LacksBlocks(c):
 		return now
 	case c.Spec.Source == "" || c.Spec.WhyUnknown() != "" || s.Failures > 0:
 		return fleetv1.Instant(s.NextReadAt)

@@ -51,6 +51,7 @@ func (read readResult) record(c *fleetv1.VersionCatalog, s *fleetv1.VersionCatal
 	if s.Source != c.Spec.Source {
 		s.Source, s.ReadAt = c.Spec.Source, nil
 	}
+	s.Blocks = seen.Blocks(c, at)
 	if read.minorsErr == nil {
 		s.Minors = read.minors
 	}

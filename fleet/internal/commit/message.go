@@ -54,7 +54,11 @@ func trailers(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpgrade, w
 		}
 	}
 	add("Rollout", cu.Namespace+"/"+cu.Spec.Rollout.Name)
-	add("From", strings.Join(cu.Spec.From, ", "))
+	from := cu.Spec.From
+	if cu.Spec.Start != nil { // The cluster may have been patched since the plan.
+		from = cu.Spec.Start.From
+	}
+	add("From", strings.Join(from, ", "))
 	add("To", cu.Spec.Owners[0].Version)
 	for _, name := range slices.Sorted(maps.Keys(cu.Spec.Repository.Values)) {
 		add("Value", name+"="+cu.Spec.Repository.Values[name])

@@ -32,9 +32,17 @@ const (
 type key struct {
 	kind             fleetv1.EpisodeKind
 	cluster, rollout string
+	// revertedAt tells two reverts apart, since the second may follow before the hub has seen the first one end.
+	revertedAt int64
 }
 
-func keyOf(e fleetv1.Episode) key { return key{e.Kind, e.Cluster, e.Rollout} }
+func keyOf(e fleetv1.Episode) key {
+	k := key{kind: e.Kind, cluster: e.Cluster, rollout: e.Rollout}
+	if e.Kind == fleetv1.EpisodeReverted {
+		k.revertedAt = e.From.Unix()
+	}
+	return k
+}
 
 // observer has what a policy shows at one time.
 type observer struct {
@@ -47,7 +55,7 @@ type observer struct {
 // Next returns the episodes of a policy with these incidents, and those among them whose cluster has just recovered.
 func Next(s observe.Series, incidents []release.Incident, last Sighting, now time.Time) (all, recovered []fleetv1.Episode) {
 	o := observer{s, incidents, now.Truncate(time.Second)}
-	current := append(o.faults(), o.stops()...)
+	current := slices.Concat(o.faults(), o.stops(), o.reverts())
 	all = slices.DeleteFunc(slices.Clone(s.Policy.Status.Episodes), o.isRecorded)
 	for i := range all {
 		e := &all[i]
@@ -163,18 +171,23 @@ func (o observer) end(e *fleetv1.Episode) (recovered bool) {
 	return recovered
 }
 
-// works reports whether the cluster of a fault is healthy, and has either passed a later upgrade or recovered without one.
+// works reports whether the cluster of a fault has been repaired by a later upgrade, or has recovered without one.
 func (o observer) works(wc *fleetv1.WorkloadCluster, e *fleetv1.Episode) bool {
-	if !meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) {
-		return false
-	}
 	last := &fleetv1.ClusterUpgrade{}
 	for _, cu := range o.Inventory.Upgrades {
 		if cu.Spec.WorkloadCluster.Name == wc.Name && fleetv1.Instant(cu.Status.StartedAt).After(fleetv1.Instant(last.Status.StartedAt)) {
 			last = cu
 		}
 	}
-	if last.Name != "" && last.Spec.Rollout.Name != e.Rollout {
+	hasRepair := last.Name != "" && last.Spec.Rollout.Name != e.Rollout
+	// A cluster is not Healthy while a repair or its successor replaces the other machines, but its fault is over.
+	if hasRepair && o.healthDecides(wc) && meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.StableCondition) {
+		return true
+	}
+	if !meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) {
+		return false
+	}
+	if hasRepair {
 		// A rollback may fail its check, be held or be cancelled, and the cluster work nevertheless.
 		hasStopped := last.Status.EndedAt != nil || last.Status.Phase == fleetv1.UpgradeHolding || last.Status.Phase == fleetv1.UpgradeDeferred
 		hasRecovered := o.passesItsChecks(wc) || o.healthDecides(wc)

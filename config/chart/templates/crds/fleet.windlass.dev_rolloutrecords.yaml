@@ -177,8 +177,8 @@ spec:
                       maxLength: 256
                       type: string
                     used:
-                      description: used means that it was valid when clusters of its
-                        wave started, whatever has happened to it since.
+                      description: used means that it counted when a cluster started,
+                        whatever has happened to it since.
                       type: boolean
                     valid:
                       description: 'valid is Counted, or why it did not count at the
@@ -193,6 +193,43 @@ spec:
                   - name
                   type: object
                 maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
+              blocks:
+                description: blocks are the last 10 blocks of its release that applied
+                  during the rollout, the oldest first.
+                items:
+                  description: RecordedBlock is a period in which a VersionCatalog
+                    has blocked a release. No decision reads it.
+                  properties:
+                    from:
+                      description: from is when the hub saw the block appear. It is
+                        absent if the block is older than the catalog, or than this
+                        field.
+                      format: date-time
+                      type: string
+                    reason:
+                      description: reason is the first blockReason that was given
+                        for it.
+                      maxLength: 256
+                      type: string
+                    until:
+                      description: until is absent while it lasts.
+                      format: date-time
+                      type: string
+                    value:
+                      description: value is the blocked value as NAME=VALUE. It is
+                        absent if the whole version is blocked.
+                      maxLength: 320
+                      type: string
+                    version:
+                      description: version, as it is listed in spec.versions.
+                      maxLength: 64
+                      type: string
+                  required:
+                  - version
+                  type: object
+                maxItems: 10
                 type: array
                 x-kubernetes-list-type: atomic
               caveat:
@@ -462,6 +499,95 @@ spec:
                       - Skipped
                       - Removed
                       type: string
+                    start:
+                      description: start is absent if the cluster did not start, or
+                        if a hub without this field has started it.
+                      properties:
+                        approvals:
+                          description: approvals are those that counted, one for each
+                            user. A retry or a continuation adds further users.
+                          items:
+                            description: CountedApproval identifies an Approval that
+                              has let a cluster start.
+                            properties:
+                              at:
+                                description: at is when it was created.
+                                format: date-time
+                                type: string
+                              by:
+                                description: by is its author.
+                                maxLength: 256
+                                type: string
+                              name:
+                                description: name of the Approval, which may no longer
+                                  exist.
+                                maxLength: 253
+                                type: string
+                            required:
+                            - by
+                            - name
+                            type: object
+                          maxItems: 10
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        bypass:
+                          description: bypass lists the restrictions that an action
+                            has lifted, at the start or later, such as Calendar.
+                          items:
+                            maxLength: 32
+                            type: string
+                          maxItems: 6
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        from:
+                          description: from are the kubelet versions that its machines
+                            had, the oldest first.
+                          items:
+                            maxLength: 64
+                            type: string
+                          maxItems: 5
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        variables:
+                          description: variables are the first changes of its variables
+                            or image fields, from the values that it had.
+                          items:
+                            description: VariableChange is the change of a string
+                              in the variables of a Cluster.
+                            properties:
+                              from:
+                                description: from is the previous value.
+                                maxLength: 253
+                                type: string
+                              name:
+                                description: name of the variable, such as amiID.
+                                maxLength: 256
+                                minLength: 1
+                                type: string
+                              path:
+                                description: 'path of a string or an integer inside
+                                  an object variable, such as image.name. Default:
+                                  the whole variable.'
+                                maxLength: 128
+                                type: string
+                              pool:
+                                description: 'pool selects one override: the name
+                                  of a pool in spec.topology.workers, or control-plane.
+                                  Default: the variable of the Cluster.'
+                                maxLength: 63
+                                type: string
+                              to:
+                                description: to is the new value.
+                                maxLength: 253
+                                type: string
+                            required:
+                            - name
+                            - to
+                            type: object
+                          maxItems: 4
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      type: object
                     startedAt:
                       description: startedAt is the time of the first write to the
                         management cluster.
@@ -560,13 +686,19 @@ spec:
                 format: date-time
                 type: string
               episodes:
-                description: episodes are the faults, holds, pauses and lags of deleted
-                  clusters that the policy had stored when the rollout ended.
+                description: episodes are the faults, reverts, holds, pauses and lags
+                  of deleted clusters that the policy had stored when the rollout
+                  ended.
                 items:
                   description: Episode is a period that a report has to know, and
                     that leaves no other trace once it is over. No decision reads
                     it.
                   properties:
+                    by:
+                      description: by is the client that has reverted the cluster,
+                        if that is known.
+                      maxLength: 200
+                      type: string
                     cluster:
                       description: cluster as <management cluster>/<namespace>/<name>.
                         It is absent for a pause of the policy.
@@ -581,12 +713,13 @@ spec:
                       maxLength: 64
                       type: string
                     kind:
-                      description: kind is Broken, Hold, Pause, or Behind for a cluster
-                        that lacked a release until it was deleted.
+                      description: kind is Broken, Reverted, Hold, Pause, or Behind
+                        for a cluster that lacked a release until it was deleted.
                       maxLength: 32
                       type: string
                     message:
-                      description: message is the fault, or the owner's reason.
+                      description: message is the fault, the reverted values, or the
+                        owner's reason.
                       maxLength: 200
                       type: string
                     rollout:
