@@ -120,7 +120,8 @@ func TestAMissingRecordErrorSuggestsANextStep(t *testing.T) {
 		hub  *virtual.Env
 		want string
 	}{
-		rollout:    {started(t), "rollout " + rollout + " has not ended, so it has no record yet; see windlass status k8s-1-33 -n fleet"},
+		rollout: {started(t), "rollout " + rollout + " has not ended, so it has no record yet; see windlass status k8s-1-33 -n fleet. " +
+			"windlass report --fix v1.33.9 -n fleet shows when each cluster got that version"},
 		"k8s-1-33": {done, "k8s-1-33 is a policy; specify one of its rollouts (newest first): " + rollout},
 		"k8s":      {done, "there is no record of a rollout k8s in namespace fleet; kubectl get rolloutrecords -n fleet lists all"},
 	} {
@@ -137,7 +138,7 @@ func TestNoCellIsAFormula(t *testing.T) {
 		"=cmd|' /C calc'!A0": "'=cmd|' /C calc'!A0", "+1": "'+1", "-1": "'-1", "@SUM(A1)": "'@SUM(A1)", "\t\r\n=1": "'=1", "v1.33.4": "v1.33.4",
 		"\u202e=1": `\u202e=1`,
 	} {
-		r.Clusters[0].From, r.Clusters[0].Message = []string{text}, text
+		r.Clusters[0].Start.From, r.Clusters[0].Message = []string{text}, text
 		var csv strings.Builder
 		if err := r.CSV(&csv); err != nil || !strings.Contains(csv.String(), ","+want+",") || !strings.Contains(csv.String(), ","+want+"\n") {
 			t.Errorf("%q: %v, %s", text, err, csv.String())

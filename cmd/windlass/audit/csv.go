@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/sheet"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -40,12 +41,12 @@ func (r Report) CSV(w io.Writer) error {
 	}
 	for _, c := range r.Clusters {
 		row := []string{
-			r.Rollout.Name, c.Name, string(c.UID), c.Wave, string(c.Result), c.Reason, text.List(c.From), text.List(c.To),
+			r.Rollout.Name, c.Name, string(c.UID), c.Wave, string(c.Result), c.Reason, text.List(recorded.AsStarted(c).From), text.List(c.To),
 			stamp(c.StartedAt), stamp(c.EndedAt), fmt.Sprint(c.Attempts), fmt.Sprint(c.Windows), c.OutsideWindow, c.Action,
 			text.List(c.Bypass), c.Message,
 		}
 		if hasImages {
-			row = append(row, images.Changes(c.Variables), values)
+			row = append(row, images.Changes(recorded.AsStarted(c).Variables), values)
 		}
 		if inGit {
 			row = append(row, c.Repository, c.Commit)

@@ -19,6 +19,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Kind is the kind of a Report in JSON. Its API version is that of package report.
@@ -69,7 +70,7 @@ func noRecordError(ctx context.Context, hub client.Reader, namespace, name strin
 		}
 		return hint.Error(func(flags string) string {
 			return "rollout " + name + why + "; see " +
-				hint.ForHub("windlass status", flags) + " " + ro.Spec.Policy.Name + " -n " + namespace
+				hint.ForHub("windlass status", flags) + " " + ro.Spec.Policy.Name + " -n " + namespace + fixHint(ro, flags)
 		})
 	}
 	if !apierrors.IsNotFound(err) {
@@ -88,6 +89,14 @@ func noRecordError(ctx context.Context, hub client.Reader, namespace, name strin
 		return fmt.Sprintf("there is no record of a rollout %s in namespace %s; %s lists all", name, namespace,
 			hint.ForHub("kubectl get", flags)+" rolloutrecords -n "+namespace)
 	})
+}
+
+// fixHint names the report that has the clusters of a running rollout so far.
+func fixHint(ro *fleetv1.Rollout, flags string) string {
+	if ro.IsRollback() || version.OnlyMinor(ro.Spec.Target.Version) {
+		return ""
+	}
+	return ". " + hint.ForHub("windlass report", flags) + " --fix " + ro.Spec.Target.Version + " -n " + ro.Namespace + " shows when each cluster got that version"
 }
 
 // Rollouts returns the names of the rollouts that have a record, newest first. An empty policy selects all policies.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -27,6 +28,7 @@ func (r Report) Text(w io.Writer) error {
 	p.approvals(r.Approvals)
 	p.actions(r.Actions)
 	p.freezes(r.Freezes)
+	p.blocks(r.Blocks)
 	p.checks(r.CheckHistory)
 	for i, c := range r.Clusters {
 		if i == 0 || c.Wave != r.Clusters[i-1].Wave {
@@ -43,6 +45,8 @@ type page struct {
 	text strings.Builder
 	// usual and usualEvidence are the versions and the verification of most clusters of a wave, which are not repeated for each.
 	usual, usualEvidence string
+	// usualApprovers are those that the title of the wave names.
+	usualApprovers []string
 }
 
 func (p *page) wrap(first, others, text string) {
@@ -147,6 +151,19 @@ func (p *page) freezes(all []fleetv1.RecordedFreeze) {
 		}
 		p.dated(fz.From, fmt.Sprintf("%s stopped %s %s (%s): %s", fz.By, cmp.Or(fz.Scope, "clusters"), until, fz.Name,
 			reason(fz.Reason, fz.Reference)))
+	}
+}
+
+func (p *page) blocks(all []fleetv1.RecordedBlock) {
+	if len(all) > 0 {
+		p.title("BLOCKS")
+	}
+	for _, b := range all {
+		text := recorded.Release(b) + " was blocked"
+		if b.Until != nil {
+			text += " until " + formatMinute(b.Until)
+		}
+		p.dated(b.From, strings.TrimSuffix(text+": "+b.Reason, ": "))
 	}
 }
 

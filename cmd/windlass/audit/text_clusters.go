@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -36,8 +37,10 @@ func (p *page) wave(r Report, name string) {
 	if p.usual != "" {
 		text += ", " + p.usual
 	}
+	p.usualApprovers = nil
 	if i >= 0 && r.Waves[i].Approvals != nil && len(r.Waves[i].Approvals.By) > 0 {
-		text += ", approved by " + strings.Join(r.Waves[i].Approvals.By, ", ")
+		p.usualApprovers = r.Waves[i].Approvals.By
+		text += ", approved by " + strings.Join(p.usualApprovers, ", ")
 	}
 	p.text.WriteString("\n")
 	p.wrap("", indent, text)
@@ -53,6 +56,13 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 	var notes []string
 	if v := versions(c); v != p.usual {
 		notes = append(notes, v)
+	}
+	switch approvers := recorded.Approvers(c); {
+	case c.Start == nil, slices.Equal(approvers, p.usualApprovers):
+	case len(approvers) == 0:
+		notes = append(notes, "started without an approval")
+	default:
+		notes = append(notes, "started with the approval of "+strings.Join(approvers, ", "))
 	}
 	switch {
 	case c.Commit != "" && c.Branch != "":
@@ -97,6 +107,11 @@ func versions(c fleetv1.RecordedCluster) string {
 	if len(c.To) == 0 {
 		return ""
 	}
+	if c.Start == nil { // An earlier hub has recorded only the plan, after which the cluster may have been patched.
+		planned := strings.TrimSuffix("planned from "+strings.Join(c.From, " and ")+", "+images.Changes(c.Variables), ", ")
+		return "to " + strings.Join(c.To, " and ") + ", " + planned
+	}
+	c = recorded.AsStarted(c)
 	change := "from " + strings.Join(c.From, " and ") + " to " + strings.Join(c.To, " and ")
 	switch {
 	case len(c.Variables) == 0:

@@ -7,6 +7,8 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -16,14 +18,21 @@ import (
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
 
-// Block returns the Edit that blocks values of the form NAME=VALUE, or without any the whole version.
-func Block(pairs []string) (Edit, error) {
+// maxReason is the limit of blockReason.
+const maxReason = 256
+
+// Block returns the Edit that blocks values of the form NAME=VALUE, or without any the whole version. The reason may be empty.
+func Block(pairs []string, reason string) (Edit, error) {
+	reason = strings.TrimSpace(reason)
+	if n := utf8.RuneCountInString(reason); n > maxReason {
+		return Edit{}, fmt.Errorf("--reason has %d characters; shorten it to %d", n, maxReason)
+	}
 	for _, pair := range pairs {
 		if _, err := SetValues([]string{pair}, ""); err != nil {
 			return Edit{}, err
 		}
 	}
-	return Edit{Block: len(pairs) == 0, blockedValues: pairs}, nil
+	return Edit{Block: len(pairs) == 0, blockedValues: pairs, reason: reason}, nil
 }
 
 // unknownValues warns about blocked values that the catalog does not have. A running rollout may still have them.

@@ -25,10 +25,12 @@ type Edit struct {
 	values []fleetv1.ReleaseValue
 	// blockedValues have the form NAME=VALUE.
 	blockedValues []string
+	reason        string
 }
 
 // apply changes the entry, and describes each change of a value.
 func (e Edit) apply(v *fleetv1.ListedVersion) (lines []string) {
+	addsBlock := e.Block && !v.Blocked
 	v.Blocked = v.Blocked || e.Block
 	for _, value := range e.values {
 		all, from := set(ptr.Deref(v.Values, nil), value)
@@ -38,8 +40,12 @@ func (e Edit) apply(v *fleetv1.ListedVersion) (lines []string) {
 	for _, pair := range e.blockedValues {
 		if blocked := ptr.Deref(v.BlockedValues, nil); !slices.Contains(blocked, pair) {
 			v.BlockedValues = new(append(blocked, pair))
+			addsBlock = true
 		}
 		lines = append(lines, pair+": blocked")
+	}
+	if addsBlock || e.reason != "" { // A new block must not inherit the reason of an earlier one.
+		v.BlockReason = e.reason
 	}
 	return lines
 }

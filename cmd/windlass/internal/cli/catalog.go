@@ -37,14 +37,16 @@ func versionCatalogCommand(o *options) *cobra.Command {
 		"Refuse a value that does not name the version where the previous value names its own. Default: warn")
 	add.Flags().StringArrayVar(&values, "value", nil, "A value as NAME=VALUE, which policies use as ${values.NAME}; can be repeated")
 	add.Flags().StringVarP(&selector, "selector", "l", "", "Labels of the WorkloadClusters that get the values. Default: all clusters")
+	var reason string
 	block := withCatalogEdit(o, &cobra.Command{
 		Use: "block <catalog> <version>", Short: "Block a release in a VersionCatalog",
 		Long: "Policies no longer follow the release, and its rollouts halt. A version without a build blocks all its builds.\n" +
 			"With --value, it blocks only the releases of the version that have this value, such as one node image.\n" +
 			"To unblock it, remove blocked or blockedValues from its entry in the VersionCatalog.",
-		Example: "  windlass catalog block upstream v1.34.2\n" +
+		Example: "  windlass catalog block upstream v1.34.2 --reason=\"breaks the CNI\"\n" +
 			"  windlass catalog block upstream v1.34.2 --value image=ami-0a1b2c3d",
-	}, func() (catalog.Edit, error) { return catalog.Block(values) })
+	}, func() (catalog.Edit, error) { return catalog.Block(values, reason) })
+	block.Flags().StringVar(&reason, "reason", "", "Why it is blocked, for reports")
 	block.Flags().StringArrayVar(&values, "value", nil, "A current or replaced value as NAME=VALUE; can be repeated. Default: the whole version")
 	command := &cobra.Command{
 		Use: "catalog", Short: "Add or block releases in a VersionCatalog",

@@ -31,15 +31,16 @@ type reportOptions struct {
 func reportCommand(o *options) *cobra.Command {
 	r := &reportOptions{options: o}
 	command := &cobra.Command{
-		Use:   "report (<rollout> | --since <start> | --period <month> | --cluster <cluster>)",
+		Use:   "report (<rollout> | --since <start> | --period <month> | --cluster <cluster> | --fix <version>)",
 		Short: "Report how quickly the fleet was patched, or print the record of a rollout or a cluster",
 		Long: "With --since or --period, report shows the share of clusters and patches within an objective, who is behind and why,\n" +
 			"failures, rollbacks, and exceptions with their authors. -o html prints one file to mail or to print.\n\n" +
 			"With --cluster, it prints each upgrade of that cluster with its times, approvers, checks and exceptions.\n\n" +
+			"With --fix, it prints when each cluster got a version or a later patch, and why the others lack it.\n\n" +
 			"With a rollout, it prints its audit record: its approvals and actions, when each cluster was upgraded, and\n" +
 			"any upgrade outside a maintenance window. That also works after the rollout and its policy were deleted.",
 		Example: "  windlass report --since 30d --objective 14d\n  windlass report --period 2026-Q4 --group-by region -o html > report.html\n" +
-			"  windlass report --cluster eu-1\n  windlass report production-7c2f1 -o csv > clusters.csv",
+			"  windlass report --cluster eu-1\n  windlass report --fix v1.35.9,v1.36.5\n  windlass report production-7c2f1 -o csv > clusters.csv",
 		Args:              checkReportArgs,
 		ValidArgsFunction: o.completeRecords,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -63,6 +64,7 @@ func reportCommand(o *options) *cobra.Command {
 	flags.StringVar(&r.GroupBy, "group-by", "", "Add the figures for each value of this label")
 	flags.StringVarP(&r.output, "output", "o", "text", "Output format: text, json, yaml or csv, and for a period html or excel")
 	hubNamespaceFlag(flags, &r.hubNamespace)
+	r.addFixFlag(command)
 	return command
 }
 

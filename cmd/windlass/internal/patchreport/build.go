@@ -38,6 +38,7 @@ type builder struct {
 	// pauses are the periods in which a whole policy was paused.
 	pauses  []episode
 	freezes []freeze
+	blocks  []fleetv1.RecordedBlock
 }
 
 // Build returns the report of one namespace. The state needs hubstate.Rollouts and the records, and fleet has to include its clusters.
@@ -75,6 +76,7 @@ func newBuilder(s *hubstate.State, fleet *status.Fleet, o Options) (*builder, er
 	episodes := o.episodesOf(s.Policies, b.rollouts)
 	b.pauses = episodes[""]
 	b.freezes = b.knownFreezes()
+	b.blocks = b.knownBlocks()
 	b.clusters = slices.DeleteFunc(clustersOf(s.WorkloadClusters, b.rollouts, episodes), func(c *cluster) bool { return !b.includes(c) })
 	return b, nil
 }
@@ -107,8 +109,11 @@ func (b *builder) report() Report {
 		name, unsupported := b.groupOf(c), b.unsupported(c)
 		groups[name] = cmp.Or(groups[name], &tally{})
 		for _, t := range []*tally{total, groups[name]} {
-			if t.rows = append(t.rows, rows...); counts {
+			t.rows = append(t.rows, rows...)
+			if counts {
 				t.addCluster(rows, len(unsupported) > 0)
+			} else if hasMiss(rows) {
+				t.GoneWithMiss++
 			}
 		}
 		if counts {

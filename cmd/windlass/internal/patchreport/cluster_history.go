@@ -32,14 +32,18 @@ type History struct {
 	Cluster    string `json:"cluster"`
 	// Upgrades has the latest first. It includes those of running rollouts, and those that never started.
 	Upgrades []HistoryEntry `json:"upgrades"`
-	// Events are its faults, holds, pauses and Freezes, and the lag with which it was deleted. The latest is first.
+	// Events are its faults, reverts, holds, pauses and Freezes, and the lag with which it was deleted. The latest is first.
 	Events []Event `json:"events,omitempty"`
 }
 
-// notStarted is the result of a cluster that a rollout has never reached.
-const notStarted fleetv1.UpgradePhase = "NotStarted"
+const (
+	// notStarted is the result of a cluster that a rollout has never reached.
+	notStarted fleetv1.UpgradePhase = "NotStarted"
+	// superseded is the result of an upgrade from which a newer rollout has taken over.
+	superseded fleetv1.UpgradePhase = "Superseded"
+)
 
-// HistoryEntry is one upgrade of a cluster.
+// HistoryEntry is one upgrade of a cluster. Its From and Variables are those of its Start, and only without that the planned ones.
 type HistoryEntry struct {
 	fleetv1.RecordedCluster
 
@@ -51,9 +55,10 @@ type HistoryEntry struct {
 	// Running means that its rollout has not ended.
 	Running   bool      `json:"running,omitempty"`
 	PlannedAt time.Time `json:"plannedAt"`
-	// Approvals have let the cluster's wave start.
+	// Approvals have let the cluster start.
 	Approvals []fleetv1.RecordedApproval `json:"approvals,omitempty"`
-	// Exceptions are the actions on the cluster or on its whole rollout, and any work outside its windows.
+	// Exceptions are the actions on the cluster or on its whole rollout, rejections of its wave, blocks of its release, and any work
+	// outside its windows.
 	Exceptions []Event `json:"exceptions,omitempty"`
 }
 
@@ -96,7 +101,7 @@ func HistoryOf(s *hubstate.State, path string, now time.Time) History {
 		}
 	}
 	for _, u := range slices.Backward(c.upgrades) {
-		h.Upgrades = append(h.Upgrades, u.entry())
+		h.Upgrades = append(h.Upgrades, b.entry(u))
 	}
 	for _, e := range c.episodes {
 		h.Events = append(h.Events, e.event(now))
@@ -111,28 +116,34 @@ func HistoryOf(s *hubstate.State, path string, now time.Time) History {
 	return h
 }
 
-func (u upgrade) entry() HistoryEntry {
+func (b *builder) entry(u upgrade) HistoryEntry {
 	e := HistoryEntry{
 		RecordedCluster: *u.RecordedCluster, Rollout: u.in.Rollout.Name, Version: u.in.Version, Repair: u.in.Repair, Running: u.in.EndedAt == nil,
-		Image: cmp.Or(images.Changes(u.Variables), images.Label(fleetv1.Target{Values: u.in.Values})), PlannedAt: u.in.plannedAt().UTC(),
+		Image: u.image(), PlannedAt: u.in.plannedAt().UTC(), Approvals: u.approvals(),
 	}
 	if !e.Running && e.Result == fleetv1.UpgradePending { // The record has its last state, as if it were still waiting.
 		e.Result = notStarted
 		e.Reason = string(u.in.Phase)
 		e.Message = "its rollout has ended before its turn"
 	}
-	for _, a := range u.in.Approvals {
-		counts := a.Used || a.Valid == fleetv1.CountedReason
-		if counts && a.Wave == u.Wave && a.Decision == fleetv1.DecisionApproved {
-			e.Approvals = append(e.Approvals, a)
-		}
+	if u.wasSuperseded() {
+		e.Result = superseded
+		e.Message = "its rollout was superseded before it ended"
 	}
 	own := *u.in
 	own.Actions = slices.DeleteFunc(slices.Clone(own.Actions), func(a fleetv1.RecordedAction) bool {
 		namesClusters := slices.Contains([]fleetv1.Verb{fleetv1.VerbRetry, fleetv1.VerbSkip, fleetv1.VerbUpgradeNow}, a.Verb)
 		return namesClusters && a.Name != u.Action
 	})
+	own.Approvals = slices.DeleteFunc(slices.Clone(own.Approvals), func(a fleetv1.RecordedApproval) bool {
+		return a.Wave != u.Wave || u.EndedAt.Before(a.At)
+	})
 	e.Exceptions = append(own.actions(), own.objections()...)
+	for _, block := range b.blocks {
+		if u.in.hasBlock(block) {
+			e.Exceptions = append(e.Exceptions, blockEvent(block, b.now))
+		}
+	}
 	if u.OutsideWindow != "" {
 		e.Exceptions = append(e.Exceptions, u.outsideWindowEvent())
 	}
@@ -140,10 +151,42 @@ func (u upgrade) entry() HistoryEntry {
 	return e
 }
 
-// Notes returns a line for each approval and exception.
+// image describes the node image or snap revision of an upgrade. It names the previous one only if the start has recorded that.
+func (u upgrade) image() string {
+	var targets []string
+	for _, c := range u.Variables {
+		targets = append(targets, c.Label()+" "+c.To)
+	}
+	changes := format.Line(strings.Join(targets, ", "))
+	if u.Start != nil {
+		changes = images.Changes(u.Variables)
+	}
+	return cmp.Or(changes, images.Label(fleetv1.Target{Values: u.in.Values}))
+}
+
+// approvals returns those that have counted at the start. One that was deleted before its rollout ended has no reason any more.
+func (u upgrade) approvals() (all []fleetv1.RecordedApproval) {
+	for _, counted := range cmp.Or(u.Start, &fleetv1.UpgradeStart{}).Approvals {
+		a := fleetv1.RecordedApproval{Name: counted.Name, Wave: u.Wave, Decision: fleetv1.DecisionApproved, By: counted.By, At: counted.At, Used: true}
+		i := slices.IndexFunc(u.in.Approvals, func(full fleetv1.RecordedApproval) bool { return full.Name == a.Name && full.At.Equal(a.At) })
+		if i >= 0 {
+			a = u.in.Approvals[i]
+		}
+		all = append(all, a)
+	}
+	return all
+}
+
+// Notes returns a line for each approval, bypass and exception.
 func (e HistoryEntry) Notes() (all []string) {
 	for _, a := range e.Approvals {
 		all = append(all, strings.TrimSuffix("Approved by "+a.By+" at "+stamp(a.At)+": "+a.Reason, ": "))
+	}
+	if len(e.Bypass) > 0 {
+		all = append(all, "Bypassed: "+text.List(e.Bypass))
+	}
+	if e.Start == nil && e.StartedAt != nil {
+		all = append(all, "An earlier hub has started it, and has not recorded its approvers or what the cluster ran then")
 	}
 	for _, exception := range e.Exceptions {
 		all = append(all, exception.details())
@@ -170,7 +213,7 @@ func (h History) Text(w io.Writer) error {
 	lines("", h.Cluster+" has been in "+text.Count(len(h.Upgrades), "rollout")+" that the hub has a record of.")
 	for _, e := range h.Upgrades {
 		b.WriteString("\n")
-		lines("", cmp.Or(e.Repair, strings.Join(e.From, ", ")+" to "+e.Version)+": "+string(e.Result))
+		lines("", e.title()+": "+string(e.Result))
 		lines("  ", append(e.facts(), e.Notes()...)...)
 	}
 	if len(h.Events) > 0 {
@@ -179,6 +222,16 @@ func (h History) Text(w io.Writer) error {
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+func (e HistoryEntry) title() string {
+	switch {
+	case e.Repair != "":
+		return e.Repair
+	case e.Start == nil:
+		return "To " + e.Version
+	}
+	return strings.Join(e.From, ", ") + " to " + e.Version
 }
 
 func (e HistoryEntry) facts() []string {

@@ -14,7 +14,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// episode is a fault, a hold, a pause or the last lag of a deleted cluster, with a policy that has seen it.
+// episode is a fault, a revert, a hold, a pause or the last lag of a deleted cluster, with a policy that has seen it.
 type episode struct {
 	fleetv1.Episode
 
@@ -67,6 +67,9 @@ func merged(earlier []episode, e episode) []episode {
 		if e.Cluster == "" || other.Kind != e.Kind || other.Rollout != e.Rollout || other.UID != e.UID || other.endsBefore(e.From.Time) {
 			continue
 		}
+		if e.Kind == fleetv1.EpisodeReverted && !e.From.Equal(&other.From) { // All policies read its time from the WorkloadCluster.
+			continue
+		}
 		if other.Until != nil && !e.endsBefore(other.Until.Time) {
 			earlier[i].Until = e.Until
 		}
@@ -89,6 +92,9 @@ func (e episode) event(at time.Time) Event {
 		if e.Unrelated {
 			event.Message += "; the release was not the cause"
 		}
+	case fleetv1.EpisodeReverted:
+		event.By = e.By
+		event.Message = e.Message
 	case fleetv1.EpisodeHold:
 		event.Message = ownerDefers
 		event.Reason = e.Message

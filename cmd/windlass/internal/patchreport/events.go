@@ -22,6 +22,9 @@ const (
 	policyPaused  = "the policy is paused"
 )
 
+// lastingKinds are the kinds of events that have an end.
+var lastingKinds = []fleetv1.EpisodeKind{fleetv1.EpisodeBroken, fleetv1.EpisodeReverted, fleetv1.EpisodeHold, fleetv1.EpisodePause, freezeKind, blockKind}
+
 // events returns the failures and the exceptions in the period. Actions count if their rollout has a cluster of the report.
 func (b *builder) events() (failures, exceptions []Event) {
 	concerned := sets.New[*rollout]()
@@ -38,14 +41,16 @@ func (b *builder) events() (failures, exceptions []Event) {
 	}
 	for r := range concerned {
 		for _, e := range b.inPeriod(append(r.actions(), r.objections()...)) {
-			if e.Kind == string(fleetv1.VerbRetry) { // It is all that is left of a failure whose retry has succeeded.
+			switch {
+			case e.Kind == string(fleetv1.VerbRetry): // It is all that is left of a failure whose retry has succeeded.
 				failures = append(failures, e)
-			} else {
+			case e.Kind == string(fleetv1.VerbRollback) && r.Repair == "": // The Rollout that it has created has it too.
+			default:
 				exceptions = append(exceptions, e)
 			}
 		}
 	}
-	return inOrder(failures), inOrder(append(exceptions, b.stopsOf(b.clusters...)...))
+	return inOrder(failures), inOrder(slices.Concat(exceptions, b.stopsOf(b.clusters...), b.blocksInPeriod()))
 }
 
 // upgradesOf returns all upgrades of a cluster. If it has left the requested policy, only the upgrades by that policy count.
@@ -72,6 +77,8 @@ func (b *builder) eventsOf(c *cluster) (failures, exceptions []Event) {
 		case !e.overlaps(b.from, b.to):
 		case e.Kind == fleetv1.EpisodeBroken:
 			failures = append(failures, b.faultEvent(c, e))
+		case e.Kind == fleetv1.EpisodeReverted:
+			failures = append(failures, e.event(b.to))
 		default:
 			exceptions = append(exceptions, e.event(b.to))
 		}
@@ -120,8 +127,10 @@ func (e Event) brief() string {
 
 func (e Event) dates() string {
 	from, until := e.At.Format(time.DateOnly), e.Until.Format(time.DateOnly)
-	lasts := slices.Contains([]fleetv1.EpisodeKind{fleetv1.EpisodeBroken, fleetv1.EpisodeHold, fleetv1.EpisodePause, freezeKind}, fleetv1.EpisodeKind(e.Kind))
+	lasts := slices.Contains(lastingKinds, fleetv1.EpisodeKind(e.Kind))
 	switch {
+	case e.At.IsZero() && !e.Until.IsZero():
+		return "until " + until
 	case e.At.IsZero():
 		return "now"
 	case !lasts:
@@ -164,7 +173,7 @@ func inOrder(all []Event) []Event {
 // failures returns the events of an upgrade. It omits a failure that has broken the cluster, since one of its episodes stands for that.
 func (u upgrade) failures(episodes []episode) (all []Event) {
 	if u.in.Repair != "" && u.started() {
-		e := Event{At: u.at(), Kind: "Repair", Subject: u.Name, Message: u.in.Repair + " (" + string(u.Result) + ")"}
+		e := Event{At: u.at(), Kind: "Repair", Subject: u.Name, Message: u.in.Repair + " (" + string(u.result()) + ")"}
 		if u.in.Undoes != "" {
 			e.Kind = "Rollback"
 		}
@@ -173,7 +182,7 @@ func (u upgrade) failures(episodes []episode) (all []Event) {
 		}
 		all = append(all, e)
 	}
-	wasGivenUp := u.Result == fleetv1.UpgradeSkipped && u.started()
+	wasGivenUp := u.result() == fleetv1.UpgradeSkipped && u.started()
 	hasOnlyFailed := u.Result == fleetv1.UpgradeFailed && !slices.ContainsFunc(episodes, u.failedDuring)
 	if hasOnlyFailed || wasGivenUp {
 		at := cmp.Or(fleetv1.Instant(u.EndedAt), u.at())

@@ -8,9 +8,11 @@ import "slices"
 // Figures summarize rows.
 type Figures struct {
 	// Clusters counts the clusters that existed at the end of the period. WithoutMiss is the part of them that had no missed row and a supported
-	// version, and ClusterPercent its share, rounded down. Unsupported counts those past their end of life.
+	// version. Unsupported counts those past their end of life. GoneWithMiss counts the further clusters that had a missed row, and
+	// were deleted or left the policy. ClusterPercent is the share of WithoutMiss in Clusters and GoneWithMiss, rounded down.
 	Clusters       int  `json:"clusters"`
 	WithoutMiss    int  `json:"clustersWithoutMiss"`
+	GoneWithMiss   int  `json:"goneWithMiss"`
 	ClusterPercent *int `json:"percentOfClustersWithoutMiss,omitempty"`
 	Unsupported    int  `json:"unsupported"`
 	// Met, Late, Open and Unknown count the rows by result. Overdue counts the open ones that have missed the objective.
@@ -55,10 +57,13 @@ func (t *tally) addCluster(rows []Row, unsupported bool) {
 	t.Clusters++
 	if unsupported {
 		t.Unsupported++
-	} else if !slices.ContainsFunc(rows, func(r Row) bool { return r.Missed }) {
+	} else if !hasMiss(rows) {
 		t.WithoutMiss++
 	}
-	t.ClusterPercent = new(100 * t.WithoutMiss / t.Clusters)
+}
+
+func hasMiss(rows []Row) bool {
+	return slices.ContainsFunc(rows, func(r Row) bool { return r.Missed })
 }
 
 func (t *tally) figures() Figures {
@@ -82,6 +87,9 @@ func (t *tally) figures() Figures {
 			times = append(times, r.Behind)
 		}
 	}
+	if f.ratedClusters() > 0 {
+		f.ClusterPercent = new(100 * f.WithoutMiss / f.ratedClusters())
+	}
 	if f.decided() > 0 {
 		f.Percent = new(100 * f.Met / f.decided())
 	}
@@ -95,3 +103,6 @@ func (t *tally) figures() Figures {
 
 // decided counts the rows that have met or missed the objective.
 func (f Figures) decided() int { return f.Met + f.Late + f.Overdue }
+
+// ratedClusters counts the clusters of ClusterPercent. Deleting a cluster does not undo its miss.
+func (f Figures) ratedClusters() int { return f.Clusters + f.GoneWithMiss }

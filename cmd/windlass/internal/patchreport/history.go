@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -17,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// rollout is a record with the clusters of all its parts. That of a running rollout has no end.
+// rollout is a record with the clusters of all its parts, each as it started. That of a running rollout has no end.
 type rollout struct {
 	fleetv1.RolloutRecordSpec
 	missingParts int32
@@ -29,9 +30,9 @@ type rollout struct {
 
 // rolloutsOf returns the recorded and the running rollouts, the oldest first.
 func rolloutsOf(s *hubstate.State, now time.Time) (all []*rollout) {
-	parts, recorded := slices.Clone(s.Records), observe.ByName(s.Records)
+	parts, existing := slices.Clone(s.Records), observe.ByName(s.Records)
 	for _, ro := range s.Rollouts {
-		if recorded[record.Name(ro.Name, 1)] == nil {
+		if existing[record.Name(ro.Name, 1)] == nil {
 			// The hub writes part 1 last, so the others may exist already.
 			parts = slices.DeleteFunc(parts, func(r *fleetv1.RolloutRecord) bool { return r.Spec.Rollout.Name == ro.Name })
 			parts = append(parts, provisionalRecord(s, ro, now)...)
@@ -52,7 +53,9 @@ func rolloutsOf(s *hubstate.State, now time.Time) (all []*rollout) {
 			byName[spec.Rollout.Name] = r
 			all = append(all, r)
 		}
-		r.Clusters = append(r.Clusters, spec.Clusters...)
+		for _, c := range spec.Clusters {
+			r.Clusters = append(r.Clusters, recorded.AsStarted(c))
+		}
 		r.missingParts--
 	}
 	slices.SortFunc(all, func(a, b *rollout) int {
@@ -92,6 +95,19 @@ type upgrade struct {
 
 func (u upgrade) succeeded() bool { return u.Result == fleetv1.UpgradeSucceeded }
 
+// wasSuperseded reports whether a newer rollout has taken over before the upgrade ended. That is no failure.
+func (u upgrade) wasSuperseded() bool {
+	return u.Result == fleetv1.UpgradeSkipped && u.Reason == policy.ReasonWithdrawn && u.in.Phase == fleetv1.RolloutSuperseded
+}
+
+// result is like Result, but tells an upgrade that was superseded from one that was given up.
+func (u upgrade) result() fleetv1.UpgradePhase {
+	if u.wasSuperseded() {
+		return superseded
+	}
+	return u.Result
+}
+
 // started includes a retry that has only repeated the checks.
 func (u upgrade) started() bool { return u.StartedAt != nil || len(u.To) > 0 }
 
@@ -114,7 +130,7 @@ type cluster struct {
 	object *fleetv1.WorkloadCluster
 	// upgrades has the oldest first.
 	upgrades []upgrade
-	// episodes are its faults, holds and pauses. lastLag is nil unless it was deleted while it was behind.
+	// episodes are its faults, reverts, holds and pauses. lastLag is nil unless it was deleted while it was behind.
 	episodes []episode
 	lastLag  *episode
 }

@@ -108,11 +108,14 @@ func (r Report) end() string {
 // clusterHeadline comes first. A cluster that is never patched has only one row, so the share of patches hides it.
 func (r Report) clusterHeadline() headline {
 	f := r.Figures
-	h := headline{Label: "Clusters without a miss", Value: percent(f.ClusterPercent), Detail: fmt.Sprintf("%d of %d", f.WithoutMiss, f.Clusters)}
+	h := headline{Label: "Clusters without a miss", Value: percent(f.ClusterPercent), Detail: fmt.Sprintf("%d of %d", f.WithoutMiss, f.ratedClusters())}
+	if f.GoneWithMiss > 0 {
+		h.Detail += fmt.Sprintf("; %d deleted or moved after a miss", f.GoneWithMiss)
+	}
 	if f.Unsupported > 0 {
 		h.Detail += fmt.Sprintf("; %d past end of life", f.Unsupported)
 	}
-	if f.WithoutMiss < f.Clusters {
+	if f.WithoutMiss < f.ratedClusters() {
 		h.Tone = missed
 	}
 	return h

@@ -57,7 +57,7 @@ func (b *builder) episodeLimits() []string {
 	if !isFull && !wasFull {
 		return nil
 	}
-	return []string{fmt.Sprintf("Some faults, holds, pauses and deleted clusters may be missing: a policy keeps %d between two rollouts.", fleetv1.MaxEpisodes)}
+	return []string{fmt.Sprintf("Some faults, reverts, holds, pauses and deleted clusters may be missing: a policy keeps %d between two rollouts.", fleetv1.MaxEpisodes)}
 }
 
 func (b *builder) catalogLimits() (all []string) {

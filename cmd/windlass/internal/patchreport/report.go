@@ -27,7 +27,7 @@ type Report struct {
 	Groups map[string]Figures `json:"groups,omitempty"`
 	// Rows are the lags that have ended in the period or are still open, the oldest first.
 	Rows []Row `json:"rows"`
-	// Failures includes retries, rollbacks and corrections. Exceptions are the departures from the policies.
+	// Failures includes reverts, retries, rollbacks and corrections. Exceptions are the departures from the policies.
 	Failures   []Event `json:"failures,omitempty"`
 	Exceptions []Event `json:"exceptions,omitempty"`
 	// Unsupported are the clusters whose minor version was past its end of life when the period ended.
@@ -96,11 +96,12 @@ type Row struct {
 // Event is a failure, a repair or an exception.
 type Event struct {
 	At time.Time `json:"at,omitzero"`
-	// Until is the end of a fault, a hold, a pause or a Freeze. It is zero if that has none yet.
+	// Until is the end of a fault, a revert, a hold, a pause, a block or a Freeze. It is zero if that has none yet.
 	Until time.Time `json:"until,omitzero"`
-	// Kind is Broken, Failed, Skipped, Rollback, Repair, Freeze, Rejection, OutsideWindow, Caveat, Hold, Pause, or the verb of an action.
+	// Kind is Broken, Reverted, Failed, Skipped, Rollback, Repair, Freeze, Block, Rejection, OutsideWindow, Caveat, Hold, Pause, or the
+	// verb of an action.
 	Kind string `json:"kind"`
-	// Subject is a cluster, a rollout, a policy or a Freeze.
+	// Subject is a cluster, a rollout, a policy, a version or a Freeze.
 	Subject   string `json:"subject"`
 	By        string `json:"by,omitempty"`
 	Message   string `json:"message"`

@@ -40,13 +40,20 @@ func (r Request) Parse(now time.Time) (Options, error) {
 	if o.objective, err = days.Parse(r.Objective); err != nil || o.objective < time.Second {
 		return o, fmt.Errorf("objective %q must be a positive duration, for example 14d or 36h", r.Objective)
 	}
-	if o.selector, err = labels.Parse(r.Selector); err != nil {
-		return o, fmt.Errorf("selector %q must be a label selector, for example region=eu,tier!=test", r.Selector)
+	if err := r.parseSelector(&o); err != nil {
+		return o, err
 	}
 	if r.GroupBy != "" && len(validation.IsQualifiedName(r.GroupBy)) > 0 {
 		return o, fmt.Errorf("group-by %q must be the key of a label, for example region", r.GroupBy)
 	}
 	return o, nil
+}
+
+func (r Request) parseSelector(o *Options) (err error) {
+	if o.selector, err = labels.Parse(r.Selector); err != nil {
+		return fmt.Errorf("selector %q must be a label selector, for example region=eu,tier!=test", r.Selector)
+	}
+	return nil
 }
 
 var quarter = regexp.MustCompile(`^(\d{4})-?[Qq]([1-4])$`)

@@ -81,7 +81,12 @@ func (j *nodeJudge) figures(objective time.Duration) patchreport.Figures {
 			f.WithoutMiss++
 		}
 	}
-	f.ClusterPercent = new(100 * f.WithoutMiss / f.Clusters)
+	for name, worst := range j.worst {
+		if worst > objective && !slices.Contains(j.f.clusters, name) {
+			f.GoneWithMiss++
+		}
+	}
+	f.ClusterPercent = new(100 * f.WithoutMiss / (f.Clusters + f.GoneWithMiss))
 	f.Percent = new(100 * f.Met / (f.Met + f.Late + f.Overdue))
 	return f
 }
