@@ -70,6 +70,16 @@ type cluster struct {
 	broken bool
 	// got has each release that an upgrade has brought to any of its nodes.
 	got []*release
+	// states has each set of releases that its nodes have run, oldest first.
+	states []state
+}
+
+// state is what the nodes of a cluster run from some time on.
+type state struct {
+	at       time.Time
+	releases []*release
+	// arrived is the release that a node has just got, or nil if one has only left.
+	arrived *release
 }
 
 type stay struct {
@@ -175,6 +185,9 @@ func (f *fleet) observe(before, after client.Object) {
 			f.observeUpgrade(previous, o)
 		}
 	case *fleetv1.Rollout:
+		if before == nil {
+			f.expectPatchApprovals(o)
+		}
 		if previous, found := before.(*fleetv1.Rollout); found && previous.Status.Phase != o.Status.Phase {
 			f.rolloutChanges++
 			f.movedAt = f.now()
@@ -217,12 +230,17 @@ func (f *fleet) inspect(c *cluster) {
 		return
 	}
 	nodes, broken := f.readNodes(c), false
+	var arrived *release
 	for name, r := range nodes {
 		if c.nodes[name] != r {
+			arrived = r
 			f.onArrival(c, r)
 			f.recordStart(c, r)
 		}
 		broken = broken || r.bad
+	}
+	if len(c.states) == 0 || !maps.Equal(c.nodes, nodes) {
+		c.states = append(c.states, state{f.now(), slices.Compact(slices.SortedFunc(maps.Values(nodes), compareReleases)), arrived})
 	}
 	c.nodes = nodes
 	if broken != c.broken {
@@ -261,6 +279,7 @@ func (f *fleet) setBroken(c *cluster, broken bool) {
 		f.addCause(badRelease, c.name)
 	} else {
 		f.endCauses(badRelease, c.name)
+		f.endCauses(approvedRepair, c.name)
 	}
 	f.note("  the workloads of %s are %s", c.name, state)
 	f.SetWorkloads(mgmt, c.name, state)

@@ -19,6 +19,9 @@ type causeKind string
 
 const (
 	newRollout        causeKind = "a Rollout of the minor upgrade"
+	gatedPatch        causeKind = "a patch that needs an approval"
+	approvedRepair    causeKind = "an approved repair that waits for its window"
+	rejectedPatch     causeKind = "a rejection"
 	unfinishedCluster causeKind = "a cancellation in the middle of a cluster"
 	badRelease        causeKind = "a bad release in a cluster"
 	unnamedFix        causeKind = "a fix without a release of the next minor version"
@@ -29,6 +32,9 @@ const (
 // reasonsOf has the reasons with which each kind of cause may call a person.
 var reasonsOf = map[causeKind][]string{
 	newRollout:        {"AwaitingApproval"},
+	gatedPatch:        {"AwaitingApproval"},
+	approvedRepair:    {"ClusterBroken"},
+	rejectedPatch:     {"ApprovalRejected"},
 	unfinishedCluster: {"MinorUpgradeUnfinished"},
 	badRelease:        {"CanaryFailed", "CheckFailed", "ClusterBroken", "VersionSuspended"},
 	unnamedFix:        {"FixNotNamed"},
@@ -44,6 +50,19 @@ type cause struct {
 	kind   causeKind
 	detail string
 	called bool
+}
+
+// explains tells the approvals of patches, each of which has its own cause, from those of the minor upgrade.
+func (x *cause) explains(item advice.Item) bool {
+	switch {
+	case !x.kind.explains(item):
+		return false
+	case x.kind == gatedPatch:
+		return x.detail == item.Name
+	case x.kind == newRollout:
+		return !isPatchRollout(item.Name)
+	}
+	return true
 }
 
 func (f *fleet) addCause(kind causeKind, detail string) {
@@ -110,14 +129,14 @@ func (j *callJudge) poll() (calls []advice.Item) {
 func (j *callJudge) judgeCall(item advice.Item) *cause {
 	j.note("a person is called for %s: %s", subjectOf(item), item.What)
 	j.byReason[item.Reason]++
-	if newRollout.explains(item) {
+	if newRollout.explains(item) && !isPatchRollout(item.Name) {
 		if j.approvals[item.Name] {
 			j.object("rollout %s asks for an approval again", item.Name)
 		}
 		j.approvals[item.Name] = true
 	}
 	for _, x := range j.causes {
-		if !x.called && x.contains(j.now()) && x.kind.explains(item) {
+		if !x.called && x.contains(j.now()) && x.explains(item) {
 			x.called = true
 			return x
 		}

@@ -121,13 +121,26 @@ func (j *noticeJudge) count(c *cluster, r *release) {
 		j.kept++
 	case r.expedited.contains(j.now()), c.broken: // A repair is urgent too.
 		j.hastened++
-	case r.minor > c.oldest().minor && j.Clock.Since(j.minor.clearedAt) < day:
+	case j.Clock.Since(j.clearedAt(c, r)) < day:
 		j.commanded++
 		j.note("  %s starts %s less than a day after the command for that", c.name, r)
 	default:
 		j.missed++
 		j.note("  %s starts %s, but showed %+v a day before", c.name, r, shown.announcement)
 	}
+}
+
+// clearedAt returns when a user has last let an upgrade to a release continue, by applying a policy or with an approval.
+func (j *noticeJudge) clearedAt(c *cluster, r *release) (last time.Time) {
+	if r.minor > c.oldest().minor {
+		return j.minor.clearedAt
+	}
+	for _, given := range j.reviews {
+		if strings.HasPrefix(given.rollout, c.tier+"-") && !given.unasked {
+			last = given.at
+		}
+	}
+	return last
 }
 
 func (j *noticeJudge) finish() {

@@ -18,10 +18,44 @@ type ledger struct {
 	causes          []*cause
 	// entries are the actions of the user, and the starts outside a window.
 	entries []entry
+	// actions are the same actions, each with the policy, rollout or cluster that its command names.
+	actions []entry
 	// urgent are the repairs that the user has started outside their windows, by the name of their Rollout.
 	urgent []string
+	// gated means that each wave of the patch policies needs an approval. reviews are in the order of their commands.
+	gated   bool
+	reviews []*review
 	// minor is the latest minor upgrade that the user has started.
 	minor minorUpgrade
+}
+
+// review is an approval or a rejection of one wave.
+type review struct {
+	rollout, wave, by, reason string
+	at                        time.Time
+	rejects                   bool
+	// unasked means that nobody has called for it, so that the previous approval of the wave stays valid.
+	unasked bool
+	// voidedAt is when the user has loosened a gate of its rollout, or zero.
+	voidedAt time.Time
+}
+
+// approvalsAt returns the approvals of a wave that count at a time. The user is called only for a wave that has no valid one, so
+// each answer replaces all earlier ones.
+func (l *ledger) approvalsAt(rollout, wave string, at time.Time) (valid []*review) {
+	for _, r := range l.reviews {
+		if r.rollout != rollout || r.wave != wave || r.at.After(at) {
+			continue
+		}
+		if !r.unasked {
+			valid = nil
+		}
+		isVoid := period{from: r.voidedAt}.contains(at)
+		if !r.rejects && !isVoid {
+			valid = append(valid, r)
+		}
+	}
+	return valid
 }
 
 type minorUpgrade struct {

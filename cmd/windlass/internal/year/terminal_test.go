@@ -62,7 +62,8 @@ func (t *terminal) count(command string, args ...string) {
 
 func (t *terminal) windlass(verb string, args ...string) string {
 	t.count("windlass "+verb, args...)
-	if kind, found := map[string]string{"cancel": "Cancel", "restart": "Restart", "upgrade-now": "UpgradeNow"}[verb]; found {
+	if kind, found := map[string]string{"cancel": "Cancel", "restart": "Restart", "upgrade-now": "UpgradeNow", "rollback": "Rollback"}[verb]; found {
+		t.actions = append(t.actions, entry{kind, args[0], period{from: t.now()}})
 		t.entries = append(t.entries, entry{kind: kind, period: period{from: t.now()}})
 	}
 	out := t.mustExecute(append(strings.Fields(verb), args...)...)

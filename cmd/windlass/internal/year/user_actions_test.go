@@ -39,6 +39,8 @@ func (u *user) respond(item advice.Item) {
 	switch {
 	case unfinishedCluster.explains(item) && u.isStopped(nil, cancellation, u.now()):
 		// It restarts the upgrade when its doubts are resolved.
+	case rejectedPatch.explains(item):
+		// The author of the rejection returns to it.
 	case unnamedFix.explains(item):
 		u.expedite([]*release{u.vendor.latest[u.minor.to-firstMinor]})
 	case len(item.Steps) > 0 && strings.HasPrefix(item.Steps[0].When, "Wait "):
@@ -75,14 +77,13 @@ func (u *user) correct(bad *release, item advice.Item) {
 func startsRepair(step advice.Step) bool { return step.Verb == "upgrade-now" }
 
 func (u *user) take(step advice.Step) {
+	if step.Verb == "approve" {
+		u.answer(step.Words()[1:])
+		return
+	}
 	args := step.Words()[1:]
 	if strings.HasSuffix(step.Command("", ""), `--reason="…"`) {
 		args = append(args, "--reason=advised")
-	}
-	if step.Verb == "approve" { // The author of a policy cannot approve it.
-		defer func(author string) { u.User = author }(u.User)
-		u.User = "approver@example.com"
-		u.minor.clearedAt = u.now()
 	}
 	if startsRepair(step) {
 		u.urgent = append(u.urgent, step.Args[0])

@@ -24,6 +24,9 @@ type user struct {
 	random *rand.Rand
 	// keepsPolicies means that it does not delete the policy of a finished minor upgrade.
 	keepsPolicies bool
+	// beforeReview is called while a wave awaits its approval. rejectsNext means that the next patch that does is rejected at first.
+	beforeReview func()
+	rejectsNext  bool
 }
 
 func newUser(f *fleet, v *vendor, seed uint64) *user {
@@ -43,6 +46,9 @@ func (u *user) setUp() {
 	}
 	for _, p := range drafted.Policies {
 		p.Spec.Target.SnapsHeld = u.method == inPlace // Step 3 of docs/platforms/canonical-kubernetes.md.
+		if u.gated {
+			u.requireApprovals(p)
+		}
 	}
 	u.apply(drafted)
 	if first := u.releases[0]; u.method != inPlace {
@@ -119,6 +125,9 @@ func (u *user) expedite(fixes []*release, flags ...string) {
 		u.addCause(unnamedFix, "")
 	}
 	u.addApprovalCause("a fix is expedited")
+	for _, ro := range u.openPatchRollouts() { // A shorter soak voids their approvals.
+		u.expectPatchApprovals(ro)
+	}
 	u.windlass("expedite", slices.Concat(versions, flags, []string{"--reason=CVE"})...)
 }
 
@@ -134,8 +143,11 @@ func (u *user) freeze(c *cluster, lasts time.Duration) {
 
 // block follows "Block a bad release" in docs/reference/release-rules.md. Its correction takes a day.
 func (u *user) block(r *release) {
-	u.windlass("catalog block", u.catalog(), r.version(), "--value", u.value(r))
+	u.windlass("catalog block", u.catalog(), r.version(), "--value", u.value(r), "--reason="+blockReason(r))
 	r.blocked.from = u.now()
+	u.entries = append(u.entries, entry{kind: "Block", period: r.blocked})
 	u.addCause(blockedRelease, r.id)
 	u.schedule(day, func() { u.vendor.correct(r) })
 }
+
+func blockReason(r *release) string { return r.id + " breaks the application" }

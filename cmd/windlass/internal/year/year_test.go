@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"runtime/debug"
+	"slices"
 	"testing"
 	"time"
 
@@ -43,6 +44,8 @@ type spec struct {
 	events []event
 	// endsEarly omits the patches after the first minor upgrade.
 	endsEarly bool
+	// gated means that each wave of the patch policies needs an approval.
+	gated bool
 }
 
 func TestAYear(t *testing.T) {
@@ -54,6 +57,10 @@ func TestAYear(t *testing.T) {
 			})
 		}
 	}
+	t.Run("approvals", func(t *testing.T) {
+		y := live(t, spec{method: withImages, seed: 2, terms: 3, term: 122 * day, events: slices.Concat(eventsOfAYear, eventsOfGates), gated: true})
+		y.requireGateEvents()
+	})
 }
 
 func TestAShortYear(t *testing.T) {
@@ -98,6 +105,7 @@ type year struct {
 	calls   *callJudge
 	views   *viewJudge
 	notices *noticeJudge
+	awaited []awaited
 }
 
 // live runs a year before its judges.
@@ -110,7 +118,9 @@ func live(t *testing.T, s spec) *year {
 	y.notices = &noticeJudge{fleet: f, shown: map[*cluster][]notice{}, proposed: map[*cluster]*release{}}
 	f.onStart = y.notices.judgeStart
 	y.user = newUser(f, y.vendor, s.seed)
+	f.gated = s.gated
 	y.user.setUp()
+	y.user.beforeReview = y.judgeUpgradeHistories
 	y.drawCalendar()
 	end := f.now().Add(time.Duration(s.terms) * s.term)
 	f.passUntil(func() bool {
@@ -119,6 +129,8 @@ func live(t *testing.T, s spec) *year {
 	}, y.visit)
 	y.judge.requireFinished(firstMinor + s.terms)
 	y.judgeReport()
+	y.judgeUpgradeHistories()
+	y.judgeEventHistories()
 	y.notices.finish()
 	t.Logf("samples of the views by the figures that they had: %v", y.views.seen)
 	t.Logf("%d upgrades, %d commands %v, %d calls %v", f.upgrades, total(y.user.commands), y.user.commands, total(y.calls.byReason), y.calls.byReason)
@@ -134,6 +146,7 @@ func (y *year) visit() {
 		y.user.page(item)
 	}
 	y.user.watchMinorUpgrade()
+	y.keepAwaited()
 }
 
 func total(counts map[string]int) (sum int) {
