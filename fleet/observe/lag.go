@@ -97,7 +97,7 @@ func (s Series) lagStatus(lags []ClusterLag) *fleetv1.PolicyLag {
 			Since: metav1.NewTime(l.Since), Has: l.Has, Wants: l.Wants, Missed: int32(l.Missed), Clusters: strings.Join(keys[l], ","),
 		})
 	}
-	unselected := unselectedLags(s, lags)
+	unselected := unselectedLags(s.Policy, s.Inventory.Clusters, s.Selected, lags)
 	status.Groups = append(status.Groups, unselected[:min(len(unselected), maxLagGroups-len(status.Groups))]...)
 	return status
 }

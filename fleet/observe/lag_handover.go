@@ -16,19 +16,21 @@ import (
 // for that. A policy therefore keeps the lags of the clusters that leave it, and reads those of other policies for the ones that join.
 
 // unselectedLags returns the recorded lags of the clusters that the policy no longer selects, for as long as they run the same version.
-func unselectedLags(s Series, current []ClusterLag) (kept []fleetv1.LagGroup) {
-	recorded := value(s.Policy.Status.Lag).Groups
+func unselectedLags(
+	p *fleetv1.RolloutPolicy, clusters []*fleetv1.WorkloadCluster, selection func() []*fleetv1.WorkloadCluster, current []ClusterLag,
+) (kept []fleetv1.LagGroup) {
+	recorded := value(p.Status.Lag).Groups
 	if len(recorded) == 0 {
 		return nil
 	}
-	others := make(map[string]*fleetv1.WorkloadCluster, len(s.Inventory.Clusters))
-	for _, wc := range s.Inventory.Clusters {
+	others := make(map[string]*fleetv1.WorkloadCluster, len(clusters))
+	for _, wc := range clusters {
 		others[lagKey(wc.Name)] = wc
 	}
 	for _, l := range current {
 		delete(others, lagKey(l.Cluster.Name))
 	}
-	selected := sync.OnceValue(func() map[string]*fleetv1.WorkloadCluster { return ByName(s.Selected()) })
+	selected := sync.OnceValue(func() map[string]*fleetv1.WorkloadCluster { return ByName(selection()) })
 	for _, g := range recorded {
 		had, _ := release.SplitArtifact(g.Has)
 		keys := slices.DeleteFunc(strings.Split(g.Clusters, ","), func(key string) bool {
@@ -45,14 +47,14 @@ func unselectedLags(s Series, current []ClusterLag) (kept []fleetv1.LagGroup) {
 }
 
 // inheritedLags implements release.Status.InheritedLag. Of several records, it returns the longest.
-func inheritedLags(s Series) func(cluster string) release.Lag {
-	follow := s.Policy.Spec.Target.Follow
+func inheritedLags(p *fleetv1.RolloutPolicy, policies []*fleetv1.RolloutPolicy) func(cluster string) release.Lag {
+	follow := p.Spec.Target.Follow
 	if follow == nil {
 		return nil
 	}
 	records := sync.OnceValue(func() (all []func(string) release.Lag) {
-		for _, other := range s.Stages.Policies {
-			isPeer := other.Name != s.Policy.Name && value(other.Spec.Target.Follow).Catalog == follow.Catalog
+		for _, other := range policies {
+			isPeer := other.Name != p.Name && value(other.Spec.Target.Follow).Catalog == follow.Catalog
 			if record := recordedLags(other); isPeer && record != nil {
 				all = append(all, record)
 			}

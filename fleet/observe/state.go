@@ -60,7 +60,7 @@ func (s Series) convert() *converter {
 	if resolved, err := PolicyTarget(s.Policy.Spec.Target, s.Catalog); c.state.Policy.OneVersion && err == nil {
 		c.state.Status.HadTarget = HadRollout(s.Policy, resolved)
 	}
-	c.state.Status.InheritedLag = inheritedLags(s)
+	c.state.Status.InheritedLag = inheritedLags(s.Policy, s.Stages.Policies)
 	if s.After != nil {
 		c.state.After = new(statusOf(s.After))
 	}

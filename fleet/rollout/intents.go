@@ -59,6 +59,11 @@ func intents(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) (s
 			wants = append(wants, desiredSpec{cu, spec})
 		}
 	}
+	return changedSpecs(wants)
+}
+
+// changedSpecs drops the specs that are stored already, and separates those that stop a cluster.
+func changedSpecs(wants []desiredSpec) (stops, others []desiredSpec) {
 	for _, w := range wants {
 		switch {
 		case equality.Semantic.DeepEqual(w.spec, w.cu.Spec):

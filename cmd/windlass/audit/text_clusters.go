@@ -57,13 +57,7 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 	if v := versions(c); v != p.usual {
 		notes = append(notes, v)
 	}
-	switch approvers := recorded.Approvers(c); {
-	case c.Start == nil, slices.Equal(approvers, p.usualApprovers):
-	case len(approvers) == 0:
-		notes = append(notes, "started without an approval")
-	default:
-		notes = append(notes, "started with the approval of "+strings.Join(approvers, ", "))
-	}
+	notes = append(notes, p.ownApprovers(c))
 	switch {
 	case c.Commit != "" && c.Branch != "":
 		notes = append(notes, "commit "+c.Commit+" in ClusterRepository "+c.Repository+", proposed on branch "+c.Branch)
@@ -99,6 +93,18 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 	if len(notes) > 0 {
 		const deeper = indent + indent + indent
 		p.wrap(deeper, deeper, strings.Join(notes, "; "))
+	}
+}
+
+// ownApprovers names the users who let a cluster start, if the title of its wave names others.
+func (p *page) ownApprovers(c fleetv1.RecordedCluster) string {
+	switch approvers := recorded.Approvers(c); {
+	case c.Start == nil, slices.Equal(approvers, p.usualApprovers):
+		return ""
+	case len(approvers) == 0:
+		return "started without an approval"
+	default:
+		return "started with the approval of " + strings.Join(approvers, ", ")
 	}
 }
 

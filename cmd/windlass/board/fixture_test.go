@@ -54,6 +54,7 @@ func upgradeOf(wc fleetv1.WorkloadCluster, wave string, position int, status fle
 		Rollout: fleetv1.LocalRef{Name: "prod-1", UID: "prod-1"}, WorkloadCluster: fleetv1.LocalRef{Name: wc.Name, UID: wc.UID}, Intent: fleetv1.IntentWait,
 		ManagementCluster: wc.Spec.ManagementCluster, Cluster: wc.Spec.Cluster, Wave: wave, Position: int32(position), From: []string{"v1.33.4"},
 		Owners: []fleetv1.UpgradeOwner{{Kind: "CK8sControlPlane", Name: "cp", Role: fleetv1.RoleControlPlane, Target: "channel=new", Version: "v1.33.9"}},
+		Start:  &fleetv1.UpgradeStart{From: []string{"v1.33.4"}},
 	}}
 }
 

@@ -14,7 +14,7 @@ func TestAClusterWithAnImageThatNoPolicyInstallsIsNotUpToDate(t *testing.T) {
 	in, others := sample()
 	ref, values := fleetv1.VariableRef{Name: "amiID"}, []fleetv1.ReleaseValue{{Name: "image", Value: "ami-2"}}
 	in.WorkloadClusters[0].Status.Variables = []fleetv1.ClusterVariable{{VariableRef: ref, Value: "ami-1"}}
-	in.ClusterUpgrades[0].Spec.Variables = []fleetv1.VariableChange{{VariableRef: ref, From: "ami-0", To: "ami-1"}}
+	in.ClusterUpgrades[0].Spec.Start.Variables = []fleetv1.VariableChange{{VariableRef: ref, From: "ami-0", To: "ami-1"}}
 	in.Rollouts[0].Spec.Target.Values = []fleetv1.ReleaseValue{{Name: "image", Value: "ami-1"}}
 	listed := &fleetv1.VersionCatalog{ObjectMeta: named("images")}
 	listed.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.33.9", Values: &values}}

@@ -77,7 +77,8 @@ func TestPages(t *testing.T) {
 			"[aria-labelledby=machines] tbody th": {"failed-1", "failed-2", "failed-10"},
 			"[aria-labelledby=history] tbody tr": {
 				"prod-1 v1.33.4 v1.33.9 Failed 2 hours ago 60 minutes MachineQuarantined: it failed 3 times",
-				"prod-0 v1.33.1 v1.33.4 Succeeded 10 days ago 60 minutes errors: Passed",
+				"prod-0 v1.33.4 Succeeded 10 days ago 60 minutes errors: Passed " +
+					"An earlier hub has started it, and has not recorded its approvers or what the cluster ran then",
 			},
 		},
 		clusterPath("waiting"): {
@@ -86,7 +87,7 @@ func TestPages(t *testing.T) {
 			"[aria-labelledby=findings] tbody tr": {
 				"PodDisruptionBudget shop/db Blocking it allows no disruption add a replica budgets", "flowschemas Warning it is read RemovedAPIs",
 			},
-			"[aria-labelledby=history] tbody tr": {"prod-1 v1.33.4 v1.33.9 Pending budgets: Failed"},
+			"[aria-labelledby=history] tbody tr": {"prod-1 v1.33.9 Pending budgets: Failed"},
 			".gates .met:first-child":            {"its rollout is in progress"},
 		},
 		clusterPath("held"): {

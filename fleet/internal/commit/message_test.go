@@ -14,7 +14,8 @@ import (
 
 func TestMessageNamesTheApproversSoFarAndKeepsTextOnOneLine(t *testing.T) {
 	cu := upgrade("clusters", "eu-1")
-	cu.Spec.Wave, cu.Spec.From, cu.Spec.Repository.Values = "early", []string{"v1.33.4"}, map[string]string{"image": "ami-2"}
+	cu.Spec.Wave, cu.Spec.From, cu.Spec.Repository.Values = "early", []string{"v1.33.1"}, map[string]string{"image": "ami-2"}
+	cu.Spec.Start = &fleetv1.UpgradeStart{From: []string{"v1.33.4"}}
 	waves := []fleetv1.WaveStatus{
 		{Name: "canaries", Approvals: &fleetv1.WaveApprovals{By: []string{"release-manager"}}},
 		{Name: "early", Approvals: &fleetv1.WaveApprovals{By: []string{"on-call", "release-manager"}}},

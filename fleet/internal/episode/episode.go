@@ -173,12 +173,7 @@ func (o observer) end(e *fleetv1.Episode) (recovered bool) {
 
 // works reports whether the cluster of a fault has been repaired by a later upgrade, or has recovered without one.
 func (o observer) works(wc *fleetv1.WorkloadCluster, e *fleetv1.Episode) bool {
-	last := &fleetv1.ClusterUpgrade{}
-	for _, cu := range o.Inventory.Upgrades {
-		if cu.Spec.WorkloadCluster.Name == wc.Name && fleetv1.Instant(cu.Status.StartedAt).After(fleetv1.Instant(last.Status.StartedAt)) {
-			last = cu
-		}
-	}
+	last := o.lastStarted(wc)
 	hasRepair := last.Name != "" && last.Spec.Rollout.Name != e.Rollout
 	// A cluster is not Healthy while a repair or its successor replaces the other machines, but its fault is over.
 	if hasRepair && o.healthDecides(wc) && meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.StableCondition) {
@@ -189,14 +184,28 @@ func (o observer) works(wc *fleetv1.WorkloadCluster, e *fleetv1.Episode) bool {
 	}
 	if hasRepair {
 		// A rollback may fail its check, be held or be cancelled, and the cluster work nevertheless.
-		hasStopped := last.Status.EndedAt != nil || last.Status.Phase == fleetv1.UpgradeHolding || last.Status.Phase == fleetv1.UpgradeDeferred
 		hasRecovered := o.passesItsChecks(wc) || o.healthDecides(wc)
-		worksHalfway := hasStopped && hasRecovered
+		worksHalfway := hasStopped(last) && hasRecovered
 		return last.Status.Phase == fleetv1.UpgradeSucceeded || worksHalfway
 	}
 	// After a verdict against the release, no check observes the cluster until its next upgrade.
 	hasVerdict := slices.ContainsFunc(o.incidents, func(x release.Incident) bool { return x.Upgrade == last.Name && x.State == release.IncidentFailed })
 	return !hasVerdict || wc.Status.Verified.WentBack() || o.healthDecides(wc) || o.passesItsChecks(wc)
+}
+
+func hasStopped(cu *fleetv1.ClusterUpgrade) bool {
+	return cu.Status.EndedAt != nil || cu.Status.Phase == fleetv1.UpgradeHolding || cu.Status.Phase == fleetv1.UpgradeDeferred
+}
+
+// lastStarted returns the upgrade that a cluster has started most recently, or an empty one.
+func (o observer) lastStarted(wc *fleetv1.WorkloadCluster) *fleetv1.ClusterUpgrade {
+	last := &fleetv1.ClusterUpgrade{}
+	for _, cu := range o.Inventory.Upgrades {
+		if cu.Spec.WorkloadCluster.Name == wc.Name && fleetv1.Instant(cu.Status.StartedAt).After(fleetv1.Instant(last.Status.StartedAt)) {
+			last = cu
+		}
+	}
+	return last
 }
 
 // healthDecides reports whether a cluster has had incidents, and its machines were the cause of each. No check then has to pass.
