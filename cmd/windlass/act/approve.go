@@ -88,11 +88,11 @@ func (r review) candidates(ctx context.Context, name string) ([]*fleetv1.Rollout
 	if err != nil || current.Name == name {
 		return []*fleetv1.Rollout{current}, err
 	}
-	all, err := objects.List[fleetv1.Rollout](ctx, p.Hub, client.InNamespace(p.Namespace))
+	all, _ := objects.List[fleetv1.Rollout](ctx, p.Hub, client.InNamespace(p.Namespace)) // run warns if they cannot be listed.
 	all = slices.DeleteFunc(all, func(ro *fleetv1.Rollout) bool {
 		return !ro.IsRollback() || ro.Spec.Policy != current.Spec.Policy || ro.UID == current.UID || len(unapprovedWaves(ro)) == 0
 	})
-	return append([]*fleetv1.Rollout{current}, all...), err
+	return append([]*fleetv1.Rollout{current}, all...), nil
 }
 
 // mentionRollbacks adds the rollbacks that the user may have meant to an error about the current rollout.
@@ -177,8 +177,9 @@ func (r review) run(ctx context.Context) error {
 	if err != nil || len(r.waves) == 0 {
 		return err
 	}
+	// An approver may have a role that reads little more than the rollout. That must not prevent the decision.
 	if r.state, err = p.readState(ctx, hubstate.Rollouts); err != nil {
-		return err
+		p.printf("Warning: the review lacks bypasses, rejections and warnings about the policy: %v.", err)
 	}
 	if r.followsAnother {
 		p.printf("")

@@ -57,7 +57,7 @@ func (r review) result(o *fleetv1.Approval, wave *fleetv1.WaveStatus) (string, e
 	case wave.Approvals == nil && !withdraws:
 		return text, nil
 	}
-	return text + " Its clusters start in order, " + r.timing(wave).String() + ".", nil
+	return text + " Its clusters start in order" + r.timing(wave).clause() + ".", nil
 }
 
 // counted returns a sentence with the approvals of a wave, including a new one.
@@ -123,18 +123,20 @@ func (r review) timing(wave *fleetv1.WaveStatus) (t timing) {
 	return t
 }
 
-// String continues the sentence "Its clusters start in order".
-func (t timing) String() string {
+// clause continues the sentence "Its clusters start in order". It is empty if they could not be read.
+func (t timing) clause() string {
 	anyTime := t.withoutCalendar + t.bypassing
 	switch {
-	case anyTime == 0:
-		return "inside their maintenance windows"
+	case t.inWindows > 0 && anyTime > 0:
+		return fmt.Sprintf(", %d inside maintenance windows and %d at any time", t.inWindows, anyTime)
 	case t.inWindows > 0:
-		return fmt.Sprintf("%d inside maintenance windows and %d at any time", t.inWindows, anyTime)
+		return ", inside their maintenance windows"
 	case t.bypassing > 0:
-		return "also outside their maintenance windows"
+		return ", also outside their maintenance windows"
+	case t.withoutCalendar > 0:
+		return ", at any time"
 	}
-	return "at any time"
+	return ""
 }
 
 // showBypass warns that the calendars which the settings name do not hold some clusters.

@@ -4,11 +4,15 @@
 package act_test
 
 import (
+	"context"
+	"errors"
 	"strings"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -43,5 +47,23 @@ func TestApproveReportsAnActiveRejection(t *testing.T) {
 				t.Errorf("error %v and output %q, want %q", err, got, c.want)
 			}
 		})
+	}
+}
+
+func TestAUserWhoMayNotListClustersCanStillApprove(t *testing.T) {
+	w := newFixture(t)
+	p, out := w.person(act.Options{})
+	p.Hub = interceptor.NewClient(p.Hub, interceptor.Funcs{
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+			if _, is := list.(*fleetv1.WorkloadClusterList); is {
+				return errors.New("forbidden")
+			}
+			return c.List(ctx, list, opts...)
+		},
+	})
+	err := p.Approve(t.Context(), fleetv1.DecisionApproved, "k8s-1-33", "")
+	got := strings.Join(strings.Fields(out.String()), " ")
+	if err != nil || !strings.Contains(got, "Warning: the review lacks") || !strings.HasSuffix(got, "Its clusters start in order.") {
+		t.Errorf("error %v and output %q", err, got)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -36,8 +37,10 @@ func (p *page) wave(r Report, name string) {
 	if p.usual != "" {
 		text += ", " + p.usual
 	}
+	p.usualApprovers = nil
 	if i >= 0 && r.Waves[i].Approvals != nil && len(r.Waves[i].Approvals.By) > 0 {
-		text += ", approved by " + strings.Join(r.Waves[i].Approvals.By, ", ")
+		p.usualApprovers = r.Waves[i].Approvals.By
+		text += ", approved by " + strings.Join(p.usualApprovers, ", ")
 	}
 	p.text.WriteString("\n")
 	p.wrap("", indent, text)
@@ -54,6 +57,7 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 	if v := versions(c); v != p.usual {
 		notes = append(notes, v)
 	}
+	notes = append(notes, p.ownApprovers(c))
 	switch {
 	case c.Commit != "" && c.Branch != "":
 		notes = append(notes, "commit "+c.Commit+" in ClusterRepository "+c.Repository+", proposed on branch "+c.Branch)
@@ -92,11 +96,28 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 	}
 }
 
+// ownApprovers names the users who let a cluster start, if the title of its wave names others.
+func (p *page) ownApprovers(c fleetv1.RecordedCluster) string {
+	switch approvers := recorded.Approvers(c); {
+	case c.Start == nil, slices.Equal(approvers, p.usualApprovers):
+		return ""
+	case len(approvers) == 0:
+		return "started without an approval"
+	default:
+		return "started with the approval of " + strings.Join(approvers, ", ")
+	}
+}
+
 // versions describes the old and new version and variables of a cluster. It returns "" if the upgrade never started.
 func versions(c fleetv1.RecordedCluster) string {
 	if len(c.To) == 0 {
 		return ""
 	}
+	if c.Start == nil { // An earlier hub has recorded only the plan, after which the cluster may have been patched.
+		planned := strings.TrimSuffix("planned from "+strings.Join(c.From, " and ")+", "+images.Changes(c.Variables), ", ")
+		return "to " + strings.Join(c.To, " and ") + ", " + planned
+	}
+	c = recorded.AsStarted(c)
 	change := "from " + strings.Join(c.From, " and ") + " to " + strings.Join(c.To, " and ")
 	switch {
 	case len(c.Variables) == 0:

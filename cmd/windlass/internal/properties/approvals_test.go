@@ -17,8 +17,8 @@ import (
 
 // These scenarios have the ways in which one editor could get past an approval.
 
-// as runs a command as another user, and lets the hub act on it.
-func (f *stagedFleet) as(user, line string, patterns ...string) {
+// decide runs a command as another user, and lets the hub act on it.
+func (f *stagedFleet) decide(user, line string, patterns ...string) {
 	f.t.Helper()
 	f.User = user
 	f.want(line+" --reason=review", patterns...)
@@ -56,15 +56,15 @@ func TestARejectionOutlastsTheRemovalOfApproval(t *testing.T) {
 				if hubIsDown {
 					f.StopHub()
 				}
-				f.as("objector", "reject staging --timeout=1ms")
+				f.decide("objector", "reject staging --timeout=1ms")
 				f.editAs("editor", "staging", removeApproval)
 				if hubIsDown {
 					f.StartHub()
 				}
 				f.wantOnly(time.Hour, urgentPatch, "s1")
 				f.want("status", "ApprovalRejected.* objector rejected wave rest")
-				f.as("bystander", "approve staging", "Warning: objector has rejected this wave", "No cluster starts until objector")
-				f.as("objector", "approve staging", "That withdraws the rejection. Its clusters start in order, at any time")
+				f.decide("bystander", "approve staging", "Warning: objector has rejected this wave", "No cluster starts until objector")
+				f.decide("objector", "approve staging", "That withdraws the rejection. Its clusters start in order, at any time")
 				f.await(time.Hour, urgentPatch, "s2")
 				f.Run(time.Hour)
 				f.want("report "+f.rolloutOf("staging").Name, "objector rejected wave rest.* Replaced", "editor lowered the approvals of wave rest from 1 to 0")
@@ -75,13 +75,13 @@ func TestARejectionOutlastsTheRemovalOfApproval(t *testing.T) {
 
 func TestWhatEndsARejectionAfterAnEdit(t *testing.T) {
 	for name, end := range map[string]func(*stagedFleet){
-		"its author approves": func(f *stagedFleet) { f.as("objector", "approve staging", "That withdraws the rejection") },
+		"its author approves": func(f *stagedFleet) { f.decide("objector", "approve staging", "That withdraws the rejection") },
 		"its author approves as a requester": func(f *stagedFleet) {
 			f.editAs("objector", "staging", atOnce)
 			f.Run(time.Minute)
-			f.as("approver", "approve staging")
-			f.as("objector", "approve staging --dry-run=server", "Nothing was changed")
-			f.as("objector", "approve staging", "objector has withdrawn the rejection")
+			f.decide("approver", "approve staging")
+			f.decide("objector", "approve staging --dry-run=server", "Nothing was changed")
+			f.decide("objector", "approve staging", "objector has withdrawn the rejection")
 		},
 		"it is deleted": func(f *stagedFleet) {
 			for _, a := range virtual.List[*fleetv1.Approval](f.Env) {
@@ -91,19 +91,19 @@ func TestWhatEndsARejectionAfterAnEdit(t *testing.T) {
 			}
 		},
 		"the rollout is restarted": func(f *stagedFleet) {
-			f.as("editor", "cancel staging")
-			f.as("editor", "restart staging")
+			f.decide("editor", "cancel staging")
+			f.decide("editor", "restart staging")
 			f.Run(10 * time.Minute)
-			f.as("approver", "approve staging --all", "objector rejected this wave in the earlier rollout staging-")
+			f.decide("approver", "approve staging --all", "objector rejected this wave in the earlier rollout staging-")
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 				f.awaitStagingApproval()
-				f.as("objector", "reject staging")
+				f.decide("objector", "reject staging")
 				f.editAs("editor", "staging", shortenSoak)
 				f.Run(time.Minute)
-				f.as("approver", "approve staging", "1 of 1 approval. No cluster starts until objector")
+				f.decide("approver", "approve staging", "1 of 1 approval. No cluster starts until objector")
 				f.wantOnly(time.Hour, urgentPatch, "s1")
 				end(f)
 				f.await(time.Hour, urgentPatch, "s2")
@@ -115,9 +115,9 @@ func TestWhatEndsARejectionAfterAnEdit(t *testing.T) {
 func TestADryRunRefusesTheApprovalOfARequester(t *testing.T) {
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.awaitStagingApproval()
-		f.as("author", "approve staging --dry-run=server", "would not be valid: RequestedBySelf", "!To apply exactly")
-		f.as("author", "reject staging --dry-run=server", "To apply exactly")
-		f.as("approver", "approve staging --dry-run=server", "To apply exactly")
+		f.decide("author", "approve staging --dry-run=server", "would not be valid: RequestedBySelf", "!To apply exactly")
+		f.decide("author", "reject staging --dry-run=server", "To apply exactly")
+		f.decide("approver", "approve staging --dry-run=server", "To apply exactly")
 	})
 }
 
@@ -126,10 +126,10 @@ func TestApproveSaysWhenClustersStart(t *testing.T) {
 		f.awaitStagingApproval()
 		f.weekly("staging", f.Clock.Now().Add(72*time.Hour), 4*time.Hour)
 		f.Run(time.Minute)
-		f.as("approver", "approve staging", "inside their maintenance windows", "!bypassed")
-		f.as("approver", "reject staging rest")
-		f.as("oncall", "expedite "+urgentPatch+" --bypass=calendar")
-		f.as("approver", "approve staging", "the calendars are bypassed for 1 cluster", "also outside their maintenance windows", "!inside their")
+		f.decide("approver", "approve staging", "inside their maintenance windows", "!bypassed")
+		f.decide("approver", "reject staging rest")
+		f.decide("oncall", "expedite "+urgentPatch+" --bypass=calendar")
+		f.decide("approver", "approve staging", "the calendars are bypassed for 1 cluster", "also outside their maintenance windows", "!inside their")
 		f.await(time.Hour, urgentPatch, "s2")
 	})
 }
@@ -141,8 +141,8 @@ func (f *stagedFleet) requestRollback() {
 	f.publishImage(virtual.InitialVersion, "rebuilt", virtual.Image{})
 	f.Run(2 * time.Hour)
 	f.Register(mgmt, func(s *fleetv1.ManagementClusterSpec) { s.MinApprovals = 1 })
-	f.as("author", "rollback s2 --dry-run=server", "!Warning")
-	f.as("editor", "rollback s2", "Warning: the rollback needs an approval, which neither you nor author")
+	f.decide("author", "rollback s2 --dry-run=server", "!Warning")
+	f.decide("editor", "rollback s2", "Warning: the rollback needs an approval, which neither you nor author")
 }
 
 func (f *stagedFleet) rollback() *fleetv1.Rollout {
@@ -173,11 +173,11 @@ func TestTheAuthorOfARollbackCannotApproveIt(t *testing.T) {
 		t.Run(approve, func(t *testing.T) {
 			onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 				f.requestRollback()
-				f.as("editor", approve+" --dry-run=server", "RequestedBySelf")
-				f.as("editor", approve, "RequestedBySelf")
+				f.decide("editor", approve+" --dry-run=server", "RequestedBySelf")
+				f.decide("editor", approve, "RequestedBySelf")
 				f.Run(time.Hour)
 				f.want("status", "AwaitingApproval.* as a user other than editor.* author")
-				f.as("approver", approve, "Wave rollback", "1 of 1 approval")
+				f.decide("approver", approve, "Wave rollback", "1 of 1 approval")
 				f.Run(time.Hour)
 				f.require(f.rollback().Status.Phase == fleetv1.RolloutSucceeded, "the rollback has not succeeded")
 			})
@@ -193,7 +193,7 @@ func (f *stagedFleet) approveMinorForSunday() {
 	f.createMinor("minor-1-34", linkedMinor)
 	f.edit("minor-1-34", func(s *fleetv1.RolloutPolicySpec) { s.Canaries.Approval = &fleetv1.ApprovalGate{Count: 1} })
 	f.Run(time.Minute)
-	f.as("approver", "approve minor-1-34 --all", "inside their maintenance windows")
+	f.decide("approver", "approve minor-1-34 --all", "inside their maintenance windows")
 }
 
 func anyTime(s *fleetv1.RolloutPolicySpec) { s.AnyTime, s.Calendars = new(true), nil }
@@ -205,11 +205,11 @@ func TestTheApprovalOfAMinorUpgradeLapsesWhenAClusterLosesItsCalendar(t *testing
 		f.editAs("editor", "staging", anyTime)
 		f.Run(time.Hour)
 		f.wantUntouchedBy(nextMinor, "s1")
-		f.as("editor", "approve minor-1-34 --all", "Since approver approved it, .* calendar staging no longer applies to mgmt/shop/s1.* mgmt/shop/s2",
+		f.decide("editor", "approve minor-1-34 --all", "Since approver approved it, .* calendar staging no longer applies to mgmt/shop/s1.* mgmt/shop/s2",
 			"RequestedBySelf")
 		f.Run(time.Hour)
 		f.wantUntouchedBy(nextMinor, "s1")
-		f.as("bystander", "approve minor-1-34 --all", "at any time")
+		f.decide("bystander", "approve minor-1-34 --all", "at any time")
 		f.await(time.Hour, nextMinor, "s1")
 	})
 }
@@ -235,7 +235,7 @@ func TestWhatTheApprovalOfAMinorUpgradeOutlasts(t *testing.T) {
 			f.editAs("editor", "staging", anyTime)
 			f.edit("minor-1-34", func(s *fleetv1.RolloutPolicySpec) { s.Paused = true })
 			f.Run(time.Minute)
-			f.as("second", "approve minor-1-34 --all")
+			f.decide("second", "approve minor-1-34 --all")
 			f.SetField(mgmt, "Cluster", "p3", "staging", "metadata", "labels", "tier")
 		}},
 	} {
