@@ -216,6 +216,7 @@ func TestThePrintedCommandEndsTheWaitOfARollback(t *testing.T) {
 			out := s.windlass("rollback eu-2 --reason=volumes")
 			s.wantText(out, c.want, "!Other clusters", "!no other cluster")
 			s.wantText(s.quietly("status prod"), "0/1 machines, wave rollback", "!at the target now")
+			s.env.User = "approver@example.com"
 			s.wantText(s.paste(out, c.verb), c.answer)
 			s.repair(fleetv1.RolloutSucceeded)
 		})
