@@ -103,7 +103,8 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 	c := fleetv1.RecordedCluster{
 		Name: cu.Path(), UID: cu.Spec.Cluster.UID, Wave: cu.Spec.Wave, From: cu.Spec.From, Action: cu.Spec.Action,
 		Result: cmp.Or(s.Phase, fleetv1.UpgradePending), Reason: s.Reason, Message: fleetv1.BoundTo(fleetv1.MaxText, s.Message),
-		BehindSince: cu.Spec.BehindSince, StartedAt: start.Time(s), EndedAt: s.EndedAt, Attempts: s.Attempts, Windows: s.Windows,
+		BehindSince: cu.Spec.BehindSince, StartedAt: cmp.Or(start.Time(s), s.EarlierStartedAt), EndedAt: s.EndedAt,
+		Attempts: s.Attempts, Windows: s.Windows,
 	}
 	if why := cu.Spec.Ineligible; why != nil {
 		c.Result, c.Reason, c.Message = fleetv1.UpgradeIneligible, why.Reason, fleetv1.BoundTo(fleetv1.MaxText, why.Message)
@@ -119,7 +120,7 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 			c.AppliedAt = commit.AppliedAt
 		}
 	}
-	if start.Happened(s) {
+	if start.Happened(s) || s.EarlierStartedAt != nil {
 		c.Start = cu.Spec.Start
 		var kubelets []string
 		for _, m := range s.Machines {

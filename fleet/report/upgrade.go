@@ -152,12 +152,24 @@ func setTimes(s *fleetv1.ClusterUpgradeStatus, previous fleetv1.UpgradePhase, st
 	case step.Starts && s.StartedAt == nil:
 		s.StartedAt = &at
 	case (step.Phase == policy.Pending || step.Phase == policy.Deferred) && step.Settled:
+		s.EarlierStartedAt = earlierStart(s)
 		s.StartedAt = nil // Another upgrade claimed the cluster first, or the slot was released.
 	}
 	if previous == fleetv1.UpgradeFailed && step.Phase == policy.Succeeded {
 		s.EndedAt = nil // Its soak counts from the success, not from the failure.
 	}
 	s.EndedAt = since(cluster.Final(step.Phase), s.EndedAt, at)
+}
+
+// earlierStart returns status.earlierStartedAt for a status whose startedAt is about to be cleared. The history needs it if the change is
+// reverted, because nothing else then shows that the cluster had it.
+func earlierStart(s *fleetv1.ClusterUpgradeStatus) *metav1.Time {
+	isRequested := slices.ContainsFunc(s.Owners, func(o fleetv1.OwnerProgress) bool { return o.GrantedAt != nil })
+	isPushed := s.Commit != nil && s.Commit.Hash != "" && s.Commit.Proposal == nil
+	if s.EarlierStartedAt == nil && (isRequested || isPushed) {
+		return s.StartedAt
+	}
+	return s.EarlierStartedAt
 }
 
 func setCommit(s *fleetv1.ClusterUpgradeStatus, in Input, at metav1.Time) {

@@ -31,6 +31,7 @@ func AfterRetry(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgrad
 		Phase: fleetv1.UpgradePending, Reason: policy.ReasonWaiting, Message: "retried: " + cu.Spec.Action,
 		Retries: cu.Spec.Retries, Starts: previous.Starts, Owners: previous.Owners, Windows: previous.Windows,
 		MaxAttempts: previous.MaxAttempts, Conditions: previous.Conditions, Commit: previous.Commit, UnreadyBefore: previous.UnreadyBefore,
+		EarlierStartedAt: earlierStart(&cu.Status),
 	}
 	return statusAfterAction(cu, s, now)
 }

@@ -1548,6 +1548,11 @@ spec:
                   most deferral.max.
                 format: date-time
                 type: string
+              earlierStartedAt:
+                description: earlierStartedAt is the first startedAt that a deferral
+                  or a retry has cleared after the cluster or its repository was changed.
+                format: date-time
+                type: string
               endedAt:
                 description: endedAt is when the upgrade ended.
                 format: date-time

@@ -75,6 +75,9 @@ type ClusterUpgradeStatus struct {
 	// startedAt is the time of the first write to the management cluster.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
+	// earlierStartedAt is the first startedAt that a deferral or a retry has cleared after the cluster or its repository was changed.
+	// +optional
+	EarlierStartedAt *metav1.Time `json:"earlierStartedAt,omitempty"`
 	// endedAt is when the upgrade ended.
 	// +optional
 	EndedAt *metav1.Time `json:"endedAt,omitempty"`
