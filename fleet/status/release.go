@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -237,7 +238,9 @@ func (all *comparison) blockedIn(c *Cluster) string {
 		return c.Release.Compared.Version
 	}
 	last := c.history.LastChange()
-	if last == nil || last.Spec.Artifact == "" || c.Object.Status.Verified.WentBack() {
+	if kept := all.keptAfterRollback(c, last); kept != nil {
+		last = kept
+	} else if last == nil || last.Spec.Artifact == "" || c.Object.Status.Verified.WentBack() {
 		return ""
 	}
 	ro := c.rolloutOf(last)
@@ -249,6 +252,21 @@ func (all *comparison) blockedIn(c *Cluster) string {
 		return ""
 	}
 	return last.Spec.Artifact
+}
+
+// keptAfterRollback returns the upgrade that a rollback has undone only in some node groups, or nil. A control plane keeps its patch.
+func (all *comparison) keptAfterRollback(c *Cluster, last *fleetv1.ClusterUpgrade) *fleetv1.ClusterUpgrade {
+	if last == nil || !last.Spec.Partial || !c.rolloutOf(last).IsRollback() {
+		return nil
+	}
+	undone := observe.ByName(all.State.UpgradesOf(last.Namespace, last.Path()))[c.rolloutOf(last).Spec.Rollback.Upgrade]
+	if undone == nil || c.rolloutOf(undone) == nil {
+		return nil
+	}
+	if !slices.Contains(hubstate.Kubelets(c.Object, policy.ControlPlaneFirst), c.rolloutOf(undone).Spec.Target.Version) {
+		return nil
+	}
+	return undone
 }
 
 // recalledArtifacts returns the artifacts of a Rollout's policy that are blocked or withdrawn, if its own release has any.

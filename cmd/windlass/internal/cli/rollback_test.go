@@ -303,3 +303,14 @@ func TestAClusterThatItsOwnerHasSetBackIsNotShownAsBroken(t *testing.T) {
 		t.Errorf("after the repair:\n%s", out)
 	}
 }
+
+func TestAControlPlaneThatKeepsABlockedImageCountsAfterTheRollback(t *testing.T) {
+	s := patchSession(t, false, virtual.Image{})
+	s.env.Run(5 * time.Hour)
+	s.quietly("catalog block images v1.33.9 --value image=node-b")
+	s.windlass("rollback eu-2 --reason=volumes")
+	s.repair(fleetv1.RolloutSucceeded)
+	if got := strings.Count(s.quietly("clusters -o json"), `"blocked": "v1.33.9 with image=node-b"`); got != 2 {
+		t.Errorf("%d clusters run the blocked image, want eu-1 and the control plane of eu-2:\n%s", got, s.quietly("clusters -o json"))
+	}
+}
