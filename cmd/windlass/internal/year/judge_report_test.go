@@ -91,11 +91,22 @@ func (y *year) followsFromAnother(e entry, own []entry) bool {
 		switch cause.kind {
 		case "Broken":
 			cause.from = cause.from.Add(-noticeTime)
-			return slices.Contains([]string{"Rollback", "Repair"}, e.kind) && e.subject == cause.subject && cause.contains(e.from)
+			// A rollback leaves the control plane on the bad patch. If the cluster stays broken, that rollback has failed.
+			isRepair := slices.Contains([]string{"Rollback", "Repair"}, e.kind)
+			isFailedRollback := e.kind == "Failed" && y.wasRolledBack(e.subject, period{cause.from, e.from})
+			isReaction := isRepair || isFailedRollback
+			return isReaction && e.subject == cause.subject && cause.contains(e.from)
 		case "Cancel":
 			return e.kind == "Skipped" && e.from.Sub(cause.from).Abs() < noticeTime
 		}
 		return false
+	})
+}
+
+// wasRolledBack reports whether the user has requested a rollback of a cluster during a period.
+func (y *year) wasRolledBack(cluster string, within period) bool {
+	return slices.ContainsFunc(y.actions, func(a entry) bool {
+		return a.kind == "Rollback" && path.Base(a.subject) == cluster && within.contains(a.from)
 	})
 }
 
@@ -164,7 +175,8 @@ func (y *year) lagsOf(c *cluster) (all []entry) {
 func (y *year) dueSince(c *cluster, runs *release, within period) time.Time {
 	for _, r := range y.releases[runs.number+1:] {
 		isCorrected := slices.ContainsFunc(y.releases[r.number+1:], func(later *release) bool {
-			return later.version() == r.version() && r.version() != runs.version()
+			// A block before the correction has ended the lag, since the cluster then lacked nothing.
+			return later.version() == r.version() && r.version() != runs.version() && !r.blocked.contains(later.at.Add(-noticeTime))
 		})
 		isDue := isCorrected || !r.blocked.contains(within.until) || slices.Contains(c.got, r) || r.at.Before(within.from)
 		if r.minor == runs.minor && r.at.Before(within.until) && isDue {

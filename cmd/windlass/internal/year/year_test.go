@@ -57,10 +57,12 @@ func TestAYear(t *testing.T) {
 			})
 		}
 	}
-	t.Run("approvals", func(t *testing.T) {
-		y := live(t, spec{method: withImages, seed: 2, terms: 3, term: 122 * day, events: slices.Concat(eventsOfAYear, eventsOfGates), gated: true})
-		y.requireGateEvents()
-	})
+	for seed := uint64(1); seed <= 2; seed++ { // In the first, a user rolls back a patch that the control plane keeps.
+		t.Run(fmt.Sprint("approvals/", seed), func(t *testing.T) {
+			y := live(t, spec{method: withImages, seed: seed, terms: 3, term: 122 * day, events: slices.Concat(eventsOfAYear, eventsOfGates), gated: true})
+			y.requireGateEvents()
+		})
+	}
 }
 
 func TestAShortYear(t *testing.T) {
