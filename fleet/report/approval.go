@@ -87,22 +87,28 @@ func (g *Gate) refusal(a *fleetv1.Approval, now time.Time) (reason, message stri
 	if reason, message := g.authorProblem(a); reason != "" {
 		return reason, message
 	}
-	// A rejection that has ended is no longer kept, but it was not the edit that ended it.
-	if !g.isForPlan(a) && a.Spec.Decision == fleetv1.DecisionApproved {
-		return fleetv1.DigestChangedReason, g.digestChanged(a)
-	}
-	switch newer := g.newer(a); {
-	case newer != nil:
-		return fleetv1.ReplacedReason, newer.Name + " of the same author is newer"
-	case !g.ExpiresAt.IsZero() && !now.Before(g.ExpiresAt):
-		return fleetv1.ExpiredReason, "expired at " + formatTime(g.ExpiresAt)
-	case !g.isForPlan(a):
-		return fleetv1.DigestChangedReason, g.digestChanged(a)
+	if reason, message := g.lapse(a, now); reason != "" {
+		return reason, message
 	}
 	if g.RequesterUnknown && g.isNeeded(a) && a.Spec.Decision == fleetv1.DecisionApproved {
 		return fleetv1.RequesterUnknownReason, "the policy does not name the requester of the change; set spec.change.requestedBy"
 	}
 	return "", ""
+}
+
+// lapse returns why an Approval no longer counts. A rejection that has ended is no longer kept either, but it was not an edit that
+// ended it.
+func (g *Gate) lapse(a *fleetv1.Approval, now time.Time) (reason, message string) {
+	switch newer := g.newer(a); {
+	case !g.isForPlan(a) && a.Spec.Decision == fleetv1.DecisionApproved:
+	case newer != nil:
+		return fleetv1.ReplacedReason, newer.Name + " of the same author is newer"
+	case !g.ExpiresAt.IsZero() && !now.Before(g.ExpiresAt):
+		return fleetv1.ExpiredReason, "expired at " + formatTime(g.ExpiresAt)
+	case g.isForPlan(a):
+		return "", ""
+	}
+	return fleetv1.DigestChangedReason, g.digestChanged(a)
 }
 
 // isForPlan reports whether an Approval names the current digest, or is a rejection that outlasts edits.

@@ -166,8 +166,8 @@ func setTimes(s *fleetv1.ClusterUpgradeStatus, previous fleetv1.UpgradePhase, st
 func earlierStart(s *fleetv1.ClusterUpgradeStatus) *metav1.Time {
 	isRequested := slices.ContainsFunc(s.Owners, func(o fleetv1.OwnerProgress) bool { return o.GrantedAt != nil })
 	isPushed := s.Commit != nil && s.Commit.Hash != "" && s.Commit.Proposal == nil
-	if s.EarlierStartedAt == nil && (isRequested || isPushed) {
-		return s.StartedAt
+	if isRequested || isPushed {
+		return cmp.Or(s.EarlierStartedAt, s.StartedAt)
 	}
 	return s.EarlierStartedAt
 }

@@ -148,21 +148,14 @@ func (h *history) observe(before, after client.Object) {
 		h.observeSoaks(cmp.Or(o.GetLabels()[clusterNameLabel], o.GetName()))
 	}
 	if deleted, is := before.(*fleetv1.VersionCatalog); is && after == nil {
-		for _, v := range deleted.Spec.Versions {
-			h.lostBlocks[v.Version] = h.lostBlocks[v.Version] || v.Blocked
-		}
+		h.observeLostBlocks(deleted)
 	}
 	switch o := after.(type) {
 	case *fleetv1.Freeze:
 		h.observeEdit(before, o)
 	case *fleetv1.VersionCatalog:
 		h.observeEdit(before, o)
-		for _, v := range o.Spec.Versions {
-			h.listedAt[v.Version] = earlier(h.listedAt[v.Version], h.env.Clock.Now())
-			if v.Blocked || v.Accepted {
-				delete(h.lostBlocks, v.Version)
-			}
-		}
+		h.observeListings(o)
 	case *fleetv1.RolloutPolicy:
 		h.observeEdit(before, o)
 		h.policies[o.UID] = o
@@ -182,6 +175,21 @@ func (h *history) observe(before, after client.Object) {
 		} else {
 			h.observePlan(o)
 		}
+	}
+}
+
+func (h *history) observeListings(c *fleetv1.VersionCatalog) {
+	for _, v := range c.Spec.Versions {
+		h.listedAt[v.Version] = earlier(h.listedAt[v.Version], h.env.Clock.Now())
+		if v.Blocked || v.Accepted {
+			delete(h.lostBlocks, v.Version)
+		}
+	}
+}
+
+func (h *history) observeLostBlocks(deleted *fleetv1.VersionCatalog) {
+	for _, v := range deleted.Spec.Versions {
+		h.lostBlocks[v.Version] = h.lostBlocks[v.Version] || v.Blocked
 	}
 }
 
