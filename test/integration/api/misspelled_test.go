@@ -282,7 +282,7 @@ var _ = Describe("an object with a misspelled field that predates the admission 
 	BeforeAll(func(ctx SpecContext) {
 		var bindings admissionv1.ValidatingAdmissionPolicyBindingList
 		Expect(hub.List(ctx, &bindings)).To(Succeed())
-		Expect(bindings.Items).To(HaveLen(15))
+		Expect(bindings.Items).To(HaveLen(16))
 		for i := range bindings.Items {
 			Expect(hub.Delete(ctx, &bindings.Items[i])).To(Succeed())
 		}
