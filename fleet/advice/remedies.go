@@ -207,7 +207,7 @@ func cancelForSuccessor(s subject) []Step {
 	case step.Reason == policy.ReasonWaitingForStep && step.Next != step.Version:
 		return act("release "+step.Next+" is waiting. Cancel this rollout, so that the policy continues with it", "cancel")(s)
 	case step.Reason == policy.ReasonWaitingForStep, s.valuesReplaced(ro) && len(addValues(s.rolloutSubject(ro))) == 0:
-		return act("the catalog has new values. Cancel this rollout of the old ones, so that the policy continues with them", "cancel")(s)
+		return act("the catalog no longer has its values. Cancel this rollout, so that the policy continues with the current ones", "cancel")(s)
 	}
 	return nil
 }

@@ -91,9 +91,16 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 
 // waitingUpgrades returns the ClusterUpgrades of a rollout that require action for another reason than the covered ones.
 func (a advisor) waitingUpgrades(ro *fleetv1.Rollout, covered []string, retryExpected bool) []*fleetv1.ClusterUpgrade {
-	return a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool {
+	reason := waitOf(ro).Reason
+	needsResult := reason == policy.ReasonCanaryDeferred || reason == policy.ReasonNoSuccessYet
+	return a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool {
 		heldUntilRetry := retryExpected && policy.ReasonIs(cu.Status.Reason, policy.NamesFailure)
-		return waits(cu) && !heldUntilRetry && !a.awaitsOwner(cu) && !slices.Contains(covered, cu.Status.Reason)
+		if !waits(cu) || heldUntilRetry || a.awaitsOwner(cu) || slices.Contains(covered, cu.Status.Reason) {
+			return false
+		}
+		// The nodes of a paused cluster may run the target already, but the hub verifies that only after the pause.
+		holdsRollout := needsResult && cu.Status.Phase == fleetv1.UpgradeDeferred && isOwnerStop(cu.Status.Reason)
+		return holdsRollout || !a.settled(ro, cu)
 	})
 }
 

@@ -257,7 +257,7 @@ func (o *observer) failureOf(u *Upgrade, x Incident) sighting {
 		failure.message = "its upgrade has failed: " + u.Summary
 	case !u.succeeded():
 		return sighting{}
-	case failure.message == "" && r.failedItsTrial(u):
+	case failure.message == "" && r.failedItsTrial(u) && r.Reason != policy.ReasonCanaryRemoved: // A lost trial says nothing about the release.
 		failure.message = "its soak has failed"
 	case failure.message == "":
 		return sighting{}

@@ -206,6 +206,11 @@ func (h *history) isGivenUp(p *fleetv1.RolloutPolicy, s subject, target fleetv1.
 		return true
 	}
 	for _, u := range h.upgrades {
+		if u.policy == p.UID && u.clusterUID == s.clusterUID && h.requestedSince(u, fleetv1.VerbRollback, last.CreationTimestamp.Time) {
+			return true
+		}
+	}
+	for _, u := range h.upgrades {
 		if u.rollout == last.UID && u.clusterUID == s.clusterUID {
 			return h.requested(u, fleetv1.VerbSkip) || h.freezeOf(u, fleetv1.FreezeNoNewClusters) != ""
 		}

@@ -183,10 +183,9 @@ func (o observer) works(wc *fleetv1.WorkloadCluster, e *fleetv1.Episode) bool {
 		return false
 	}
 	if hasRepair {
-		// A rollback may fail its check, be held or be cancelled, and the cluster work nevertheless.
-		hasRecovered := o.passesItsChecks(wc) || o.healthDecides(wc)
-		worksHalfway := hasStopped(last) && hasRecovered
-		return last.Status.Phase == fleetv1.UpgradeSucceeded || worksHalfway
+		// A later upgrade may still wait, fail its check, be held or be cancelled, and the cluster work nevertheless.
+		worksHalfway := hasStopped(last) && o.healthDecides(wc)
+		return last.Status.Phase == fleetv1.UpgradeSucceeded || worksHalfway || o.passesItsChecks(wc)
 	}
 	// After a verdict against the release, no check observes the cluster until its next upgrade.
 	hasVerdict := slices.ContainsFunc(o.incidents, func(x release.Incident) bool { return x.Upgrade == last.Name && x.State == release.IncidentFailed })

@@ -175,9 +175,25 @@ func (f *randomFleet) checkSteps(item advice.Item) {
 	continues := func(step advice.Step) bool {
 		return reviewCommand(step) != "" || step.Verb != "cancel" && (!step.ReadOnly || step.Tool == advice.MemberKubectl)
 	}
-	if item.Kind == "Rollout" && !slices.ContainsFunc(item.Steps, continues) && !f.hasLostUpgrade(item.Name) && !f.lostCanary(item.Name) {
+	if item.Kind != "Rollout" || slices.ContainsFunc(item.Steps, continues) || f.hasLostUpgrade(item.Name) || f.lostCanary(item.Name) {
+		return
+	}
+	if len(item.Steps) == 0 || !f.continuesAfterCancel(item) {
 		f.violates("dead end", "no step continues after: %s", item.What)
 	}
+}
+
+// continuesAfterCancel cancels a rollout in a copy of the hub. Its policy must then start another one, or have no cluster behind.
+func (f *randomFleet) continuesAfterCancel(item advice.Item) bool {
+	fork := f.Fork(f.t)
+	fork.StartHub()
+	before := len(virtual.List[*fleetv1.Rollout](fork))
+	if _, code := f.windlassIn(fork, "cancel", item.Name, "--reason=test"); code != 0 {
+		return false
+	}
+	fork.Run(10 * time.Minute)
+	isCurrent := func(p *fleetv1.RolloutPolicy) bool { return p.Name == item.Policy && p.Status.Behind == nil }
+	return len(virtual.List[*fleetv1.Rollout](fork)) > before || slices.ContainsFunc(virtual.List[*fleetv1.RolloutPolicy](fork), isCurrent)
 }
 
 func (f *randomFleet) lostCanary(rollout string) bool {

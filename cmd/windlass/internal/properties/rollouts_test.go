@@ -236,7 +236,14 @@ func (f *randomFleet) checkLeftovers() {
 func (f *randomFleet) announcesAwaitedRelease(leftover string) bool {
 	cluster, isAnnouncement := strings.CutSuffix(strings.TrimPrefix(leftover, "Cluster "), ": windlass.dev/next-upgrade")
 	return isAnnouncement && slices.ContainsFunc(f.required(), func(item advice.Item) bool {
-		return item.Kind == "RolloutPolicy" && f.selects(item.Policy, cluster)
+		return item.Kind == "RolloutPolicy" && (f.selects(item.Policy, cluster) || f.followerSelects(item.Policy, cluster))
+	})
+}
+
+// followerSelects reports whether a cluster belongs to a policy that waits for another one to verify its releases.
+func (f *randomFleet) followerSelects(earlier, cluster string) bool {
+	return slices.ContainsFunc(virtual.List[*fleetv1.RolloutPolicy](f.Env), func(p *fleetv1.RolloutPolicy) bool {
+		return p.Spec.Target.Follow != nil && p.Spec.Target.Follow.After == earlier && f.selects(p.Name, cluster)
 	})
 }
 
