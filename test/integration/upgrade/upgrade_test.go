@@ -62,7 +62,8 @@ var releases = map[string]struct {
 		expedited: true, minor: true,
 	},
 	"6d3def26": {
-		install: installation.withHelm, clusterAPI: true, values: true, waits: true, incident: true, proposal: true, expedited: true, minor: true,
+		install: installation.withHelm, oldCRD: "rolloutpolicies", clusterAPI: true, values: true, waits: true, incident: true, proposal: true,
+		expedited: true, minor: true,
 	},
 }
 
