@@ -42,7 +42,10 @@ func reportWave(s *fleetv1.RolloutStatus, w policy.Wave, state policy.WaveState,
 	shown.MaxConcurrency, shown.MaxFailures = int32(w.MaxConcurrency), int32(w.MaxFailures)
 	setWaveProgress(shown, state, at)
 	setApprovals(shown, state)
-	shown.Rejections = state.Rejections[:min(len(state.Rejections), fleetv1.MaxApprovers)]
+	shown.Rejections = nil
+	if n := min(len(state.Rejections), fleetv1.MaxApprovers); n > 0 {
+		shown.Rejections = new(state.Rejections[:n])
+	}
 	shown.Soak = soakOf(state.SoakClock, state.SoakUntil)
 	setDeadline(shown, w, state, at)
 	s.Done += shown.Succeeded

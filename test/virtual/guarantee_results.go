@@ -202,13 +202,8 @@ func (h *history) isGivenUp(p *fleetv1.RolloutPolicy, s subject, target fleetv1.
 	if last.Name == "" {
 		return false
 	}
-	if h.isCancelled(last) {
+	if h.isCancelled(last) || h.isRolledBackSince(last, s) {
 		return true
-	}
-	for _, u := range h.upgrades {
-		if u.policy == p.UID && u.clusterUID == s.clusterUID && h.requestedSince(u, fleetv1.VerbRollback, last.CreationTimestamp.Time) {
-			return true
-		}
 	}
 	for _, u := range h.upgrades {
 		if u.rollout == last.UID && u.clusterUID == s.clusterUID {
@@ -229,4 +224,11 @@ func (h *history) isCancelled(ro *fleetv1.Rollout) bool {
 	}
 	current := h.env.objects.get(key{hubServer, "Rollout", Namespace, ro.Name})
 	return current == nil || h.policyNamed(ro.Spec.Policy.Name).UID != ro.Spec.Policy.UID
+}
+
+// isRolledBackSince reports whether a user has rolled back an upgrade of a cluster by the policy of a Rollout, since that was created.
+func (h *history) isRolledBackSince(ro *fleetv1.Rollout, s subject) bool {
+	return slices.ContainsFunc(h.upgrades, func(u *seenUpgrade) bool {
+		return u.policy == ro.Spec.Policy.UID && u.clusterUID == s.clusterUID && h.requestedSince(u, fleetv1.VerbRollback, ro.CreationTimestamp.Time)
+	})
 }

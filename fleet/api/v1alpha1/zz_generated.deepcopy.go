@@ -5329,8 +5329,12 @@ func (in *WaveStatus) DeepCopyInto(out *WaveStatus) {
 	}
 	if in.Rejections != nil {
 		in, out := &in.Rejections, &out.Rejections
-		*out = make([]string, len(*in))
-		copy(*out, *in)
+		*out = new([]string)
+		if **in != nil {
+			in, out := *in, *out
+			*out = make([]string, len(*in))
+			copy(*out, *in)
+		}
 	}
 	if in.Soak != nil {
 		in, out := &in.Soak, &out.Soak

@@ -74,6 +74,13 @@ var _ = It("upgrades nothing that a second user has not approved, whoever writes
 
 	By("removing the approval requirement from the policy")
 	Expect(asks.Patch(ctx, p, merge(`{"spec":{"waves":[{"name":"rest","rest":true}]}}`))).To(Succeed())
+	Eventually(func(g Gomega) {
+		edited := waiting(ctx, p, joe+" rejected wave rest: looked at")
+		g.Expect(edited.Status.LoweredApprovals).To(ConsistOf(And(HaveField("Wave", "rest"), HaveField("By", edith))))
+	}).WithContext(ctx).Should(Succeed())
+
+	By("revoking the rejection as its author")
+	Expect(other.Delete(ctx, no)).To(Succeed())
 	ro = waiting(ctx, p, "ManagementCluster bank requires 1 (minApprovals)")
 
 	By("approving it as the requester")
