@@ -256,10 +256,14 @@ func (all *comparison) blockedIn(c *Cluster) string {
 
 // keptAfterRollback returns the upgrade that a rollback has undone only in some node groups, or nil. A control plane keeps its patch.
 func (all *comparison) keptAfterRollback(c *Cluster, last *fleetv1.ClusterUpgrade) *fleetv1.ClusterUpgrade {
-	if last == nil || !last.Spec.Partial || !c.rolloutOf(last).IsRollback() {
+	if last == nil || !last.Spec.Partial {
 		return nil
 	}
-	undone := observe.ByName(all.State.UpgradesOf(last.Namespace, last.Path()))[c.rolloutOf(last).Spec.Rollback.Upgrade]
+	rollback := c.rolloutOf(last)
+	if rollback == nil || !rollback.IsRollback() {
+		return nil
+	}
+	undone := observe.ByName(all.State.UpgradesOf(last.Namespace, last.Path()))[rollback.Spec.Rollback.Upgrade]
 	if undone == nil || c.rolloutOf(undone) == nil {
 		return nil
 	}
