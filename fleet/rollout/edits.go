@@ -34,10 +34,10 @@ func loweredApprovals(h observe.Hub, covered plan.Settings, now time.Time) []fle
 	if err != nil || h.Policy == nil {
 		return all
 	}
-	edit := fleetv1.LoweredApproval{By: covered.RequestedBy, Time: metav1.NewTime(now.Truncate(time.Second))}
+	at := metav1.NewTime(now.Truncate(time.Second))
 	counts := approvalCounts(covered)
 	for _, before := range approvalCounts(stored) {
-		edit.Wave, edit.From, edit.To = before.Name, int32(before.Approvals), 0
+		edit := fleetv1.LoweredApproval{Wave: before.Name, From: int32(before.Approvals), By: covered.RequestedBy, Time: at}
 		if i := slices.IndexFunc(counts, func(w plan.WaveSettings) bool { return w.Name == before.Name }); i >= 0 {
 			edit.To = int32(counts[i].Approvals)
 		}

@@ -267,7 +267,8 @@ func (r review) submit(ctx context.Context) error {
 			o.Name += "-" + strconv.Itoa(i+1)
 			p.printf("Wave %s:", wave.Name)
 		}
-		if follows := i > 0 || r.followsAnother; follows && p.Output == "yaml" {
+		isFirst := i == 0 && !r.followsAnother
+		if !isFirst && p.Output == "yaml" {
 			_, _ = io.WriteString(p.Out, "---\n")
 		}
 		result := func() (string, error) { return r.result(o, wave) }

@@ -99,7 +99,7 @@ func replacedNodes(kubelets []fleetv1.VersionCount, undone string) string {
 	return fmt.Sprintf("That replaces %s.", format.Plural(n, "running Node"))
 }
 
-// warnOfApproval warns the author of a rollback who could otherwise approve it. In a team of two, nobody would be left.
+// warnOfApproval warns the author of a rollback who could otherwise approve it. A team of two would have no approver.
 func (p rollbackCommand) warnOfApproval(state *hubstate.State, wc *fleetv1.WorkloadCluster, undo *fleetv1.RolloutRollback, by string) {
 	undone := observe.ByName(state.UpgradesOf(wc.Namespace, wc.Path()))[undo.Upgrade]
 	ro := state.Rollout(wc.Namespace, undo.Rollout)
