@@ -4,7 +4,9 @@
 package policy
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -22,6 +24,8 @@ type Reason struct {
 	Traits []Trait
 	// Event names what ends a wait that has no end time, for the column UNTIL. It is empty for work in progress.
 	Event string
+	// Phrase is what people read instead of Name: a short clause in lower case that answers "why?", such as "waits for approval".
+	Phrase string
 }
 
 // Subject groups the reasons that share a table in docs/status.md.
@@ -131,6 +135,16 @@ func (t Trait) addTo(r *Reason) { r.Traits = append(r.Traits, t) }
 type event string
 
 func (e event) addTo(r *Reason) { r.Event = string(e) }
+
+// Phrase returns the phrase of a reason. A reason without one, as from a later release, is spelled as words.
+func Phrase(reason string) string {
+	if phrase := LookupReason(reason).Phrase; phrase != "" {
+		return phrase
+	}
+	return strings.ToLower(wordStart.ReplaceAllString(reason, "$1 $2"))
+}
+
+var wordStart = regexp.MustCompile(`([a-z])([A-Z])`)
 
 // IsLocalFailure reports whether a reason is a failure of the class Local.
 func IsLocalFailure(reason string) bool { return ReasonIs(reason, Local) }

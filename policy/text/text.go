@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 )
 
 // Count returns a number with a regular noun: "1 cluster", "2 clusters".
@@ -71,4 +73,13 @@ func Abbreviate(names []string, shown int) string {
 		return List(names)
 	}
 	return fmt.Sprintf("%s and %d more", List(names[:shown]), len(names)-shown)
+}
+
+// Capitalize starts a text with a capital letter. The text must start with a word, not with the name of an object.
+func Capitalize(text string) string {
+	first, size := utf8.DecodeRuneInString(text)
+	if size == 0 {
+		return text
+	}
+	return string(unicode.ToUpper(first)) + text[size:]
 }
