@@ -4,9 +4,7 @@
 package policy
 
 import (
-	"regexp"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -136,16 +134,6 @@ type event string
 
 func (e event) addTo(r *Reason) { r.Event = string(e) }
 
-// Phrase returns the phrase of a reason. A reason without one, as from a later release, is spelled as words.
-func Phrase(reason string) string {
-	if phrase := LookupReason(reason).Phrase; phrase != "" {
-		return phrase
-	}
-	return strings.ToLower(wordStart.ReplaceAllString(reason, "$1 $2"))
-}
-
-var wordStart = regexp.MustCompile(`([a-z])([A-Z])`)
-
 // IsLocalFailure reports whether a reason is a failure of the class Local.
 func IsLocalFailure(reason string) bool { return ReasonIs(reason, Local) }
 
@@ -155,8 +143,8 @@ var declared = struct {
 }{index: map[string]int{}}
 
 // declare adds a reason, and returns its name.
-func declare(of Subject, name string, ends End, means string, attributes ...attribute) string {
-	r := Reason{Name: name, Of: of, Ends: ends, Means: means}
+func declare(of Subject, name, phrase string, ends End, means string, attributes ...attribute) string {
+	r := Reason{Name: name, Of: of, Ends: ends, Means: means, Phrase: phrase}
 	for _, a := range attributes {
 		a.addTo(&r)
 	}

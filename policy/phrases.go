@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package policy
+
+import (
+	"regexp"
+	"strings"
+)
+
+// Phrase returns what people read instead of a reason or a phase: a clause that follows the name of a cluster, a rollout or
+// another object, as in "eu-1: waits for approval". An unknown reason, as from a later release, is spelled as words.
+func Phrase(reason string) string {
+	if phrase := LookupReason(reason).Phrase; phrase != "" {
+		return phrase
+	}
+	if phrase, found := otherPhrases[reason]; found {
+		return phrase
+	}
+	return strings.ToLower(wordStart.ReplaceAllString(reason, "$1 $2"))
+}
+
+var wordStart = regexp.MustCompile(`([a-z])([A-Z])`)
+
+// otherPhrases has the phrases of the names that no decision depends on, and that reasons.go therefore does not declare.
+var otherPhrases = map[string]string{
+	// Phases of rollouts, waves and ClusterUpgrades.
+	"CompletedWithFailures": "has finished without some clusters",
+	"Halted":                "is halted",
+	"Empty":                 "has no cluster to upgrade",
+	"Pending":               "has not started",
+	"Verifying":             "is being verified",
+	"Holding":               "is on hold",
+	"Failed":                "has failed",
+	"Deferred":              "is deferred",
+	"Ineligible":            "cannot get this release",
+	"Removed":               "no longer exists",
+
+	// Required actions.
+	"NoLeader":            "the hub is down",
+	"Undecodable":         "the hub cannot decode it",
+	"MachinePoolsUnread":  "the hub may not read its MachinePools",
+	"PoolHeld":            "a pool is still on hold",
+	"ClusterFailed":       "an upgrade has failed",
+	"ClusterBroken":       "an upgrade has broken a cluster",
+	"LeftBehind":          "a release was missed",
+	"PartiallyUpgraded":   "an upgrade has stopped halfway",
+	"PatchOverdue":        "a patch is overdue",
+	"ImagesTooFrequent":   "new images come too often to finish",
+	"ValuesNotVerified":   "its images have not passed staging",
+	"EndOfLife":           "a minor version is at its end of life",
+	"CatalogStale":        "the catalog has had no new release",
+	"MinorUpgradeStalled": "the minor upgrade makes no progress",
+	"K8sdStopped":         "k8sd has stopped on a node",
+
+	// Conditions of management clusters.
+	"Available":             "is available",
+	"Connecting":            "the hub is connecting to it",
+	"KubeconfigInvalid":     "its kubeconfig is missing or invalid",
+	"Reachable":             "is reachable",
+	"Unreachable":           "is unreachable",
+	"Authorized":            "accepts the hub's credential",
+	"Unauthorized":          "the hub's access is denied",
+	"UpgradeNotPermitted":   "the hub may not upgrade its clusters",
+	"NamespaceForbidden":    "the hub may not read a namespace",
+	"TooManyClusters":       "has too many clusters",
+	"Confined":              "limits what the hub may write",
+	"NotConfined":           "does not limit what the hub may write",
+	"ExpiresSoon":           "the hub's credential expires soon",
+	"RenewalFailed":         "the hub cannot renew its credential",
+	"MigrationRequired":     "must be migrated from an earlier release",
+	"NotAManagementCluster": "Cluster API is not installed",
+	"Installed":             "Cluster API is installed",
+	"Duplicate":             "is registered twice",
+	"AlsoRegistered":        "is also registered under another name",
+	"IdentityChanged":       "its address leads to another cluster",
+
+	// Conditions of workload clusters and their upgrades.
+	"Healthy":                "is healthy",
+	"Unhealthy":              "is unhealthy",
+	"Scaling":                "is scaling",
+	"NotObserved":            "the hub has no current data on it",
+	"NotPaused":              "is not paused",
+	"ExternalChange":         "was changed outside a rollout",
+	"RefreshRequested":       "was upgraded in place by a user",
+	"OutsideWindow":          "was upgraded outside its window",
+	"ControlPlaneUnfinished": "its control plane may still be upgraded",
+
+	// Conditions of policies, catalogs, calendars and checks.
+	"Planned":             "is planned",
+	"Accepted":            "is valid",
+	"SourceUnavailable":   "its source of releases is unavailable",
+	"SourceWentBackwards": "its source has lost a release",
+
+	// Conditions of Freezes.
+	"NotBegun":      "has not started",
+	"InForce":       "is in effect",
+	"Stopping":      "waits for machines in progress",
+	"Stopped":       "has stopped all upgrades",
+	"ProposalsOpen": "proposed commits can still be merged",
+	"Over":          "has ended",
+
+	// Conditions of Approvals.
+	"Counted":          "counts",
+	"DigestChanged":    "the plan has changed since",
+	"Expired":          "has expired",
+	"AuthorUnverified": "its author cannot be verified",
+	"RequestedBySelf":  "its author has requested the rollout",
+	"RequesterUnknown": "the rollout's requester is unknown",
+	"UnknownRollout":   "its rollout does not exist",
+	"Replaced":         "its author has decided again",
+}
