@@ -39,6 +39,8 @@ type Item struct {
 	// More counts further clusters, whose names are not known.
 	More  int    `json:"more,omitempty"`
 	Steps []Step `json:"steps"`
+	// Contacts are those of the clusters that the item names, sorted by name.
+	Contacts []Contact `json:"contacts,omitempty"`
 	// Hold is set for the reason PoolHeld.
 	Hold *Hold `json:"hold,omitempty"`
 	// CausedHolds are the holds on pools that the problem has left behind, and that have no item of their own. The last steps release them.
@@ -70,7 +72,7 @@ type Why struct {
 // Required returns all problems that require action, starting with those that have the widest impact.
 func Required(s *hubstate.State, now time.Time) []Item {
 	a := advisor{s, now}
-	return slices.DeleteFunc(a.problems(), a.isBriefOutage)
+	return a.withContacts(slices.DeleteFunc(a.problems(), a.isBriefOutage))
 }
 
 // problems includes brief outages, so that their effects on clusters are not listed in their place.

@@ -12,6 +12,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"unicode"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -118,8 +119,19 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 	s.Fingerprints, s.RunsHub = fingerprint.OfCluster(w.Cluster, w.Machines), w.Cluster.Annotations[fleetv1.RunsHubAnnotation] == "true"
 	s.RunsManagementCluster = fleetv1.BoundTo(fleetv1.MaxText, w.Cluster.Annotations[fleetv1.RunsManagementClusterAnnotation])
 	s.ReplaceImage = fleetv1.BoundTo(fleetv1.MaxText, strings.TrimSpace(w.Cluster.Annotations[fleetv1.ReplaceImageAnnotation]))
+	s.Contact = contact(w.Cluster)
 	setOwnerRequest(&s, w.Cluster)
 	return s
+}
+
+// contact returns the contact of a cluster as one line. Control and formatting characters count as spaces, so that they
+// cannot change the text around it.
+func contact(c capi.Cluster) string {
+	const longest = 128
+	words := strings.FieldsFunc(c.Annotations[fleetv1.ContactAnnotation], func(r rune) bool {
+		return unicode.IsSpace(r) || unicode.In(r, unicode.Cc, unicode.Cf)
+	})
+	return fleetv1.BoundTo(longest, strings.Join(words, " "))
 }
 
 // maxManager is the longest name of a field manager.

@@ -179,7 +179,7 @@ func (e *Env) Leftovers(managementCluster string) []string {
 		"windlass.dev/in-place-upgrade-release", "windlass.dev/in-place-upgrade-status", "windlass.dev/provider-request",
 		"windlass.dev/template-release", "windlass.dev/installed", failedArtifactsKey, minorUpgradeKey, verifiedVersionKey,
 		fleetv1.AllowSingleControlPlaneAnnotation, fleetv1.ExcludeAnnotation, fleetv1.RunsHubAnnotation, fleetv1.RunsManagementClusterAnnotation,
-		fleetv1.KubeletSourceAnnotation, fleetv1.ReplaceImageAnnotation, // which only users write
+		fleetv1.KubeletSourceAnnotation, fleetv1.ReplaceImageAnnotation, fleetv1.ContactAnnotation, // which only users write
 	}
 	effects := []string{"cluster.x-k8s.io/paused", "cluster.x-k8s.io/skip-remediation", "v1beta2.k8sd.io/in-place-upgrade-to"}
 	all := e.checkLeftovers()

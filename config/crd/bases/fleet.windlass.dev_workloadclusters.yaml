@@ -199,6 +199,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              contact:
+                description: contact is the team or person to contact about the cluster,
+                  from the annotation fleet.windlass.dev/contact. It is plain text.
+                maxLength: 128
+                type: string
               controlPlane:
                 description: controlPlane is the observed state of the control plane.
                 properties:

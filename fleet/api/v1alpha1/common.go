@@ -62,6 +62,9 @@ const (
 	// HoldAnnotation holds a reason, which defers the upgrade for at most `deferral.max`.
 	// +windlass:annotation=users;Cluster
 	HoldAnnotation = "fleet.windlass.dev/hold"
+	// ContactAnnotation holds the team or person to contact about the cluster, as text of up to 128 characters.
+	// +windlass:annotation=users;Cluster
+	ContactAnnotation = "fleet.windlass.dev/contact"
 	// NextUpgradeAnnotation holds JSON: the next `release`, its `policy` and `hub`, `notBefore`, and the `expected` window or day.
 	// +windlass:annotation=Windlass;Cluster
 	NextUpgradeAnnotation = "windlass.dev/next-upgrade"

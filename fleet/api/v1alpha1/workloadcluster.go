@@ -163,6 +163,10 @@ type WorkloadClusterStatus struct {
 	// runsHub is true if the hub runs in this cluster.
 	// +optional
 	RunsHub bool `json:"runsHub,omitempty"`
+	// contact is the team or person to contact about the cluster, from the annotation fleet.windlass.dev/contact. It is plain text.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	Contact string `json:"contact,omitempty"`
 	// timeZone is from the annotation of the Cluster, or else of its ManagementCluster. Calendars with timeZoneFrom use it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
