@@ -13,10 +13,12 @@ import (
 	"syscall"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/cli"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
 )
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	screen.Use(screen.Of(os.Stdout))
 	code := cli.Run(ctx, os.Args, os.Stdout, os.Stderr)
 	stop()
 	os.Exit(code)

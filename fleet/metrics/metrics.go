@@ -57,6 +57,7 @@ var (
 	duration     = metric("machine_duration_seconds", "How long machines of a rollout took from their first attempt until they were verified.", "policy")
 
 	totals = metric("fleet_clusters", "Clusters by figure, such as behind or broken, as the CLI and the dashboard count them (docs/status.md). Figures overlap.", "figure")
+	states = metric("fleet_cluster_states", "Clusters by state, such as Broken or UpToDate (docs/status.md). The states add up to the fleet.", "state")
 
 	versionClusters = metric("version_clusters", "Clusters whose oldest kubelet has a version.", "catalog", "version")
 	patchesBehind   = metric("version_patches_behind", "Patches between a version in use and the newest one that is not blocked.", "catalog", "version")
@@ -160,6 +161,10 @@ func (s *series) totals(fleet *status.Fleet) {
 	for namespace, all := range byNamespace {
 		for figure, n := range status.TotalsOf(all) {
 			s.add(totals, float64(n), namespace, string(figure))
+		}
+		counts := status.StatesOf(all)
+		for _, state := range status.States {
+			s.add(states, float64(counts[state]), namespace, string(state))
 		}
 	}
 }

@@ -38,7 +38,7 @@ func (f *Fleet) Required() []advice.Item { return f.required().items }
 // RequiresAction reports whether a required action names the cluster.
 func (c *Cluster) RequiresAction() bool { return c.fleet.required().named[key{c.Namespace, c.Name}] }
 
-// Actions returns the required actions that name the cluster, or that stop its management cluster, its policies or its rollouts.
+// Actions returns the required actions that name the cluster, or that stop the hub, its management cluster, its policies or its rollouts.
 func (c *Cluster) Actions() []advice.Item {
 	return slices.DeleteFunc(slices.Clone(c.fleet.Required()), func(item advice.Item) bool { return !c.isConcernedBy(item) })
 }
@@ -48,6 +48,8 @@ func (c *Cluster) isConcernedBy(item advice.Item) bool {
 		return slices.ContainsFunc(item.Causes, func(cause advice.Cause) bool { return cause.Cluster == path })
 	}
 	switch {
+	case item.Kind == "Hub":
+		return true
 	case item.Namespace != c.Namespace:
 		return false
 	case item.Reason == "EndOfLife" && c.isLeavingItsMinorVersion():

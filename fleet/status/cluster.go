@@ -30,7 +30,9 @@ type Fleet struct {
 	// Freezes are active or scheduled. The one that starts first comes first.
 	Freezes []*Freeze
 
-	byName   map[key]*Cluster
+	byName map[key]*Cluster
+	// suffixes counts the clusters for each name, and for each <namespace>/<name>.
+	suffixes func() map[string]int
 	required func() requiredActions
 	// finderMu guards the finders, which simulate rollouts when they are first asked about them.
 	finderMu           sync.Mutex
@@ -69,6 +71,7 @@ type Cluster struct {
 func Of(s *hubstate.State, now time.Time) *Fleet {
 	f := &Fleet{State: s, Time: now, byName: make(map[key]*Cluster, len(s.WorkloadClusters)), finder: next.NewFinder(s, now)}
 	f.required = sync.OnceValue(func() requiredActions { return indexActions(advice.Required(s, now)) })
+	f.suffixes = sync.OnceValue(f.countSuffixes)
 	f.listFinder = f.finder
 	if len(s.WorkloadClusters) > maxSimulatedForLists {
 		f.listFinder = next.NewFinder(s, now)
@@ -96,6 +99,31 @@ func Of(s *hubstate.State, now time.Time) *Fleet {
 
 // Cluster returns the cluster with a path, or nil.
 func (f *Fleet) Cluster(namespace, path string) *Cluster { return f.byName[key{namespace, path}] }
+
+func (f *Fleet) countSuffixes() map[string]int {
+	counts := map[string]int{}
+	for _, c := range f.Clusters {
+		for _, suffix := range c.suffixes() {
+			counts[suffix]++
+		}
+	}
+	return counts
+}
+
+func (c *Cluster) suffixes() []string {
+	ref := c.Object.Spec.Cluster
+	return []string{ref.Name, ref.Namespace + "/" + ref.Name}
+}
+
+// ShortName returns the shortest end of the path that is unique in the fleet, such as eu-1. Commands accept it.
+func (c *Cluster) ShortName() string {
+	for _, suffix := range c.suffixes() {
+		if c.fleet.suffixes()[suffix] == 1 {
+			return suffix
+		}
+	}
+	return c.Name
+}
 
 // hubRuns is true if the Lease was not read.
 func (f *Fleet) hubRuns() bool {

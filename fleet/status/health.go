@@ -37,6 +37,8 @@ type Fault struct {
 	Breaks, Suspected bool
 	// WaitsUntil is until when the hub waits for the fault to end by itself. It is zero if the hub does not wait.
 	WaitsUntil time.Time
+	// Outlook says what the hub does about a fault that breaks, with times in RFC 3339. It may be empty.
+	Outlook string
 }
 
 func (f *Fleet) addHealth() {
@@ -75,6 +77,7 @@ func (c *Cluster) faultAfterUpgrade(machines *metav1.Condition) *Fault {
 	fault := c.faultOfFailedUpgrade(machines)
 	if x := c.Incident; x != nil && x.Broken {
 		fault = cmp.Or(fault, &Fault{Message: x.fault, Breaks: true})
+		fault.Outlook = cmp.Or(fault.Outlook, x.Outlook)
 		if due, err := time.Parse(time.RFC3339, x.Why.Until); err == nil {
 			fault.WaitsUntil = policy.Earlier(fault.WaitsUntil, due)
 		}
@@ -101,6 +104,7 @@ func (c *Cluster) faultOfFailedUpgrade(machines *metav1.Condition) *Fault {
 	}
 	if retry := observe.RetryExpectedBy(s.Policy(ro.Namespace, ro.Spec.Policy.Name), last); ro.Status.EndedAt == nil && retry.After(c.fleet.Time) {
 		fault.WaitsUntil = retry
+		fault.Outlook = "action is required from " + retry.UTC().Format(time.RFC3339) + ", unless it recovers"
 	}
 	return fault
 }

@@ -10,8 +10,8 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
-	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // outlook returns what happens next in an incident, and when if that is known. coming is nil unless a rollback would follow.
@@ -21,7 +21,7 @@ func (f *Fleet) outlook(p *fleetv1.RolloutPolicy, incident release.Incident, com
 	case incident.OwnFault:
 		return ownFaultOutlook(incident, repairKind(rollback)), at
 	case incident.IsOnlyReported():
-		return "that holds no upgrade; the hub repairs it only if " + incident.Artifact + " fails in a canary or in staging", at
+		return "that delays no upgrade; the hub repairs it only if " + incident.Artifact + " fails in a canary or in staging", at
 	case !incident.IsBroken():
 		return recoveryOutlook(incident, repairKind(rollback))
 	case !incident.IsOpen():
@@ -33,11 +33,11 @@ func (f *Fleet) outlook(p *fleetv1.RolloutPolicy, incident release.Incident, com
 	case !incident.Cause.IsObserved():
 		return f.failureOutlook(p, incident, coming)
 	case coming != nil:
-		return ifItLasts(incident, "is "+coming.Result()), incident.DueAt
+		return ifItLasts(incident, "it will be "+coming.Result()+" at"), incident.DueAt
 	case incident.RequiresAction:
-		return "it will not be rolled back, and the release waits for it", at
+		return "its release waits until it is repaired", at
 	}
-	return ifItLasts(incident, "requires action"), incident.DueAt
+	return ifItLasts(incident, "action is required from"), incident.DueAt
 }
 
 // successorOf returns the rollout that is upgrading the cluster of an incident again; empty if none is.
@@ -58,25 +58,22 @@ func (f *Fleet) failureOutlook(p *fleetv1.RolloutPolicy, x release.Incident, com
 	}
 	switch {
 	case coming == nil && slices.ContainsFunc(f.State.UpgradesOf(p.Namespace, x.Cluster), wasCancelled):
-		return "it will not be rolled back, and its rollout was cancelled", at
+		return "its rollout was cancelled", at
 	case coming == nil:
-		return "it will not be rolled back, and its rollout shows the next step", at
+		return "it needs another attempt or a newer release", at
 	case f.Time.Before(x.DueAt):
 		return "it will be " + coming.Result() + ", unless a late machine joins", x.DueAt
 	}
 	return "it will be " + coming.Result(), at
 }
 
-// ifItLasts describes the first two hours of a fault.
+// ifItLasts describes the first two hours of a fault. result ends with the preposition for its time.
 func ifItLasts(x release.Incident, result string) string {
-	cluster := "the cluster " + result + " after " + text.Duration(release.UndoAfter)
-	switch {
-	case !x.Witness:
-		return "if that lasts, " + cluster
-	case x.State == release.IncidentBroken:
-		return "if that lasts, " + x.Artifact + " is suspended after " + text.Duration(release.SuspendAfter) + ", and " + cluster
+	outlook := result + " " + x.DueAt.UTC().Format(time.RFC3339) + ", unless it recovers"
+	if x.Witness && x.State != release.IncidentBroken {
+		return outlook + "; meanwhile no other cluster gets " + x.Artifact
 	}
-	return x.Artifact + " is suspended; if the fault lasts, " + cluster
+	return outlook
 }
 
 func rollbackOutlook(ro *fleetv1.Rollout) string {
@@ -87,11 +84,11 @@ func rollbackOutlook(ro *fleetv1.Rollout) string {
 	case ro.Status.Phase == fleetv1.RolloutSucceeded:
 		return rollback + " has finished, and its checks have not passed yet"
 	case ro.Status.Phase == fleetv1.RolloutHalted, report.Ended(ro.Status.Phase):
-		return rollback + " is " + string(ro.Status.Phase)
+		return rollback + " has stopped: " + policy.Phrase(waitOf(ro))
 	case ro.Status.Active+ro.Status.Done > 0 && ro.Status.Waiting == nil:
 		return rollback + " is in progress"
 	}
-	return rollback + " is waiting: " + waitOf(ro)
+	return rollback + " has not started: " + policy.Phrase(waitOf(ro))
 }
 
 // repairKind is "rollback" for a Rollout that no longer exists.
@@ -108,7 +105,7 @@ func ownFaultOutlook(x release.Incident, repair string) string {
 		return "a user has declared that unrelated; other clusters go first until it recovers"
 	case x.IsOpen() && x.Witness:
 		return "a " + repair + " has not repaired it; " + x.Artifact + " is suspended until it recovers, " +
-			"or another canary or staging cluster is well with that"
+			"or until that passes in another canary or staging cluster"
 	}
 	return "a " + repair + " has not repaired it; other clusters go first until it recovers"
 }
@@ -125,5 +122,5 @@ func recoveryOutlook(x release.Incident, repair string) (outlook string, at time
 	case x.Result == "":
 		return fmt.Sprintf("it has recovered, but has broken %d times, so %s stays suspended", x.Suspensions, x.Artifact), at
 	}
-	return "it works again after its " + repair + ", and waits until a canary or staging cluster is well with " + x.Artifact, at
+	return "it works again after its " + repair + ", and waits until " + x.Artifact + " passes in a canary or in staging", at
 }

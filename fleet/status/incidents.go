@@ -29,6 +29,8 @@ type Incident struct {
 	Broken bool
 	// Why has the state of the incident as its reason. Its message has the fault, and what happens next.
 	Why *advice.Why
+	// Outlook is only what happens next. It has times in RFC 3339.
+	Outlook string
 
 	fault string
 }
@@ -77,7 +79,8 @@ func (f *Fleet) incidentsOf(p *fleetv1.RolloutPolicy) (all []Incident) {
 			why.Until = until.UTC().Format(time.RFC3339)
 		}
 		all = append(all, Incident{
-			Namespace: p.Namespace, Cluster: incident.Cluster, Policy: p.Name, Artifact: incident.Artifact, Broken: f.breaks(p, incident), Why: why, fault: incident.Message,
+			Namespace: p.Namespace, Cluster: incident.Cluster, Policy: p.Name, Artifact: incident.Artifact, Broken: f.breaks(p, incident), Why: why,
+			Outlook: outlook, fault: incident.Message,
 		})
 	}
 	if len(stored) < release.MaxIncidents {

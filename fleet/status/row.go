@@ -12,6 +12,8 @@ type Row struct {
 	Cluster   string `json:"cluster"`
 	// Version is what its oldest kubelet runs.
 	Version string `json:"version"`
+	// State sums it up in one word.
+	State State `json:"state"`
 	// Health is Healthy, Unhealthy, Broken or Unknown.
 	Health Health `json:"health"`
 	// Release is Current, Lacking, AwaitingCorrection, Blocked or Unknown.
@@ -26,8 +28,10 @@ type Row struct {
 	Activity Activity `json:"activity"`
 	// RequiresAction means that a required action names the cluster.
 	RequiresAction bool `json:"requiresAction,omitempty"`
-	// Now says in a few words what matters most at present.
+	// Now is the sentence of its state, without the next upgrade.
 	Now string `json:"now,omitempty"`
+	// Contact is from the annotation of the Cluster.
+	Contact string `json:"contact,omitempty"`
 }
 
 // Row returns the status of the cluster without its next upgrade, which may take a simulation.
@@ -35,6 +39,6 @@ func (c *Cluster) Row() Row {
 	return Row{
 		Namespace: c.Namespace, Cluster: c.Name, Version: c.Release.Compared.Version, Health: c.Health, Release: c.Release.State,
 		BehindSince: c.Release.Since, Schedule: c.Schedule(), Blocked: c.Release.Blocked, Activity: c.Progress.Activity,
-		RequiresAction: c.RequiresAction(), Now: c.Now(),
+		RequiresAction: c.RequiresAction(), Now: c.Now(), State: c.State(), Contact: c.Object.Status.Contact,
 	}
 }

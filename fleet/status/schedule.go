@@ -21,7 +21,7 @@ type Schedule string
 const (
 	// OnSchedule means that it is current, or only waits for minAge, staging, its wave or its window.
 	OnSchedule Schedule = "OnSchedule"
-	// Delayed means that it is behind for another reason, and not overdue yet.
+	// Delayed means that it is behind for another reason, such as a Freeze, and not overdue yet.
 	Delayed Schedule = "Delayed"
 	// Overdue means that such a lag has reached the threshold of the required action PatchOverdue.
 	Overdue Schedule = "Overdue"
@@ -59,7 +59,7 @@ func (c *Cluster) Lag() time.Duration {
 }
 
 func (c *Cluster) waitsForItsTurn() bool {
-	if !c.observed || c.Release.State == AwaitingCorrection {
+	if !c.observed || c.Release.State == AwaitingCorrection || c.Stop() != "" {
 		return false
 	}
 	current := c.Progress.Current()

@@ -3,7 +3,13 @@
 
 package status
 
-import "github.com/windlass-dev/windlass/policy/text"
+import (
+	"cmp"
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+)
 
 // State is the one word in which every view sums up a cluster. Unlike the figures, the states add up to the fleet.
 // Its values appear in JSON, metrics and URLs, and people read its Label.
@@ -67,23 +73,81 @@ func (c *Cluster) State() State {
 		return StateBroken
 	case c.RequiresAction():
 		return StateNeedsAction
-	case c.Progress.Activity == Upgrading:
+	case c.changesMachines():
 		return StateUpgrading
 	case c.Health == Unhealthy:
 		return StateUnhealthy
 	case c.Health == HealthUnknown:
 		return StateUnknown
-	case c.Release.IsBehind() && c.Stop() != "":
+	}
+	return c.stateOfRelease()
+}
+
+// IsRoutine reports whether a summary can omit the cluster: it is up to date, not managed, or only waits for its turn.
+func (c *Cluster) IsRoutine() bool {
+	state := c.State()
+	if state != StateWaiting {
+		return c.Incident == nil && slices.Contains([]State{StateUpToDate, StateNotManaged}, state)
+	}
+	isQueued := c.Progress.Activity == Waiting || c.Progress.Activity == AwaitingRollout
+	return isQueued && c.Incident == nil && !c.hasOwnWait()
+}
+
+// hasOwnWait reports whether the upgrade of the cluster waits for another reason than its turn or its window.
+func (c *Cluster) hasOwnWait() bool {
+	if c.Progress.Activity != Waiting {
+		return false
+	}
+	reason := cmp.Or(c.Progress.Current().Status.Reason, policy.ReasonWaiting)
+	return reason != policy.ReasonWaiting && !policy.ReasonIs(reason, policy.ForWindow) && !policy.ReasonIs(reason, policy.Routine)
+}
+
+// stateOfRelease is the state of a healthy cluster in which no machine changes.
+func (c *Cluster) stateOfRelease() State {
+	lacksRelease := c.Release.IsBehind() || c.Progress.Activity == Holding
+	isDelayed := c.Stop() != "" || c.isPausedByOwner()
+	switch {
+	case c.Release.State == AwaitingCorrection:
+		return StateBehind
+	case lacksRelease && isDelayed:
 		return StateExempt
-	case c.Release.State == Current:
-		return StateUpToDate
-	case c.Progress.Activity != Idle:
+	case c.Progress.Activity == Holding, c.awaitsRelease():
 		return StateWaiting
-	case c.Release.State == ReleaseUnknown:
+	case c.Release.State == Current && !c.isUnsupported():
+		return StateUpToDate
+	case c.Release.State == ReleaseUnknown && !c.isUnsupported():
+		// This comes last, unlike the other causes of Unknown, since a missing catalog must not hide a fault or an upgrade.
 		return StateUnknown
 	}
 	return StateBehind
 }
 
-// Sentence explains the state of the cluster to a newcomer. It has no full stop at its end, and is empty if there is nothing to add.
-func (c *Cluster) Sentence() string { return text.Capitalize(c.Now()) }
+// changesMachines includes an upgrade that has been stopped, while it finishes the machine that had started.
+func (c *Cluster) changesMachines() bool {
+	if c.Progress.Activity == Holding {
+		return c.Health != Healthy && c.Progress.Current().Status.CurrentMachine != ""
+	}
+	return c.Progress.Activity == Upgrading
+}
+
+// awaitsRelease reports whether a rollout is going to upgrade the cluster. A minor upgrade counts only if the cluster needs it for fixes.
+func (c *Cluster) awaitsRelease() bool {
+	switch c.Progress.Activity {
+	case AwaitingRollout:
+		return true
+	case Waiting, Deferred:
+		isPatch := release.SameMinor(c.rolloutOf(c.Progress.Current()).Spec.Target.Version, c.Release.Compared.Version)
+		return isPatch || c.Release.State != Current || c.isUnsupported()
+	case Failed:
+		// Without a required action, the hub retries it or has another release for it.
+		return c.rolloutOf(c.Progress.Current()).Status.EndedAt == nil || c.Progress.NextPatch() != nil || c.Progress.CatchesUpIn != nil
+	case Upgrading, Holding, Idle:
+	}
+	return false
+}
+
+// isUnsupported reports whether the minor version of the cluster has reached its end of life.
+func (c *Cluster) isUnsupported() bool {
+	end := c.Release.Compared.EndOfLife
+	return !end.IsZero() && end.Before(c.fleet.Time)
+}

@@ -46,6 +46,14 @@ func When(t, now time.Time) string {
 	return Day(t, now) + " " + t.Format(clockLayout)
 }
 
+// At is When after its preposition: "at 14:45 UTC", "on Mon 18 Jan 14:45 UTC".
+func At(t, now time.Time) string {
+	if Date(t) == Date(now.In(t.Location())) {
+		return "at " + When(t, now)
+	}
+	return "on " + When(t, now)
+}
+
 // timestamp matches a time in a sentence. One that follows a sign such as = or @ is a value, which a user may copy.
 var timestamp = regexp.MustCompile(`(^|[\s(])(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ)`)
 

@@ -13,6 +13,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/visible"
 )
 
@@ -50,6 +51,9 @@ func Print(out io.Writer, name string, value any, printText func(io.Writer) erro
 		}
 		_, err = out.Write(text)
 		return err
+	}
+	if escaped, is := out.(Escaped); is {
+		out = Escaped{screen.Colored(escaped.Writer)}
 	}
 	return printText(visible.Writer{Writer: out})
 }

@@ -10,11 +10,12 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/text"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/visible"
 )
 
 const (
-	// Width is the maximum line width, which is that of a default terminal.
+	// Width is the maximum line width in a pipe or a file, and that of a default terminal.
 	Width = 80
 	// minLastColumnWidth is the width that is reserved for the last column of a table, if its content needs it.
 	minLastColumnWidth = 28
@@ -28,7 +29,7 @@ func Command(indent, command string) string {
 	line, space := indent, ""
 	words := shellWords(printable(command))
 	for i, word := range words {
-		if space != "" && columns(line+space+word)+len(` \`) > Width {
+		if space != "" && columns(line+space+word)+len(` \`) > screen.Width() {
 			b.WriteString(line + " \\\n")
 			line, space = indent+"  ", ""
 		}
@@ -36,8 +37,8 @@ func Command(indent, command string) string {
 		if i == len(words)-1 {
 			continuation = 0
 		}
-		for open := rune(0); columns(line+space+word)+continuation > Width; {
-			head, tail := cut(word, Width-columns(line)-len(`'\`))
+		for open := rune(0); columns(line+space+word)+continuation > screen.Width(); {
+			head, tail := cut(word, screen.Width()-columns(line)-len(`'\`))
 			if open = openQuote(open, head); open == '\'' { // a backslash does not continue the line inside single quotes
 				head, tail, open = head+"'", "'"+tail, 0
 			}
@@ -92,7 +93,7 @@ func Table(indent, header string, rows []Row) string {
 	for i := range rows {
 		rows[i].Cells = printableCells(rows[i].Cells)
 	}
-	widths := widthsOf(rows, len(names), Width-columns(indent))
+	widths := widthsOf(rows, len(names), screen.Width()-columns(indent))
 	last := len(names) - 1
 	var b strings.Builder
 	for _, row := range rows {
@@ -102,14 +103,14 @@ func Table(indent, header string, rows []Row) string {
 		}
 		line, name := indent, row.Cells[0]
 		if columns(name) > widths[0] {
-			b.WriteString(Wrap(Width, indent, indent+"  ", name))
+			b.WriteString(Wrap(screen.Width(), indent, indent+"  ", name))
 			name = ""
 		}
 		line += text.Pad(name, widths[0]+gap, ' ')
 		for i, cell := range row.Cells[1:last] {
 			line += text.Pad(cell, widths[i+1]+gap, ' ')
 		}
-		b.WriteString(Wrap(Width, line, strings.Repeat(" ", columns(line)), row.Cells[last]))
+		b.WriteString(Wrap(screen.Width(), line, strings.Repeat(" ", columns(line)), row.Cells[last]))
 	}
 	return b.String()
 }

@@ -59,3 +59,12 @@ func Instant(flag, value string, zone *time.Location, fallback time.Time) (time.
 	}
 	return t, nil
 }
+
+// Clip shortens a line to a width, and marks the cut with an ellipsis.
+func Clip(line string, width int) string {
+	if columns(line) <= width {
+		return line
+	}
+	head, _ := cut(line, width-1)
+	return strings.TrimRight(head, " .,:;") + "…"
+}

@@ -32,10 +32,16 @@ func (x *index) addStatus(r *Report, selected []*fleetv1.WorkloadCluster, planne
 	}
 	clusters := slices.DeleteFunc(slices.Clone(x.status.Clusters), func(c *status.Cluster) bool { return !included[key{c.Namespace, c.Name}] })
 	r.Totals = status.TotalsOf(clusters)
+	r.States = status.StatesOf(clusters)
 	covering := map[*status.Freeze]bool{}
 	for _, c := range clusters {
+		r.Clusters = append(r.Clusters, ClusterState{
+			Namespace: c.Namespace, Cluster: c.Name, ShortName: c.ShortName(), State: c.State(), Now: c.Now(), IsRoutine: c.IsRoutine(), Lag: c.Lag(),
+		})
 		if c.Health == status.Broken {
-			r.Broken = append(r.Broken, BrokenCluster{Namespace: c.Namespace, Cluster: c.Name, Fault: c.Fault.Message, WaitsUntil: c.Fault.WaitsUntil.UTC()})
+			r.Broken = append(r.Broken, BrokenCluster{
+				Namespace: c.Namespace, Cluster: c.Name, Fault: c.Fault.Message, WaitsUntil: c.Fault.WaitsUntil.UTC(), Outlook: c.Fault.Outlook,
+			})
 		}
 		if c.Release.Blocked != "" {
 			r.Blocked = append(r.Blocked, BlockedCluster{Namespace: c.Namespace, Cluster: c.Name, Release: c.Release.Blocked})
@@ -56,21 +62,41 @@ func (r Report) Headline(at func(time.Time) string) []string {
 	return slices.DeleteFunc([]string{r.brokenSentence(at), r.blockedSentence(), r.freezeSentence(at)}, func(sentence string) bool { return sentence == "" })
 }
 
+// shortName returns the name of a cluster for a sentence.
+func (r Report) shortName(namespace, path string) string {
+	at, found := slices.BinarySearchFunc(r.Clusters, path, func(c ClusterState, path string) int {
+		return cmp.Or(cmp.Compare(c.Namespace, namespace), cmp.Compare(c.Cluster, path))
+	})
+	if !found || r.Clusters[at].ShortName == path {
+		return r.name(namespace, path)
+	}
+	return r.Clusters[at].ShortName
+}
+
 func (r Report) brokenSentence(at func(time.Time) string) string {
 	if len(r.Broken) == 0 {
 		return ""
 	}
 	var names []string
-	var until time.Time
+	var first BrokenCluster // the one for which the hub stops waiting first
 	for _, c := range r.Broken {
-		names = append(names, r.name(c.Namespace, c.Cluster))
-		until = policy.Earlier(until, c.WaitsUntil)
+		names = append(names, r.shortName(c.Namespace, c.Cluster))
+		if !policy.Earlier(first.WaitsUntil, c.WaitsUntil).Equal(first.WaitsUntil) {
+			first = c
+		}
 	}
-	sentence := counting(len(names), "cluster", "is", "are") + " broken: " + text.Abbreviate(names, namesInHeadline) + "."
-	if !until.IsZero() {
-		sentence += " The hub waits until " + at(until) + "."
+	sentence := names[0] + " is broken."
+	if len(names) > 1 {
+		sentence = text.Count(len(names), "cluster") + " are broken: " + text.Abbreviate(names, namesInHeadline) + "."
 	}
-	return sentence
+	if first.Outlook == "" {
+		return sentence
+	}
+	outlook := format.Line(strings.ReplaceAll(first.Outlook, first.WaitsUntil.Format(time.RFC3339), at(first.WaitsUntil)))
+	if len(names) > 1 {
+		return sentence + " For " + r.shortName(first.Namespace, first.Cluster) + ", " + outlook + "."
+	}
+	return sentence + " " + text.Capitalize(outlook) + "."
 }
 
 func (r Report) blockedSentence() string {
@@ -79,7 +105,7 @@ func (r Report) blockedSentence() string {
 	}
 	var names, releases []string
 	for _, c := range r.Blocked {
-		names = append(names, r.name(c.Namespace, c.Cluster))
+		names = append(names, r.shortName(c.Namespace, c.Cluster))
 		releases = append(releases, format.Line(c.Release))
 	}
 	slices.Sort(releases)

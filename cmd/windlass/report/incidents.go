@@ -4,11 +4,9 @@
 package report
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -41,19 +39,14 @@ func (p *page) withVerdict(ro Rollout) *Why {
 	return &why
 }
 
-// incidents prints every incident of one policy, or else the first few of the fleet.
-func (p *page) incidents(all bool) {
-	listed := p.Incidents
-	if !all && p.Policy == "" {
-		listed = listed[:min(len(listed), shown)]
-	}
+func (p *page) incidents() {
 	var rows []format.Row
-	for _, x := range listed {
-		rows = append(rows, format.Row{Cells: []string{p.name(x.Namespace, x.Cluster), p.since(x.Why), p.end(x.Why), x.Why.line()}})
-	}
-	if more := len(p.Incidents) - len(listed); more > 0 {
-		command := hint.ForHub("windlass status", p.HubFlags) + " --all -n " + p.Incidents[len(listed)].Namespace
-		rows = append(rows, format.Row{Above: wrap("  ", "    ", fmt.Sprintf("and %d more; %s lists them", more, command))})
+	for _, x := range p.Incidents {
+		why := x.Why.Message
+		if p.all {
+			why = x.Why.line()
+		}
+		rows = append(rows, format.Row{Cells: []string{p.name(x.Namespace, x.Cluster), p.since(x.Why), p.end(x.Why), format.Line(why)}})
 	}
 	p.table("INCIDENTS", "CLUSTER SINCE UNTIL WHY", rows)
 }

@@ -34,7 +34,7 @@ func (ro Rollout) without(paths []string) []string {
 }
 
 // remainingClusters names the clusters that each minor upgrade has left, unless a running rollout shows them.
-func (p *page) remainingClusters() {
+func (p *page) remainingClusters() (all []string) {
 	for _, entry := range p.Policies {
 		i := slices.IndexFunc(p.Rollouts, func(ro Rollout) bool { return ro.Namespace == entry.Namespace && ro.Name == entry.Rollout })
 		paths := entry.Remaining
@@ -42,7 +42,8 @@ func (p *page) remainingClusters() {
 			paths = p.Rollouts[i].without(paths)
 		}
 		if len(paths) > 0 {
-			p.wrap("\n", "  ", "Policy "+p.name(entry.Namespace, entry.Name)+" has yet to upgrade "+policy.JoinNames(paths)+".")
+			all = append(all, wrap("\n", "  ", "Policy "+p.name(entry.Namespace, entry.Name)+" has yet to upgrade "+policy.JoinNames(paths)+"."))
 		}
 	}
+	return all
 }

@@ -91,18 +91,19 @@ func (p *page) nextUpgrades() {
 	p.table("NEXT UPGRADES", "CLUSTER EARLIEST EXPECTED", rows)
 }
 
-// surprises prints the warnings of the next upgrades.
-func (p *page) surprises() {
+// surprises returns the warnings of the next upgrades.
+func (p *page) surprises() (all []string) {
 	count := 0
 	for _, u := range p.NextUpgrades {
 		for _, w := range u.Warnings {
 			if count++; count <= shown {
-				p.wrap("\n", "  ", "Warning: "+p.name(u.Namespace, u.Cluster)+": "+format.Line(w.Message)+".")
-				p.text.WriteString(hint.Steps("  ", "", w.Steps, p.HubFlags))
+				warning := p.wrapped("", "  ", "Warning: "+p.name(u.Namespace, u.Cluster)+": "+format.Line(w.Message)+".")
+				all = append(all, warning+hint.Steps("  ", "", w.Steps, p.HubFlags))
 			}
 		}
 	}
 	if count > shown {
-		p.wrap("\n", "", fmt.Sprintf("The next upgrades have %s; -o json lists all.", format.Plural(count-shown, "more warning")))
+		all = append(all, wrap("", "", fmt.Sprintf("The next upgrades have %s; -o json lists all.", format.Plural(count-shown, "more warning"))))
 	}
+	return all
 }

@@ -29,11 +29,8 @@ func (x *index) omitted() int {
 	return len(omitted)
 }
 
-// unselected counts the clusters that are not upgraded, by their cause.
-func (p *page) unselected() {
-	if others := p.Fleet.Unselected - p.Fleet.Omitted; others > 0 && len(p.Policies) > 0 {
-		p.wrap("", "", "Not selected by any policy: "+format.Plural(others, "cluster")+".")
-	}
+// omittedClusters counts the clusters that are not managed although a policy's selector matches them.
+func (p *page) omittedClusters() {
 	if p.Fleet.Omitted > 0 {
 		doctor := hint.ForHub("windlass doctor", p.HubFlags) + " -n " + p.Namespace
 		if p.Namespace == "" {

@@ -6,6 +6,7 @@ package report
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -86,24 +87,26 @@ func (w *Wave) countProposal(c Cluster, u *Upgrades) {
 	u.Active = max(0, u.Active-1)
 }
 
-// proposals prints each branch on a line of its own, so that it can be copied.
-func (p *page) proposals() {
+// proposals has each branch on a line of its own, so that it can be copied.
+func (p *page) proposals() string {
+	var b strings.Builder
 	if len(p.Proposals) > 0 {
-		p.wrap("\n", "", "AWAITING A MERGE")
+		b.WriteString("\nAWAITING A MERGE\n")
 	}
 	for _, proposal := range p.Proposals {
 		state := "for " + p.age(&proposal.Since)
 		switch why := proposal.Why; {
 		case proposal.Freeze != "", policy.ReasonIs(why.Reason, policy.UserStop):
-			state += ", do not merge now: " + why.Reason
+			state += ", do not merge now: " + p.reason(why.Reason)
 		case why.requiresAction():
 			state += ", action required"
 		case why.Reason != policy.ReasonWaitingForMerge:
-			state += ", " + why.Reason
+			state += ", " + p.reason(why.Reason)
 		case why.Until != fleetv1.UntilEvent && why.Until != "":
 			state += ", review due by " + p.until(why)
 		}
-		p.wrap("  ", "    ", fmt.Sprintf("%s to %s, %s", p.name(proposal.Namespace, proposal.Cluster), proposal.Version, state))
-		p.text.WriteString("    " + format.Line(proposal.Branch) + "\n")
+		b.WriteString(wrap("  ", "    ", fmt.Sprintf("%s to %s, %s", p.name(proposal.Namespace, proposal.Cluster), proposal.Version, state)))
+		b.WriteString("    " + format.Line(proposal.Branch) + "\n")
 	}
+	return b.String()
 }

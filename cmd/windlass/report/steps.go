@@ -44,52 +44,44 @@ func (p *page) nextVersions() {
 	for _, n := range p.NextVersions() {
 		start := none
 		if n.NotBefore != nil {
-			start = n.NotBefore.UTC().Format("2006-01-02 15:04Z")
+			start = p.instant(n.NotBefore.Time)
 		}
 		rows = append(rows, format.Row{Cells: []string{n.Policy, cmp.Or(n.Next, n.Version, n.Minor), start, format.Line(n.Message)}})
 	}
 	p.table("NEXT VERSIONS", "POLICY VERSION EARLIEST WHY", rows)
-	p.remainingClusters()
-	p.lags()
+	p.text.WriteString(strings.Join(p.remainingClusters(), ""))
 	p.warnings()
-	for _, entry := range p.Policies {
-		if all := entry.Ineligible; all != nil {
-			p.wrap("\n", "", fmt.Sprintf("Policy %s cannot upgrade %s:", p.name(entry.Namespace, entry.Name), format.Plural(int(all.Count), "selected cluster")))
-			for _, message := range all.Messages {
-				p.wrap("  ", "    ", format.Line(message))
-			}
-		}
-	}
 }
 
 func (p *page) warnings() {
-	p.surprises()
-	for _, warning := range p.Warnings {
-		p.wrap("\n", "  ", "Warning: "+format.Line(warning)+".")
-	}
-	for _, item := range p.Suspected[:min(len(p.Suspected), shown)] {
-		p.wrap("\n", "  ", "Warning: "+format.Line(item.What)+".")
-		p.text.WriteString(hint.Steps("  ", "", item.Steps, p.HubFlags))
-	}
-	if more := len(p.Suspected) - shown; more > 0 {
-		p.wrap("\n", "", fmt.Sprintf("Such a warning also applies to %s; -o json lists all.", format.Plural(more, "other cluster")))
+	for _, warning := range p.warningTexts() {
+		p.text.WriteString("\n" + warning)
 	}
 }
 
-// lags prints the patch lags of a day or more.
-func (p *page) lags() {
-	var lags []string
+// warningTexts returns a paragraph for each warning, with its steps.
+func (p *page) warningTexts() (all []string) {
+	for _, warning := range p.Warnings {
+		all = append(all, p.wrapped("", "  ", "Warning: "+format.Line(warning)+"."))
+	}
+	for _, item := range p.Suspected[:min(len(p.Suspected), shown)] {
+		all = append(all, p.wrapped("", "  ", "Warning: "+format.Line(item.What)+".")+hint.Steps("  ", "", item.Steps, p.HubFlags))
+	}
+	if more := len(p.Suspected) - shown; more > 0 {
+		all = append(all, wrap("", "", fmt.Sprintf("Such a warning also applies to %s; -o json lists all.", format.Plural(more, "other cluster"))))
+	}
+	all = append(all, p.surprises()...)
 	for _, entry := range p.Policies {
-		if entry.LackingSince == nil {
-			continue
-		}
-		if days := int(p.Time.Sub(entry.LackingSince.Time).Hours() / 24); days > 0 {
-			lags = append(lags, format.Plural(days, "day")+" in policy "+p.name(entry.Namespace, entry.Name))
+		if ineligible := entry.Ineligible; ineligible != nil {
+			count := format.Plural(int(ineligible.Count), "selected cluster")
+			paragraph := wrap("", "", "Policy "+p.name(entry.Namespace, entry.Name)+" cannot upgrade "+count+":")
+			for _, message := range ineligible.Messages {
+				paragraph += p.wrapped("  ", "    ", format.Line(message))
+			}
+			all = append(all, paragraph)
 		}
 	}
-	if len(lags) > 0 {
-		p.wrap("\n", "  ", "Longest patch lag: "+strings.Join(lags, ", ")+".")
-	}
+	return all
 }
 
 // stepOf returns the text that distinguishes the rollouts of a policy with several versions or images.

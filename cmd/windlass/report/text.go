@@ -7,18 +7,23 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 const (
@@ -28,105 +33,148 @@ const (
 	shown = 10
 )
 
-// Text writes the human-readable report: required actions, then running upgrades, then waiting ones. For one policy it
-// lists every cluster and machine. Otherwise it omits finished and healthy objects, unless all is set.
+// Text writes the report for people. That of a fleet is a summary that fits a terminal, unless all is set. That of one policy lists every
+// cluster and machine. Only all adds the names of reasons.
 func (r Report) Text(w io.Writer, all bool) error {
-	p := &page{Report: r}
+	p := &page{Report: r, all: all}
 	p.head()
 	for _, line := range r.Expedited() {
 		p.wrap("\n", "  ", line)
 	}
 	p.requiredActions()
-	p.incidents(all)
-	p.freezes()
-	if all {
-		p.recoveries()
-	}
-	p.proposals()
 	switch {
 	case len(r.Policies)+len(r.Rollouts) == 0:
+		p.freezes()
 		p.wrap("\n", "", "There is no RolloutPolicy here: apply one, or choose another namespace with --namespace or --all-namespaces.")
 		p.warnings()
 		p.everything()
-	case len(r.Rollouts) == 0 && r.Policy != "":
-		p.wrap("\n", "", "Policy "+r.Policy+" has no rollout.")
-		p.nextVersions()
-	case r.Policy != "":
-		for _, ro := range r.Rollouts {
-			p.rollout(ro)
-		}
-		p.nextVersions()
+	case all, r.Policy != "":
+		p.details()
 	default:
-		waiting := p.overview()
-		p.nextVersions()
-		if all {
-			p.everything()
-		} else {
-			p.detailHints(waiting)
-		}
-	}
-	if all || r.Policy != "" {
-		p.nextUpgrades()
+		p.summary()
 	}
 	_, err := io.WriteString(w, p.text.String())
 	return err
 }
 
+// details prints all that is known about the fleet or about one policy.
+func (p *page) details() {
+	p.wrap("\n", "", p.progress())
+	p.incidents()
+	p.freezes()
+	if p.all {
+		p.recoveries()
+	}
+	p.text.WriteString(p.proposals())
+	switch {
+	case p.Policy == "":
+		p.overview()
+	case len(p.Rollouts) == 0:
+		p.wrap("\n", "", "Policy "+p.Policy+" has no rollout.")
+	default:
+		for _, ro := range p.Rollouts {
+			p.rollout(ro)
+		}
+	}
+	p.nextVersions()
+	if p.Policy == "" {
+		p.everything()
+	}
+	p.nextUpgrades()
+	p.wrap("\n", "", "As of "+text.Time(p.Time.UTC())+".")
+}
+
 // page accumulates the text of a report.
 type page struct {
 	Report
+	all  bool
 	text strings.Builder
 }
 
 func (p *page) wrap(first, others, words string) {
-	p.text.WriteString(wrap(first, others, words))
+	p.text.WriteString(p.wrapped(first, others, words))
 }
 
-func wrap(first, others, words string) string { return format.Wrap(format.Width, first, others, words) }
+// wrapped breaks a text into lines, and converts the times in it.
+func (p *page) wrapped(first, others, words string) string {
+	return wrap(first, others, text.WithTimes(words, p.Time.UTC()))
+}
+
+func wrap(first, others, words string) string {
+	return format.Wrap(screen.Width(), first, others, words)
+}
 
 // table writes a title and a table, if there are rows.
 func (p *page) table(title, header string, rows []format.Row) {
 	if len(rows) > 0 {
-		p.text.WriteString("\n" + title + "\n" + format.Table("  ", header, rows))
+		p.text.WriteString("\n" + title + "\n" + p.tabulated("  ", header, rows))
 	}
 }
 
-// head writes the harm, the required actions and the progress of the upgrades, and then the totals.
+// tabulated formats a table, and converts the times in the sentences of its last column.
+func (p *page) tabulated(indent, header string, rows []format.Row) string {
+	for _, row := range rows {
+		if last := len(row.Cells) - 1; last >= 0 {
+			row.Cells[last] = text.WithTimes(row.Cells[last], p.Time.UTC())
+		}
+	}
+	return format.Table(indent, header, rows)
+}
+
+// head writes the harm and whether action is required, and then the states of the clusters.
 func (p *page) head() {
-	if harm := p.Headline(p.instant); len(harm) > 0 {
-		p.wrap("", "", strings.Join(harm, " "))
-	}
-	things := hint.Summary(len(p.Required))
+	sentences := p.Headline(p.instant)
 	if p.Hub.Problem() != "" {
-		things = "The hub is not running. " + things
+		sentences = slices.Insert(sentences, 0, "The hub is not running.")
 	}
-	p.wrap("", "", things+" "+p.progress())
-	where := "all namespaces"
-	if p.Namespace != "" {
-		where = "namespace " + p.Namespace
+	// A broken cluster for which the hub waits has a sentence that says what follows.
+	hubWaits := slices.ContainsFunc(p.Broken, func(c BrokenCluster) bool { return !c.WaitsUntil.IsZero() })
+	if len(p.Required) > 0 || !hubWaits {
+		sentences = append(sentences, hint.Summary(len(p.Required)))
 	}
-	p.wrap("", "", fmt.Sprintf("%s, %s: %s", p.Time.UTC().Format("2006-01-02 15:04Z"), where, p.totals()))
-	p.unselected()
+	symbol := screen.Symbol(p.worstState())
+	indent := strings.Repeat(" ", utf8.RuneCountInString(symbol))
+	p.wrap(symbol, indent, strings.Join(sentences, " "))
+	p.wrap(indent, indent, p.states())
+	p.omittedClusters()
 }
 
-func (p *page) totals() string {
-	t := p.Totals
-	if t[status.FigureClusters] == 0 {
-		return "0 clusters"
-	}
-	health := "all healthy"
+// worstState chooses the symbol of the headline.
+func (p *page) worstState() status.State {
 	switch {
-	case p.Hub.Problem() != "":
-		health = "health unknown"
-	case t[status.FigureHealthy] < t[status.FigureClusters]:
-		health = counted(Count{"healthy", t[status.FigureHealthy]}, Count{"broken", t[status.FigureBroken]},
-			Count{"unhealthy", t[status.FigureUnhealthy]}, Count{"unknown", t[status.FigureHealthUnknown]})
+	case len(p.Broken) > 0:
+		return status.StateBroken
+	case len(p.Required) > 0:
+		return status.StateNeedsAction
+	case len(p.Blocked) > 0:
+		return status.StateBehind
 	}
-	totals := format.Plural(t[status.FigureClusters], "cluster") + ", " + health
-	if lagging := counted(Count{"behind", t[status.FigureBehind]}, Count{"overdue", t[status.FigureOverdue]}); lagging != "" {
-		totals += "; " + lagging
+	return status.StateUpToDate
+}
+
+// states counts the clusters by state, and adds the longest patch lag if that is at least a day.
+func (p *page) states() string {
+	where := " in all namespaces"
+	if p.Namespace != "" {
+		where = " in namespace " + p.Namespace
 	}
-	return totals
+	var counts []Count
+	for _, state := range status.States {
+		label := strings.ToLower(state.Label())
+		if state == status.StateNeedsAction && p.States[state] > 1 {
+			label = "need action"
+		}
+		counts = append(counts, Count{label, p.States[state]})
+	}
+	line := strings.TrimSuffix(format.Plural(len(p.Clusters), "cluster")+where+": "+counted(counts...), ": ")
+	var lag time.Duration
+	for _, c := range p.Clusters {
+		lag = max(lag, c.Lag)
+	}
+	if days := int(lag.Hours() / 24); days > 0 {
+		line += "; longest patch lag " + format.Plural(days, "day")
+	}
+	return line
 }
 
 func (p *page) requiredActions() {
@@ -137,13 +185,16 @@ func (p *page) requiredActions() {
 		if i > 0 {
 			p.text.WriteString("\n")
 		}
-		p.wrap("  ", "  ", n.What)
+		p.wrap("  ", "  ", n.What+" (runbook: "+n.Reason+")")
 		n.Causes = withoutRepeats(n.Causes)
 		for _, of := range n.Causes[:min(len(n.Causes), shown)] {
-			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.formatReason((*Why)(of.Why)), ": "))
+			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.cause((*Why)(of.Why)), ": "))
 		}
 		if more := max(0, len(n.Causes)-shown) + n.More; more > 0 {
 			p.wrap("    ", "    ", fmt.Sprintf("and %d more", more))
+		}
+		for _, contact := range n.Contacts[:min(len(n.Contacts), namesInHeadline)] {
+			p.wrap("    ", "      ", "Contact for "+text.Abbreviate(contact.Clusters, namesInHeadline)+": "+format.Line(contact.Name))
 		}
 		p.text.WriteString(hint.Steps("    ", "", n.Steps, p.HubFlags))
 	}
@@ -161,23 +212,61 @@ func withoutRepeats(causes []advice.Cause) []advice.Cause {
 	return causes
 }
 
+// cause formats a cause of a required action. A message states its cause by itself.
+func (p *page) cause(why *Why) string {
+	if why == nil || p.all {
+		return p.formatReason(why)
+	}
+	cause := cmp.Or(format.Line(why.Message), policy.Phrase(why.Reason))
+	if why.Since.IsZero() {
+		return cause
+	}
+	return cause + " (for " + p.age(why.Since) + ")"
+}
+
+// reason returns the name of a reason with --all, and otherwise its phrase.
+func (p *page) reason(name string) string {
+	if p.all {
+		return name
+	}
+	return policy.Phrase(name)
+}
+
+// line is Why.line with the reason as this page prints it.
+func (p *page) line(why *Why) string {
+	if why == nil {
+		return ""
+	}
+	worded := *why
+	worded.Reason = p.reason(why.Reason)
+	return worded.line()
+}
+
 // formatReason formats a reason with its start, end and message.
 func (p *page) formatReason(why *Why) string {
 	if why == nil {
 		return "not at the target"
 	}
-	text := why.Reason
+	var times []string
 	if !why.Since.IsZero() {
-		text += " for " + p.age(why.Since)
+		times = append(times, "for "+p.age(why.Since))
 	}
 	switch why.Until {
 	case "":
 	case fleetv1.UntilAct:
-		text += ", action required"
+		times = append(times, "action required")
 	default:
-		text += ", until " + p.until(why)
+		times = append(times, "until "+p.until(why))
 	}
-	return strings.TrimSuffix(text+": "+format.Line(why.Message), ": ")
+	line := p.reason(why.Reason)
+	switch {
+	case len(times) == 0:
+	case p.all:
+		line += " " + join(times...)
+	default:
+		line += " (" + join(times...) + ")"
+	}
+	return strings.TrimSuffix(line+": "+format.Line(why.Message), ": ")
 }
 
 func (p *page) recoveries() {
@@ -186,36 +275,6 @@ func (p *page) recoveries() {
 			p.wrap("\n", "  ", fmt.Sprintf("Automatic recovery in rollout %s: %s; %s.", p.name(ro.Namespace, ro.Name), a.Reason, a.Message))
 		}
 	}
-}
-
-// detailHints prints the commands that show details.
-func (p *page) detailHints(waiting bool) {
-	ended := 0
-	for _, ro := range p.Rollouts {
-		if ro.ended() && !ro.stopping() {
-			ended++
-		}
-	}
-	p.text.WriteString("\n")
-	explain, all := hint.ForHub("windlass explain", p.HubFlags)+" <cluster> -n "+p.Namespace, hint.ForHub("windlass status", p.HubFlags)+" --all -n "+p.Namespace
-	if p.Namespace == "" {
-		explain, all = explain+"<namespace>", hint.ForHub("windlass status", p.HubFlags)+" --all -A"
-	}
-	tell := func(command, what string) {
-		if column := len(explain) + 2; column <= format.Width/2 {
-			p.wrap(fmt.Sprintf("%-*s", column, command), strings.Repeat(" ", column), what)
-		} else {
-			p.text.WriteString(format.Command("", command) + wrap("    ", "    ", what))
-		}
-	}
-	if waiting {
-		tell(explain, "the start conditions of a waiting cluster")
-	}
-	what := "all clusters and management clusters"
-	if ended > 0 {
-		what += ", and " + format.Plural(ended, "rollout") + " that ended"
-	}
-	tell(all, what)
 }
 
 func (ro Rollout) ended() bool { return report.Ended(fleetv1.RolloutPhase(ro.Phase)) }
@@ -272,17 +331,7 @@ func (p *page) end(why *Why) string {
 	return p.instant(at)
 }
 
-// instant formats a time in UTC, with as much of its date as necessary.
-func (p *page) instant(at time.Time) string {
-	const day = 24 * time.Hour
-	switch at = at.UTC(); {
-	case at.Truncate(day).Equal(p.Time.UTC().Truncate(day)):
-		return at.Format("15:04Z")
-	case at.Sub(p.Time.Time).Abs() < 6*day:
-		return at.Format("Mon 15:04Z")
-	}
-	return at.Format("2006-01-02T15:04Z")
-}
+func (p *page) instant(at time.Time) string { return text.When(at.UTC(), p.Time.Time) }
 
 func countsText(counts []Count) string {
 	if len(counts) == 1 {

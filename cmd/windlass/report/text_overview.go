@@ -15,9 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// overview shows the rollouts that have not ended, and the clusters that run or wait for a reason of their own. It reports
-// whether there are any that wait.
-func (p *page) overview() (waits bool) {
+// overview shows the rollouts that have not ended, and the clusters that run or wait for a reason of their own.
+func (p *page) overview() {
 	var rollouts, running, waiting []format.Row
 	isRunning := p.runningClusters()
 	for _, ro := range p.Rollouts {
@@ -48,8 +47,9 @@ func (p *page) overview() (waits bool) {
 	p.table("ROLLOUTS", "ROLLOUT DONE SINCE UNTIL WHY", rollouts)
 	p.table("RUNNING", "CLUSTER MACHINES SINCE WHY", running)
 	p.table("WAITING", "CLUSTER SINCE UNTIL WHY", waiting)
-	p.partiallyUpgraded()
-	return len(waiting) > 0
+	if partial := p.partiallyUpgraded(); partial != "" {
+		p.wrap("\n", "", partial)
+	}
 }
 
 // listsFreezeOf reports whether a wait is for a Freeze that the table of Freezes describes.
@@ -70,7 +70,7 @@ func (p *page) runningClusters() map[string]bool {
 	return names
 }
 
-func (p *page) partiallyUpgraded() {
+func (p *page) partiallyUpgraded() string {
 	var names []string
 	for _, ro := range p.Rollouts {
 		for c := range ro.Clusters {
@@ -79,9 +79,10 @@ func (p *page) partiallyUpgraded() {
 			}
 		}
 	}
-	if len(names) > 0 {
-		p.wrap("\n", "", "Partially upgraded: "+policy.JoinNames(names)+"; "+policy.PartialUpgradeWarning+".")
+	if len(names) == 0 {
+		return ""
 	}
+	return "Partially upgraded: " + policy.JoinNames(names) + "; " + policy.PartialUpgradeWarning + "."
 }
 
 // unplannedRows are the clusters that wait for the end of a rollout that was planned without them, or for the next one.

@@ -14,13 +14,15 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
 	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // rollout shows one rollout with its waves, and every cluster and machine.
 func (p *page) rollout(ro Rollout) {
-	p.wrap("\n", "", "ROLLOUT "+p.name(ro.Namespace, ro.Name)+": "+ro.Phase)
+	p.wrap("\n", "", "ROLLOUT "+p.name(ro.Namespace, ro.Name)+": "+p.phase(ro.Phase))
 	about := func(what, text string) { p.wrap(fmt.Sprintf("  %-9s ", what), strings.Repeat(" ", 12), text) }
 	ro.Why = ro.State()
 	about("why", p.formatReason(p.withVerdict(ro).brief(ro.Why.requiresAction() || p.listsFreezeOf(ro.Why)))) // its message is printed above
@@ -40,9 +42,9 @@ func (p *page) rollout(ro Rollout) {
 	for _, w := range ro.Waves {
 		why := w.Phase
 		if w.Why != nil && w.Why.Reason != ro.Why.Reason && !p.listsFreezeOf(w.Why) {
-			why = w.Why.line()
+			why = p.line(w.Why)
 		} else if w.Why != nil {
-			why = w.Why.Reason // its message is printed above
+			why = p.reason(w.Why.Reason) // its message is printed above
 		}
 		waves = append(waves, format.Row{Cells: []string{
 			w.Name, Ratio{w.Succeeded, w.Planned}.String(), fmt.Sprintf("%d (max %d)", w.Active, w.MaxConcurrency),
@@ -56,6 +58,14 @@ func (p *page) rollout(ro Rollout) {
 		clusters = append(clusters, machineRows(*c)...)
 	}
 	p.table("CLUSTERS AND MACHINES", "MACHINE STATE VERSION", clusters)
+}
+
+// phase returns a phase of several words as its phrase, unless the page has the names of reasons.
+func (p *page) phase(name string) string {
+	if name == text.Capitalize(strings.ToLower(name)) {
+		return name
+	}
+	return text.Capitalize(p.reason(name))
 }
 
 func (ro Rollout) targetText() string {
@@ -83,16 +93,20 @@ func (p *page) cluster(c Cluster) string {
 		state = append(state, "at the target now")
 	case c.Broken:
 		state = append(state, "broken")
-	case c.Health == status.Unhealthy:
+	case c.Health == status.Unhealthy && !c.running():
 		state = append(state, "not healthy")
 	}
-	text := "\n" + wrap("", "  ", p.name(c.Namespace, c.Name)+": "+join(state...))
+	header := "\n" + wrap("", "  ", p.name(c.Namespace, c.Name)+": "+join(state...))
 	why := c.whyWithError()
-	text += wrap("  ", "  ", p.formatReason(why.brief(why.own() == nil || p.listsFreezeOf(why)))) // a shared message is printed above
-	if c.Reachable != string(metav1.ConditionTrue) && !c.Deleted {
-		text += wrap("  ", "  ", "This may be stale: "+p.lastReachable(c))
+	if why != nil && why.Reason == policy.ReasonProven && c.EndedAt != nil && !p.all {
+		header += wrap("  ", "  ", "Upgraded "+text.At(c.EndedAt.UTC(), p.Time.Time))
+	} else {
+		header += p.wrapped("  ", "  ", p.formatReason(why.brief(why.own() == nil || p.listsFreezeOf(why)))) // a shared message is printed above
 	}
-	return text
+	if c.Reachable != string(metav1.ConditionTrue) && !c.Deleted {
+		header += wrap("  ", "  ", "This may be stale: "+p.lastReachable(c))
+	}
+	return header
 }
 
 // lastReachable describes when the management cluster of a cluster was last reachable.
@@ -170,9 +184,13 @@ func (p *page) everything() {
 		policies = append(policies, format.Row{Cells: row})
 	}
 	_, all := covered(p.Report)
-	order := []status.Health{status.Broken, status.Unhealthy, status.HealthUnknown, status.Healthy}
+	states := map[key]status.State{}
+	for _, c := range p.Clusters {
+		states[key{c.Namespace, c.Cluster}] = c.State
+	}
+	urgency := func(c *Cluster) int { return slices.Index(status.States, states[key{c.Namespace, c.Name}]) }
 	slices.SortFunc(all, func(a, b *Cluster) int {
-		return cmp.Or(slices.Index(order, a.Health)-slices.Index(order, b.Health), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+		return cmp.Or(urgency(a)-urgency(b), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 	for _, c := range all {
 		kubelets, machines := map[string]int{}, 0
@@ -180,10 +198,10 @@ func (p *page) everything() {
 			machines += add(kubelets, o.ByKubelet)
 		}
 		clusters = append(clusters, format.Row{Cells: []string{
-			p.name(c.Namespace, c.Name), string(c.Health), strconv.Itoa(machines), countsText(ranked(kubelets)),
+			p.name(c.Namespace, c.Name), screen.Label(states[key{c.Namespace, c.Name}]), strconv.Itoa(machines), countsText(ranked(kubelets)),
 		}})
 	}
 	p.table("MANAGEMENT CLUSTERS", "NAME ENGINE ACCESS CAPI CLUSTERS MACHINES SEEN WHY", members)
 	p.table("POLICIES", "POLICY DONE FAILED BEHIND ROLLOUT", policies)
-	p.table("CLUSTERS", "CLUSTER HEALTH MACHINES KUBELETS", clusters)
+	p.table("CLUSTERS", "CLUSTER STATE MACHINES KUBELETS", clusters)
 }

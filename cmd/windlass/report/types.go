@@ -37,6 +37,10 @@ type Report struct {
 	Fleet Fleet `json:"fleet"`
 	// Totals counts the clusters as all other views do. docs/status.md defines each figure.
 	Totals status.Totals `json:"totals"`
+	// States counts the clusters by state. They add up to the clusters of Totals.
+	States map[status.State]int `json:"states"`
+	// Clusters has the state of each of those, sorted by name. windlass clusters prints them.
+	Clusters []ClusterState `json:"-"`
 	// Broken lists the clusters that an upgrade has left with a fault, and Blocked those that run a blocked release. Both are sorted by name.
 	Broken  []BrokenCluster  `json:"broken,omitempty"`
 	Blocked []BlockedCluster `json:"blocked,omitempty"`
@@ -68,6 +72,18 @@ type Report struct {
 	OtherClusters []Cluster `json:"otherClusters,omitempty"`
 }
 
+// ClusterState sums up one cluster.
+type ClusterState struct {
+	// Namespace is the namespace on the hub. Cluster is the path, and ShortName its shortest unique end.
+	Namespace, Cluster, ShortName string
+	State                         status.State
+	// Now is the sentence of the state.
+	Now string
+	// IsRoutine means that it only waits for its turn, or that there is nothing to say.
+	IsRoutine bool
+	Lag       time.Duration
+}
+
 // BrokenCluster is a cluster that an upgrade has left with a fault.
 type BrokenCluster struct {
 	// Namespace is the namespace on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
@@ -77,6 +93,8 @@ type BrokenCluster struct {
 	Fault string `json:"fault"`
 	// WaitsUntil is until when the hub waits for the fault to end by itself. It is absent if the hub does not wait.
 	WaitsUntil time.Time `json:"waitsUntil,omitzero"`
+	// Outlook says what the hub does about it, if that is known.
+	Outlook string `json:"outlook,omitempty"`
 }
 
 // BlockedCluster is a cluster that runs a release which its catalog has blocked or withdrawn.

@@ -20,6 +20,20 @@ import (
 	"github.com/windlass-dev/windlass/fleet/status"
 )
 
+// manifestHint says how to update the file of the declarer.
+func (p *page) manifestHint() {
+	if len(p.summary.File) == 0 {
+		return
+	}
+	p.printf("")
+	p.printf("Before you apply the file that created it again, give it the present values:")
+	flag := " --manifest=…"
+	if adoption[cmp.Or(p.summary.DeclaredBy, &fleetv1.Declarer{}).Tool] != "" { // Its file is no plain manifest.
+		flag = " --all"
+	}
+	p.b.WriteString(format.Command("  ", hint.ForHub(p.program+" explain", p.HubFlags)+" "+p.Path+" -n "+p.Namespace+flag))
+}
+
 // originalFile prints the lines that the file of the declarer needs.
 func (p *page) originalFile(c Cluster, program string) {
 	d, edits := cmp.Or(c.summary.DeclaredBy, &fleetv1.Declarer{}), c.summary.File

@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/next"
@@ -33,8 +34,8 @@ type page struct {
 	b       strings.Builder
 }
 
-func (p *page) printf(text string, args ...any) {
-	p.b.WriteString(format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...)))
+func (p *page) printf(layout string, args ...any) {
+	p.b.WriteString(format.Wrap(screen.Width(), "", "  ", text.WithTimes(fmt.Sprintf(layout, args...), p.now.UTC())))
 }
 
 // Text prints the explanation. program is the name of the CLI in printed commands.
@@ -43,8 +44,7 @@ func (c Cluster) Text(w io.Writer, program string) error {
 	if c.Unread != "" {
 		p.printf("Warning: %s", c.Unread)
 	}
-	p.release()
-	p.fault()
+	p.head()
 	for _, in := range c.Rollouts {
 		p.printf("")
 		p.inRollout(in)
@@ -58,52 +58,56 @@ func (c Cluster) Text(w io.Writer, program string) error {
 	return err
 }
 
-// release prints what the cluster runs and lacks.
-func (p *page) release() {
+// head prints the state of the cluster with its sentence, what it runs, and its fault.
+func (p *page) head() {
 	own := p.status
-	health := map[status.Health]string{
-		status.Healthy: "is healthy", status.Unhealthy: "is unhealthy", status.Broken: "is broken", status.HealthUnknown: "its health is unknown",
-	}[own.Health]
-	versions := strings.Replace(cmp.Or(strings.Join(p.Kubelets, " and "), "unknown"), "unknown", "an unknown version", 1)
-	sentences := []string{p.Path + " runs " + versions + ", and " + health + "."}
+	p.printf("%s", strings.TrimSuffix(p.Path+": "+screen.Label(own.State())+". "+format.Line(own.Now()), ". ")+".")
+	runs := strings.Replace(cmp.Or(strings.Join(p.Kubelets, " and "), "unknown"), "unknown", "an unknown version", 1)
 	if blocked := own.Release.Blocked; blocked != "" {
-		sentences = append(sentences, "Its release "+format.Line(blocked)+" is blocked.")
+		runs += "; " + format.Line(blocked) + " is blocked"
 	}
 	if own.Release.IsBehind() {
-		sentences = append(sentences, "It has been behind for "+duration.ShortHumanDuration(own.Lag())+".")
+		runs += "; has lacked a newer release for " + duration.ShortHumanDuration(own.Lag())
 	}
-	if own.Release.State == status.AwaitingCorrection {
-		sentences = append(sentences, "It awaits a correction of "+format.Line(own.Release.Wants)+".")
+	p.row("runs", runs)
+	// The sentence has only the most important fact.
+	unsaid := func(fact string) string { return text.Unrepeated(strings.ToLower(own.Now()), strings.ToLower(fact)) }
+	if stop := own.Stop(); unsaid(stop) != "" {
+		p.row("exempt", format.Line(stop))
 	}
-	inNoRollout := own.Progress.Activity == status.Idle || own.Progress.Activity == status.AwaitingRollout
-	if stop := own.Stop(); stop != "" && inNoRollout { // A rollout lists it among the start conditions.
-		sentences = append(sentences, "It is "+format.Line(stop)+".")
+	if fault := own.Fault; fault != nil && own.State() != status.StateUpgrading && unsaid(text.WithTimes(fault.Message, p.now.UTC())) != "" {
+		p.row("fault", format.Line(fault.Message))
 	}
-	p.printf("%s", strings.Join(sentences, " "))
+	p.incident()
+	p.row("contact", format.Line(p.object.Status.Contact))
 }
 
-// fault prints the incident of the cluster, or else why it is not healthy, unless its upgrade says that below.
-func (p *page) fault() {
-	x, fault := p.status.Incident, p.status.Fault
+// incident prints when the cluster broke, and what happens next.
+func (p *page) incident() {
+	x := p.status.Incident
 	if x == nil {
-		if activity := p.status.Progress.Activity; fault != nil && !fault.Suspected && activity != status.Upgrading && activity != status.Failed {
-			p.row("fault", format.Line(fault.Message))
-		}
 		return
 	}
+	when := text.At(x.Why.Since.UTC(), p.now) + ", with " + format.Line(x.Artifact)
 	switch {
 	case x.Broken:
-		p.printf("It broke after its upgrade to %s.", x.Artifact)
+		p.row("broke", when)
+		p.row("outlook", format.Line(x.Outlook))
 	case p.status.Progress.Activity == status.Failed:
-		p.printf("Its upgrade to %s has failed.", x.Artifact)
+		p.row("failed", when)
+		p.row("outlook", format.Line(x.Outlook))
 	default:
-		p.printf("It had a fault after its upgrade to %s.", x.Artifact)
+		p.row("had a fault", when)
+		p.row("outlook", format.Line(x.Why.Message))
 	}
-	p.row("why", x.Why.Reason+": "+format.Line(x.Why.Message))
-	p.row("since", x.Why.Since.UTC().Format(time.RFC3339))
-	if x.Why.Until != fleetv1.UntilAct { // The required action is printed below.
-		p.row("until", x.Why.Until)
+}
+
+// reason words a reason and its message, which states the cause by itself. Only --all has the name of the reason.
+func (p *page) reason(name, message string) string {
+	if p.All {
+		return strings.TrimSuffix(name+": "+message, ": ")
 	}
+	return cmp.Or(message, policy.Phrase(name))
 }
 
 // nextUpgrade prints what comes next. The rollout of a cluster that has started has said that already.
@@ -115,8 +119,7 @@ func (p *page) nextUpgrade() {
 	case u != nil, len(lines) > 0, p.declaration.omittedBy != "":
 	case len(p.Behind) > 0:
 		lines = []string{"It lacks the target of policy " + strings.Join(p.Behind, " and ") + ", whose last rollout does not upgrade it."}
-	case len(p.status.Policies) == 0:
-		lines = []string{"No policy selects it."}
+	case len(p.status.Policies) == 0: // Its state says that.
 	case len(p.Rollouts) == 0:
 		lines = []string{"Policy " + p.status.Policies[0].Name + " selects it, and has planned no upgrade for it."}
 	}
@@ -147,7 +150,7 @@ func (p *page) details() {
 			p.declarer()
 		}
 		if p.isAtRest() && p.repository == "" { // The admission policy that refuses an outdated manifest sends its owner here.
-			p.originalFile(p.Cluster, p.program)
+			p.manifestHint()
 		}
 		p.printf("")
 		p.printf("--all shows each start condition, the node groups and the manifest values.")
@@ -169,8 +172,9 @@ func (p *page) items(title string, items []advice.Item) {
 		p.printf("")
 		p.printf("%s: %s.", title, item.What)
 		isRevert := item.Reason == policy.ReasonWriteReverted && item.Kind != "Rollout"
-		if (isRevert || item.Reason == advice.K8sdStopped) && len(item.Causes) > 0 { // No rollout above shows it.
-			p.row("why", item.Reason+": "+format.Line(item.Causes[0].Why.Message))
+		isNotShownAbove := isRevert || item.Reason == advice.K8sdStopped || item.Kind == "Hub"
+		if isNotShownAbove && len(item.Causes) > 0 {
+			p.row("why", p.reason(item.Reason, format.Line(item.Causes[0].Why.Message)))
 		}
 		p.b.WriteString(hint.Steps("", p.program, item.Steps, p.HubFlags))
 	}
@@ -180,25 +184,29 @@ func (p *page) items(title string, items []advice.Item) {
 func (p *page) row(name, value string) {
 	if value != "" {
 		first := fmt.Sprintf("  %-12s", name)
-		p.b.WriteString(format.Wrap(format.Width, first, strings.Repeat(" ", len(first)), value))
+		p.b.WriteString(format.Wrap(screen.Width(), first, strings.Repeat(" ", len(first)), text.WithTimes(value, p.now.UTC())))
 	}
 }
 
 func (p *page) inRollout(in InRollout) {
-	cu, path := in.Upgrade, p.Path
+	cu, path := in.Upgrade, "It"
 	where := fmt.Sprintf("wave %s of rollout %s", cu.Spec.Wave, in.Rollout.Name)
 	switch {
 	case cu.Spec.Ineligible != nil:
 		no := cu.Spec.Ineligible
-		p.printf("%s is not upgraded by rollout %s. %s: %s", path, in.Rollout.Name, no.Reason, no.Message)
+		p.printf("%s is not upgraded by rollout %s: %s", path, in.Rollout.Name, p.reason(no.Reason, no.Message))
 	case in.reverted:
 		p.printf("%s was upgraded in %s, and another client has set it back since.", path, where)
 	case in.recovered && cu.Status.Phase == fleetv1.UpgradeFailed:
-		p.printf("%s has recovered: it is healthy at the target, after %s in %s.", path, cu.Status.Reason, where)
+		p.printf("%s has recovered: it is healthy at the target, after it failed in %s (%s).", path, where, p.reason(cu.Status.Reason, ""))
+	case cu.Status.Reason == policy.ReasonProven && cu.Status.EndedAt != nil && in.rollback == nil && !p.All:
+		p.printf("%s was %s %s, in %s.", path, in.result(), text.At(cu.Status.EndedAt.UTC(), p.now), where)
+		p.row("commit", repositories.Commit(cu))
 	case fleetreport.Ended(in.Rollout.Status.Phase) && cu.Status.StartedAt == nil && cu.Status.EndedAt == nil:
-		p.printf("%s %s: rollout %s is %s, and does not continue.", path, in.omission(), in.Rollout.Name, in.Rollout.Status.Phase)
+		p.printf("%s %s: rollout %s has ended (%s), and does not continue.", path, in.omission(), in.Rollout.Name,
+			p.reason(string(in.Rollout.Status.Phase), ""))
 		if policy.ReasonIs(cu.Status.Reason, policy.ReleasesSlot) {
-			p.printf("It was %s with %s: %s", cu.Status.Phase, cu.Status.Reason, cu.Status.Message)
+			p.row("why", p.reason(cu.Status.Reason, cu.Status.Message))
 		}
 	case len(in.Conditions) == 0, in.rollback != nil:
 		p.started(where, in)
@@ -206,6 +214,14 @@ func (p *page) inRollout(in InRollout) {
 		p.printf("%s %s.", path, in.wait(where))
 		p.conditions(in.Conditions)
 	}
+}
+
+// result describes an upgrade that has succeeded.
+func (in InRollout) result() string {
+	if in.Rollout.IsRollback() {
+		return in.Rollout.Spec.Rollback.Result()
+	}
+	return strings.TrimSuffix("upgraded to "+in.Rollout.Spec.Target.Version, " to ")
 }
 
 // omission describes a cluster that a rollout has ended without.
@@ -244,7 +260,7 @@ func (p *page) conditions(all []policy.Condition) {
 			}
 			continue
 		}
-		why := c.Waiting.Reason + ": " + c.Waiting.Message
+		why := p.reason(c.Waiting.Reason, c.Waiting.Message)
 		if until := c.Waiting.Until; !until.IsZero() && text.Unrepeated(why, until.UTC().Format(time.RFC3339)) != "" {
 			why += "; until " + until.UTC().Format(time.RFC3339)
 		}
@@ -252,24 +268,28 @@ func (p *page) conditions(all []policy.Condition) {
 			continue
 		}
 		said[c.Waiting.Reason] = true
+		if !p.All {
+			p.row("why", why)
+			continue
+		}
 		fmt.Fprintf(&p.b, "  %-9s%s\n", "not met", c.Name)
 		if said[why] {
 			why = c.Waiting.Reason + ", as above"
 		}
 		said[why] = true
-		p.b.WriteString(format.Wrap(format.Width, indent, indent, why))
+		p.b.WriteString(format.Wrap(screen.Width(), indent, indent, text.WithTimes(why, p.now.UTC())))
 	}
 }
 
 // started prints the progress or result of an upgrade that has started.
 func (p *page) started(where string, in InRollout) {
 	s := &in.Upgrade.Status
-	p.printf("%s is %s in %s.", p.Path, cmp.Or(string(s.Phase), string(fleetv1.UpgradePending)), where)
+	p.printf("Its upgrade is %s in %s.", cmp.Or(string(s.Phase), string(fleetv1.UpgradePending)), where)
 	message := s.Message
 	if in.Upgrade.Spec.RolledBackBy != "" {
 		message = cluster.WithoutUnfinished(message)
 	}
-	p.row("why", strings.TrimSuffix(s.Reason+": "+message, ": "))
+	p.row("why", p.reason(s.Reason, message))
 	if !s.Since.IsZero() {
 		p.row("since", s.Since.UTC().Format(time.RFC3339))
 	}

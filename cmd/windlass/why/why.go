@@ -89,7 +89,7 @@ type In struct {
 
 // Find finds a cluster by its path or a unique suffix of it, and evaluates its start conditions as the hub does.
 func Find(ctx context.Context, hub client.Reader, in In, name string, now time.Time) (Cluster, error) {
-	s, err := hubstate.Read(ctx, hub, hubstate.Scope{Namespace: in.Namespace, HubNamespace: in.HubNamespace, With: hubstate.Rollouts | hubstate.CheckRuns})
+	s, err := hubstate.Read(ctx, hub, hubstate.Scope{Namespace: in.Namespace, HubNamespace: in.HubNamespace, With: hubstate.Rollouts | hubstate.CheckRuns | hubstate.Lease})
 	if err != nil {
 		return Cluster{}, err
 	}
@@ -149,7 +149,7 @@ func pendingReleases(own *status.Cluster) (lines []string) {
 		if own.Release.Compared != nil && own.Release.Compared.Version == next && strings.HasPrefix(own.Release.Wants, next+" ") {
 			next = own.Release.Wants // Only its image or revision is new.
 		}
-		lines = append(lines, fmt.Sprintf("Policy %s has not started %s. %s: %s", r.Policy.Name, next, r.Reason, r.Message))
+		lines = append(lines, fmt.Sprintf("Policy %s has not started %s: %s", r.Policy.Name, next, r.Message))
 	}
 	return lines
 }

@@ -7,14 +7,18 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"path"
 	"slices"
+	"strings"
 	"text/tabwriter"
 	"time"
+	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/sheet"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -28,29 +32,41 @@ type clustersOutput struct {
 	Kind       string        `json:"kind"`
 	Time       time.Time     `json:"time"`
 	Totals     status.Totals `json:"totals"`
-	Clusters   []clusterRow  `json:"clusters"`
+	// States add up to the clusters.
+	States   map[status.State]int `json:"states"`
+	Clusters []clusterRow         `json:"clusters"`
 
-	state *hubstate.State
+	state        *hubstate.State
+	labelColumns []string
 }
 
 type clusterRow struct {
 	status.Row
 
 	Next *next.Upgrade `json:"next,omitempty"`
+	// Labels are those that --label-columns names.
+	Labels map[string]string `json:"labels,omitempty"`
+
+	status *status.Cluster
 }
 
 func clustersCommand(o *options) *cobra.Command {
-	var output, selector, hubNamespace string
+	var output, selector, sortBy, hubNamespace string
+	var labelColumns []string
 	command := &cobra.Command{
-		Use: "clusters", Short: "List each cluster with its version, health, patch lag and next upgrade",
-		Long: "BEHIND is how long a cluster has lacked a release of its minor version. NEXT has the expected start in UTC.\n" +
-			"windlass explain has the details of one cluster.",
-		Example: "  windlass clusters\n  windlass clusters -l tier=production\n  windlass clusters -o csv",
+		Use: "clusters", Short: "List each cluster with its version, state, patch lag and next upgrade",
+		Long: "LAG is how long a cluster has lacked a release of its minor version. DETAILS is cut to the width of the terminal;\n" +
+			"-o wide has all of it, and the path of each cluster. windlass explain has more about one cluster.",
+		Example: "  windlass clusters\n  windlass clusters -l tier=production -L region\n  windlass clusters --sort-by lag\n  windlass clusters -o csv",
 		Args:    flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
 			matches, err := labels.Parse(selector)
 			if err != nil {
 				return fmt.Errorf("--selector %q is not a label selector; write, for example, region=eu,tier!=test", selector)
+			}
+			order, err := clusterOrder(sortBy)
+			if err != nil {
+				return err
 			}
 			hub, namespace, err := o.hub()
 			if err != nil {
@@ -62,14 +78,18 @@ func clustersCommand(o *options) *cobra.Command {
 			}
 			warn(c.ErrOrStderr(), s.ReadErrors())
 			list := listClusters(status.Of(s, o.Now()), matches)
+			list.addLabels(labelColumns)
+			slices.SortStableFunc(list.Clusters, order)
 			if output == "csv" {
 				return list.csv(c.OutOrStdout())
 			}
-			return format.Print(c.OutOrStdout(), output, list, list.table)
+			return format.Print(c.OutOrStdout(), output, list, func(w io.Writer) error { return list.table(w, output == "wide") })
 		},
 	}
-	outputFlag(command, &output, "table", "csv")
+	outputFlag(command, &output, "table", "wide", "csv")
 	command.Flags().StringVarP(&selector, "selector", "l", "", "List only the clusters with these labels, such as region=eu,tier!=test")
+	command.Flags().StringSliceVarP(&labelColumns, "label-columns", "L", nil, "Add a column for each of these labels, such as region,tier")
+	command.Flags().StringVar(&sortBy, "sort-by", "cluster", "Sort by cluster, version, state, lag or next, or by a label, as in .labels.region")
 	hubNamespaceFlag(command.Flags(), &hubNamespace)
 	return command
 }
@@ -78,35 +98,73 @@ func listClusters(fleet *status.Fleet, selector labels.Selector) clustersOutput 
 	selected := slices.DeleteFunc(slices.Clone(fleet.Clusters), func(c *status.Cluster) bool { return !selector.Matches(labels.Set(c.Object.Labels)) })
 	list := clustersOutput{
 		APIVersion: report.APIVersion, Kind: "ClusterList", Time: fleet.Time.UTC().Truncate(time.Second), Totals: status.TotalsOf(selected),
-		Clusters: make([]clusterRow, 0, len(selected)), state: fleet.State,
+		States: status.StatesOf(selected), Clusters: make([]clusterRow, 0, len(selected)), state: fleet.State,
 	}
 	for _, c := range selected {
-		list.Clusters = append(list.Clusters, clusterRow{Row: c.Row(), Next: c.NextInList()})
+		list.Clusters = append(list.Clusters, clusterRow{Row: c.Row(), Next: c.NextInList(), status: c})
 	}
 	return list
 }
 
+func (l *clustersOutput) addLabels(keys []string) {
+	l.labelColumns = keys
+	for i, row := range l.Clusters {
+		l.Clusters[i].Labels = map[string]string{}
+		for _, key := range keys {
+			if value, found := row.status.Object.Labels[key]; found {
+				l.Clusters[i].Labels[key] = value
+			}
+		}
+	}
+}
+
 // table prints one line for each cluster, so that grep and wc work.
-func (l clustersOutput) table(w io.Writer) error {
+func (l clustersOutput) table(w io.Writer, wide bool) error {
 	if len(l.Clusters) == 0 {
 		_, err := io.WriteString(w, "No cluster matches.\n")
 		return err
 	}
-	const none = "-"
-	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	_, _ = io.WriteString(out, "CLUSTER\tVERSION\tHEALTH\tBEHIND\tNEXT\tNOW\n") // Flush returns the error.
-	for _, c := range l.Clusters {
-		behind, upcoming := none, none
-		if !c.BehindSince.IsZero() {
-			behind = shortAge(c.BehindSince, l.Time)
-		}
-		if c.Next != nil {
-			upcoming = c.Next.Brief(l.Time)
-		}
-		_, _ = fmt.Fprintf(out, "%s\t%s\t%s\t%s\t%s\t%s\n", l.state.Qualify(c.Namespace, c.Cluster), format.Line(c.Version), c.Health, behind,
-			format.Line(upcoming), cmp.Or(format.Line(c.Now), none))
+	header := []string{"CLUSTER", "VERSION", "STATE", "LAG"}
+	for _, key := range l.labelColumns {
+		header = append(header, format.Line(strings.ToUpper(path.Base(key)))) // as in kubectl
 	}
-	return out.Flush()
+	rows, details := [][]string{header}, []string{"DETAILS"}
+	for _, c := range l.Clusters {
+		rows = append(rows, l.cells(c, wide))
+		details = append(details, format.Line(c.status.Sentence()))
+	}
+	var aligned, out strings.Builder
+	columns := tabwriter.NewWriter(&aligned, 0, 0, 2, ' ', 0)
+	for _, row := range rows {
+		_, _ = io.WriteString(columns, strings.Join(row, "\t")+"\t\n") // A Builder does not fail.
+	}
+	_ = columns.Flush()
+	// Long names leave the details at least this much, even if the line then wraps.
+	const minDetails = 20
+	for i, start := range strings.Split(strings.TrimSuffix(aligned.String(), "\n"), "\n") {
+		if !wide {
+			details[i] = format.Clip(details[i], max(minDetails, screen.Width()-utf8.RuneCountInString(start)))
+		}
+		out.WriteString(strings.TrimRight(start+details[i], " ") + "\n")
+	}
+	_, err := io.WriteString(w, out.String())
+	return err
+}
+
+func (l clustersOutput) cells(c clusterRow, wide bool) []string {
+	const none = "-"
+	name, lag := c.status.ShortName(), none
+	if wide || name == c.Cluster || l.state.Namespace == "" {
+		name = l.state.Qualify(c.Namespace, c.Cluster)
+	}
+	if !c.BehindSince.IsZero() {
+		lag = shortAge(c.BehindSince, l.Time)
+	}
+	cells := []string{name, format.Line(c.Version), screen.Label(c.State), lag}
+	for _, key := range l.labelColumns {
+		cells = append(cells, cmp.Or(format.Line(c.Labels[key]), none))
+	}
+	return cells
 }
 
 func (l clustersOutput) csv(w io.Writer) error {
@@ -116,12 +174,18 @@ func (l clustersOutput) csv(w io.Writer) error {
 		}
 		return t.UTC().Format(time.RFC3339)
 	}
-	rows := [][]string{{"namespace", "cluster", "version", "health", "release", "behindSince", "schedule", "next", "nextExpected", "now"}}
+	rows := [][]string{{"namespace", "cluster", "version", "health", "release", "behindSince", "schedule", "next", "nextExpected", "now", "state", "contact"}}
+	rows[0] = append(rows[0], l.labelColumns...)
 	for _, c := range l.Clusters {
 		u := cmp.Or(c.Next, &next.Upgrade{})
-		rows = append(rows, []string{
+		row := []string{
 			c.Namespace, c.Cluster, c.Version, string(c.Health), string(c.Release), instant(c.BehindSince), string(c.Schedule), u.Release, instant(u.Expected), c.Now,
-		})
+			string(c.State), c.Contact,
+		}
+		for _, key := range l.labelColumns {
+			row = append(row, c.Labels[key])
+		}
+		rows = append(rows, row)
 	}
 	return sheet.Write(w, rows)
 }

@@ -28,10 +28,9 @@ func statusCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "status [policy]",
 		Short: "Show the state of the fleet, or of one policy",
-		Long: "status starts with broken clusters and Freezes. It then lists required actions with their commands, running\n" +
-			"upgrades, and waiting clusters.\n" +
-			"With a policy it lists every cluster and machine of its rollout.\n" +
-			"UNTIL is a time in UTC, or \"-\" if the end of a wait is not known.",
+		Long: "status starts with broken clusters, Freezes and the required actions with their commands. It then sums up each\n" +
+			"policy, and the clusters that do more than wait for their turn.\n" +
+			"With a policy it lists every cluster and machine of its rollout.",
 		Example: "  windlass status\n  windlass status production -o json\n  windlass status --fail-on=halted,unreachable",
 		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -50,7 +49,7 @@ func statusCommand(o *options) *cobra.Command {
 		},
 	}
 	outputFlag(command, &output, "table")
-	command.Flags().BoolVar(&all, "all", false, "Also list ended rollouts and healthy objects; JSON and YAML always do")
+	command.Flags().BoolVar(&all, "all", false, "List all rollouts, waits, warnings and clusters, with the names of their reasons; JSON and YAML always do")
 	command.Flags().StringSliceVar(&failOn, "fail-on", nil,
 		"Exit with code 2 if the report contains one of: halted, failed, skipped, stalled, unreachable; or if the hub is not running")
 	hubNamespaceFlag(command.Flags(), &hubNamespace)

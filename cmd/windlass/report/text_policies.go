@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// policyRows has a row for each rollout and each next version. Policies that are at work come first, because a summary may cut the list.
+func (p *page) policyRows() (rows []format.Row) {
+	isAtRest := func(entry Policy) bool {
+		return !slices.ContainsFunc(p.rolloutsOf(entry), func(ro Rollout) bool { return !ro.ended() || ro.stopping() })
+	}
+	policies := slices.Concat(p.Policies, p.deletedPolicies())
+	slices.SortStableFunc(policies, func(a, b Policy) int { return policy.CompareBools(isAtRest(a), isAtRest(b)) })
+	for _, entry := range policies {
+		name := p.name(entry.Namespace, entry.Name)
+		add := func(version, progress string) {
+			rows = append(rows, format.Row{Cells: []string{name, format.Line(version), format.Line(progress)}})
+			name = ""
+		}
+		for _, ro := range p.rolloutsOf(entry) {
+			add(cmp.Or(ro.Version, ro.Target), p.progressOf(ro))
+		}
+		for _, n := range p.NextVersions() {
+			if n.Policy == p.name(entry.Namespace, entry.Name) {
+				add(cmp.Or(n.Next, n.Version, n.Minor), p.outlookOf(n))
+			}
+		}
+		if name != "" {
+			add(none, text.Capitalize(cmp.Or(p.line(entry.Why), "no rollout so far")))
+		}
+	}
+	return rows
+}
+
+func (p *page) rolloutsOf(entry Policy) []Rollout {
+	return slices.DeleteFunc(slices.Clone(p.Rollouts), func(ro Rollout) bool {
+		isOver := ro.ended() && !ro.stopping()
+		return ro.Namespace != entry.Namespace || ro.Policy != entry.Name || !ro.Current && isOver
+	})
+}
+
+// deletedPolicies returns those that still have a rollout.
+func (p *page) deletedPolicies() (deleted []Policy) {
+	for _, ro := range p.Rollouts {
+		isItsPolicy := func(entry Policy) bool { return entry.Namespace == ro.Namespace && entry.Name == ro.Policy }
+		if !slices.ContainsFunc(p.Policies, isItsPolicy) && !slices.ContainsFunc(deleted, isItsPolicy) {
+			deleted = append(deleted, Policy{Namespace: ro.Namespace, Name: ro.Policy, Why: &Why{Message: "the policy was deleted"}})
+		}
+	}
+	return deleted
+}
+
+// progressOf sums up a rollout, as in "4 of 6 upgraded; waits for its window until Sat 9 Jan 02:00 UTC".
+func (p *page) progressOf(ro Rollout) string {
+	u := ro.Upgrades
+	u.Total += len(ro.without(p.policyWith(ro).Remaining))
+	progress := join(fmt.Sprintf("%d of %d upgraded", u.Done, u.Total),
+		counted(Count{"in progress", u.Active}, Count{"awaiting a merge", u.Proposed}, Count{"failed", u.Failed}, Count{"skipped", u.Skipped}))
+	switch {
+	case ro.RollbackOf != "":
+		progress = text.Capitalize(ro.Repair)
+	case ro.Plan == nil:
+		progress = "Not started"
+	case ro.Plan.Total == 0 && ro.ended():
+		return "No cluster needed it"
+	case ro.Image != "":
+		progress += " to " + ro.Image
+	}
+	return progress + p.stateOf(ro)
+}
+
+// stateOf returns the end of the sentence about a rollout: when it has ended, or what it waits for.
+func (p *page) stateOf(ro Rollout) string {
+	why := ro.State()
+	switch phase := fleetv1.RolloutPhase(ro.Phase); {
+	case ro.stopping():
+		return "; " + policy.Phrase(ro.Phase) + ", and stops after the current step"
+	case phase == fleetv1.RolloutCancelled, phase == fleetv1.RolloutSuperseded:
+		return "; " + policy.Phrase(ro.Phase) + p.ago(fleetv1.Instant(ro.EndedAt))
+	case ro.ended():
+		return "; ended" + p.ago(fleetv1.Instant(ro.EndedAt))
+	case why.Reason == policy.ReasonProgressing, why.Reason == policy.ReasonCatchingUp:
+		return ""
+	case phase == fleetv1.RolloutHalted:
+		return "; halted" + p.ago(fleetv1.Instant(why.Since)) + ": " + p.waitOf(ro, why)
+	}
+	return "; " + p.waitOf(ro, why)
+}
+
+// waitOf has the message of a wait only if that is unusual, and if no required action and no row of a cluster has its cause.
+func (p *page) waitOf(ro Rollout, why *Why) string {
+	wait := policy.Phrase(why.Reason)
+	if until, err := time.Parse(time.RFC3339, why.Until); err == nil {
+		return wait + " until " + p.instant(until)
+	}
+	hasOtherLines := len(ro.Required) > 0 || why.Reason == policy.ReasonFrozen
+	for _, trait := range []policy.Trait{policy.Routine, policy.ReleasesSlot, policy.NamesFailure, policy.CausedByCluster} {
+		hasOtherLines = hasOtherLines || policy.ReasonIs(why.Reason, trait)
+	}
+	if hasOtherLines || why.Message == "" {
+		return wait
+	}
+	return why.Message
+}
+
+func (p *page) ago(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return " " + duration.ShortHumanDuration(max(0, p.Time.Sub(t))) + " ago"
+}
+
+// outlookOf says when a next version starts.
+func (p *page) outlookOf(n NextVersion) string {
+	switch {
+	case n.Next == "":
+		return text.Capitalize(n.Message)
+	case n.NotBefore != nil && n.Reason == policy.ReasonVersionTooNew:
+		return "Next, from " + p.instant(n.NotBefore.Time)
+	}
+	return "Next: " + n.Message
+}

@@ -1,0 +1,163 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
+	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// The summary has to fit a terminal of 24 lines, so that its headline does not scroll away. The headline and the required actions are
+// always complete. The rest is added in the order of its importance for as long as it fits, and the last lines count what is left.
+
+const (
+	// summaryLines leaves one line of the terminal for the prompt.
+	summaryLines = 23
+	// firstClusters is how many rows of clusters are more important than the warnings.
+	firstClusters = 3
+)
+
+// excerpt is a part of what a summary could show.
+type excerpt struct {
+	policies, clusters []format.Row
+	// notes are paragraphs: the proposals, the Freezes and the warnings.
+	notes []string
+}
+
+func (p *page) summary() {
+	whole := excerpt{policies: p.policyRows(), clusters: p.clusterRows(), notes: p.notes()}
+	room := summaryLines - strings.Count(p.text.String(), "\n")
+	if len(p.Required) > 1 { // The reader has to scroll anyway.
+		room = summaryLines
+	}
+	var part excerpt
+	try := func(more excerpt) bool {
+		fits := strings.Count(p.render(more, whole), "\n") <= room
+		if fits {
+			part = more
+		}
+		return fits
+	}
+	addClusters := func(limit int) {
+		for n := len(part.clusters) + 1; n <= min(limit, len(whole.clusters)); n++ {
+			if !try(excerpt{part.policies, whole.clusters[:n], part.notes}) {
+				return
+			}
+		}
+	}
+	for n := 1; n <= len(whole.policies); n++ {
+		if !try(excerpt{policies: whole.policies[:n]}) {
+			break
+		}
+	}
+	addClusters(firstClusters)
+	for _, note := range whole.notes {
+		try(excerpt{part.policies, part.clusters, append(slices.Clone(part.notes), note)})
+	}
+	addClusters(len(whole.clusters))
+	try(whole) // Its last lines are shorter.
+	p.text.WriteString(p.render(part, whole))
+}
+
+func (p *page) render(part, whole excerpt) string {
+	var b strings.Builder
+	if len(part.policies) > 0 {
+		b.WriteString("\n" + p.tabulated("", "POLICY VERSION PROGRESS", part.policies))
+	}
+	if len(part.clusters) > 0 {
+		b.WriteString("\n" + p.tabulated("", "CLUSTER STATE DETAILS", part.clusters))
+	}
+	if len(part.notes) > 0 {
+		b.WriteString("\n" + strings.Join(part.notes, ""))
+	}
+	scope := "-n " + p.Namespace
+	if p.Namespace == "" {
+		scope = "-A"
+	}
+	var omitted []string
+	if len(part.policies) < len(whole.policies) {
+		omitted = append(omitted, "policies")
+	}
+	if len(part.clusters) < len(whole.clusters) {
+		omitted = append(omitted, "clusters")
+	}
+	if n := len(whole.notes) - len(part.notes); n > 0 {
+		omitted = append(omitted, text.Count(n, "note"))
+	}
+	introduction := "As of " + p.instant(p.Time.Time) + ". Details:"
+	if len(omitted) > 0 {
+		introduction = "More " + strings.Join(omitted, ", ") + ":"
+	}
+	return b.String() + "\n" + hint.Line(introduction, hint.ForHub("windlass status", p.HubFlags)+" --all "+scope)
+}
+
+// clusterRows lists the clusters that are not routine, the most urgent first. Those with the same state and sentence share a row.
+func (p *page) clusterRows() (rows []format.Row) {
+	type group struct {
+		state status.State
+		now   string
+	}
+	var groups []group
+	names := map[group][]string{}
+	for _, c := range p.Clusters {
+		hasOwnLines := slices.ContainsFunc(p.Proposals, func(of Proposal) bool { return of.Namespace == c.Namespace && of.Cluster == c.Cluster })
+		if c.IsRoutine || hasOwnLines {
+			continue
+		}
+		g := group{c.State, c.Now}
+		if names[g] == nil {
+			groups = append(groups, g)
+		}
+		names[g] = append(names[g], p.shortName(c.Namespace, c.Cluster))
+	}
+	slices.SortStableFunc(groups, func(a, b group) int {
+		return slices.Index(status.States, a.state) - slices.Index(status.States, b.state)
+	})
+	for _, g := range groups {
+		name := text.Abbreviate(names[g], 1)
+		if len(names[g]) == 2 {
+			name = text.List(names[g])
+		}
+		rows = append(rows, format.Row{Cells: []string{name, screen.Label(g.state), format.Line(g.now)}})
+	}
+	return rows
+}
+
+// notes returns the paragraphs below the tables.
+func (p *page) notes() (all []string) {
+	if proposals := p.proposals(); proposals != "" {
+		all = append(all, strings.TrimPrefix(proposals, "\n"))
+	}
+	for _, f := range p.Freezes {
+		switch name := "Freeze " + p.name(f.Namespace, f.Name); {
+		case !f.Active:
+			all = append(all, wrap("", "  ", name+" will stop "+p.span(f)+": "+format.Line(f.Reason)))
+		case len(f.Holds) > 0:
+			all = append(all, wrap("", "  ", name+" also holds the later waves of "+policy.JoinNames(f.Holds)+"."))
+		}
+	}
+	if partial := p.partiallyUpgraded(); partial != "" {
+		all = append(all, wrap("", "  ", partial))
+	}
+	for _, remaining := range p.remainingClusters() {
+		all = append(all, strings.TrimPrefix(remaining, "\n"))
+	}
+	return append(all, p.warningTexts()...)
+}
+
+// span describes the clusters and the time of a scheduled Freeze.
+func (p *page) span(f status.Freeze) string {
+	span := text.Count(len(f.Clusters), "cluster") + " from " + p.instant(f.From)
+	if f.Until.IsZero() {
+		return span
+	}
+	return span + " until " + p.instant(f.Until)
+}
