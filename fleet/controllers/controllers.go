@@ -65,7 +65,9 @@ func New(o Options) (*Set, error) {
 			Server: o.Server, Workloads: &inventory.Workloads{Outbound: o.Outbound},
 		},
 		Calendars: &calendar.Reconciler{Hub: o.Hub, Clock: o.Clock},
-		Freezes:   &freeze.Reconciler{Hub: o.Hub, Clock: o.Clock, RateLimit: limiter(), HubNamespace: o.HubNamespace, Current: rollouts.Current},
+		Freezes: &freeze.Reconciler{
+			Hub: o.Hub, Clock: o.Clock, RateLimit: limiter(), HubNamespace: o.HubNamespace, Current: rollouts.Current, Events: o.Events,
+		},
 		Approvals: &approval.Reconciler{Hub: o.Hub, Clock: o.Clock, RateLimit: limiter(), Authors: authors},
 		Policies: &rollout.PolicyReconciler{
 			Hub: o.Hub, Live: o.Live, Clock: o.Clock, SnapFolders: o.SnapFolders, HubNamespace: o.HubNamespace, Events: o.Events,

@@ -2,16 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package freeze writes the status of Freezes: whether they are in force, until when, and how many clusters they cover.
-// It stops nothing: rollouts read Freezes themselves.
+// It announces their changes with events. It stops nothing: rollouts read Freezes themselves.
 package freeze
 
 import (
 	"context"
 	"slices"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -39,18 +41,27 @@ type Reconciler struct {
 	HubNamespace string
 	// Current reports whether a Rollout has reacted to all Freezes. If it is nil, every Rollout counts as current.
 	Current func(context.Context, types.NamespacedName) bool
+	// Events may be nil.
+	Events events.EventRecorder
+
+	// announced has each Freeze as of its last reconcile. It needs no lock, since the controller has one worker.
+	announced map[types.NamespacedName]*fleetv1.Freeze
 }
 
 // Reconcile updates the status, and requeues for when the Freeze starts or ends.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	fz := &fleetv1.Freeze{}
-	if err := r.Hub.Get(ctx, req.NamespacedName, fz); err != nil || !fz.DeletionTimestamp.IsZero() {
+	err := r.Hub.Get(ctx, req.NamespacedName, fz)
+	if apierrors.IsNotFound(err) {
+		r.announceDeletion(ctx, req.NamespacedName)
+	}
+	if err != nil || !fz.DeletionTimestamp.IsZero() {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	if wait := r.RateLimit.Wait(fz.UID); wait > 0 {
 		return reconcile.Result{RequeueAfter: wait}, nil
 	}
-	count, err := r.countClusters(ctx, fz)
+	count, err := r.countClusters(ctx, fz, r.namespaceOf(fz))
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -69,14 +80,24 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	case len(o.NotHolding) > 0:
 		next = policy.Earlier(next, now.Add(gitInterval))
 	}
+	if err := r.store(ctx, fz, status); err != nil {
+		return reconcile.Result{}, client.IgnoreNotFound(err)
+	}
+	return reconcile.Result{RequeueAfter: ratelimit.RequeueAt(next, now)}, nil
+}
+
+// store writes the status, and then announces what has changed.
+func (r *Reconciler) store(ctx context.Context, fz *fleetv1.Freeze, status fleetv1.FreezeStatus) error {
+	before := fz.DeepCopy()
 	wrote, err := objects.WriteStatus(ctx, r.Hub, fz, &fz.Status, status)
 	if err != nil {
-		return reconcile.Result{}, client.IgnoreNotFound(err)
+		return err
 	}
 	if wrote {
 		r.RateLimit.Wrote(fz.UID)
 	}
-	return reconcile.Result{RequeueAfter: ratelimit.RequeueAt(next, now)}, nil
+	r.announce(ctx, before, fz)
+	return nil
 }
 
 // notHolding returns the upgrades that a Freeze has not stopped, and whether a rollout has not reacted to it yet.
@@ -111,9 +132,8 @@ func (r *Reconciler) namespaceOf(fz *fleetv1.Freeze) string {
 	return fz.Namespace
 }
 
-// countClusters returns how many clusters a Freeze covers.
-func (r *Reconciler) countClusters(ctx context.Context, fz *fleetv1.Freeze) (int, error) {
-	namespace := r.namespaceOf(fz)
+// countClusters returns how many clusters a Freeze covers in a namespace, which is empty for all.
+func (r *Reconciler) countClusters(ctx context.Context, fz *fleetv1.Freeze, namespace string) (int, error) {
 	clusters, err := objects.Shared[fleetv1.WorkloadCluster](ctx, r.Hub, namespace)
 	if err != nil {
 		return 0, err

@@ -174,6 +174,9 @@ func (s *calmSeason) wantOnlyRoutineEvents() {
 				answered[window] = true
 				return strings.Contains(event, "is done in") || strings.Contains(event, "is now expected on")
 			}
+			if strings.HasPrefix(event, "Freeze") {
+				return true
+			}
 			return strings.HasPrefix(event, "WaveBeginsSoon ") || strings.HasPrefix(event, "UpgradeAnnounced ") || strings.HasPrefix(event, "Ended Deciding Succeeded:")
 		}
 		if others := slices.DeleteFunc(all, routine); len(others) > 0 {
