@@ -101,6 +101,7 @@ func setup(ctx context.Context, mgr mcmanager.Manager, members *member.Provider,
 	hub, live := objects.CachedClient{Client: local.GetClient(), Cache: local.GetCache()}, local.GetAPIReader()
 	messages := notify.New(local.GetEventRecorder("windlass-hub"), live, o.outbound.Dial)
 	messages.Outbound = &o.outbound
+	messages.Hub = hub
 	set, err := controllers.New(controllers.Options{
 		Clock: now, Hub: hub, Live: live, Server: local.GetConfig().Host, Members: members, Health: members, Events: messages, MayWrite: mayWrite,
 		HubID: o.hubID, HubNamespace: o.leaseNamespace, KeepRecords: o.keepRecords, Outbound: o.outbound, SnapFolders: o.snapFolders,

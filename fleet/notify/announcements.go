@@ -18,7 +18,7 @@ type announcement interface {
 	For(labels.Selector) string
 }
 
-// dashboardKey has the address of the shared dashboard, to which announcements then link.
+// dashboardKey has the address of the shared dashboard, to which messages then link.
 const dashboardKey = "dashboard"
 
 // linked is an announcement with a page in the dashboard.
@@ -28,9 +28,7 @@ type linked interface {
 
 // TellTeams posts an announcement only to the webhooks of teams, and records no event.
 func (r *Recorder) TellTeams(namespace string, a announcement) {
-	if !r.namespaces.add(namespace, message{at: r.clock.Now(), announcement: a}) {
-		r.drop(namespace, "the queue is full")
-	}
+	r.enqueue(namespace, message{at: r.clock.Now(), hold: resultHold, announcement: a})
 }
 
 func teamChats(namespace, lines string) (all []chat) {
@@ -50,9 +48,10 @@ func (c chat) partOf(m message) (message, error) {
 	}
 	if c.isTeam {
 		m.text = m.announcement.For(selector)
+		m.plain = plainWords(m.text, m.at)
 	}
-	if a, is := m.announcement.(linked); is && m.dashboard != "" && m.text != "" {
-		m.text += ". See " + m.dashboard + a.Page(selector)
+	if a, is := m.announcement.(linked); is {
+		m.page = a.Page(selector)
 	}
 	return m, nil
 }

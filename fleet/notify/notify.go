@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package notify posts required actions, and events of rollouts and management clusters, to chat webhooks.
+// Package notify posts required actions, and events of rollouts, Freezes and management clusters, to chat webhooks.
 package notify
 
 import (
@@ -34,13 +34,17 @@ const (
 	maxNote = 1024
 )
 
-// Recorder records events, and posts those of Rollouts, ManagementClusters and RequiredActions to the chats of their namespace.
+// Recorder records events, and posts those of Rollouts, policies, Freezes, ManagementClusters and RequiredActions to the chats of their namespace.
 // It must be started for that.
 type Recorder struct {
 	events.EventRecorder
 
 	// Outbound, if set, checks the address in each URL, which Dial does not see behind a proxy.
 	Outbound *outbound.Rules
+	// Hub, if set, reads the contacts of the clusters that have halted a rollout or failed a check.
+	Hub client.Reader
+	// Transport, if set, sends the requests instead of Dial.
+	Transport http.RoundTripper
 
 	secrets client.Reader
 	http    *http.Client
@@ -50,15 +54,6 @@ type Recorder struct {
 	chats      *queues[chat]
 
 	retrying, lastDrop *prometheus.GaugeVec
-}
-
-type message struct {
-	at   time.Time
-	text string
-	// announcement has the text for each team. It is nil for any other message.
-	announcement announcement
-	// dashboard is the address for its link, or empty.
-	dashboard string
 }
 
 // Dial connects to an address, or refuses it.
@@ -93,34 +88,48 @@ func (r *Recorder) Metrics() []prometheus.Collector {
 func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, action, note string, args ...any) {
 	note = fmt.Sprintf(note, args...)
 	r.EventRecorder.Eventf(regarding, related, kind, reason, action, "%s", eventNote(note))
-	if action == report.ProgressAction {
+	if action != report.ProgressAction {
+		r.send(regarding, kind, reason, note, args)
+	}
+}
+
+// widespread is an argument of an event that concerns other namespaces too. It has a note for each.
+type widespread interface {
+	Elsewhere() map[string]string
+}
+
+// send queues the message for an event. Some of its arguments say more than the note.
+func (r *Recorder) send(regarding runtime.Object, kind, reason, note string, args []any) {
+	about, isPosted := objectOf(regarding)
+	if !isPosted {
 		return
 	}
-	var about, in string
-	switch o := regarding.(type) {
-	case *fleetv1.Rollout:
-		about, in = "rollout "+o.Name, o.Namespace
-		if undo := o.Spec.Rollback; undo != nil {
-			about += " (" + undo.Cluster + ", " + undo.Summary() + ")"
-		}
-	case *fleetv1.RolloutPolicy:
-		about, in = "policy "+o.Name, o.Namespace
-	case *fleetv1.ManagementCluster:
-		about, in = "management cluster "+o.Name, o.Namespace
-	case *corev1.ObjectReference:
-		about = o.Kind + " " + o.Name
-		in = o.Namespace
-	default:
-		return
-	}
-	m := message{at: r.clock.Now(), text: fmt.Sprintf("%s: %s in namespace %s: %s", reason, about, in, note)}
+	m := newMessage(regarding, about, kind, reason, note, r.clock.Now())
 	for _, arg := range args {
-		if a, is := arg.(announcement); is {
+		switch a := arg.(type) {
+		case announcement:
 			m.announcement = a
+		case problem:
+			m.contacts = a.item.Contacts
+			if a.item.Kind == clusterKind {
+				m.page = "/cluster/" + a.item.Namespace + "/" + a.item.Name
+			}
+		case widespread:
+			for namespace, own := range a.Elsewhere() {
+				r.enqueue(namespace, newMessage(regarding, about, kind, reason, own, m.at))
+			}
+		case string: // The event of a check has the path of its cluster.
+			if reason == "CheckFailed" || reason == "CheckUnknown" {
+				m.clusters = append(m.clusters, a)
+			}
 		}
 	}
-	if !r.namespaces.add(in, m) {
-		r.drop(in, "the queue is full")
+	r.enqueue(about.namespace, m)
+}
+
+func (r *Recorder) enqueue(namespace string, m message) {
+	if !r.namespaces.add(namespace, m) {
+		r.drop(namespace, "the queue is full")
 	}
 }
 
@@ -134,7 +143,7 @@ func eventNote(message string) string {
 	return note
 }
 
-// Start posts messages until ctx ends.
+// Start posts messages until ctx ends, and then those that a chat was holding.
 func (r *Recorder) Start(ctx context.Context) error {
 	defer r.chats.start(ctx)()
 	defer r.namespaces.start(ctx)()
@@ -144,6 +153,9 @@ func (r *Recorder) Start(ctx context.Context) error {
 
 // distribute adds a message to the queue of each chat of its namespace.
 func (r *Recorder) distribute(ctx context.Context, namespace string, m message) {
+	if len(m.contacts) == 0 {
+		m.contacts = r.lookUpContacts(ctx, namespace, m.clusters)
+	}
 	r.retry(ctx, namespace, m, func(backoff time.Duration) (time.Duration, error) {
 		chats, dashboard, err := r.chatsOf(ctx, namespace)
 		m.dashboard = dashboard
@@ -162,7 +174,7 @@ func (r *Recorder) distribute(ctx context.Context, namespace string, m message) 
 func (r *Recorder) chatsOf(ctx context.Context, namespace string) (all []chat, dashboard string, err error) {
 	secret := &corev1.Secret{}
 	err = r.secrets.Get(ctx, client.ObjectKey{Namespace: namespace, Name: SecretName}, secret)
-	for _, key := range []format{generic, slack, teams} {
+	for _, key := range []format{generic, markdown, slack, teams} {
 		for address := range strings.FieldsSeq(string(secret.Data[string(key)])) {
 			all = append(all, chat{namespace: namespace, address: address, format: key.of(address)})
 		}

@@ -165,23 +165,24 @@ func TestTemporaryErrorsAreRetried(t *testing.T) {
 }
 
 func TestUntrustedTextIsEscaped(t *testing.T) {
-	m := message{at: noon, text: "<!channel> <https://example.com|a> @all\n**b** [c](d)"}
+	const untrusted = "<!channel> <https://example.com|a> @all\n**b** [c](d)"
+	m := message{at: noon, text: untrusted, plain: untrusted}
 	const at = " (2026-12-01T12:00:00Z)"
 	type object = map[string]any
 	for address, want := range map[string]object{
 		"https://chat.example.com/hooks/1": {"text": "&lt;!channel&gt; &lt;https://example.com\\|a&gt; @\u200ball \\*\\*b\\*\\* \\[c\\](d)" + at},
-		"https://hooks.slack.com/1":        {"text": "&lt;!channel&gt; &lt;https://example.com|a&gt; @\u200ball **b** [c](d)" + at, "mrkdwn": false},
+		"https://hooks.slack.com/1":        {"text": "&lt;!channel&gt; &lt;https://example.com|a&gt; @\u200ball **b** [c](d)", "mrkdwn": false},
 		"https://a.westeurope.logic.azure.com:443/1": {"type": "message", "attachments": []any{object{
 			"contentType": "application/vnd.microsoft.card.adaptive", "content": object{
 				"$schema": "http://adaptivecards.io/schemas/adaptive-card.json", "type": "AdaptiveCard", "version": "1.2",
 				"body": []any{object{"type": "RichTextBlock", "inlines": []any{object{
-					"type": "TextRun", "text": "<\u200b!channel> <\u200bhttps://example.com|a> @all **b** [c](d)" + at,
+					"type": "TextRun", "text": "<\u200b!channel> <\u200bhttps://example.com|a> @all **b** [c](d)",
 				}}}},
 			},
 		}}},
 	} {
 		var got object
-		if err := json.Unmarshal([]byte(generic.of(address).body(m)), &got); err != nil {
+		if err := json.Unmarshal([]byte(generic.of(address).body([]message{m}, noon)), &got); err != nil {
 			t.Fatal(err)
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
@@ -191,11 +192,13 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 }
 
 func TestInvisibleCharactersAreEscapedForEachChat(t *testing.T) {
-	m := message{at: noon, text: "an\u202ena\u200b שרה"}
+	const untrusted = "an\u202ena\u200b שרה"
+	m := message{at: noon, text: untrusted, plain: untrusted}
 	for chat, want := range map[format]string{
-		generic: `an\\u202ena\\u200b שרה`, slack: `an\u202ena\u200b שרה`, teams: `an\u202ena\u200b שרה`,
+		generic: `an\\u202ena\\u200b שרה (2026-12-01T12:00:00Z)`, markdown: `an\\u202ena\\u200b שרה`,
+		slack: `an\u202ena\u200b שרה`, teams: `an\u202ena\u200b שרה`,
 	} {
-		if got := chat.body(m); !strings.Contains(got, string(quote(want+" (2026-12-01T12:00:00Z)"))) {
+		if got := chat.body([]message{m}, noon); !strings.Contains(got, string(quote(want))) {
 			t.Errorf("%s: %q lacks the text %q", chat, got, want)
 		}
 	}

@@ -24,6 +24,8 @@ const (
 	maxAge = 24 * time.Hour
 	// firstRetry doubles after each attempt, unless Retry-After requires a longer delay. maxRetry limits both.
 	firstRetry, maxRetry = 2 * time.Second, 15 * time.Minute
+	// lastPost limits the post of held messages while the hub shuts down.
+	lastPost = 3 * time.Second
 )
 
 // chat is a webhook of a namespace.
@@ -35,19 +37,37 @@ type chat struct {
 	selector string
 }
 
-// deliver posts a message, unless the chat was removed while it waited.
+// deliver posts a message, and to people those that come with it, unless the chat was removed while they waited.
 func (r *Recorder) deliver(ctx context.Context, to chat, m message) {
+	all := []message{m}
+	if to.format != generic {
+		all = r.gather(ctx, to, m)
+	}
+	if ctx.Err() != nil {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), lastPost)
+		defer cancel()
+	}
 	r.retry(ctx, to.namespace, m, func(backoff time.Duration) (time.Duration, error) {
 		if r.clock.Since(m.at) >= firstRetry {
 			if chats, _, err := r.chatsOf(ctx, to.namespace); err == nil && !slices.Contains(chats, to) {
 				return 0, errors.New("its URL was removed from Secret " + SecretName)
 			}
 		}
-		own, err := to.partOf(m)
-		if err != nil || own.text == "" {
-			return 0, err
+		var parts []message
+		for _, whole := range all {
+			own, err := to.partOf(whole)
+			if err != nil {
+				return 0, err
+			}
+			if own.text != "" {
+				parts = append(parts, own)
+			}
 		}
-		return r.post(ctx, to.address, to.format.body(own), backoff)
+		if len(parts) == 0 {
+			return 0, nil
+		}
+		return r.post(ctx, to.address, to.format.body(parts, r.clock.Now()), backoff)
 	})
 }
 
@@ -96,7 +116,11 @@ func (r *Recorder) post(ctx context.Context, address, body string, backoff time.
 		}
 	}
 	req.Header.Set("Content-Type", "application/json")
-	res, err := r.http.Do(req)
+	sender := *r.http
+	if r.Transport != nil {
+		sender.Transport = r.Transport
+	}
+	res, err := sender.Do(req)
 	if err != nil {
 		if full, is := errors.AsType[*url.Error](err); is {
 			err = full.Err // Omit the URL, which may contain a token.

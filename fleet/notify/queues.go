@@ -19,12 +19,14 @@ type queues[K comparable] struct {
 
 	mu      sync.Mutex
 	waiting map[K][]message
+	// added is closed and replaced when a message is added to any queue.
+	added chan struct{}
 	// spawn starts the goroutine of a key; nil while the queues are not running.
 	spawn func(K)
 }
 
 func newQueues[K comparable](handle func(context.Context, K, message)) *queues[K] {
-	return &queues[K]{handle: handle, waiting: map[K][]message{}}
+	return &queues[K]{handle: handle, waiting: map[K][]message{}, added: make(chan struct{})}
 }
 
 // add enqueues a message, and returns false if the queue is full.
@@ -38,6 +40,8 @@ func (q *queues[K]) add(key K, m message) bool {
 	if q.waiting[key] = append(before, m); !active && q.spawn != nil {
 		q.spawn(key)
 	}
+	close(q.added)
+	q.added = make(chan struct{})
 	return true
 }
 
@@ -62,6 +66,16 @@ func (q *queues[K]) start(ctx context.Context) (wait func()) {
 		q.mu.Unlock()
 		running.Wait()
 	}
+}
+
+// peek lets the handler of a key see its next message. Without one, it returns a channel that is closed when there may be one.
+func (q *queues[K]) peek(key K) (*message, <-chan struct{}) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if all := q.waiting[key]; len(all) > 0 {
+		return &all[0], nil
+	}
+	return nil, q.added
 }
 
 func (q *queues[K]) next(key K) (message, bool) {

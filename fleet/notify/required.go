@@ -70,7 +70,8 @@ func (r *RequiredActions) Poll(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("reading the hub: %w", err)
 	}
-	if r.reported == nil {
+	isNewLeader := r.reported == nil
+	if isNewLeader {
 		r.reported = reportedCauses{}
 	}
 	now := r.Clock.Now()
@@ -82,6 +83,9 @@ func (r *RequiredActions) Poll(ctx context.Context) error {
 			listed[c] = true
 		}
 		r.report(s, item, causes, now)
+		if isNewLeader {
+			r.repeatOwnEvent(s, item)
+		}
 	}
 	for _, wc := range s.WorkloadClusters {
 		if meta.IsStatusConditionFalse(wc.Status.Conditions, fleetv1.HealthyCondition) { // Another attempt has not fixed it yet.
@@ -116,12 +120,33 @@ func (r *RequiredActions) report(s *hubstate.State, item advice.Item, causes []c
 	case len(due) == 0:
 	case stalled:
 		r.Events.Eventf(s.Rollout(item.Namespace, item.Name), nil, corev1.EventTypeWarning, "Stalled", "Deciding",
-			"action required: %s: %s. For the next steps, run windlass status %s -n %s", item.Reason, describe(item, due), item.Policy, item.Namespace)
+			"action required: %s: %s. For the next steps, run windlass status %s -n %s", item.Reason, problem{item, due}, item.Policy, item.Namespace)
 	default:
 		r.Events.Eventf(referenceTo(s, item), nil, corev1.EventTypeWarning, "ActionRequired", item.Reason,
-			"%s. For the next steps, run windlass status -n %s", describe(item, due), item.Namespace)
+			actionNote, problem{item, due}, item.Namespace)
 	}
 }
+
+const actionNote = "%s. For the next steps, run windlass status -n %s"
+
+// repeatOwnEvent posts an action whose controller records its event only once, since the previous leader may have crashed before
+// it had posted that. Kubernetes has the event already.
+func (r *RequiredActions) repeatOwnEvent(s *hubstate.State, item advice.Item) {
+	webhooks, is := r.Events.(*Recorder)
+	if is && !isStalled(s, item) && hasOwnEvent(s, item) {
+		p := problem{item: item}
+		webhooks.send(referenceTo(s, item), corev1.EventTypeWarning, "ActionRequired", fmt.Sprintf(actionNote, p, item.Namespace), []any{p})
+	}
+}
+
+// problem is the argument of an event about an item, whose contacts the webhooks get too.
+type problem struct {
+	item advice.Item
+	// clusters are those whose causes are new.
+	clusters []string
+}
+
+func (p problem) String() string { return describe(p.item, p.clusters) }
 
 // isStalled reports whether an item is a wait of a rollout that has exceeded its patience.
 func isStalled(s *hubstate.State, item advice.Item) bool {
@@ -155,14 +180,14 @@ func describe(item advice.Item, clusters []string) string {
 	first := item.Causes[max(0, slices.IndexFunc(item.Causes, func(c advice.Cause) bool {
 		return c.Why != nil && c.Why.Message != "" && slices.Contains(clusters, c.Cluster)
 	}))]
-	problem := item.What
+	summary := item.What
 	if first.Cluster != "" {
-		problem += ": " + first.Cluster
+		summary += ": " + first.Cluster
 	}
 	if first.Why != nil && first.Why.Message != "" {
-		problem += ": " + first.Why.Message
+		summary += ": " + first.Why.Message
 	}
-	return problem
+	return summary
 }
 
 // referenceTo includes the UID for the common kinds, because kubectl describe finds events by it.

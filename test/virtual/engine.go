@@ -170,7 +170,10 @@ func (e *Engine) Work() bool {
 type recorder struct{ *Process }
 
 // Eventf implements events.EventRecorder.
-func (r recorder) Eventf(about, _ runtime.Object, _, reason, action, note string, args ...any) {
+func (r recorder) Eventf(about, related runtime.Object, kind, reason, action, note string, args ...any) {
+	if r.env.Recorder != nil && !r.killed {
+		r.env.Recorder.Eventf(about, related, kind, reason, action, note, args...)
+	}
 	if o, is := about.(client.Object); is && !r.killed {
 		events := r.env.Events
 		if action == report.ProgressAction {

@@ -75,6 +75,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/tools/events"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -163,6 +164,8 @@ type Env struct {
 	Events map[string][]string
 	// Progress has the events about waves and single clusters instead, which no webhook gets.
 	Progress map[string][]string
+	// Recorder, if set, gets the events of the hub too.
+	Recorder events.EventRecorder
 
 	t T
 	// objects is the storage of the API servers, and cached has the trimmed copies of Cluster API objects that the hub reads.
