@@ -80,9 +80,12 @@ type confirmation struct {
 	Refused bool
 	// Review is the link to a new dry run, if the state has changed since the last one.
 	Review string
+	// Findings are set when a wave is to be approved or rejected. Details is the link to the page of that approval.
+	Findings *findings
+	Details  string
 }
 
-func (b *board) confirmPage(r *http.Request, _ *hubView) (string, any, error) {
+func (b *board) confirmPage(r *http.Request, s *hubView) (string, any, error) {
 	a, err := newConfirmation(r.URL.Query()["w"])
 	if err = cmp.Or(b.writable(), err); err != nil {
 		return "", nil, err
@@ -93,7 +96,9 @@ func (b *board) confirmPage(r *http.Request, _ *hubView) (string, any, error) {
 	}
 	if a.Answer = text; err != nil {
 		a.Answer, a.Refused = err.Error(), true
+		return a.Title, a, nil
 	}
+	a.Findings, a.Details = s.findingsOfCommand(r.Context(), a.Words)
 	return a.Title, a, nil
 }
 

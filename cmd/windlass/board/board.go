@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package board serves the dashboard: required actions, a map of the fleet, rollouts, clusters, versions and maintenance windows. It runs
+// Package board serves the dashboard: required actions, a map of the fleet, the agenda, rollouts, clusters, versions and maintenance windows. It runs
 // on the user's machine, with the RBAC permissions of their kubeconfig, or read-only for a team.
 package board
 

@@ -32,6 +32,8 @@ func (b *board) newRoutes() http.Handler {
 	routes := http.NewServeMux()
 	routes.HandleFunc("GET /{$}", b.page("overview.html", b.overviewPage))
 	routes.HandleFunc("GET /actions", b.page("actions.html", b.actionsPage))
+	routes.HandleFunc("GET /agenda", b.page("agenda.html", b.agendaPage))
+	routes.HandleFunc("GET /approval/{namespace}/{name}", b.page("approval.html", b.approvalPage))
 	routes.HandleFunc("GET /rollouts", b.page("rollouts.html", b.rolloutsPage))
 	routes.HandleFunc("GET /clusters", b.page("clusters.html", b.clustersPage))
 	routes.HandleFunc("GET /versions", b.page("versions.html", b.versionsPage))
@@ -50,7 +52,8 @@ func (b *board) newRoutes() http.Handler {
 	routes.HandleFunc("POST /act", b.page("done.html", b.actPage))
 	routes.HandleFunc("POST /time", b.setTime)
 	routes.HandleFunc("GET /changes", b.changes)
-	for name, kind := range map[string]string{"board.css": "text/css; charset=utf-8", "board.js": "text/javascript; charset=utf-8"} {
+	const css = "text/css; charset=utf-8"
+	for name, kind := range map[string]string{"board.css": css, "agenda.css": css, "board.js": "text/javascript; charset=utf-8"} {
 		body, _ := assets.ReadFile("assets/" + name) // it is embedded
 		routes.HandleFunc("GET /"+name, func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Type", kind)
@@ -130,7 +133,7 @@ type frame struct {
 }
 
 // sections are the entries of the navigation by the first element of a path, where they differ.
-var sections = map[string]string{"actions": "", "rollout": "rollouts", "record": "rollouts", "cluster": "clusters", "policy": "policies"}
+var sections = map[string]string{"actions": "", "approval": "agenda", "rollout": "rollouts", "record": "rollouts", "cluster": "clusters", "policy": "policies"}
 
 func (b *board) newFrame(r *http.Request, l latest) frame {
 	section, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
@@ -147,7 +150,8 @@ func (b *board) newFrame(r *http.Request, l latest) frame {
 // page serves a page. body returns its title and the data of its template.
 func (b *board) page(name string, body func(*http.Request, *hubView) (title string, body any, err error)) http.HandlerFunc {
 	parse := func(name string) *template.Template {
-		return template.Must(template.New("frame.html").Funcs(b.functions()).ParseFS(assets, "assets/frame.html", "assets/parts.html", "assets/drawings.html", "assets/"+name))
+		t := template.New("frame.html").Funcs(b.functions()).Funcs(template.FuncMap{"review": reviewLink})
+		return template.Must(t.ParseFS(assets, "assets/frame.html", "assets/parts.html", "assets/drawings.html", "assets/agenda_parts.html", "assets/"+name))
 	}
 	page, errorPage := parse(name), parse("error.html")
 	return func(w http.ResponseWriter, r *http.Request) {

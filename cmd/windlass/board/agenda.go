@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// agendaDays is the length of the agenda, including today.
+const agendaDays = 14
+
+// agenda is the page that answers what is upgraded in the next two weeks. Each cluster appears once, with its next upgrade.
+type agenda struct {
+	Label string
+	// Problem replaces the rest if Label is invalid, so that the form stays.
+	Problem string
+	// Clusters counts those that match Label, and Scheduled the part of them that Days has.
+	Clusters, Scheduled int
+	// IsStale means that the hub is not running, so that no cluster has a next upgrade.
+	IsStale   bool
+	Days      []agendaDay
+	Approvals truncatedList[awaitedApproval]
+	// Later are expected after the last day. Undated have no expected time.
+	Later, Undated slotList
+	Unread         unread
+}
+
+// agendaDay is one day in the zone of the dashboard.
+type agendaDay struct {
+	ID, Title, Weekday, Date string
+	slotList
+	// IsFrozen means that a Freeze covers a cluster during a part of the day.
+	IsFrozen bool
+	// Freezes are those that start or end on the day. Today also has all that are active.
+	Freezes truncatedList[freezeNote]
+}
+
+// IsEmpty reports whether the day needs no section of its own.
+func (d agendaDay) IsEmpty() bool { return d.Clusters == 0 && len(d.Freezes.List) == 0 }
+
+// freezeNote is a Freeze on one day.
+type freezeNote struct {
+	*status.Freeze
+	// Covered counts its clusters among those of the agenda.
+	Covered int
+	// When is its period, as the day sees it.
+	When string
+}
+
+func (b *board) agendaPage(r *http.Request, s *hubView) (string, any, error) {
+	const title = "Agenda"
+	if s.simulated != nil {
+		return "", nil, notFound("A simulation has no agenda. The page of each rollout shows its forecast.")
+	}
+	page := agenda{Label: r.URL.Query().Get("label"), IsStale: s.report.Hub.Problem() != "", Unread: s.ReadErrors()}
+	selector, err := labels.Parse(page.Label)
+	if err != nil {
+		page.Problem = badParameter("label", page.Label, "a label selector such as region=eu,tier!=test").Error()
+		return title, page, nil
+	}
+	clusters := slices.DeleteFunc(slices.Clone(s.status.Clusters), func(c *status.Cluster) bool { return !selector.Matches(labels.Set(c.Object.Labels)) })
+	page.Clusters = len(clusters)
+	page.Approvals = first(s.awaitedApprovals(clusters), pageSize)
+
+	var upgrades []*next.Upgrade
+	for _, c := range clusters {
+		if u := c.NextInList(); u != nil {
+			upgrades = append(upgrades, u)
+		}
+	}
+	now := s.status.Time.In(b.Zone)
+	page.addUpgrades(upgrades, now)
+	page.addFreezes(s.status.Freezes, clusters, now)
+	return title, page, nil
+}
+
+// startOfDay returns the midnight that is some days after that of a time, also across a change of daylight saving time.
+func startOfDay(t time.Time, days int) time.Time {
+	return time.Date(t.Year(), t.Month(), t.Day()+days, 0, 0, 0, 0, t.Location())
+}
+
+// addUpgrades creates the days. An upgrade that is in progress belongs to today.
+func (a *agenda) addUpgrades(upgrades []*next.Upgrade, now time.Time) {
+	var undated, later []*next.Upgrade
+	var ends []time.Time
+	for i := range agendaDays {
+		ends = append(ends, startOfDay(now, i+1))
+	}
+	byDay := make([][]*next.Upgrade, agendaDays)
+	for _, u := range upgrades {
+		switch i := slices.IndexFunc(ends, u.Expected.Before); {
+		case u.Expected.IsZero() && !u.Started:
+			undated = append(undated, u)
+		case i < 0:
+			later = append(later, u)
+		default:
+			byDay[i] = append(byDay[i], u)
+			a.Scheduled++
+		}
+	}
+	slots := newSlotter(now, len(upgrades))
+	for i, ofDay := range byDay {
+		start := startOfDay(now, i)
+		day := agendaDay{
+			ID: "day-" + start.Format(time.DateOnly), Title: text.Day(start, now), Weekday: start.Format("Mon"), Date: start.Format("2 Jan"),
+			slotList: slots.withinDay(ofDay),
+		}
+		if i == 0 {
+			day.Title = "Today, " + day.Title
+			day.Weekday = "Today"
+		}
+		a.Days = append(a.Days, day)
+	}
+	a.Later = slots.byRelease(later)
+	a.Undated = slots.byRelease(undated)
+}
+
+// addFreezes adds the Freezes that cover some of the clusters to the days.
+func (a *agenda) addFreezes(freezes []*status.Freeze, clusters []*status.Cluster, now time.Time) {
+	covered := map[*status.Freeze]int{}
+	for _, c := range clusters {
+		for _, f := range c.Progress.Freezes {
+			covered[f]++
+		}
+	}
+	for i := range a.Days {
+		start, end := startOfDay(now, i), startOfDay(now, i+1)
+		var notes []freezeNote
+		for _, f := range freezes {
+			hasEnded := !f.Until.IsZero() && !f.Until.After(start)
+			if covered[f] == 0 || hasEnded || !f.From.Before(end) {
+				continue
+			}
+			a.Days[i].IsFrozen = true
+			isFirstDay := i == 0 || !f.From.Before(start)
+			isLastDay := !f.Until.IsZero() && !f.Until.After(end)
+			if isFirstDay || isLastDay {
+				notes = append(notes, freezeNote{f, covered[f], freezePeriod(f, isFirstDay, now)})
+			}
+		}
+		a.Days[i].Freezes = first(notes, rolloutEntries)
+	}
+}
+
+// freezePeriod describes when a Freeze applies. Only its first day repeats its start.
+func freezePeriod(f *status.Freeze, isFirstDay bool, now time.Time) string {
+	var from, until string
+	if isFirstDay && !f.Active {
+		from = "from " + text.When(f.From.In(now.Location()), now) + " "
+	}
+	if !f.Until.IsZero() {
+		until = text.When(f.Until.In(now.Location()), now)
+	}
+	return from + "until " + cmp.Or(until, "it is thawed")
+}
