@@ -47,6 +47,8 @@ type page struct {
 	usual, usualEvidence string
 	// usualApprovers are those that the title of the wave names.
 	usualApprovers []string
+	// startWidth and endWidth are those of the columns of the wave.
+	startWidth, endWidth int
 }
 
 func (p *page) wrap(first, others, text string) {
@@ -63,9 +65,9 @@ func (p *page) row(name, text string) {
 func (p *page) title(format string, args ...any) { fmt.Fprintf(&p.text, "\n"+format+"\n", args...) }
 
 func (p *page) head(r Report) {
-	p.wrap("", indent, fmt.Sprintf("Rollout %s of policy %s: %s", r.Rollout.Name, r.Policy, r.Phase))
+	p.wrap("", indent, fmt.Sprintf("Rollout %s of policy %s: %s", r.Rollout.Name, r.Policy, recorded.Words(r.Phase)))
 	if r.Message != "" {
-		p.wrap(indent, indent, r.Message)
+		p.wrap(indent, indent, recorded.Message(r.Message))
 	}
 	p.text.WriteString("\n")
 	if r.Repair != "" { // Its version may be that of one pool.
@@ -87,13 +89,12 @@ func (p *page) head(r Report) {
 	default:
 		p.row("restart", "by RolloutAction "+r.Action)
 	}
-	p.row("started", cmp.Or(formatMinute(r.StartedAt), "never"))
-	p.row("ended", formatMinute(r.EndedAt))
+	p.row("started", cmp.Or(recorded.Time(r.StartedAt), "never"))
+	p.row("ended", recorded.Time(r.EndedAt))
 	if r.Plan != nil {
 		p.row("clusters", fmt.Sprintf("%d planned: %d succeeded, %d failed, %d deferred; %d already at the target, %d ineligible", r.Plan.Total, r.Done, r.Failed, r.Deferred, r.Plan.AtTarget, r.Plan.Ineligible))
 	}
 	p.row("windows", outsideWindowSummary(r.Clusters))
-	p.row("times", "in UTC")
 }
 
 // outsideWindowSummary describes whether machines were upgraded outside a maintenance window.
@@ -117,12 +118,14 @@ func (p *page) approvals(all []fleetv1.RecordedApproval, edits []fleetv1.Lowered
 	for _, a := range all {
 		text := fmt.Sprintf("%s %s wave %s: %s", a.By, strings.ToLower(string(a.Decision)), a.Wave,
 			reason(a.Reason, a.Reference))
-		switch {
+		switch withdrawn := recorded.WithdrawnAt(a, all); {
+		case a.Decision == fleetv1.DecisionRejected && withdrawn != nil:
+			text += "; withdrawn on " + recorded.Time(withdrawn)
 		case a.Valid == fleetv1.CountedReason:
 		case a.Used:
-			text += "; valid when it was used, and " + cmp.Or(a.Valid, "not checked") + " at the end of the rollout"
+			text += "; valid when it was used, but not at the end of the rollout: " + whyInvalid(a)
 		default:
-			text += "; not valid at the end of the rollout: " + cmp.Or(a.Valid, "not checked")
+			text += "; not valid at the end of the rollout: " + whyInvalid(a)
 		}
 		p.dated(a.At, text)
 	}
@@ -132,12 +135,21 @@ func (p *page) approvals(all []fleetv1.RecordedApproval, edits []fleetv1.Lowered
 	}
 }
 
+// whyInvalid words the reason for which an Approval did not count.
+func whyInvalid(a fleetv1.RecordedApproval) string {
+	phrases := map[string]string{
+		"": "it was not checked", fleetv1.DigestChangedReason: "the plan had changed", fleetv1.RequestedBySelfReason: "its author had requested the change",
+		fleetv1.ReplacedReason: "its author had decided again", fleetv1.AuthorUnverifiedReason: "its author was not verified",
+	}
+	return cmp.Or(phrases[a.Valid], strings.ToLower(recorded.Words(a.Valid)))
+}
+
 func (p *page) actions(all []fleetv1.RecordedAction) {
 	if len(all) > 0 {
 		p.title("ACTIONS")
 	}
 	for _, a := range all {
-		p.dated(&a.At, fmt.Sprintf("%s, %s (%s): %s; %s", a.By, a.Verb, a.Name, reason(a.Reason, a.Reference), a.Message))
+		p.dated(&a.At, fmt.Sprintf("%s, %s (%s): %s; %s", a.By, recorded.Words(a.Verb), a.Name, reason(a.Reason, a.Reference), recorded.Message(a.Message)))
 	}
 }
 
@@ -148,7 +160,7 @@ func (p *page) freezes(all []fleetv1.RecordedFreeze) {
 	for _, fz := range all {
 		until := "until further notice"
 		if fz.Until != nil {
-			until = "until " + formatMinute(fz.Until)
+			until = "until " + recorded.Time(fz.Until)
 		}
 		if fz.LiftedBy != "" {
 			until += ", ended by " + fz.LiftedBy
@@ -165,7 +177,7 @@ func (p *page) blocks(all []fleetv1.RecordedBlock) {
 	for _, b := range all {
 		text := recorded.Release(b) + " was blocked"
 		if b.Until != nil {
-			text += " until " + formatMinute(b.Until)
+			text += " until " + recorded.Time(b.Until)
 		}
 		p.dated(b.From, strings.TrimSuffix(text+": "+b.Reason, ": "))
 	}
@@ -173,7 +185,8 @@ func (p *page) blocks(all []fleetv1.RecordedBlock) {
 
 // dated writes an entry with its timestamp.
 func (p *page) dated(at *metav1.Time, text string) {
-	p.wrap(fmt.Sprintf("%s%-16s  ", indent, formatMinute(at)), strings.Repeat(" ", 20), text)
+	const column = len("  Mon 18 Jan 2027 14:45 UTC  ")
+	p.wrap(fmt.Sprintf("%-*s", column, indent+recorded.Time(at)), strings.Repeat(" ", column), text)
 }
 
 func reason(text, reference string) string {
@@ -181,12 +194,4 @@ func reason(text, reference string) string {
 		return text + " (" + reference + ")"
 	}
 	return text
-}
-
-// formatMinute formats a time to the minute. It returns "" for an unset time.
-func formatMinute(t *metav1.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return t.UTC().Format("2006-01-02 15:04")
 }

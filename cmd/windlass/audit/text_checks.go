@@ -4,9 +4,7 @@
 package audit
 
 import (
-	"cmp"
-	"fmt"
-
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -16,14 +14,7 @@ func (p *page) checks(h fleetv1.CheckHistory) {
 		p.title("CHECKS THAT DID NOT PASS")
 	}
 	for _, f := range h.Failures {
-		text := fmt.Sprintf("%s: check %s at %s %s: %s", cmp.Or(f.Cluster, "a wave"), f.Name, f.At, f.Result, cmp.Or(f.Message, "no message"))
-		switch {
-		case f.PassedLater:
-			text += "; it passed later"
-		case f.AcceptedBy != "":
-			text += "; counted as verified by " + f.AcceptedBy
-		}
-		p.dated(&f.Time, text)
+		p.dated(&f.Time, recorded.CheckFailure(f))
 	}
 	if int(h.EditCount) > len(h.Edits) {
 		p.title("EDITS OF CHECKS: the last %d of %d", len(h.Edits), h.EditCount)

@@ -19,11 +19,14 @@ import (
 func (p *page) wave(r Report, name string) {
 	n, ineligible := 0, true
 	p.usual, p.usualEvidence = "", ""
+	p.startWidth, p.endWidth = len("STARTED"), len("ENDED")
 	for _, c := range r.Clusters {
 		if c.Wave != name {
 			continue
 		}
 		n++
+		p.startWidth = max(p.startWidth, len(recorded.Time(c.StartedAt)))
+		p.endWidth = max(p.endWidth, len(endOf(c)))
 		ineligible = ineligible && c.Result == fleetv1.UpgradeIneligible
 		if p.usual == "" && c.Result == fleetv1.UpgradeSucceeded {
 			p.usual, p.usualEvidence = versions(c), c.Message
@@ -47,12 +50,24 @@ func (p *page) wave(r Report, name string) {
 	if p.usualEvidence != "" {
 		p.wrap(indent, indent, "Unless noted: "+p.usualEvidence)
 	}
-	fmt.Fprintf(&p.text, "%s%-16s  %-16s  %-11s  %s\n", indent, "STARTED", "ENDED", "RESULT", "CLUSTER")
+	p.columns("STARTED", "ENDED", "RESULT", "CLUSTER")
+}
+
+func (p *page) columns(started, ended, result, cluster string) {
+	fmt.Fprintf(&p.text, "%s%-*s  %-*s  %-11s  %s\n", indent, p.startWidth, started, p.endWidth, ended, result, cluster)
+}
+
+// endOf omits the parts of the end of an upgrade that its start has already.
+func endOf(c fleetv1.RecordedCluster) string {
+	if c.StartedAt == nil || c.EndedAt == nil {
+		return recorded.Time(c.EndedAt)
+	}
+	return text.When(c.EndedAt.UTC(), c.StartedAt.Time)
 }
 
 // cluster writes the row of a cluster, followed by the details in which it differs from its wave.
 func (p *page) cluster(c fleetv1.RecordedCluster) {
-	fmt.Fprintf(&p.text, "%s%-16s  %-16s  %-11s  %s\n", indent, formatMinute(c.StartedAt), formatMinute(c.EndedAt), c.Result, c.Name)
+	p.columns(recorded.Time(c.StartedAt), endOf(c), string(c.Result), c.Name)
 	var notes []string
 	if v := versions(c); v != p.usual {
 		notes = append(notes, v)
@@ -73,10 +88,10 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 		notes = append(notes, "in "+format.Plural(int(c.Windows), "period"))
 	}
 	if len(c.Bypass) > 0 {
-		notes = append(notes, "bypassed: "+text.List(c.Bypass))
+		notes = append(notes, "bypassed: "+recorded.Bypassed(c.Bypass))
 	}
 	for _, check := range c.Checks {
-		notes = append(notes, strings.TrimSuffix(fmt.Sprintf("check %s at %s %s: %s", check.Name, check.At, check.Result, check.Message), ": "))
+		notes = append(notes, strings.TrimSuffix(recorded.Check(check)+": "+recorded.Message(check.Message), ": "))
 	}
 	if c.Action != "" {
 		notes = append(notes, "see action "+c.Action)
@@ -85,7 +100,7 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 		notes = append(notes, "outside a window: "+c.OutsideWindow)
 	}
 	if c.Result != fleetv1.UpgradeSucceeded {
-		notes = append(notes, strings.Trim(c.Reason+": "+text.WithoutSubject(c.Message, c.Name), ": "))
+		notes = append(notes, recorded.Why(c.Reason, text.WithoutSubject(c.Message, c.Name)))
 	} else if c.Message != p.usualEvidence {
 		notes = append(notes, c.Message)
 	}
@@ -119,6 +134,9 @@ func versions(c fleetv1.RecordedCluster) string {
 	}
 	c = recorded.AsStarted(c)
 	change := "from " + strings.Join(c.From, " and ") + " to " + strings.Join(c.To, " and ")
+	if slices.Equal(c.From, c.To) {
+		change = "still at " + strings.Join(c.To, " and ")
+	}
 	switch {
 	case len(c.Variables) == 0:
 		return change

@@ -69,11 +69,11 @@ func (r *rollout) hasBlock(block fleetv1.RecordedBlock) bool {
 func blockEvent(block fleetv1.RecordedBlock, at time.Time) Event {
 	e := Event{At: fleetv1.Instant(block.From), Kind: blockKind, Subject: block.Version, Message: recorded.Release(block) + " was blocked", Reason: block.Reason}
 	if block.From != nil {
-		e.Message += " at " + stamp(block.From)
+		e.Message += " on " + recorded.Time(block.From)
 	}
 	if block.Until != nil && !block.Until.After(at) {
 		e.Until = block.Until.UTC()
-		e.Message += ", until " + stamp(block.Until)
+		e.Message += ", until " + recorded.Time(block.Until)
 	}
 	return e
 }

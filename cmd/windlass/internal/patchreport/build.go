@@ -99,10 +99,13 @@ func (b *builder) report() Report {
 	r := Report{
 		APIVersion: report.APIVersion, Kind: "PatchReport", Namespace: b.state.Namespace, Policy: b.policy, Selector: b.selector.String(), GroupBy: b.groupBy,
 		From: b.from, To: b.to, isPast: b.isPast(), Objective: secondsOf(b.objective), Rows: []Row{}, Limits: b.limits(),
+		lag: newLagHistory(b.from, b.to, b.recordedFrom()),
 	}
 	total, groups := &tally{rows: r.Rows}, map[string]*tally{}
 	for _, c := range b.clusters {
-		rows, counts := b.rows(c), c.existedAt(b.to) && b.isInPolicy(c)
+		history := b.rows(c)
+		r.lag.addCluster(history)
+		rows, counts := b.judgedInPeriod(c, history), c.existedAt(b.to) && b.isInPolicy(c)
 		if !counts && len(rows) == 0 {
 			continue
 		}
@@ -173,7 +176,7 @@ func (b *builder) groupOf(c *cluster) string {
 	return cmp.Or(c.object.Labels[b.groupBy], "(none)")
 }
 
-// rows returns the lags of a cluster during the period. If it has left the requested policy, only its lags in that policy count.
+// rows returns the lags of a cluster up to the end of the period. If it has left the requested policy, only its lags in that policy count.
 func (b *builder) rows(c *cluster) (all []Row) {
 	var present *sighting
 	if c.object != nil {
@@ -190,10 +193,7 @@ func (b *builder) rows(c *cluster) (all []Row) {
 		if row = row.asOf(b.to); row.Result == Open {
 			row.Policy = cmp.Or(row.Policy, cmp.Or(b.policies[c.object]...))
 		}
-		isRequested := b.isInPolicy(c) || row.Policy == b.policy
-		if isRequested && !row.endedBy.Before(b.from) {
-			row = row.judged(secondsOf(b.objective))
-			row.Why = b.why(c, row)
+		if b.isInPolicy(c) || row.Policy == b.policy {
 			all = append(all, row)
 		}
 		if row.Result == Open { // The lag of the next release starts earlier than this one ends, but a cluster is behind only once.
@@ -203,13 +203,33 @@ func (b *builder) rows(c *cluster) (all []Row) {
 	return all
 }
 
+// judgedInPeriod returns the rows of a cluster that reach into the period, with their results and explanations.
+func (b *builder) judgedInPeriod(c *cluster, rows []Row) (all []Row) {
+	for _, row := range rows {
+		if !row.endedBy.Before(b.from) {
+			row = row.judged(secondsOf(b.objective))
+			row.Why = b.why(c, row)
+			all = append(all, row)
+		}
+	}
+	return all
+}
+
+// recordedFrom returns when the oldest known rollout was planned, or zero.
+func (b *builder) recordedFrom() time.Time {
+	if len(b.rollouts) == 0 {
+		return time.Time{}
+	}
+	return b.rollouts[0].plannedAt()
+}
+
 // asOf returns a row as it was at a time.
 func (r Row) asOf(t time.Time) Row {
 	if r.Since.IsZero() || r.Behind <= secondsOf(t.Sub(r.Since)) {
 		return r
 	}
 	if !r.PatchedAt.IsZero() {
-		r.Why = "it was patched after the period, on " + r.PatchedAt.Format(time.DateOnly)
+		r.Why = "it was patched after the period, on " + text.Date(r.PatchedAt)
 	}
 	r.Why = cmp.Or(r.Why, "it is still behind")
 	r.Result = Open

@@ -5,18 +5,17 @@ package patchreport
 
 import (
 	"cmp"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -135,10 +134,10 @@ func (b *builder) entry(u upgrade) HistoryEntry {
 		namesClusters := slices.Contains([]fleetv1.Verb{fleetv1.VerbRetry, fleetv1.VerbSkip, fleetv1.VerbUpgradeNow}, a.Verb)
 		return namesClusters && a.Name != u.Action
 	})
-	own.Approvals = slices.DeleteFunc(slices.Clone(own.Approvals), func(a fleetv1.RecordedApproval) bool {
+	ofItsWave := slices.DeleteFunc(slices.Clone(own.Approvals), func(a fleetv1.RecordedApproval) bool {
 		return a.Wave != u.Wave || u.EndedAt.Before(a.At)
 	})
-	e.Exceptions = append(own.actions(), own.objections()...)
+	e.Exceptions = append(own.actions(), own.objections(ofItsWave)...)
 	for _, block := range b.blocks {
 		if u.in.hasBlock(block) {
 			e.Exceptions = append(e.Exceptions, blockEvent(block, b.now))
@@ -180,10 +179,10 @@ func (u upgrade) approvals() (all []fleetv1.RecordedApproval) {
 // Notes returns a line for each approval, bypass and exception.
 func (e HistoryEntry) Notes() (all []string) {
 	for _, a := range e.Approvals {
-		all = append(all, strings.TrimSuffix("Approved by "+a.By+" at "+stamp(a.At)+": "+a.Reason, ": "))
+		all = append(all, strings.TrimSuffix("Approved by "+a.By+" on "+recorded.Time(a.At)+": "+a.Reason, ": "))
 	}
 	if len(e.Bypass) > 0 {
-		all = append(all, "Bypassed: "+text.List(e.Bypass))
+		all = append(all, "Bypassed: "+recorded.Bypassed(e.Bypass))
 	}
 	if e.Start == nil && e.StartedAt != nil {
 		all = append(all, "An earlier hub has started it, and has not recorded its approvers or what the cluster ran then")
@@ -213,7 +212,7 @@ func (h History) Text(w io.Writer) error {
 	lines("", h.Cluster+" has been in "+text.Count(len(h.Upgrades), "rollout")+" that the hub has a record of.")
 	for _, e := range h.Upgrades {
 		b.WriteString("\n")
-		lines("", e.title()+": "+string(e.Result))
+		lines("", e.title()+": "+recorded.Words(e.Result))
 		lines("  ", append(e.facts(), e.Notes()...)...)
 	}
 	if len(h.Events) > 0 {
@@ -225,9 +224,14 @@ func (h History) Text(w io.Writer) error {
 }
 
 func (e HistoryEntry) title() string {
+	keepsVersion := e.Start != nil && slices.Equal(e.From, []string{e.Version})
 	switch {
 	case e.Repair != "":
 		return e.Repair
+	case keepsVersion && len(e.Variables) > 0:
+		return e.Version + " with a new image"
+	case keepsVersion:
+		return e.Version + " with a new snap revision"
 	case e.Start == nil:
 		return "To " + e.Version
 	}
@@ -239,12 +243,12 @@ func (e HistoryEntry) facts() []string {
 	if e.Running {
 		place += " (still running)"
 	}
-	all := []string{strings.TrimSuffix(place+", wave "+e.Wave, ", wave "), "Planned " + e.PlannedAt.Format(timeLayout)}
+	all := []string{strings.TrimSuffix(place+", wave "+e.Wave, ", wave "), "Planned " + text.Time(e.PlannedAt)}
 	if e.StartedAt != nil {
-		all[1] = "Started " + stamp(e.StartedAt)
+		all[1] = "Started " + recorded.Time(e.StartedAt)
 	}
 	if e.EndedAt != nil {
-		all[1] += ", ended " + stamp(e.EndedAt)
+		all[1] += ", ended " + recorded.Time(e.EndedAt)
 	}
 	if e.Image != "" {
 		all = append(all, "With "+e.Image)
@@ -253,12 +257,10 @@ func (e HistoryEntry) facts() []string {
 		all = append(all, "Commit "+e.Commit)
 	}
 	if e.Result != fleetv1.UpgradeSucceeded && e.Reason != "" {
-		all = append(all, e.Reason+": "+e.Message)
+		all = append(all, "Why: "+recorded.Why(e.Reason, e.Message))
 	}
 	for _, c := range e.Checks {
-		all = append(all, fmt.Sprintf("Check %s at %s: %s", c.Name, c.At, c.Result))
+		all = append(all, text.Capitalize(recorded.Check(c)))
 	}
 	return all
 }
-
-func stamp(t *metav1.Time) string { return fleetv1.Instant(t).UTC().Format(timeLayout) }

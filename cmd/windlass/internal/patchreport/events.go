@@ -6,18 +6,20 @@ package patchreport
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"k8s.io/apimachinery/pkg/util/duration"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 const (
 	outsideWindow = "OutsideWindow"
+	caveatKind    = "Caveat"
 	ownerDefers   = "its owner defers upgrades"
 	policyPaused  = "the policy is paused"
 )
@@ -40,7 +42,7 @@ func (b *builder) events() (failures, exceptions []Event) {
 		}
 	}
 	for r := range concerned {
-		for _, e := range b.inPeriod(append(r.actions(), r.objections()...)) {
+		for _, e := range b.inPeriod(append(r.actions(), r.objections(r.Approvals)...)) {
 			switch {
 			case e.Kind == string(fleetv1.VerbRetry): // It is all that is left of a failure whose retry has succeeded.
 				failures = append(failures, e)
@@ -96,7 +98,7 @@ func (b *builder) eventsOf(c *cluster) (failures, exceptions []Event) {
 func (b *builder) faultEvent(c *cluster, e episode) Event {
 	for _, u := range c.upgrades {
 		if u.failedDuring(e) {
-			e.Message = "the upgrade to " + u.in.Version + " has failed: " + cmp.Or(u.Message, u.Reason)
+			e.Message = "the upgrade to " + u.in.Version + " has failed: " + cmp.Or(u.Message, policy.Phrase(u.Reason))
 		}
 	}
 	return e.event(b.to)
@@ -116,9 +118,15 @@ func (r *rollout) actions() (all []Event) {
 	return all
 }
 
+// label returns the kind in words.
+func (e Event) label() string {
+	labels := map[string]string{outsideWindow: "Outside a window", caveatKind: "Warning"}
+	return cmp.Or(labels[e.Kind], recorded.Words(e.Kind))
+}
+
 // brief returns an event without its subject and its message.
 func (e Event) brief() string {
-	words := e.Kind + " " + e.dates()
+	words := e.label() + " " + e.dates()
 	if e.Reason != "" {
 		words += " (" + e.Reason + ")"
 	}
@@ -126,7 +134,7 @@ func (e Event) brief() string {
 }
 
 func (e Event) dates() string {
-	from, until := e.At.Format(time.DateOnly), e.Until.Format(time.DateOnly)
+	from, until := text.Date(e.At), text.Date(e.Until)
 	lasts := slices.Contains(lastingKinds, fleetv1.EpisodeKind(e.Kind))
 	switch {
 	case e.At.IsZero() && !e.Until.IsZero():
@@ -145,11 +153,11 @@ func (e Event) dates() string {
 
 // details returns an event without its subject and its dates.
 func (e Event) details() string {
-	details := e.Kind
+	details := e.label()
 	if e.By != "" {
 		details += " by " + e.By
 	}
-	details += ": " + e.Message
+	details += ": " + recorded.Message(e.Message)
 	if e.Reason != "" {
 		details += ". Reason: " + e.Reason
 	}
@@ -186,7 +194,7 @@ func (u upgrade) failures(episodes []episode) (all []Event) {
 	hasOnlyFailed := u.Result == fleetv1.UpgradeFailed && !slices.ContainsFunc(episodes, u.failedDuring)
 	if hasOnlyFailed || wasGivenUp {
 		at := cmp.Or(fleetv1.Instant(u.EndedAt), u.at())
-		all = append(all, Event{At: at, Kind: string(u.Result), Subject: u.Name, Message: "upgrade to " + u.in.Version + ": " + cmp.Or(u.Message, u.Reason)})
+		all = append(all, Event{At: at, Kind: string(u.Result), Subject: u.Name, Message: "upgrade to " + u.in.Version + ": " + cmp.Or(u.Message, policy.Phrase(u.Reason))})
 	}
 	return all
 }
@@ -198,17 +206,24 @@ func (u upgrade) failedDuring(e episode) bool {
 	return u.Result == fleetv1.UpgradeFailed && isOwnFault && !e.From.After(at) && !e.endsBefore(at)
 }
 
-// objections returns the rejected waves of a rollout, and the checks that staging has overridden.
-func (r *rollout) objections() (all []Event) {
+// objections returns the rejections among some Approvals of a rollout, and the checks that staging has overridden.
+func (r *rollout) objections(approvals []fleetv1.RecordedApproval) (all []Event) {
 	if r.Caveat != "" {
-		all = append(all, Event{At: r.plannedAt(), Kind: "Caveat", Subject: r.Rollout.Name, Message: r.Caveat})
+		all = append(all, Event{At: r.plannedAt(), Kind: caveatKind, Subject: r.Rollout.Name, Message: r.Caveat})
 	}
-	for _, a := range r.Approvals {
-		if a.Decision == fleetv1.DecisionRejected {
-			all = append(all, Event{
-				At: fleetv1.Instant(a.At), Kind: "Rejection", Subject: r.Rollout.Name, By: a.By, Message: "wave " + a.Wave, Reason: a.Reason, Reference: a.Reference,
-			})
+	for _, a := range approvals {
+		if a.Decision != fleetv1.DecisionRejected {
+			continue
 		}
+		message := "wave " + a.Wave
+		if at := recorded.WithdrawnAt(a, r.Approvals); at != nil {
+			message += ", withdrawn on " + recorded.Time(at)
+		} else if a.Valid == fleetv1.ExpiredReason {
+			message += ", which has expired"
+		}
+		all = append(all, Event{
+			At: fleetv1.Instant(a.At), Kind: "Rejection", Subject: r.Rollout.Name, By: a.By, Message: message, Reason: a.Reason, Reference: a.Reference,
+		})
 	}
 	return all
 }

@@ -93,11 +93,7 @@ func (t *tally) figures() Figures {
 	if f.decided() > 0 {
 		f.Percent = new(100 * f.Met / f.decided())
 	}
-	if n := len(times); n > 0 {
-		slices.Sort(times)
-		f.Median = (times[(n-1)/2] + times[n/2]) / 2
-		f.Worst = times[n-1]
-	}
+	f.Median, f.Worst = medianAndWorst(times)
 	return f
 }
 

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/sheet"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -168,7 +169,7 @@ func (b *builder) fixOf(c *cluster, fix Fix) FixedCluster {
 	case u == nil:
 		row.Why = "no recorded upgrade has brought it"
 	case !u.succeeded():
-		row.Why = "that upgrade is " + string(u.result())
+		row.Why = "the result of that upgrade is: " + strings.ToLower(recorded.Words(u.result()))
 	}
 	return row
 }
@@ -184,17 +185,18 @@ func (r FixReport) Print(w io.Writer, output string) error {
 	return format.Print(w, output, r, r.text)
 }
 
-func (c FixedCluster) fixedAt(layout string) string {
+func (c FixedCluster) fixedAt(format func(time.Time) string) string {
 	if c.FixedAt.IsZero() {
 		return ""
 	}
-	return c.FixedAt.Format(layout)
+	return format(c.FixedAt)
 }
 
 func (r FixReport) table(timeFormat string) [][]string {
+	stamp := func(t time.Time) string { return t.Format(timeFormat) }
 	lines := [][]string{{"cluster", "state", "version", "fixedAt", "rollout", "why"}}
 	for _, c := range r.Clusters {
-		lines = append(lines, []string{c.Cluster, string(c.State), c.Version, c.fixedAt(timeFormat), c.Rollout, c.Why})
+		lines = append(lines, []string{c.Cluster, string(c.State), c.Version, c.fixedAt(stamp), c.Rollout, c.Why})
 	}
 	return lines
 }
@@ -207,9 +209,9 @@ func (r FixReport) text(w io.Writer) error {
 		if c.State == Fixed {
 			fixed++
 		}
-		rows = append(rows, format.Row{Cells: []string{c.Cluster, string(c.State), cmp.Or(c.Version, "-"), cmp.Or(c.fixedAt(timeLayout), "-"), cmp.Or(c.Rollout, "-")}})
+		rows = append(rows, format.Row{Cells: []string{c.Cluster, string(c.State), cmp.Or(c.Version, "-"), cmp.Or(c.fixedAt(text.Time), "-"), cmp.Or(c.Rollout, "-")}})
 		if c.Why != "" {
-			notes.WriteString(format.Wrap(format.Width, "", "  ", format.Line(c.Cluster+": "+c.Why)))
+			notes.WriteString(format.Wrap(format.Width, "", "  ", format.Line(c.Cluster+": "+recorded.Message(c.Why))))
 		}
 	}
 	page := fmt.Sprintf("Clusters with the fix of %s: %d of %d\n", text.List(r.Versions), fixed, len(r.Clusters))

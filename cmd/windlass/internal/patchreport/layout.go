@@ -14,15 +14,16 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/version"
 )
-
-const timeLayout = "2006-01-02 15:04 MST"
 
 // layout is the wording of a report, which text and HTML share.
 type layout struct {
 	Scope     string
 	Headlines []headline
+	Lag       *lagChart
 	Chart     []bar
 	Sections  []section
 	Limits    []string
@@ -43,7 +44,7 @@ type section struct {
 
 // layoutOf limits the rows of each table and the names in each list.
 func layoutOf(r Report, maxRows, maxNames int) layout {
-	l := layout{Scope: r.scope(), Headlines: r.headlines(), Chart: r.chart(), Limits: r.Limits}
+	l := layout{Scope: r.scope(), Headlines: r.headlines(), Lag: r.lag.chart(r.Objective), Chart: r.chart(), Limits: r.Limits}
 	for _, s := range []section{
 		r.groupSection(),
 		r.unsupportedSection(maxNames),
@@ -74,7 +75,7 @@ func (r Report) scope() string {
 	if r.Selector != "" {
 		scope += ", with " + r.Selector
 	}
-	return scope + ", from " + r.From.Format(timeLayout) + " to " + r.To.Format(timeLayout)
+	return scope + ", from " + text.Time(r.From) + " to " + text.Time(r.To)
 }
 
 func (s Seconds) exact() string { return text.Duration(time.Duration(s) * time.Second) }
@@ -129,7 +130,8 @@ func (r Report) unsupportedSection(maxNames int) section {
 	}
 	s := section{Title: "Past end of life", Prose: true, Header: []string{"Clusters", "Version", "Details"}}
 	for _, v := range slices.Sorted(maps.Keys(names)) {
-		s.Rows = append(s.Rows, []string{text.Abbreviate(names[v], maxNames), v, "it has had no patches since " + dates[v]})
+		end, _ := time.Parse(time.DateOnly, dates[v]) // The builder has formatted it.
+		s.Rows = append(s.Rows, []string{text.Abbreviate(names[v], maxNames), v, version.MinorOf(v) + " has been unsupported since " + text.Date(end)})
 	}
 	return s
 }
@@ -179,7 +181,7 @@ func (r Report) rowSection(title string, result Result, maxNames int) section {
 		f := facts{row.Behind.rounded(), cmp.Or(row.To, row.From) + ": " + row.Why}
 		switch {
 		case row.isMeasured():
-			f.details = strings.TrimSuffix("patched to "+row.To+" on "+row.PatchedAt.Format(time.DateOnly)+"; "+row.Why, "; ")
+			f.details = strings.TrimSuffix("patched to "+row.To+" on "+text.Date(row.PatchedAt)+"; "+row.Why, "; ")
 		case result == Unknown:
 			f.behind = "unknown"
 		case result == Late:
@@ -196,7 +198,7 @@ func (r Report) rowSection(title string, result Result, maxNames int) section {
 	}
 	s := section{Title: title, Prose: true, Header: []string{"Clusters", "Behind", "Details"}}
 	for _, f := range order {
-		s.Rows = append(s.Rows, []string{text.Abbreviate(names[f], maxNames), f.behind, f.details})
+		s.Rows = append(s.Rows, []string{text.Abbreviate(names[f], maxNames), f.behind, recorded.Message(f.details)})
 	}
 	return s
 }

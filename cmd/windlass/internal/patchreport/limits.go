@@ -6,30 +6,31 @@ package patchreport
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // limits returns what the report cannot know: first what is wrong with this hub, then what holds for any.
 func (b *builder) limits() (all []string) {
 	status, _ := report.Of(&hubstate.State{Objects: hubstate.Objects{Leader: b.state.Leader}}, "", b.now) // It fails only for a named policy.
 	if problem := status.Hub.Problem(); problem != "" {
-		all = append(all, "The hub is not running, so the state of the clusters may be out of date: "+problem+".")
+		all = append(all, "The hub is not running, so the state of the clusters may be out of date: "+recorded.Message(problem)+".")
 	}
 	for _, warning := range b.state.Warnings() {
 		all = append(all, "Some objects are missing: "+warning)
 	}
-	if len(b.rollouts) == 0 {
+	if first := b.recordedFrom(); first.IsZero() {
 		all = append(all, "The hub has no record of any rollout.")
-	} else if first := b.rollouts[0].plannedAt(); first.After(b.from) {
-		all = append(all, "The hub has no records from before "+first.UTC().Format(time.DateOnly)+".")
+	} else if first.After(b.from) {
+		all = append(all, "The hub has no records from before "+text.Date(first.UTC())+".")
 	}
 	for _, r := range b.rollouts {
 		if r.missingParts > 0 {

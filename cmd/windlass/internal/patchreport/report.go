@@ -40,6 +40,8 @@ type Report struct {
 
 	// isPast means that To is not the present.
 	isPast bool
+	// lag is only drawn. It reaches further back than From.
+	lag *lagHistory
 }
 
 // Unsupported is a cluster that gets no more patches, and so never lacks one.

@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/record"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 const freezeKind = "Freeze"
@@ -89,7 +90,7 @@ func (b *builder) stopsOf(clusters ...*cluster) (all []Event) {
 		}
 		message := cmp.Or(f.Scope, "some clusters")
 		if f.Until != nil {
-			message += ", until " + until.Format(timeLayout)
+			message += ", until " + text.Time(until)
 		}
 		if f.LiftedBy != "" {
 			message += ", lifted by " + f.LiftedBy

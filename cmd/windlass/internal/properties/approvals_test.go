@@ -67,7 +67,7 @@ func TestARejectionOutlastsTheRemovalOfApproval(t *testing.T) {
 				f.decide("objector", "approve staging", "That withdraws the rejection. Its clusters start in order, at any time")
 				f.await(time.Hour, urgentPatch, "s2")
 				f.Run(time.Hour)
-				f.want("report "+f.rolloutOf("staging").Name, "objector rejected wave rest.* Replaced", "editor lowered the approvals of wave rest from 1 to 0")
+				f.want("report "+f.rolloutOf("staging").Name, "objector rejected wave rest.* withdrawn on", "editor lowered the approvals of wave rest from 1 to 0")
 			})
 		})
 	}

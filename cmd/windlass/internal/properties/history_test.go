@@ -52,7 +52,7 @@ func TestAHistoryHasOnlyTheApprovalsThatLetItsClusterStart(t *testing.T) {
 		f.await(time.Hour, olderPatch, "p2")
 		f.Run(10 * time.Minute)
 		f.as("bob", "approve production rest --reason=afterwards")
-		f.want("report --cluster p2", "still running.* Approved by ada at [^:]*:.. UTC: first", "!bob", "!sam")
+		f.want("report --cluster p2", "still running.* Approved by ada on [^:]*:.. UTC: first", "!bob", "!sam")
 		f.await(3*time.Hour, olderPatch, "p3")
 		f.Run(10 * time.Minute)
 		f.want("report --cluster p2", "!still running", "Approved by ada", "!bob")
@@ -79,6 +79,38 @@ func TestARejectionIsListedOnlyForItsRollout(t *testing.T) {
 		f.want("report --cluster p2", "Rejection by ada: wave rest. Reason: doubts")
 		f.want("report --cluster p1", "!Rejection")
 		f.want("report --cluster s2", "!Rejection")
+
+		f.as("bob", "approve production rest --reason=fine")
+		f.want("report --cluster p2", "Rejection by ada", "!withdrawn")
+		f.as("ada", "approve production rest --reason=convinced")
+		f.await(time.Hour, urgentPatch, "p2", "p3")
+		f.Run(10 * time.Minute)
+		const withdrawn = `withdrawn on \w+ \d+ \w+ \d{4} \d\d:\d\d UTC`
+		f.want("report --cluster p2", "Rejection by ada: wave rest, "+withdrawn)
+		f.want("report --since 30d", "Rejection by ada: wave rest, "+withdrawn)
+		f.want("report "+f.lastRollout("production"), "ada rejected wave rest: doubts; "+withdrawn)
+	})
+}
+
+func TestAHistoryNamesAChangeThatKeepsTheVersion(t *testing.T) {
+	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
+		f.edit("staging", atOnce)
+		f.publish(urgentPatch)
+		f.await(3*time.Hour, urgentPatch, "s1", "s2")
+		f.Run(10 * time.Minute)
+		title := "v1.33.9 with a new image: Succeeded"
+		if f.route == inPlace {
+			title = "v1.33.9 with a new snap revision: Succeeded"
+			f.PublishSnap(urgentPatch)
+		} else {
+			f.publishImage(urgentPatch, "ami-rebuilt", virtual.Image{})
+		}
+		f.Run(4 * time.Hour)
+		const machineTimeOrName = `!\d{4}-\d\d-\d\d|\b[A-Z][a-z]+[A-Z][a-z]+:`
+		f.want("report --cluster s1", title, "!v1.33.9 to v1.33.9", machineTimeOrName)
+		f.want("report "+f.lastRollout("staging"), "!v1.33.9 to v1.33.9", machineTimeOrName)
+		f.want("report --since 30d", machineTimeOrName)
+		f.want("report --fix v1.33.9", machineTimeOrName)
 	})
 }
 
@@ -97,7 +129,7 @@ func TestAMinorUpgradeIsFromThePatchThatItsClusterGotWhileItWaited(t *testing.T)
 			f.want("report --cluster p1", "amiID from ami-v1.33.9 to ami-v1.34.2")
 			f.want("report "+f.lastRollout("minor-1-34"), "from v1.33.9 to v1.34.2, amiID from ami-v1.33.9 to ami-v1.34.2")
 		}
-		f.want("report --fix v1.33.9,v1.34.2", "5 of 5", `shop/p1 Fixed v1.34.2 \S+ \S+ UTC production-`, `shop/s1 Fixed v1.34.2 \S+ \S+ UTC minor-1-34-`)
+		f.want("report --fix v1.33.9,v1.34.2", "5 of 5", `shop/p1 Fixed v1.34.2 (\S+ ){5}UTC production-`, `shop/s1 Fixed v1.34.2 (\S+ ){5}UTC minor-1-34-`)
 		f.want("report --fix v1.33.9", "0 of 5", "shop/p1: no release of v1.34 was named")
 	})
 }

@@ -38,7 +38,7 @@ func TestTheReportRemembersAFaultAfterItsRollout(t *testing.T) {
 		f.require(strings.Count(fmt.Sprint(f.Events), "Recovered") == 1, fmt.Sprint("want one recovery among ", f.Events))
 		f.want("report --since 30d --objective 6h", "mgmt/shop/s1 .* Broken: after its upgrade by rollout staging-")
 		f.want("report --since 30d --objective 6h -l team=s1 -o csv", "Late", "!Met")
-		f.want("report --cluster s1", "v1.33.8 to v1.33.9: Succeeded", "Check workloads at Soak", "FAULTS AND STOPS .* Broken")
+		f.want("report --cluster s1", "v1.33.8 to v1.33.9: Succeeded", "Check workloads passed during the soak", "FAULTS AND STOPS .* Broken")
 	})
 }
 
@@ -98,7 +98,7 @@ func TestAClusterPastItsEndOfLifeIsAMiss(t *testing.T) {
 			c.Spec.Minors = []fleetv1.CatalogMinor{{Minor: "v1.33", EndOfLife: "2025-08-01"}}
 		})
 		f.Run(time.Minute)
-		f.want("report --since 30d", "without a miss: 0%", "END OF LIFE .*mgmt/shop/p1, .*2025-08-01")
+		f.want("report --since 30d", "without a miss: 0%", "END OF LIFE .*mgmt/shop/p1, .*v1.33 has been unsupported since Fri 1 Aug 2025")
 	})
 }
 
@@ -154,7 +154,7 @@ func TestEditingACalendarDoesNotChangeWhoWasUpgradedOutsideIt(t *testing.T) {
 		f.await(8*time.Hour, urgentPatch, "s2")
 		setSchedule("0 0 1 1 *")
 		f.Run(time.Hour)
-		f.want("report --since 30d", "shop/s1 .* because of an expedited release", "!shop/s2 +OutsideWindow")
+		f.want("report --since 30d", "shop/s1 .* because of an expedited release", "!shop/s2 \\([^)]*\\): Outside a window")
 	})
 }
 
@@ -183,7 +183,7 @@ func TestTheReportNamesAMergeOutsideAWindow(t *testing.T) {
 		f.want("report --since 30d", "EXCEPTIONS None are recorded")
 		f.reviewerAway = false
 		f.Run(time.Hour)
-		f.want("report --since 30d", "2026-09-01 .*shop/s1 .* because its pull request was merged")
+		f.want("report --since 30d", "Tue 1 Sep 2026 .*shop/s1 .* because its pull request was merged")
 	})
 }
 
@@ -195,6 +195,6 @@ func TestTheHistoryOfAClusterDoesNotWaitForACancelledRollout(t *testing.T) {
 		f.want("report --cluster s2", "v1.33.9: Pending")
 		f.want("cancel staging --reason=doubts")
 		f.Run(time.Minute)
-		f.want("report --cluster s2", "v1.33.9: NotStarted", "Cancel by .* Reason: doubts", "!waiting")
+		f.want("report --cluster s2", "v1.33.9: Not started", "Cancel by .* Reason: doubts", "!waiting")
 	})
 }

@@ -39,11 +39,20 @@ func Message(message string) string { return text.WithTimes(message, time.Time{}
 // Why returns a message, or else the phrase of its reason.
 func Why(reason, message string) string { return cmp.Or(Message(message), policy.Phrase(reason)) }
 
+// Bypassed lists what an upgrade has not waited for, such as "calendar, wave order".
+func Bypassed(all []fleetv1.Bypass) string {
+	var words []string
+	for _, b := range all {
+		words = append(words, strings.ToLower(Words(b)))
+	}
+	return text.List(words)
+}
+
 // CheckPoint says when a check runs, such as "after the upgrade".
 func CheckPoint(at fleetv1.CheckPoint) string {
 	phrases := map[fleetv1.CheckPoint]string{
 		fleetv1.BeforeCluster: "before the upgrade", fleetv1.AfterMachine: "after each machine", fleetv1.AfterCluster: "after the upgrade",
-		fleetv1.Soak: "during the soak", fleetv1.Manual: "on request",
+		fleetv1.BeforeWave: "before the wave", fleetv1.Soak: "during the soak", fleetv1.Finally: "at the end", fleetv1.Manual: "on request",
 	}
 	return cmp.Or(phrases[at], strings.ToLower(Words(at)))
 }
@@ -74,7 +83,8 @@ func CheckFailure(f fleetv1.CheckFailure) string {
 func WithdrawnAt(rejection fleetv1.RecordedApproval, approvals []fleetv1.RecordedApproval) *metav1.Time {
 	for _, a := range approvals {
 		isOfSameReview := a.By == rejection.By && a.Wave == rejection.Wave
-		if isOfSameReview && a.Decision != fleetv1.DecisionRejected && rejection.At.Before(a.At) {
+		isVerifiedApproval := a.Decision != fleetv1.DecisionRejected && a.Valid != fleetv1.AuthorUnverifiedReason
+		if isOfSameReview && isVerifiedApproval && rejection.At.Before(a.At) {
 			return a.At
 		}
 	}

@@ -1,0 +1,138 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"fmt"
+	"net/http"
+	"net/url"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/fleet/status"
+)
+
+func TestTheAgendaGroupsUpgradesByDayAndWindow(t *testing.T) {
+	at := func(cluster string, d time.Duration, window string) *next.Upgrade {
+		return &next.Upgrade{Cluster: "m/shop/" + cluster, Release: "v1.33.9", Expected: noon.Add(d), Window: window}
+	}
+	const day = 24 * time.Hour
+	upgrades := []*next.Upgrade{
+		at("second", 15*time.Hour, "night"), at("first", 14*time.Hour, "night"), at("elsewhere", 20*time.Hour, "morning"),
+		at("last", 13*day+11*time.Hour, ""), at("too-late", 13*day+12*time.Hour, ""),
+		{Cluster: "m/shop/running", Started: true, Expected: noon.Add(-2 * day)},
+		{Cluster: "m/shop/held", NotBefore: noon.Add(day), Delays: []string{"staging"}},
+	}
+	for name, c := range map[string]struct {
+		zone *time.Location
+		want []string
+	}{
+		"in UTC": {time.UTC, []string{
+			"Today, Tue 1 Dec: In progress: running", "Wed 2 Dec: 02:00 UTC to 03:00 UTC: first second", "Wed 2 Dec: 08:00 UTC: elsewhere",
+			"Mon 14 Dec: 23:00 UTC: last", "later: Tue 15 Dec: too-late", "undated: Not before Wed 2 Dec 12:00 UTC: held",
+		}},
+		"in the zone of its reader": {time.FixedZone("EST", -5*3600), []string{
+			"Today, Tue 1 Dec: In progress: running", "Today, Tue 1 Dec: 21:00 EST to 22:00 EST: first second", "Wed 2 Dec: 03:00 EST: elsewhere",
+			"Mon 14 Dec: 18:00 EST to 19:00 EST: last too-late", "undated: Not before Wed 2 Dec 07:00 EST: held",
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var a agenda
+			a.addUpgrades(upgrades, noon.In(c.zone))
+			var got []string
+			for _, d := range append(a.Days, agendaDay{Title: "later", slotList: a.Later}, agendaDay{Title: "undated", slotList: a.Undated}) {
+				for _, s := range d.Slots {
+					line := d.Title + ": " + s.When + ":"
+					for _, cluster := range s.Open {
+						line += " " + cluster.Name
+					}
+					got = append(got, line)
+				}
+			}
+			if diff := cmp.Diff(c.want, got); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestTheAgendaShowsAFreezeOnItsDays(t *testing.T) {
+	midnight := func(days int) time.Time { return startOfDay(noon, days) }
+	for name, c := range map[string]struct {
+		freeze     status.Freeze
+		frozenDays int
+		want       []string
+	}{
+		"scheduled": {
+			status.Freeze{From: midnight(2), Until: midnight(5)}, 3,
+			[]string{"3 Dec: from Thu 3 Dec until Sun 6 Dec", "5 Dec: until Sun 6 Dec"},
+		},
+		"without an end":   {status.Freeze{Active: true}, agendaDays, []string{"1 Dec: until it is thawed"}},
+		"after the agenda": {status.Freeze{From: midnight(agendaDays)}, 0, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var a agenda
+			a.addUpgrades(nil, noon)
+			ofOtherClusters := &status.Freeze{Active: true}
+			cluster := &status.Cluster{Progress: status.Progress{Freezes: []*status.Freeze{&c.freeze}}}
+			a.addFreezes([]*status.Freeze{&c.freeze, ofOtherClusters}, []*status.Cluster{cluster}, noon)
+			var got []string
+			frozenDays := 0
+			for _, d := range a.Days {
+				if d.IsFrozen {
+					frozenDays++
+				}
+				for _, note := range d.Freezes.List {
+					got = append(got, d.Date+": "+note.When)
+				}
+			}
+			if diff := cmp.Diff(c.want, got); diff != "" || frozenDays != c.frozenDays {
+				t.Errorf("%d frozen days, want %d; (-want +got):\n%s", frozenDays, c.frozenDays, diff)
+			}
+		})
+	}
+}
+
+func TestTheAgendaIsFilteredByLabel(t *testing.T) {
+	b := sampleBoard(t)
+	b.sharing = &Sharing{}
+	for selector, want := range map[string]map[string][]string{
+		"region=eu":   {".names a": {"running"}, ".freeze + small": {"launch"}},
+		"region=mars": {".names a": nil, "main p.card": {"No cluster matches. Clear the filter"}},
+		"region in <eu>": {
+			".notice":                 {`The parameter label is "region in <eu>"; use a label selector such as region=eu,tier!=test.`},
+			"input[name=label]@value": {"region in <eu>"},
+		},
+	} {
+		t.Run(selector, func(t *testing.T) { visit(t, b, "/agenda?label="+url.QueryEscape(selector)).expect(t, want) })
+	}
+}
+
+func TestAnAgendaAccountsForEachClusterOfALargeFleet(t *testing.T) {
+	var upgrades []*next.Upgrade
+	for i := range 5000 {
+		upgrades = append(upgrades, &next.Upgrade{Cluster: fmt.Sprint("m/shop/c", i), Expected: noon, Window: fmt.Sprint(i % 50)})
+	}
+	list := newSlotter(noon, len(upgrades)).withinDay(upgrades)
+	named, counted := 0, list.Omitted
+	for _, s := range list.Slots {
+		named += len(s.Open) + len(s.Folded.List)
+		counted += s.Folded.More
+	}
+	if named > namesOnPage || named+counted != len(upgrades) {
+		t.Errorf("it names %d clusters, and counts %d more", named, counted)
+	}
+}
+
+func TestTheAgendaAndAnApprovalStaySmall(t *testing.T) {
+	b, _ := newTest(t, large(2000, 50, 40), sampleObjects()...)
+	for _, path := range []string{"/agenda", "/approval/fleet/prod-1?wave=wave-19"} {
+		if got := sendRequest(b, http.MethodGet, path, nil); got.Code != http.StatusOK || got.Body.Len() > maxPageBytes {
+			t.Errorf("%s: status %d with %d bytes, at most %d", path, got.Code, got.Body.Len(), maxPageBytes)
+		}
+	}
+}
