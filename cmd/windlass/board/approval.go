@@ -68,13 +68,14 @@ func reviewLink(step advice.Step) string {
 }
 
 func lacksApproval(w fleetv1.WaveStatus) bool {
-	return w.Approvals != nil && w.Approvals.Given < w.Approvals.Needed || len(w.RejectionList()) > 0
+	hasTooFew := w.Approvals != nil && w.Approvals.Given < w.Approvals.Needed
+	return hasTooFew || len(w.RejectionList()) > 0
 }
 
 // hasYetToStart reports whether an approval can still start an upgrade.
 func hasYetToStart(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
-	hasEnded := policy.ClusterPhase(cu.Status.Phase).Ended() || ro.Status.EndedAt != nil
-	return !hasEnded && cu.Status.StartedAt == nil && cu.Spec.Ineligible == nil
+	waits := slices.Contains([]fleetv1.UpgradePhase{"", fleetv1.UpgradePending, fleetv1.UpgradeDeferred}, cu.Status.Phase)
+	return waits && ro.Status.EndedAt == nil && cu.Spec.Ineligible == nil
 }
 
 // awaitedApprovals returns the approvals without which some clusters cannot start. Those that are due come first.
