@@ -184,7 +184,7 @@ func TestTheOverviewListsAndWatchesEachKindOnce(t *testing.T) {
 		}
 		text, err := io.ReadAll(answer.Body)
 		_ = answer.Body.Close()
-		if err != nil || !strings.Contains(string(text), "No action required") {
+		if err != nil || !strings.Contains(string(text), "No action is required") {
 			t.Errorf("%v: %s", err, text)
 		}
 	}

@@ -24,6 +24,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -31,6 +32,8 @@ import (
 type clusterView struct {
 	*cluster
 
+	// Replacing means that its machines are being upgraded, which is no ill health.
+	Replacing bool
 	// Fault explains the health. It is empty for a healthy cluster, and beside an incident, which has it too.
 	Fault    string
 	Incident *report.Why
@@ -87,7 +90,7 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	preflight := advice.Step{Verb: "preflight", Args: []string{"--cluster", path}, Namespace: namespace}
 	page := clusterView{cluster: c, Labels: c.labels(), Preflight: preflight.Command("", b.HubFlags), Unread: s.ReadErrors()}
 	page.Commands = append(s.stepsForCluster(c), s.rollbackSteps(c)...)
-	if c.Progress == stateFailed || c.Progress == stateAction {
+	if c.Progress == progressFailed || c.Progress == progressAction {
 		page.Problem = &s.problemsOf([]*cluster{c}).List[0]
 		page.Problem.Whole = true
 	}
@@ -116,6 +119,7 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 
 func (s *hubView) addStatus(page *clusterView) {
 	own := page.Status
+	page.Replacing = own.Progress.Activity == status.Upgrading && page.State != status.StateUnknown && own.Health != status.Broken
 	if own.Incident != nil {
 		page.Incident = (*report.Why)(own.Incident.Why)
 	}
@@ -173,7 +177,7 @@ func (s *hubView) upgradeOf(c *cluster) *fleetv1.ClusterUpgrade {
 // stepsForCluster returns the optional steps for a cluster that has not finished. Those for a problem are part of it.
 func (s *hubView) stepsForCluster(c *cluster) []advice.Step {
 	switch freeze := (advice.Step{Verb: "freeze", Flags: []string{"--cluster=" + c.Path}}); {
-	case c.Progress == stateAction:
+	case c.Progress == progressAction:
 		return s.accepted(c.Namespace, freeze)
 	case c.Progress.planned():
 		return s.accepted(c.Namespace, advice.Step{Verb: "skip", Args: []string{c.Rollout.Name}, Clusters: []string{c.Path}}, freeze)

@@ -52,18 +52,18 @@ type clusterTable struct {
 	Rows    []clusterRow
 }
 
-// clusterRow has the columns of windlass clusters.
+// clusterRow is a cluster with its next upgrade.
 type clusterRow struct {
 	*cluster
-	Next, Now string
+	Next string
 }
 
 // heading is a column header. Link is empty if the table cannot be sorted. Sorted is a value of aria-sort, or empty.
 type heading struct{ Label, Link, Sorted string }
 
-// columns are the headings of the table, each with its key in sortKeys. NEXT has none, since that takes a simulation for each cluster.
+// columns are the headings of the table, each with its key in sortKeys. The last two have none, since they take a simulation for each cluster.
 var columns = []struct{ key, label string }{
-	{"name", "Cluster"}, {"version", "Version"}, {"health", "Health"}, {"lag", "Behind"}, {"", "Next"}, {"state", "Now"},
+	{"name", "Cluster"}, {"state", "State"}, {"version", "Version"}, {"lag", "Lag"}, {"", "Next"}, {"", "Details"},
 }
 
 var healthOrder = []status.Health{status.Broken, status.Unhealthy, status.HealthUnknown, status.Healthy}
@@ -71,7 +71,7 @@ var healthOrder = []status.Health{status.Broken, status.Unhealthy, status.Health
 // sortKeys are the values of the parameter sort.
 var sortKeys = map[string]func(a, b *cluster) int{
 	"name":    func(a, b *cluster) int { return cmp.Compare(a.Path, b.Path) },
-	"state":   func(a, b *cluster) int { return a.State.rank() - b.State.rank() },
+	"state":   byUrgency,
 	"version": func(a, b *cluster) int { return b.age - a.age },
 	"health": func(a, b *cluster) int {
 		return slices.Index(healthOrder, a.Health()) - slices.Index(healthOrder, b.Health())
@@ -81,18 +81,15 @@ var sortKeys = map[string]func(a, b *cluster) int{
 	"rollout": func(a, b *cluster) int {
 		return cmp.Or(cmp.Compare(rolloutName(a), rolloutName(b)), a.Report.Position-b.Report.Position)
 	},
-	"progress": func(a, b *cluster) int {
-		return cmp.Or(a.Progress, stateUpToDate).rank() - cmp.Or(b.Progress, stateUpToDate).rank()
-	},
+	"progress": func(a, b *cluster) int { return a.Progress.rank() - b.Progress.rank() },
 }
+
+func byUrgency(a, b *cluster) int { return urgency(a.State) - urgency(b.State) }
 
 // rowsOf adds the texts that only the rows of one page need. A simulation has only the rollouts that it has recorded.
 func (s *hubView) rowsOf(clusters []*cluster) (rows []clusterRow) {
 	for _, c := range clusters {
 		row := clusterRow{cluster: c}
-		if c.Status != nil {
-			row.Now = c.Status.Now()
-		}
 		switch {
 		case s.simulated != nil && c.Progress.planned():
 			row.Next = c.Rollout.Version
@@ -136,8 +133,8 @@ func (b *board) clustersPage(r *http.Request, s *hubView) (string, any, error) {
 
 // selectClusters returns the clusters that match all parameters.
 func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
-	wanted, stateErr := oneOf(q, "state", fleetStates)
-	progress, progressErr := oneOf(q, "progress", progressStates)
+	isInState, stateErr := stateFilter(q)
+	reached, progressErr := oneOf(q, "progress", progressOrder)
 	patch, patchErr := oneOf(q, "patch", slices.Sorted(maps.Keys(patchFilters)))
 	health, healthErr := oneOf(q, "health", slices.Sorted(maps.Keys(healthFilters)))
 	figure, figureErr := oneOf(q, "figure", slices.Sorted(maps.Keys(s.report.Totals)))
@@ -154,8 +151,8 @@ func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 	return slices.DeleteFunc(all, func(c *cluster) bool {
 		endsSoon := patch == nearEndOfLife && c.NearEndOfLife
 		return slices.Contains([]bool{
-			wanted == "" || c.State == wanted,
-			progress == "" || c.Progress == progress,
+			isInState(c),
+			reached == "" || c.Progress == reached,
 			patch == "" || slices.ContainsFunc(patchFilters[patch], c.is) || endsSoon,
 			health == "" || slices.ContainsFunc(healthFilters[health], c.is),
 			figure == "" || c.is(figure),
@@ -166,6 +163,15 @@ func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 			c.matches(words),
 		}, false)
 	}), nil
+}
+
+// stateFilter returns the test for the parameter state.
+func stateFilter(q url.Values) (func(*cluster) bool, error) {
+	if value := q.Get("state"); slices.Contains(releasedStates, value) {
+		return func(c *cluster) bool { return releasedStateOf(c.Status) == value }, nil
+	}
+	wanted, err := oneOf(q, "state", status.States)
+	return func(c *cluster) bool { return wanted == "" || c.State == wanted }, err
 }
 
 // matches reports whether each word is part of the path, the version, the image or the value of a label.
@@ -231,13 +237,13 @@ func (s *hubView) plainTable(clusters []*cluster) clusterTable {
 }
 
 func (s *hubView) filterFields(q url.Values) []field {
-	ofStates := func(list []state) (options []option) {
-		for _, item := range list {
-			options = append(options, option{Value: string(item), Label: item.Label()})
-		}
-		return options
+	var states, steps, versions, members, rollouts []option
+	for _, state := range status.States {
+		states = append(states, option{Value: string(state), Label: state.Label()})
 	}
-	var versions, members, rollouts []option
+	for _, p := range progressOrder {
+		steps = append(steps, option{Value: string(p), Label: p.Label()})
+	}
 	for _, v := range s.fleet().versions {
 		versions = append(versions, option{Value: v, Label: v})
 	}
@@ -251,11 +257,10 @@ func (s *hubView) filterFields(q url.Values) []field {
 		return newField(name, label, q.Get(name), append([]option{{Label: "All"}}, first(options, maxOptions).List...))
 	}
 	return []field{
-		filter("state", "State", ofStates(fleetStates)),
+		filter("state", "State", states),
 		filter("patch", "Patch level", []option{
-			{Value: "up-to-date", Label: "Up to date"},
-			{Value: "behind", Label: "Behind"},
-			{Value: "on-schedule", Label: "On schedule"},
+			{Value: "up-to-date", Label: "Has the newest patch"},
+			{Value: "behind", Label: "Lacks a patch"},
 			{Value: "overdue", Label: "Overdue"},
 			{Value: "blocked", Label: "Blocked"},
 			{Value: nearEndOfLife, Label: "Near end of life"},
@@ -270,6 +275,6 @@ func (s *hubView) filterFields(q url.Values) []field {
 		filter("version", "Version", versions),
 		filter("management-cluster", "Management cluster", members),
 		filter("rollout", "Rollout", append([]option{{Value: noRollout, Label: "None"}}, rollouts...)),
-		filter("progress", "Progress", ofStates(progressStates)),
+		filter("progress", "Progress", steps),
 	}
 }

@@ -26,6 +26,9 @@ import (
 // endOfLifeWarning is how long before the end of life of its minor version a cluster counts as near it.
 const endOfLifeWarning = 90 * 24 * time.Hour
 
+// stateRemoved is the state of a deleted cluster, which only its rollout lists.
+const stateRemoved status.State = "Removed"
+
 // fleet holds all existing clusters and the data that pages derive from them.
 type fleet struct {
 	// listed are the clusters that required actions name.
@@ -46,8 +49,9 @@ type cluster struct {
 	Object *fleetv1.WorkloadCluster
 	Report *report.Cluster
 	// Rollout is nil, and Progress empty, if it is in no current rollout.
-	Rollout         *report.Rollout
-	State, Progress state
+	Rollout  *report.Rollout
+	Progress progress
+	State    status.State
 	// Status is nil for a deleted cluster.
 	Status *status.Cluster
 	// Release has its oldest kubelet version, compared with the newest known release.
@@ -75,6 +79,22 @@ func (c *cluster) Health() status.Health {
 	return c.Status.Health
 }
 
+// Sentence explains the state. It may simulate a rollout, so only a page that prints it calls it.
+func (c *cluster) Sentence() string {
+	if c.Status == nil {
+		return ""
+	}
+	return c.Status.Sentence()
+}
+
+// urgency sorts the most urgent state first, and deleted clusters last.
+func urgency(s status.State) int {
+	if s == stateRemoved {
+		return len(status.States)
+	}
+	return slices.Index(status.States, s)
+}
+
 // Lag is zero unless the cluster is behind.
 func (c *cluster) Lag() lag {
 	if c.Status == nil {
@@ -90,6 +110,9 @@ func (c *cluster) is(figure status.Figure) bool { return c.Status != nil && figu
 type lag time.Duration
 
 func (l lag) String() string { return duration.ShortHumanDuration(time.Duration(l)) }
+
+// Words spells out the unit.
+func (l lag) Words() string { return approximately(time.Duration(l)) }
 
 // Machines counts its machines.
 func (c *cluster) Machines() (n int) {
@@ -135,7 +158,7 @@ func newFleet(s *hubView, now time.Time) *fleet {
 		if c.Report == nil {
 			continue // its upgrade has found it deleted
 		}
-		c.State = stateOf(c.Status)
+		c.State = c.Status.State()
 		c.NearEndOfLife = !c.Release.EndOfLife.IsZero() && c.Release.EndOfLife.Sub(now) <= endOfLifeWarning
 		f.clusters = append(f.clusters, c)
 	}

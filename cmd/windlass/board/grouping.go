@@ -100,8 +100,8 @@ func wavesOf(ro *report.Rollout, clusters []*cluster) (groups []group) {
 	}
 	for _, w := range ro.Waves {
 		g := group{w.Name, url.Values{"rollout": {ro.Namespace + "/" + ro.Name}, "wave": {w.Name}}, byWave[w.Name]}
-		if !slices.ContainsFunc(g.clusters, func(c *cluster) bool { return c.Progress != stateIneligible }) {
-			g.name = stateIneligible.Label()
+		if !slices.ContainsFunc(g.clusters, func(c *cluster) bool { return c.Progress != progressIneligible }) {
+			g.name = progressIneligible.Label()
 		}
 		if len(g.clusters) > 0 {
 			groups = append(groups, g)

@@ -11,26 +11,32 @@ import (
 )
 
 func TestAClusterWithAnIncidentIsHealthyOnlyOnceItHasRecovered(t *testing.T) {
+	const broken = "Since v1.33.9, check errors fails"
 	for name, c := range map[string]struct {
 		incident      fleetv1.Incident
 		state, health string
 		healthy, next string
+		sentence      string
 	}{
 		"it has just broken": {
 			incident: fleetv1.Incident{State: "Broken"},
-			state:    "Broken", health: "Broken", healthy: "Healthy 4", next: "if that lasts, v1.33.9 is suspended after 30m",
+			state:    "Broken", health: "Broken", healthy: "Healthy 4", next: "action is required from 13:00 UTC, unless it recovers",
+			sentence: broken,
 		},
 		"it requires action": {
 			incident: fleetv1.Incident{State: "Suspended", RequiresAction: true},
-			state:    "Action required", health: "Broken", healthy: "Healthy 4", next: "it will not be rolled back",
+			state:    "Broken", health: "Broken", healthy: "Healthy 4", next: "its release waits until it is repaired",
+			sentence: broken,
 		},
 		"it has its own fault": {
 			incident: fleetv1.Incident{State: "Ended", OwnFault: true, Dismissed: true},
 			state:    "Broken", health: "Broken", healthy: "Healthy 4", next: "a user has declared that unrelated",
+			sentence: broken,
 		},
 		"it soaks again": {
 			incident: fleetv1.Incident{State: "Soaking"},
 			state:    "Up to date", health: "Healthy", healthy: "Healthy 5", next: "it has recovered, and soaks again",
+			sentence: "It has recovered, and soaks again",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -45,7 +51,7 @@ func TestAClusterWithAnIncidentIsHealthyOnlyOnceItHasRecovered(t *testing.T) {
 				{clusterPath("done"), "Health " + c.health},
 				{clusterPath("done"), "check errors fails"},
 				{clusterPath("done"), c.next},
-				{"/clusters", "check errors fails"},
+				{"/clusters", c.sentence},
 				{"/fleet", c.healthy},
 			}...)
 		})

@@ -43,7 +43,7 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 	in.Policies = append(in.Policies, *p)
 	b, _ := newTest(t, in, append(others, catalog)...)
 	wantTexts(t, b, [][2]string{
-		{clusterPath("done"), "Behind 5d"},
+		{clusterPath("done"), "Patch lag 5d"},
 		{clusterPath("done"), "v1.33.22 ami-2 starts in 3 days"},
 		{clusterPath("done"), "!not planned"},
 		{"/clusters?sort=lag", "20d"},
@@ -53,10 +53,10 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 		{"/clusters?patch=overdue", "!shop/waiting"},
 		{"/policies", "next Catalog images 9"},
 		{"/policy/fleet/next", "Catalog Published just now Canaries and waves Not started"},
-		{"/policy/fleet/prod", "canaries Succeeded 1 of 1 upgraded rest Progressing 0 of 4 upgraded, 1 failed"},
+		{"/policy/fleet/prod", "canaries Succeeded 1 of 1 upgraded rest In progress 0 of 4 upgraded, 1 failed"},
 		{"/report", "20d, overdue"},
 		{"/report?objective=soon", `objective "soon" must be`},
-		{"/", "; up to 20d"},
+		{"/", "Patch lag 20 days at most Clusters that lack a patch 7 Overdue 2"},
 		{"/", "v1.33.22 ami-2"},
 		{"/versions", "v1.33.22 ami-2"},
 		{"/versions", "v1.33.22 next Suspended 0 of"},
@@ -69,7 +69,7 @@ func TestACommitThatIsNotAppliedIsAWait(t *testing.T) {
 	s := &in.ClusterUpgrades[0].Status
 	s.Phase, s.Reason, s.Until, s.EndedAt = fleetv1.UpgradeProgressing, policy.ReasonWaitingForSync, noon.Add(2*time.Minute).Format(time.RFC3339), nil
 	b, _ := newTest(t, in, others...)
-	wantTexts(t, b, [][2]string{{"/clusters?progress=waiting", "WaitingForSync"}, {clusterPath("done"), "times out in 2 minutes"}}...)
+	wantTexts(t, b, [][2]string{{"/clusters?progress=waiting", "Waits for Flux or Argo CD to sync"}, {clusterPath("done"), "times out in 2 minutes"}}...)
 }
 
 func TestATenantIsToldOfUnreadFreezesOnlyWhereTheyAreListed(t *testing.T) {

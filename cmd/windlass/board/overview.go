@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -18,7 +17,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // overviewEntries is how many entries a list on the overview has, so that the map stays in view.
@@ -26,32 +24,36 @@ const overviewEntries = 3
 
 // overview is the first page.
 type overview struct {
-	// Headline has the broken clusters, the blocked releases and the active Freezes. Scheduled are the Freezes that have not started.
-	Headline  []string
-	Scheduled []status.Freeze
-	Expedited []string
-	Figures   figures
-	Actions   truncatedList[requiredAction]
+	Headline headline
+	Figures  figures
+	Actions  truncatedList[requiredAction]
 	// Rollouts have not ended.
 	Rollouts, Ended truncatedList[rolloutSummary]
 	Next            truncatedList[nextVersion]
-	Proposals       truncatedList[proposal]
-	Map             tileMap
-	Fields          []field
-	ByVersion       bool
+	// Freezes are active or scheduled.
+	Freezes   truncatedList[status.Freeze]
+	Expedited []string
+	Proposals truncatedList[proposal]
+	Map       tileMap
+	Fields    []field
+	ByVersion bool
 	// Unread lists why the figures may be incomplete.
 	Unread unread
 }
 
-// figures holds the totals at the top of the overview.
+// figures holds the numbers at the top of the overview.
 type figures struct {
 	totals
-	// WithDates counts the clusters whose end of life is known.
-	NearEndOfLife, PastEndOfLife, WithDates, WithoutDates int
+	// States add up to the fleet.
+	States []share
+	// NearEndOfLife includes PastEndOfLife.
+	NearEndOfLife, PastEndOfLife int
 	// Lag is the longest of any cluster.
-	Lag               lag
-	Rollouts, Actions int
+	Lag lag
 }
+
+// usualStates have a figure even if it is zero, so that a reader finds them in the same place every day.
+var usualStates = []status.State{status.StateBroken, status.StateNeedsAction, status.StateUpgrading, status.StateWaiting, status.StateUpToDate}
 
 // totals gives templates the figures of the fleet by name.
 type totals status.Totals
@@ -74,8 +76,10 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	running, ended := s.rolloutsByEnd()
 	needs := first(s.report.Required, overviewEntries)
+	counts := countStates(f.clusters)
 	page := overview{
-		Figures: figuresOf(s), Actions: truncatedList[requiredAction]{s.requiredActions(needs.List, 2), needs.More}, ByVersion: colour == "version",
+		Headline: headlineOf(&s.report, counts), Figures: figuresOf(s, counts), Freezes: first(s.report.Freezes, overviewEntries),
+		Actions: truncatedList[requiredAction]{s.requiredActions(needs.List, 2), needs.More}, ByVersion: colour == "version",
 		Rollouts: s.summaries(running, overviewEntries), Ended: s.summaries(ended, max(1, overviewEntries-len(running))),
 		Next:      first(slices.DeleteFunc(s.nextVersions(), nextVersion.isNone), overviewEntries),
 		Expedited: first(s.report.Expedited(), overviewEntries).List,
@@ -85,10 +89,8 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 			newField("color", "Color by", strings.TrimPrefix(colour, "state"), []option{{Label: "State"}, {Value: "version", Label: "Version"}}),
 		},
 	}
-	page.Headline = s.report.Headline(func(t time.Time) string { return t.UTC().Format(time.RFC3339) })
-	page.Scheduled = first(slices.DeleteFunc(slices.Clone(s.report.Freezes), func(f status.Freeze) bool { return f.Active }), overviewEntries).List
 	of := byState
-	if page.Figures.Rollouts = len(running); page.ByVersion {
+	if page.ByVersion {
 		of = f.byVersion()
 	}
 	page.Map, page.Unread = newTileMap(groups, of, nil), s.ReadErrors()
@@ -99,106 +101,37 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 	return "Overview", page, nil
 }
 
-func figuresOf(s *hubView) figures {
-	f := figures{totals: totals(s.report.Totals), Actions: len(s.report.Required)}
-	count := func(n *int, is bool) {
-		if is {
-			*n++
+func countStates(clusters []*cluster) map[status.State]int {
+	counts := map[status.State]int{}
+	for _, c := range clusters {
+		counts[c.State]++
+	}
+	return counts
+}
+
+func figuresOf(s *hubView, counts map[status.State]int) figures {
+	f := figures{totals: totals(s.report.Totals)}
+	for _, state := range status.States {
+		if counts[state] > 0 || slices.Contains(usualStates, state) {
+			f.States = append(f.States, share{stateCategory(state), counts[state], link("/clusters", nil, "state", string(state))})
 		}
 	}
 	for _, c := range s.fleet().clusters {
 		f.Lag = max(f.Lag, c.Lag())
-		count(&f.WithDates, !c.Release.EndOfLife.IsZero())
-		count(&f.WithoutDates, c.Release.EndOfLife.IsZero())
-		count(&f.NearEndOfLife, c.NearEndOfLife)
-		count(&f.PastEndOfLife, c.NearEndOfLife && c.Release.EndOfLife.Before(s.report.Time.Time))
+		if c.NearEndOfLife {
+			f.NearEndOfLife++
+		}
+		if c.NearEndOfLife && c.Release.EndOfLife.Before(s.report.Time.Time) {
+			f.PastEndOfLife++
+		}
 	}
 	return f
-}
-
-// requiredAction is an entry of the list of required actions.
-type requiredAction struct {
-	What string
-	// Link leads to its rollout, if it has one.
-	Link   string
-	Causes truncatedList[problem]
-	Next   []advice.Step
-}
-
-// problem is a failure or a wait in separate fields. Cluster is empty if it is not about one.
-type problem struct {
-	Cluster, Link, Machine string
-	Why                    *report.Why
-	// LastError is empty if the message contains it.
-	LastError string
-	Next      []advice.Step
-	// Whole means that long messages are not cut.
-	Whole bool
-}
-
-func problemOf(c *cluster) problem {
-	last := text.Unrepeated(cmp.Or(c.Report.Why, &report.Why{}).Message, c.Report.LastError)
-	return problem{Cluster: c.Path, Link: c.Link(), Machine: c.Report.Machine, Why: c.Report.Why, LastError: last}
-}
-
-// requiredActions converts advice items for display, and limits the number of causes of each.
-func (s *hubView) requiredActions(needs []advice.Item, causes int) (all []requiredAction) {
-	for _, n := range needs {
-		a := requiredAction{What: n.What, Next: withoutDryRun(n.Steps)}
-		if n.Kind == "Rollout" {
-			a.Link = rolloutLink(n.Namespace, n.Name)
-		}
-		shown := first(n.Causes, causes)
-		a.Causes.More = shown.More + n.More
-		for _, cause := range shown.List {
-			p := problem{Cluster: cause.Cluster, Why: (*report.Why)(cause.Why)}
-			if c := s.fleet().byKey[clusterKey{n.Namespace, cause.Cluster}]; c != nil {
-				if p.Link = c.Link(); c.Rollout != nil && c.Rollout.Name == n.Name {
-					p.Machine = c.Report.Machine
-				}
-			}
-			a.Causes.List = append(a.Causes.List, p)
-		}
-		all = append(all, s.withFailure(a, n))
-	}
-	return all
-}
-
-// withFailure adds the fields of the one failed cluster that has halted a rollout. They replace the message of the halt, which has the same facts.
-func (s *hubView) withFailure(a requiredAction, n advice.Item) requiredAction {
-	if len(n.Causes) != 1 || n.Causes[0].Cluster != "" || n.Causes[0].Why == nil ||
-		!policy.ReasonIs(n.Causes[0].Why.Reason, policy.NamesFailure) {
-		return a
-	}
-	_, ro, err := s.rollout(n.Namespace, n.Name)
-	if err != nil {
-		return a
-	}
-	if failed := slices.DeleteFunc(s.fleet().in(ro), func(c *cluster) bool { return c.Progress != stateFailed }); len(failed) == 1 {
-		a.Causes.List = []problem{{Why: &report.Why{Reason: n.Causes[0].Why.Reason}}, problemOf(failed[0])}
-	}
-	return a
-}
-
-// withoutDryRun omits the review before an approval, which its dialog shows.
-func withoutDryRun(steps []advice.Step) []advice.Step {
-	if len(steps) > 1 && steps[0].Verb == "approve" {
-		steps = slices.Clone(steps[1:])
-		steps[0].When = "Review the wave. " + steps[0].When
-	}
-	return steps
 }
 
 // listPage is the page of all required actions, policies or Rollouts.
 type listPage[T requiredAction | policyRow | *fleetv1.Rollout] struct {
 	List  []T
 	Pager pager
-}
-
-func (b *board) actionsPage(r *http.Request, s *hubView) (string, any, error) {
-	const size, causes = 12, 5
-	needs, p, err := paged(r, s.report.Required, size)
-	return "Required actions", listPage[requiredAction]{s.requiredActions(needs, causes), p}, err
 }
 
 // rolloutSummary is a rollout in a list.
@@ -247,7 +180,7 @@ func (s *hubView) summaries(rollouts []*report.Rollout, most int) truncatedList[
 
 // progressBar counts the clusters of a plan by progress.
 func progressBar(clusters []*cluster) []share {
-	return slices.DeleteFunc(sharesOf(clusters, byProgress, nil), func(s share) bool { return s.value == string(stateIneligible) })
+	return slices.DeleteFunc(sharesOf(clusters, byProgress, nil), func(s share) bool { return s.value == string(progressIneligible) })
 }
 
 func (b *board) rolloutsPage(r *http.Request, s *hubView) (string, any, error) {

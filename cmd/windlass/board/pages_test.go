@@ -24,19 +24,20 @@ func TestPages(t *testing.T) {
 	b := sampleBoard(t)
 	for path, want := range map[string]map[string][]string{
 		"/": {
-			".figures li": {
-				"On schedule 4 44% of 9; 2 up to date, 2 unknown", "Behind 5 0 overdue, 3 delayed", "Near end of life 1 within 90 days, 1 unknown", "Upgrading 1 1 active rollout",
-				"Action required 3 see the next steps",
-			},
+			".headline p":     {"3 actions are required", "1 of 9 clusters is up to date."},
+			".states li":      {"Broken 0", "Needs action 2", "Behind 1", "Upgrading 1", "Waiting 1", "Up to date 1", "Not managed 3"},
+			".lag li":         {"Clusters that lack a patch 5", "Near end of life 1"},
+			".action.harm h3": {"1 cluster of rollout prod-1 failed"},
+			".freezes li":     {"launch stops 9 clusters from 13:00 UTC until 15:00 UTC: product launch"},
 			".action h3":      {"management cluster mgmt-b is not ready, and its 0 clusters wait", "1 cluster of rollout prod-1 failed", "1 cluster of rollout prod-1 cannot continue"},
 			".action .button": {"Retry", "Skip", "Skip"},
 			".group h3":       {"mgmt-a 8", "mgmt-b 1"},
 			".tiles a@title": {
-				"mgmt-a/shop/done: Up to date", "mgmt-a/shop/failed: Failed", "mgmt-a/shop/held: Action required", "mgmt-a/shop/newer: Not compared",
-				"mgmt-a/shop/old: Behind, not planned", "mgmt-a/shop/running: Upgrading", "mgmt-a/shop/sick: Unhealthy", "mgmt-a/shop/waiting: Waiting",
-				"mgmt-b/shop/dark: Health unknown",
+				"mgmt-a/shop/done: Up to date", "mgmt-a/shop/failed: Needs action", "mgmt-a/shop/held: Needs action", "mgmt-a/shop/newer: Not managed",
+				"mgmt-a/shop/old: Behind", "mgmt-a/shop/running: Upgrading", "mgmt-a/shop/sick: Not managed", "mgmt-a/shop/waiting: Waiting",
+				"mgmt-b/shop/dark: Not managed",
 			},
-			".tiles .s-failed@href": {clusterPath("failed")},
+			".tiles .is-NeedsAction@href": {clusterPath("failed"), clusterPath("held")},
 		},
 		"/?group=wave":         {".group h3": {"canaries 1", "rest 4", "Ineligible 1", "In no rollout 3"}},
 		"/?group=label:region": {".group h3": {"Without this label 3", "eu 3", "us 3"}, "option[selected]": {"Label region", "State"}},
@@ -44,19 +45,19 @@ func TestPages(t *testing.T) {
 			".legend li":      {"v1.34.10 1", "v1.33.9 3", "v1.33.4 4", "v1.32.8 1"},
 			".tiles a@data-v": {"33.9", "33.4", "33.4", "34.10", "32.8", "33.4", "33.9", "33.4", "33.9"},
 		},
-		"/rollouts": {"tbody tr": {"prod-1 prod v1.33.9 Progressing 1 of 5, 1 failed 6 hours ago"}},
+		"/rollouts": {"tbody tr": {"prod-1 prod v1.33.9 In progress 1 of 5, 1 failed 6 hours ago"}},
 		rolloutPath: {
 			".heading .button":                           {"Freeze", "Cancel"},
 			".problem:first-of-type dt":                  {"Cluster", "Machine", "Cause", "Next step"},
-			".problem:first-of-type div:not(.step) > dd": {"mgmt-a/shop/failed", "failed-1", "MachineQuarantined: it failed 3 times Last error: disk <b>full</b>"},
+			".problem:first-of-type div:not(.step) > dd": {"mgmt-a/shop/failed", "failed-1", "A machine has failed every attempt: it failed 3 times Runbook: MachineQuarantined Last error: disk <b>full</b>"},
 			".problem code": {
 				`windlass retry prod-1 mgmt-a/shop/failed -n fleet --reason="…"`, `windlass skip prod-1 mgmt-a/shop/failed -n fleet --reason="…"`,
 				`windlass skip prod-1 mgmt-a/shop/held -n fleet --reason="…"`, "kubectl describe rollout prod-1 -n fleet", // its reason has no row
 			},
-			".pipeline h3": {"canaries Succeeded", "rest Progressing"},
+			".pipeline h3": {"canaries Succeeded", "rest In progress"},
 			".gates li": {
-				"Check budgets BeforeCluster: 1 passed", "Soak 2h done", "Approval 1 of 1 by vera@example.com", "Check budgets BeforeCluster: 1 failed, 1 passed 1 budget blocks",
-				"Check errors Soak: no result yet", "Soak 1h pending",
+				"Check budgets Before the upgrade: 1 passed", "Soak 2h done", "Approval 1 of 1 by vera@example.com", "Check budgets Before the upgrade: 1 failed, 1 passed 1 budget blocks",
+				"Check errors During the soak: no result yet", "Soak 1h pending",
 			},
 			".gates li@class": {"met", "met", "met", "failed", "open", "open"},
 			".tiles a@class":  {"s-upgraded", "s-failed", "s-upgrading", "s-waiting", "s-action-required", "s-ineligible"},
@@ -65,25 +66,25 @@ func TestPages(t *testing.T) {
 			".chart .line@d":                {"M0 100H112V80H589"},
 			".chart .forecast@d":            {"M589 80H682V60H968V40"},
 			".chart .closed@d":              {"M684 0H1000V1H684Z"},
-			".chart .frozen title":          {"frozen from Tue 1 Dec 2026 13:00:00 UTC until Tue 1 Dec 2026 15:00:00 UTC"},
+			".chart .frozen title":          {"frozen from Tue 1 Dec 2026 13:00 UTC until Tue 1 Dec 2026 15:00 UTC"},
 			".track:not(.chart) rect@class": {"done", "soak", "planned", "busy", "frozen"},
-			".failure title":                {"a cluster failed Tue 1 Dec 2026 11:00:00 UTC"},
+			".failure title":                {"a cluster failed Tue 1 Dec 2026 11:00 UTC"},
 			".timeline > p":                 {"The forecast lacks 1 cluster for which the hub has no prediction."},
 			".chip@href":                    {"/record/fleet/prod-0"},
 		},
 		clusterPath("failed"): {
 			".problem .button":                    {"Retry", "Skip"},
-			"[aria-labelledby=groups] tbody tr":   {"cp CK8sControlPlane ControlPlane 3 × v1.33.4 0 of 3"},
+			"[aria-labelledby=groups] tbody tr":   {"cp CK8sControlPlane Control plane 3 × v1.33.4 0 of 3"},
 			"[aria-labelledby=machines] tbody th": {"failed-1", "failed-2", "failed-10"},
 			"[aria-labelledby=history] tbody tr": {
-				"prod-1 v1.33.4 v1.33.9 Failed 2 hours ago 60 minutes MachineQuarantined: it failed 3 times",
+				"prod-1 v1.33.4 v1.33.9 Failed 2 hours ago 60 minutes A machine has failed every attempt: it failed 3 times",
 				"prod-0 v1.33.4 Succeeded 10 days ago 60 minutes errors: Passed " +
 					"An earlier hub has started it, and has not recorded its approvers or what the cluster ran then",
 			},
 		},
 		clusterPath("waiting"): {
 			".heading .button":                  {"Skip", "Freeze"},
-			"[aria-labelledby=checks] tbody tr": {"budgets BeforeCluster Failed 1 minute ago 1 budget blocks", "RemovedAPIs Manual Passed 2 minutes ago"},
+			"[aria-labelledby=checks] tbody tr": {"budgets Before the upgrade Failed 1 minute ago 1 budget blocks", "RemovedAPIs On request Passed 2 minutes ago"},
 			"[aria-labelledby=findings] tbody tr": {
 				"PodDisruptionBudget shop/db Blocking it allows no disruption add a replica budgets", "flowschemas Warning it is read RemovedAPIs",
 			},
@@ -96,14 +97,16 @@ func TestPages(t *testing.T) {
 		"/versions": {
 			".minors .heading": {"v1.34", "v1.33", "v1.32 Near end of life"},
 			".minors dd": {
-				"1", "Unknown", "Unknown", "7", "v1.33.9 catalog upstream", "2027-06-28 in 7 months", "1", "v1.32.11 catalog upstream", "2027-02-28 in 3 months",
+				"1", "Unknown", "Unknown", "7", "v1.33.9 catalog upstream", "Mon 28 Jun 2027 in 7 months", "1", "v1.32.11 catalog upstream", "Sun 28 Feb 2027 in 3 months",
 			},
 			".patches tbody tr":                   {"v1.34.10 1 Not compared", "v1.33.9 3 Newest", "v1.33.4 4 5 behind", "v1.32.11 0 Newest", "v1.32.8 1 3 behind"},
-			"[aria-labelledby=policies] tbody tr": {"prod v1.33 v1.33.9 Progressing None the policy has a fixed target"},
+			"[aria-labelledby=policies] tbody tr": {"prod v1.33 v1.33.9 In progress None the policy has a fixed target"},
 		},
 		"/fleet": {
-			".track:not(.axis) > span":          {"Freeze launch product launch", "days Open, closes in 60 minutes"},
-			"[aria-labelledby=groups] tbody tr": {"mgmt-a 8 3 0 1 × v1.34.10, 2 × v1.33.9, 4 × v1.33.4, 1 × v1.32.8", "mgmt-b 1 0 1 1 × v1.33.9"},
+			".track:not(.axis) > span": {"Freeze launch product launch", "days Open, closes in 60 minutes"},
+			"[aria-labelledby=groups] tbody tr": {
+				"mgmt-a 8 Needs action 2 Behind 1 Upgrading 1 Waiting 1 Up to date 1 Not managed 2 1 × v1.34.10, 2 × v1.33.9, 4 × v1.33.4, 1 × v1.32.8", "mgmt-b 1 Not managed 1 1 × v1.33.9",
+			},
 		},
 		"/fleet?by=region&search=ing": {
 			"[aria-labelledby=groups] tbody th": {"Without this label", "eu", "us"}, ".clusters tbody th": {"mgmt-a/shop/running", "mgmt-a/shop/waiting"},
@@ -116,20 +119,30 @@ func TestPages(t *testing.T) {
 func TestTheTableFollowsItsURL(t *testing.T) {
 	b := sampleBoard(t)
 	for query, want := range map[string]string{
-		"":                                   "failed held sick dark running waiting old newer done",
+		"":                                   "failed held old running waiting done newer sick dark",
 		"sort=name":                          "done failed held newer old running sick waiting dark",
 		"sort=version&order=descending":      "newer done sick dark failed held running waiting old",
 		"search=+ING+us":                     "waiting",
 		"search=v1.32":                       "old",
 		"label=region%3Deu&sort=name":        "done failed running",
 		"label=!region&health=healthy":       "newer",
-		"patch=up-to-date":                   "sick done",
+		"patch=up-to-date":                   "done sick",
 		"patch=near-end-of-life":             "old",
+		"state=NeedsAction":                  "failed held",
+		"state=NotManaged":                   "newer sick dark",
+		"state=failed":                       "failed",
+		"state=action-required":              "held",
+		"state=unhealthy":                    "sick",
+		"state=unknown":                      "dark",
+		"state=not-compared":                 "newer",
+		"state=behind":                       "old",
+		"state=up-to-date":                   "done",
+		"sort=health&state=NotManaged":       "sick dark newer",
 		"state=upgrading":                    "running",
 		"version=v1.33.9&sort=name":          "done sick dark",
 		"management-cluster=mgmt-b":          "dark",
 		"management-cluster=fleet/mgmt-b":    "dark",
-		"rollout=none":                       "sick dark newer",
+		"rollout=none":                       "newer sick dark",
 		"rollout=fleet/prod-1&wave=canaries": "done",
 		"rollout=fleet/prod-1&sort=progress": "failed held running waiting old done",
 		"progress=ineligible&page=7":         "old",
@@ -148,11 +161,11 @@ func TestTheTableFollowsItsURL(t *testing.T) {
 func TestLinksOfTheTableKeepItsParameters(t *testing.T) {
 	b, _ := newTest(t, large(120, 10, 8))
 	visit(t, b, "/clusters?search=shop&sort=name&page=2&token=secret").expect(t, map[string][]string{
-		".pager span":                {"51–100 of 120"},
-		".pager a@href":              {"/clusters?page=1&search=shop&sort=name", "/clusters?page=3&search=shop&sort=name"},
-		"[aria-sort] a@href":         {"/clusters?order=descending&search=shop&sort=name"},
-		"input[type=hidden]@value":   {"name"},
-		"thead th:last-child a@href": {"/clusters?search=shop&sort=state"},
+		".pager span":                  {"51–100 of 120"},
+		".pager a@href":                {"/clusters?page=1&search=shop&sort=name", "/clusters?page=3&search=shop&sort=name"},
+		"[aria-sort] a@href":           {"/clusters?order=descending&search=shop&sort=name"},
+		"input[type=hidden]@value":     {"name"},
+		"thead th:nth-child(2) a@href": {"/clusters?search=shop&sort=state"},
 	})
 }
 
@@ -162,6 +175,7 @@ func TestEachCountLinksToItsClusters(t *testing.T) {
 		page := visit(t, b, path)
 		for _, place := range []struct{ link, count string }{
 			{`.figures a[href^="/clusters"]`, `.figures a[href^="/clusters"] b`}, {".legend a", ".legend b"}, {".group h3 a", ".group h3 span"},
+			{".states a", ".states b"}, {".lag a", ".lag a b"},
 		} {
 			counts := page.texts(place.count)
 			for i, target := range page.attributes(place.link, "href") {
@@ -199,24 +213,25 @@ func TestNothingIsUpToDateWithoutEvidence(t *testing.T) {
 		"as it is": {func(*report.Input, *fleetv1.VersionCatalog) {}, "Up to date"},
 		"the hub is not running": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
 			in.Leader = &report.Leader{Lease: &coordinationv1.LeaseSpec{}}
-		}, "Health unknown"},
+		}, "Unknown"},
 		"it is being verified": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
 			in.ClusterUpgrades[0].Status.Phase = fleetv1.UpgradeVerifying
 		}, "Upgrading"},
 		"its version is blocked": {func(_ *report.Input, c *fleetv1.VersionCatalog) {
 			c.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.33.9", Blocked: true}}
-		}, "Blocked release"},
-		"a newer patch exists": {func(_ *report.Input, c *fleetv1.VersionCatalog) { c.Status.Versions[0].Version = "v1.33.10" }, "Behind, not planned"},
+		}, "Behind"},
+		"a newer patch exists": {func(_ *report.Input, c *fleetv1.VersionCatalog) { c.Status.Versions[0].Version = "v1.33.10" }, "Behind"},
 		"one machine is older": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
 			in.WorkloadClusters[0].Status.Pools = []fleetv1.OwnerStatus{{Name: "md", ByKubelet: []fleetv1.VersionCount{{Name: "v1.33.4", Count: 1}}}}
-		}, "Behind, not planned"},
+		}, "Behind"},
 		"only the target of a rollout is known": {func(_ *report.Input, c *fleetv1.VersionCatalog) { c.Status.Versions = nil }, "Up to date"},
 		"it went back to another minor version after its upgrade": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
 			in.WorkloadClusters[0].Status.ControlPlane.ByKubelet[0].Name = "v1.30.1"
-		}, "Not compared"},
+		}, "Unknown"},
 		"no release is known": {func(in *report.Input, c *fleetv1.VersionCatalog) {
+			in.Policies[0].Spec.Clusters.All = new(true)
 			in.Rollouts, in.ClusterUpgrades, c.Status.Versions = nil, nil, nil
-		}, "Not compared"},
+		}, "Unknown"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			in, others := sample()
@@ -314,7 +329,7 @@ func TestAnEndedRolloutHasTheCheckResultsOfItsRecord(t *testing.T) {
 		{Wave: "rest", Checks: []fleetv1.RecordedCheck{{Name: "errors", At: fleetv1.Soak, Result: fleetv1.CheckUnknown}}},
 	}}}
 	b, _ := newTest(t, in, []client.Object{record}...)
-	visit(t, b, rolloutPath).expect(t, map[string][]string{".gates .unsure": {"Check errors Soak: 1 unknown"}, ".button": {"Restart"}})
+	visit(t, b, rolloutPath).expect(t, map[string][]string{".gates .unsure": {"Check errors During the soak: 1 unknown"}, ".button": {"Restart"}})
 }
 
 func TestAnEndedRolloutShowsOnlySkippedClustersAsSkipped(t *testing.T) {

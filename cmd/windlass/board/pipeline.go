@@ -104,10 +104,10 @@ func stagesOf(ro *fleetv1.Rollout, reported *report.Rollout, clusters []*cluster
 		if len(s.Shares) == 0 {
 			s.Total = s.Succeeded + s.Failed + s.Active + s.Proposed + s.Pending + s.Deferred + s.Skipped
 			for _, part := range []struct {
-				state state
-				count int
-			}{{stateUpgraded, s.Succeeded}, {stateFailed, s.Failed}, {stateUpgrading, s.Active}, {stateWaiting, s.Proposed + s.Pending + s.Deferred}, {stateSkipped, s.Skipped}} {
-				s.Shares = append(s.Shares, share{category: stateCategory("", part.state), Count: part.count})
+				progress progress
+				count    int
+			}{{progressUpgraded, s.Succeeded}, {progressFailed, s.Failed}, {progressUpgrading, s.Active}, {progressWaiting, s.Proposed + s.Pending + s.Deferred}, {progressSkipped, s.Skipped}} {
+				s.Shares = append(s.Shares, share{category: progressCategory(part.progress), Count: part.count})
 			}
 		}
 		stages = append(stages, s)

@@ -49,10 +49,10 @@ func TestThePagesFollowTheRollbackOfAPool(t *testing.T) {
 		{page, rollback + " v1.33.9 " + repair + " Succeeded"},
 		{page, "Rollback by " + e.User},
 		{"/", "prod " + repair},
-		{"/clusters", "rolled back to v1.33.4 in eu-1-md"},
+		{"/clusters", "Rolled back to v1.33.4 in eu-1-md"},
 		{"/rollouts", rollback + " prod " + repair},
 		{rolloutLink(virtual.Namespace, rollback), "Target " + repair + " after " + upgrade + ", requested by " + e.User},
-		{"/clusters?rollout=" + virtual.Namespace + "/" + upgrade, "rolled back to v1.33.4 in eu-1-md"},
+		{"/clusters?rollout=" + virtual.Namespace + "/" + upgrade, "Rolled back to v1.33.4 in eu-1-md"},
 	}...)
 	if links := visit(t, b, page).attributes(".heading a", "href"); len(links) > 0 {
 		t.Errorf("the buttons are %q, want none after the rollback", links)

@@ -81,7 +81,7 @@ func hasForecast(ro *fleetv1.Rollout) bool {
 
 // problemsOf returns the clusters that have failed or require action, with their next steps.
 func (s *hubView) problemsOf(clusters []*cluster) truncatedList[problem] {
-	shown := first(slices.DeleteFunc(slices.Clone(clusters), func(c *cluster) bool { return c.Progress != stateFailed && c.Progress != stateAction }), rolloutEntries)
+	shown := first(slices.DeleteFunc(slices.Clone(clusters), func(c *cluster) bool { return c.Progress != progressFailed && c.Progress != progressAction }), rolloutEntries)
 	problems := truncatedList[problem]{More: shown.More}
 	for _, c := range shown.List {
 		p := problemOf(c)

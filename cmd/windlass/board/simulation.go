@@ -76,7 +76,7 @@ func (b *board) clock() *clock {
 	step, jump := scaleFor(length, positions).length(), scaleFor(length, jumps).length()
 	return &clock{
 		Position: int64(now.Sub(span.Start).Seconds()), End: int64((length + step - 1).Truncate(step).Seconds()), Step: int64(step.Seconds()),
-		Exact: now.Format(exactLayout), Local: now.Format("2006-01-02T15:04"), Zone: b.Zone.String(), Jump: jump, JumpLabel: text.Duration(jump),
+		Exact: b.exact(now), Local: now.Format("2006-01-02T15:04"), Zone: b.Zone.String(), Jump: jump, JumpLabel: text.Duration(jump),
 	}
 }
 

@@ -50,7 +50,7 @@ func TestTheVirtualTimeCanBeMoved(t *testing.T) {
 	}{
 		{url.Values{"position": {"900"}}, "12:15", "Upgrading", "Waiting"},
 		{url.Values{"by": {"80m"}, "position": {"900"}}, "13:35", "Up to date", "Upgrading"},
-		{url.Values{"time": {"2030-01-01T00:00"}}, "14:00", "Up to date", "Failed"},
+		{url.Values{"time": {"2030-01-01T00:00"}}, "14:00", "Up to date", "Needs action"},
 		{url.Values{"by": {"-100h"}}, "12:00", "Upgrading", "Waiting"},
 	} {
 		step.form.Set("token", b.token)

@@ -109,10 +109,10 @@ func TestAnAggregatedMapShowsASingleFailure(t *testing.T) {
 	b, _ := newTest(t, in)
 	page := visit(t, b, "/")
 	page.expect(t, map[string][]string{
-		".tiles .s-failed@title": {"mgmt-499, 1 cluster: Failed"},
-		".tiles .s-failed@href":  {"/clusters?management-cluster=mgmt-499&state=failed"},
-		".group:last-child h3":   {"380 other groups 3,800"},
-		".legend + p":            {"Each tile stands for up to 5 clusters."},
+		".tiles .is-NeedsAction@title": {"mgmt-499, 1 cluster: Needs action"},
+		".tiles .is-NeedsAction@href":  {"/clusters?management-cluster=mgmt-499&state=NeedsAction"},
+		".group:last-child h3":         {"380 other groups 3,800"},
+		".legend + p":                  {"Each tile stands for up to 5 clusters."},
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/fleet/status"
 )
 
 // Limits of a map, which keep a page legible and below 300 KB.
@@ -78,12 +79,16 @@ type group struct {
 // categorize returns the category of a cluster.
 type categorize func(*cluster) category
 
-func stateCategory(parameter string, s state) category {
-	return category{Class: "s-" + string(s), Label: s.Label(), parameter: parameter, value: string(s), rank: -s.rank()}
+func stateCategory(s status.State) category {
+	return category{Class: "is-" + string(s), Label: s.Label(), parameter: "state", value: string(s), rank: urgency(s)}
 }
 
-func byState(c *cluster) category    { return stateCategory("state", c.State) }
-func byProgress(c *cluster) category { return stateCategory("progress", c.Progress) }
+func progressCategory(p progress) category {
+	return category{Class: "s-" + string(p), Label: p.Label(), parameter: "progress", value: string(p), rank: -p.rank()}
+}
+
+func byState(c *cluster) category    { return stateCategory(c.State) }
+func byProgress(c *cluster) category { return progressCategory(c.Progress) }
 
 // sharesOf counts clusters by category.
 func sharesOf(clusters []*cluster, of categorize, q url.Values) []share {
@@ -160,11 +165,12 @@ func merge(groups []group, keep int, q url.Values) (kept []group) {
 	if len(groups) <= keep+1 {
 		return groups
 	}
-	urgency, order := make([]int, len(groups)), make([]int, len(groups))
+	worst, order := make([]int, len(groups)), make([]int, len(groups))
 	for i, g := range groups {
-		order[i], urgency[i] = i, slices.MinFunc(g.clusters, func(a, b *cluster) int { return a.State.rank() - b.State.rank() }).State.rank()
+		order[i] = i
+		worst[i] = urgency(slices.MinFunc(g.clusters, byUrgency).State)
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(urgency[a], urgency[b]) })
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(worst[a], worst[b]) })
 	for _, i := range slices.Sorted(slices.Values(order[:keep])) {
 		kept = append(kept, groups[i])
 	}
@@ -175,9 +181,9 @@ func merge(groups []group, keep int, q url.Values) (kept []group) {
 	return append(kept, others)
 }
 
-// countOf returns the number of clusters in a state.
-func countOf(shares []share, s state) int {
-	if i := slices.IndexFunc(shares, func(other share) bool { return other.value == string(s) }); i >= 0 {
+// countOf returns the number of clusters with some progress.
+func countOf(shares []share, p progress) int {
+	if i := slices.IndexFunc(shares, func(other share) bool { return other.value == string(p) }); i >= 0 {
 		return shares[i].Count
 	}
 	return 0

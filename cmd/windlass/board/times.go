@@ -12,13 +12,11 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// exactLayout formats the exact time, which appears on hover and focus.
-const exactLayout = "Mon 2 Jan 2006 15:04:05 MST"
-
-// moment is an instant as a page shows it.
-type moment struct{ Machine, Exact, Relative string }
+// moment is an instant as a page shows it. Exact appears on hover and focus.
+type moment struct{ Machine, Exact, Text string }
 
 // moment returns nil for the zero time.
 func (b *board) moment(t time.Time) *moment {
@@ -27,6 +25,17 @@ func (b *board) moment(t time.Time) *moment {
 	}
 	return &moment{t.UTC().Format(time.RFC3339), b.exact(t), relative(t.Sub(b.Now()))}
 }
+
+// clockTime is moment for a time that follows a word such as "until", where its distance from now would read badly.
+func (b *board) clockTime(t time.Time) *moment {
+	m := b.moment(t)
+	if m != nil {
+		m.Text = text.When(t.In(b.Zone), b.Now())
+	}
+	return m
+}
+
+func (b *board) exact(t time.Time) string { return text.Time(t.In(b.Zone)) }
 
 // relative describes a time by its distance from now, such as "in 3 hours" or "2 days ago".
 func relative(d time.Duration) string {
@@ -80,17 +89,17 @@ func (b *board) phrases(most int, message string) (all []phrase) {
 			continue
 		}
 		at := b.moment(t)
-		if distance := t.Sub(b.Now()); distance >= time.Second && match[2] < 0 {
-			at.Relative = approximately(distance) + " from now" // it follows a word such as "until"
+		if hasPreposition := match[2] >= 0; !hasPreposition {
+			at = b.clockTime(t)
 		}
 		all, done = append(all, phrase{message[done:match[0]], at}), match[1]
 	}
 	return append(all, phrase{Text: message[done:]})
 }
 
-// clip returns text as a single line, truncated to the given length.
-func clip(text string, most int) string {
-	return fleetv1.BoundTo(most, format.Line(text))
+// clip returns a message as a single line, truncated to the given length.
+func clip(message string, most int) string {
+	return fleetv1.BoundTo(most, format.Line(message))
 }
 
 // clipSentences is clip for a message. It omits a sentence that does not fit, unless that is the first, so that no advice is cut off.

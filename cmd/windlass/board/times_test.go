@@ -26,12 +26,12 @@ func TestRelativeTimes(t *testing.T) {
 	}
 }
 
-func TestTimesInMessagesBecomeRelative(t *testing.T) {
+func TestTimesInMessagesReadAsASentence(t *testing.T) {
 	b, _ := newTest(t, report.Input{})
 	b.Zone = time.FixedZone("CET", 3600)
 	for message, want := range map[string][]phrase{
-		"soaks until 2026-12-01T15:00:00Z: wait": {{"soaks until ", &moment{"2026-12-01T15:00:00Z", "Tue 1 Dec 2026 16:00:00 CET", "3 hours from now"}}, {Text: ": wait"}},
-		"opens at 2026-12-01T15:00:00Z":          {{"opens ", &moment{"2026-12-01T15:00:00Z", "Tue 1 Dec 2026 16:00:00 CET", "in 3 hours"}}, {}},
+		"soaks until 2026-12-01T15:00:00Z: wait": {{"soaks until ", &moment{"2026-12-01T15:00:00Z", "Tue 1 Dec 2026 16:00 CET", "16:00 CET"}}, {Text: ": wait"}},
+		"opens at 2026-12-01T15:00:00Z":          {{"opens ", &moment{"2026-12-01T15:00:00Z", "Tue 1 Dec 2026 16:00 CET", "in 3 hours"}}, {}},
 		"format 2026-13-45T15:00:00Z\nis wrong":  {{Text: "format 2026-13-45T15:00:00Z is wrong"}},
 	} {
 		if diff := cmp.Diff(want, b.phrases(briefMessage, message)); diff != "" {

@@ -131,21 +131,21 @@ func (s *hubView) releaseRows(now time.Time) (all []releaseRow) {
 
 // minors returns the minor versions of the fleet, the newest first.
 func (s *hubView) minors(now time.Time) (all []minor) {
-	type key struct{ namespace, minor, catalog, newest string }
+	type key struct{ namespace, minor, catalog string }
 	groups, seen, byVersion := map[key][]patch{}, map[*observe.FleetVersion]bool{}, s.fleet().byVersion()
 	old := s.fleet().oldImages()
 	for _, c := range s.fleet().clusters {
 		if v := c.Release; !seen[v] {
-			k := key{v.Namespace, cmp.Or(version.MinorOf(v.Version), v.Version), v.Catalog, v.Newest}
+			k := key{v.Namespace, cmp.Or(version.MinorOf(v.Version), v.Version), v.Catalog}
 			seen[v], groups[k] = true, append(groups[k], patch{*v, byVersion(c).Class, link("/clusters", nil, "version", v.Version), old[v]})
 		}
 	}
 	for _, k := range slices.SortedFunc(maps.Keys(groups), func(a, b key) int {
 		return cmp.Or(newestFirst(a.minor+".0", b.minor+".0"), cmp.Compare(a.namespace, b.namespace),
-			policy.CompareBools(a.catalog == "", b.catalog == ""), cmp.Compare(a.catalog, b.catalog), cmp.Compare(a.newest, b.newest))
+			policy.CompareBools(a.catalog == "", b.catalog == ""), cmp.Compare(a.catalog, b.catalog))
 	}) {
 		patches := groups[k]
-		m := minor{Name: k.minor, Catalog: k.catalog, Newest: k.newest}
+		m := minor{Name: k.minor, Catalog: k.catalog, Newest: commonNewest(patches)}
 		for _, p := range patches {
 			m.Clusters += len(p.Clusters)
 			m.EndOfLife = policy.Earlier(m.EndOfLife, p.EndOfLife)
@@ -155,14 +155,24 @@ func (s *hubView) minors(now time.Time) (all []minor) {
 		}
 		m.Near = !m.EndOfLife.IsZero() && m.EndOfLife.Sub(now) <= endOfLifeWarning
 		m.Past = m.Near && m.EndOfLife.Before(now)
-		if k.newest != "" && !slices.ContainsFunc(patches, func(p patch) bool { return p.Version == k.newest }) {
-			patches = append(patches, patch{FleetVersion: observe.FleetVersion{Version: k.newest, Newest: k.newest}})
+		if m.Newest != "" && !slices.ContainsFunc(patches, func(p patch) bool { return p.Version == m.Newest }) {
+			patches = append(patches, patch{FleetVersion: observe.FleetVersion{Version: m.Newest, Newest: m.Newest}})
 		}
 		slices.SortFunc(patches, func(a, b patch) int { return newestFirst(a.Version, b.Version) })
 		m.Patches = first(patches, maxPatches)
 		all = append(all, m)
 	}
 	return all
+}
+
+// commonNewest returns the oldest release with which a cluster is compared. A canary that runs a suspended release has a newer one.
+func commonNewest(patches []patch) (newest string) {
+	for _, p := range patches {
+		if p.Newest != "" && (newest == "" || version.Newer(newest, p.Newest)) {
+			newest = p.Newest
+		}
+	}
+	return newest
 }
 
 func (f *fleet) oldImages() map[*observe.FleetVersion]int {

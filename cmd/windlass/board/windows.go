@@ -16,7 +16,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -31,7 +30,6 @@ const (
 
 // fleetView is the page with the fleet by management cluster or label, and the maintenance windows and freezes ahead.
 type fleetView struct {
-	// Fleet counts broken clusters as unhealthy, as the lists do.
 	totals
 	Fleet report.Fleet
 	// By is the label by which Groups are made; empty for the management cluster.
@@ -49,9 +47,10 @@ type fleetView struct {
 
 // groupRow is the clusters with the same management cluster or label.
 type groupRow struct {
-	Name, Link                   string
-	Clusters, Unhealthy, Unknown int
-	Versions                     truncatedList[share]
+	Name, Link string
+	Clusters   int
+	States     []share
+	Versions   truncatedList[share]
 }
 
 func (b *board) fleetPage(r *http.Request, s *hubView) (string, any, error) {
@@ -89,15 +88,10 @@ func (b *board) fleetPage(r *http.Request, s *hubView) (string, any, error) {
 
 func rowOf(g group, byVersion categorize) groupRow {
 	const versions = 6
-	row := groupRow{Name: g.name, Link: link("/clusters", g.query), Clusters: len(g.clusters), Versions: first(sharesOf(g.clusters, byVersion, g.query), versions)}
-	for _, c := range g.clusters {
-		if c.Health() == status.HealthUnknown {
-			row.Unknown++
-		} else if c.Health() != status.Healthy {
-			row.Unhealthy++
-		}
+	return groupRow{
+		Name: g.name, Link: link("/clusters", g.query), Clusters: len(g.clusters),
+		States: sharesOf(g.clusters, byState, g.query), Versions: first(sharesOf(g.clusters, byVersion, g.query), versions),
 	}
-	return row
 }
 
 // unread are the errors of reads without which a page is incomplete, but still useful.
@@ -216,5 +210,3 @@ func (b *board) freezeTrack(a *axis, name, reason string, s window.Span) track {
 	}
 	return track{Name: "Freeze " + name, Note: reason, Bars: a.bar("frozen", text, s)}
 }
-
-func (b *board) exact(t time.Time) string { return t.In(b.Zone).Format(exactLayout) }

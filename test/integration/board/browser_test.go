@@ -13,6 +13,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -149,6 +150,14 @@ func inspect(name, path string, screens []screen, shows ...string) {
 		Expect(os.WriteFile(filepath.Join(os.Getenv("PICTURES"), file+".png"), picture, 0o600)).To(Succeed())
 	}
 	do(desktop.apply())
+}
+
+// expectDistinctSymbols expects that the map has some number of states, and another symbol for each.
+func expectDistinctSymbols(states int) {
+	GinkgoHelper()
+	symbols := get[[]string](`[...document.querySelectorAll('.legend i')].map(i => getComputedStyle(document.querySelector('.tiles .' + i.className), '::before').content)`)
+	Expect(symbols).To(HaveLen(states))
+	Expect(slices.Compact(slices.Sorted(slices.Values(symbols)))).To(HaveLen(states))
 }
 
 // expectAccessible expects that axe finds nothing serious, that the page fits its window, and that it has loaded nothing foreign.

@@ -135,7 +135,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		Expect(f.Hub.Get(ctx, client.ObjectKey{Name: approval.AdmissionPolicy}, binding)).To(Succeed())
 		Eventually(time.Now).Should(BeTemporally(">", binding.CreationTimestamp.Add(approval.AdmissionDelay+time.Second)))
 		click(".summary a", policy)
-		Eventually(text(".pipeline > li:first-child .gates li")).Should(MatchRegexp(`^Check named AfterCluster: 1 passed \| Soak 1h ends in \d+ minutes$`))
+		Eventually(text(".pipeline > li:first-child .gates li")).Should(MatchRegexp(`^Check named After the upgrade: 1 passed \| Soak 1h ends in \d+ minutes$`))
 		rolloutPath = get[string](`location.pathname`)
 		confirm("Promote", "canary checked")
 		Eventually(text(".pipeline")).Should(ContainSubstring("Soak 1h promoted"))
@@ -157,7 +157,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 	It("shows without a reload that a rollout has halted, and the next steps", func() {
 		Eventually(text(".action")).Should(And(ContainSubstring("is Halted"), ContainSubstring("windlass retry"), ContainSubstring("disk full")))
 		Eventually(text(".action:first-of-type .button")).Should(Equal("Retry | Resume | Cancel"))
-		Eventually(text(".tiles .s-failed b")).Should(Equal("web-1"))
+		Eventually(text(".tiles :is(.is-Broken, .is-NeedsAction) b")).Should(ContainSubstring("web-1"))
 		Eventually(text(".action .problem div:not(.cause)")).Should(Equal("Cluster mgmt-eu/shop/web-1 | Machine web-1-blue-0"))
 	})
 
@@ -168,7 +168,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		inspect("6-fleet", "/fleet", allScreens, "mgmt-eu", "v1.33.9", "berlin-nights", "holidays", hostile)
 		inspect("6-act", "/act?w=resume&w="+policy+"&w=-n&w="+env.HubNamespace, allScreens, "Resume the rollout?", "windlass resume")
 		inspect("6-held", clusterPath("db"), someScreens, "Start conditions", "its owner holds upgrades: "+hostile)
-		inspect("6-canary", clusterPath("canary"), someScreens, "named AfterCluster Passed")
+		inspect("6-canary", clusterPath("canary"), someScreens, "named After the upgrade Passed")
 		inspect("6-actions", "/actions", someScreens, "is Halted")
 		inspect("6-rollouts", "/rollouts", someScreens, "Halted 1 of 4")
 		inspect("6-clusters", "/clusters", someScreens, "6 clusters", hostile)

@@ -7,7 +7,6 @@ package board_test
 
 import (
 	"path/filepath"
-	"slices"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -52,9 +51,9 @@ var _ = Describe("500 clusters that follow releases", Ordered, Label("pictures")
 	})
 
 	It("shows one release in production, and the next one in staging", func() {
-		inspect("releases-states", "/", someScreens, "On schedule", "0 overdue", "Awaiting the next release")
+		inspect("releases-overview", "/", allScreens, "12 clusters are being upgraded", "No action is required", "christmas stops 500 clusters from ")
 		inspect("releases-policy", "/policy/fleet/production", someScreens, "Not started: policy staging has not verified v1.36.10", "v1.36.9 on 203 of 476")
-		inspect("releases-overview", "/?color=version", someScreens, "202 of 476", "Waiting: Soaking", "policy staging has not verified v1.36.10")
+		inspect("releases-by-version", "/?color=version", someScreens, "202 of 476", "(ends in 16 hours)", "policy staging has not verified v1.36.10")
 		Expect(text(".legend li")()).To(Equal("v1.36.10 24 | v1.36.9 203 | v1.36.4 273"))
 		Expect(text(".summaries")()).NotTo(ContainSubstring(" ago"), "a rollout that only soaks is not overdue")
 		inspect("releases-rollout", "/rollout/fleet/production-1", someScreens, "202 of 476", "Freeze christmas")
@@ -84,7 +83,7 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 		inspect("500-by-version", "/?color=version&group=wave", someScreens, "v1.36.4 251", "europe 143")
 		inspect("500-clusters", "/clusters", someScreens, "1–50 of 500")
 		inspect("500-cluster", failedCluster, someScreens, "the store is unreachable from there")
-		inspect("500-versions", "/versions", someScreens, "Past end of life", "2027-02-28")
+		inspect("500-versions", "/versions", someScreens, "Past end of life", "Sun 28 Feb 2027")
 		inspect("500-fleet", "/fleet", someScreens, "weeknights in Europe/Berlin")
 	})
 
@@ -97,20 +96,18 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 		Eventually(text(".legend li")).Should(Equal("v1.36.9 245 | v1.36.4 251 | v1.35.8 3 | v1.34.2 1"))
 		Expect(address()).To(Equal("/?group=wave&color=version"))
 		get[bool](`history.back(); true`)
-		Eventually(text(".legend li")).Should(HavePrefix("Up to date 238"))
+		Eventually(text(".legend li")).Should(HaveSuffix("Up to date 238"))
 		Eventually(address).Should(Equal("/?group=wave"))
 	})
 
 	It("gives each state a symbol, and leads through the tiles with the keyboard", func() {
 		open("/")
-		symbols := get[[]string](`[...document.querySelectorAll('.legend i')].map(i => getComputedStyle(document.querySelector('.tiles .' + i.className), '::before').content)`)
-		Expect(symbols).To(HaveLen(6))
-		Expect(slices.Compact(slices.Sorted(slices.Values(symbols)))).To(HaveLen(6))
+		expectDistinctSymbols(5)
 		press(".tiles a", kb.End, kb.Home, kb.ArrowDown, kb.ArrowUp, kb.ArrowRight, kb.ArrowRight, kb.ArrowLeft)
 		Expect(get[string](`getComputedStyle(document.activeElement, '::after').content`)).To(Equal(`"mgmt-au-1/prod/au-1-02-shop: Up to date"`))
 		do(chromedp.KeyEvent(kb.Tab))
 		Expect(get[string](`document.activeElement.innerText`)).To(Equal("mgmt-au-2"))
-		press(".tiles .s-failed", kb.Enter)
+		press(".tiles [href$=eu-3-15-bank]", kb.Enter)
 		Eventually(address).Should(Equal(failedCluster))
 	})
 
@@ -120,18 +117,20 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 		Expect(text(".facts time")()).To(Equal("17 days ago | in 20 days"))
 		Expect(get[string](exact)).To(Equal("none"))
 		press(".facts time")
-		Expect(get[string](exact)).To(Equal(`"Tue 1 Dec 2026 00:00:00 UTC"`))
+		Expect(get[string](exact)).To(Equal(`"Tue 1 Dec 2026 00:00 UTC"`))
 		press("main")
 		at := get[[]float64](`(r => [r.x + 5, r.y + 5])(document.querySelector('.facts time').getBoundingClientRect())`)
 		do(chromedp.MouseEvent(chromedp.MouseMoved, at[0], at[1]))
-		Eventually(value(exact)).Should(Equal(`"Tue 1 Dec 2026 00:00:00 UTC"`))
+		Eventually(value(exact)).Should(Equal(`"Tue 1 Dec 2026 00:00 UTC"`))
 	})
 
 	It("searches, filters, sorts and pages the table", func() {
 		open("/")
-		click(".figures a", "On schedule")
-		Eventually(address).Should(Equal("/clusters?patch=on-schedule"))
-		press("[name=patch]", kb.ArrowUp)
+		click(".states a", "Upgrading")
+		Eventually(address).Should(Equal("/clusters?state=Upgrading"))
+		Eventually(text("h2")).Should(Equal("8 clusters"))
+		open("/")
+		click(".lag a", "Clusters that lack a patch")
 		Eventually(address).Should(Equal("/clusters?patch=behind"))
 		Eventually(text("h2")).Should(Equal("255 clusters"))
 		click(".pager a", "Next")
@@ -161,7 +160,7 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 		click("#clock button", "+24h")
 		Eventually(virtualTime).Should(Equal("2026-12-06T12:00"))
 		press("[type=range]", kb.End)
-		Eventually(text(".plain")).Should(ContainSubstring("CompletedWithFailures"))
+		Eventually(text(".plain")).Should(ContainSubstring("Partly upgraded"))
 		click("#play", "Play")
 		Eventually(virtualTime).Should(MatchRegexp("^2026-12-0[2-9]"), "it starts again, and continues")
 		click("#play", "Pause")
@@ -193,8 +192,8 @@ var _ = Describe("a simulation of 5,000 clusters", func() {
 	It("aggregates the map, whose tiles lead to their clusters", func() {
 		simulate(10)
 		inspect("5000-rollout", simulatedRollout, someScreens, "of 4,840")
-		inspect("5000-overview", "/", someScreens, "of 5,000", "Each tile stands for up to 5 clusters")
-		click(".tiles .s-failed", "")
+		inspect("5000-overview", "/", someScreens, "5,000 clusters", "Each tile stands for up to 5 clusters")
+		click(".tiles [title^='mgmt-eu-3, 1 cluster: Needs action']", "")
 		Eventually(text(".clusters tbody th")).Should(Equal("mgmt-eu-3/prod/eu-3-15-bank"))
 	})
 })
