@@ -72,7 +72,7 @@ type Why struct {
 // Required returns all problems that require action, starting with those that have the widest impact.
 func Required(s *hubstate.State, now time.Time) []Item {
 	a := advisor{s, now}
-	return a.withContacts(slices.DeleteFunc(a.problems(), a.isBriefOutage))
+	return withContacts(s, slices.DeleteFunc(a.problems(), a.isBriefOutage))
 }
 
 // problems includes brief outages, so that their effects on clusters are not listed in their place.

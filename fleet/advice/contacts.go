@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
 // Contact is a team or person that the annotation fleet.windlass.dev/contact of some Clusters names.
@@ -19,13 +20,13 @@ type Contact struct {
 }
 
 // withContacts adds to each item the contacts of the clusters that it names.
-func (a advisor) withContacts(items []Item) []Item {
+func withContacts(s *hubstate.State, items []Item) []Item {
 	if len(items) == 0 {
 		return items
 	}
 	type cluster struct{ namespace, path string }
 	contactOf := map[cluster]string{}
-	for _, wc := range a.WorkloadClusters {
+	for _, wc := range s.WorkloadClusters {
 		if wc.Status.Contact != "" {
 			contactOf[cluster{wc.Namespace, wc.Path()}] = wc.Status.Contact
 		}
@@ -33,7 +34,7 @@ func (a advisor) withContacts(items []Item) []Item {
 	for i := range items {
 		item := &items[i]
 		clustersOf := map[string][]string{}
-		for _, path := range a.namedClusters(*item) {
+		for _, path := range namedClusters(s, *item) {
 			if name, found := contactOf[cluster{item.Namespace, path}]; found {
 				clustersOf[name] = append(clustersOf[name], path)
 			}
@@ -46,14 +47,14 @@ func (a advisor) withContacts(items []Item) []Item {
 }
 
 // namedClusters returns the sorted paths of the clusters that an item is about.
-func (a advisor) namedClusters(item Item) []string {
+func namedClusters(s *hubstate.State, item Item) []string {
 	paths := item.clusters()
 	switch item.Kind {
 	case "WorkloadCluster":
 		paths = append(paths, item.Name)
 	case "Rollout":
 		// A halt may name the cluster that has failed only in its message.
-		if ro := a.Rollout(item.Namespace, item.Name); ro != nil && ro.Status.Phase == fleetv1.RolloutHalted {
+		if ro := s.Rollout(item.Namespace, item.Name); ro != nil && ro.Status.Phase == fleetv1.RolloutHalted {
 			for _, failed := range ro.Status.Failing {
 				paths = append(paths, failed.Name)
 			}

@@ -29,7 +29,7 @@ func (l *eventLog) Eventf(_, _ runtime.Object, _, reason, _, note string, args .
 }
 
 func TestEachChangeOfAFreezeIsAnnouncedOnce(t *testing.T) {
-	hour := func(n time.Duration) *metav1.Time { return new(metav1.NewTime(noon.Add(n * time.Hour))) }
+	hour := func(n int) *metav1.Time { return new(metav1.NewTime(noon.Add(time.Duration(n) * time.Hour))) }
 	const (
 		scheduled = "FreezeScheduled scheduled: no machine is upgraded from 2026-11-30T13:00:00Z until 2026-11-30T15:00:00Z: Christmas (jane). Scope: all"
 		started   = "FreezeStarted started: no machine is upgraded until 2026-11-30T15:00:00Z: Christmas (jane). Scope: all"

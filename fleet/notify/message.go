@@ -155,9 +155,11 @@ func result(s *fleetv1.RolloutStatus) string {
 	if s.Skipped > 0 {
 		summary += fmt.Sprintf(", %d skipped", s.Skipped)
 	}
+	parts := []string{summary}
 	for _, c := range s.DeferredClusters {
-		summary += "; " + c.Name + ": " + policy.Phrase(c.Reason)
+		parts = append(parts, c.Name+": "+policy.Phrase(c.Reason))
 	}
+	summary = strings.Join(parts, "; ")
 	if s.Phase == fleetv1.RolloutCancelled {
 		return "cancelled with " + summary
 	}
