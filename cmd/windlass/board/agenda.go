@@ -4,7 +4,6 @@
 package board
 
 import (
-	"cmp"
 	"net/http"
 	"slices"
 	"time"
@@ -39,8 +38,8 @@ type agenda struct {
 type agendaDay struct {
 	ID, Title, Weekday, Date string
 	slotList
-	// IsFrozen means that a Freeze covers a cluster during a part of the day.
-	IsFrozen bool
+	// Frozen counts the clusters that a Freeze covers during a part of the day.
+	Frozen int
 	// Freezes are those that start or end on the day. Today also has all that are active.
 	Freezes truncatedList[freezeNote]
 }
@@ -51,10 +50,11 @@ func (d agendaDay) IsEmpty() bool { return d.Clusters == 0 && len(d.Freezes.List
 // freezeNote is a Freeze on one day.
 type freezeNote struct {
 	*status.Freeze
-	// Covered counts its clusters among those of the agenda.
-	Covered int
+	// Count is the number of its clusters among those of the agenda, and Covered names the first.
+	Count   int
+	Covered truncatedList[slotCluster]
 	// When is its period, as the day sees it.
-	When string
+	Title, When string
 }
 
 func (b *board) agendaPage(r *http.Request, s *hubView) (string, any, error) {
@@ -127,39 +127,51 @@ func (a *agenda) addUpgrades(upgrades []*next.Upgrade, now time.Time) {
 
 // addFreezes adds the Freezes that cover some of the clusters to the days.
 func (a *agenda) addFreezes(freezes []*status.Freeze, clusters []*status.Cluster, now time.Time) {
-	covered := map[*status.Freeze]int{}
+	covered := map[*status.Freeze][]slotCluster{}
 	for _, c := range clusters {
 		for _, f := range c.Progress.Freezes {
-			covered[f]++
+			covered[f] = append(covered[f], newSlotCluster(c.Namespace, c.Name))
 		}
 	}
 	for i := range a.Days {
 		start, end := startOfDay(now, i), startOfDay(now, i+1)
+		applies := func(f *status.Freeze) bool {
+			hasEnded := !f.Until.IsZero() && !f.Until.After(start)
+			return len(covered[f]) > 0 && !hasEnded && f.From.Before(end)
+		}
+		for _, c := range clusters {
+			if slices.ContainsFunc(c.Progress.Freezes, applies) {
+				a.Days[i].Frozen++
+			}
+		}
 		var notes []freezeNote
 		for _, f := range freezes {
-			hasEnded := !f.Until.IsZero() && !f.Until.After(start)
-			if covered[f] == 0 || hasEnded || !f.From.Before(end) {
-				continue
-			}
-			a.Days[i].IsFrozen = true
 			isFirstDay := i == 0 || !f.From.Before(start)
-			isLastDay := !f.Until.IsZero() && !f.Until.After(end)
-			if isFirstDay || isLastDay {
-				notes = append(notes, freezeNote{f, covered[f], freezePeriod(f, isFirstDay, now)})
+			if note := noteOn(f, isFirstDay, end, now); note != nil && applies(f) {
+				note.Count = len(covered[f])
+				note.Covered = first(covered[f], openNames)
+				notes = append(notes, *note)
 			}
 		}
 		a.Days[i].Freezes = first(notes, rolloutEntries)
 	}
 }
 
-// freezePeriod describes when a Freeze applies. Only its first day repeats its start.
-func freezePeriod(f *status.Freeze, isFirstDay bool, now time.Time) string {
-	var from, until string
-	if isFirstDay && !f.Active {
-		from = "from " + text.When(f.From.In(now.Location()), now) + " "
-	}
+// noteOn describes a Freeze on a day with an end. It returns nil between its first and its last day.
+func noteOn(f *status.Freeze, isFirstDay bool, end, now time.Time) *freezeNote {
+	note := &freezeNote{Freeze: f, Title: "Freeze", When: "until it is thawed"}
 	if !f.Until.IsZero() {
-		until = text.When(f.Until.In(now.Location()), now)
+		note.When = "until " + text.When(f.Until.In(now.Location()), now)
 	}
-	return from + "until " + cmp.Or(until, "it is thawed")
+	switch {
+	case isFirstDay && f.Active:
+	case isFirstDay:
+		note.Title = "Freeze starts"
+		note.When = "from " + text.When(f.From.In(now.Location()), now) + " " + note.When
+	case f.Until.IsZero(), f.Until.After(end):
+		return nil
+	default:
+		note.Title = "Freeze ends"
+	}
+	return note
 }

@@ -6,7 +6,9 @@ package board
 import (
 	"cmp"
 	"path"
+	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/fleet/next"
@@ -47,6 +49,10 @@ type slot struct {
 
 // slotCluster is a link to a cluster. Title has its path and its own expected start.
 type slotCluster struct{ Name, Title, Link string }
+
+func newSlotCluster(namespace, cluster string) slotCluster {
+	return slotCluster{Name: path.Base(cluster), Title: cluster, Link: clusterLink(namespace, cluster)}
+}
 
 // slotList has the slots in the order of their starts. Clusters includes the Omitted ones, whose slots did not fit.
 type slotList struct {
@@ -94,7 +100,7 @@ func (s slotter) group(upgrades []*next.Upgrade, byWindow bool, format func(time
 			Started: u.Started, Continues: u.Continues, Proposal: u.Proposal,
 		}
 		if byWindow {
-			key.Window = u.Window
+			key.Window = s.windowOf(u)
 		}
 		if members[key] == nil {
 			order = append(order, key)
@@ -109,12 +115,26 @@ func (s slotter) group(upgrades []*next.Upgrade, byWindow bool, format func(time
 	return list
 }
 
+// windowDay matches a day in Upgrade.Window, whose form programs read.
+var windowDay = regexp.MustCompile(`\w{3} \d{4}-\d\d-\d\d`)
+
+// windowOf returns the window of an upgrade in the zone of its calendar, with its days as people read them.
+func (s slotter) windowOf(u *next.Upgrade) string {
+	return windowDay.ReplaceAllStringFunc(u.Window, func(match string) string {
+		day, err := time.Parse("Mon "+time.DateOnly, match)
+		if err != nil {
+			return match
+		}
+		return text.Day(day, s.now)
+	})
+}
+
 // slot describes upgrades that are sorted by their starts.
 func (s slotter) slot(key slotKey, upgrades []*next.Upgrade, format func(time.Time) string) slot {
 	named := first(upgrades, max(1, len(upgrades)*namesOnPage/s.upgrades))
 	var clusters []slotCluster
 	for _, u := range named.List {
-		c := slotCluster{Name: path.Base(u.Cluster), Title: u.Cluster, Link: clusterLink(u.Namespace, u.Cluster)}
+		c := newSlotCluster(u.Namespace, u.Cluster)
 		if !u.Started && !u.Expected.IsZero() {
 			c.Title += ", " + text.When(u.Expected.In(s.now.Location()), s.now)
 		}
@@ -143,7 +163,7 @@ func (s slotter) period(upgrades []*next.Upgrade, format func(time.Time) string)
 		return from + " or later"
 	}
 	if to := format(latest.Expected.In(zone)); to != from {
-		return from + " to " + to
+		return strings.TrimSuffix(from, latest.Expected.In(zone).Format(" MST")) + " to " + to
 	}
 	return from
 }

@@ -32,12 +32,12 @@ func TestTheAgendaGroupsUpgradesByDayAndWindow(t *testing.T) {
 		want []string
 	}{
 		"in UTC": {time.UTC, []string{
-			"Today, Tue 1 Dec: In progress: running", "Wed 2 Dec: 02:00 UTC to 03:00 UTC: first second", "Wed 2 Dec: 08:00 UTC: elsewhere",
+			"Today, Tue 1 Dec: In progress: running", "Wed 2 Dec: 02:00 to 03:00 UTC: first second", "Wed 2 Dec: 08:00 UTC: elsewhere",
 			"Mon 14 Dec: 23:00 UTC: last", "later: Tue 15 Dec: too-late", "undated: Not before Wed 2 Dec 12:00 UTC: held",
 		}},
 		"in the zone of its reader": {time.FixedZone("EST", -5*3600), []string{
-			"Today, Tue 1 Dec: In progress: running", "Today, Tue 1 Dec: 21:00 EST to 22:00 EST: first second", "Wed 2 Dec: 03:00 EST: elsewhere",
-			"Mon 14 Dec: 18:00 EST to 19:00 EST: last too-late", "undated: Not before Wed 2 Dec 07:00 EST: held",
+			"Today, Tue 1 Dec: In progress: running", "Today, Tue 1 Dec: 21:00 to 22:00 EST: first second", "Wed 2 Dec: 03:00 EST: elsewhere",
+			"Mon 14 Dec: 18:00 to 19:00 EST: last too-late", "undated: Not before Wed 2 Dec 07:00 EST: held",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -57,6 +57,13 @@ func TestTheAgendaGroupsUpgradesByDayAndWindow(t *testing.T) {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
+	}
+}
+
+func TestAWindowHasTheDaysThatPeopleRead(t *testing.T) {
+	got := newSlotter(noon, 1).windowOf(&next.Upgrade{Window: "Sat 2026-12-05 22:00 CET – Sun 2026-12-06 04:00 CET"})
+	if want := "Sat 5 Dec 22:00 CET – Sun 6 Dec 04:00 CET"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
@@ -83,7 +90,7 @@ func TestTheAgendaShowsAFreezeOnItsDays(t *testing.T) {
 			var got []string
 			frozenDays := 0
 			for _, d := range a.Days {
-				if d.IsFrozen {
+				if d.Frozen == 1 {
 					frozenDays++
 				}
 				for _, note := range d.Freezes.List {
@@ -101,7 +108,7 @@ func TestTheAgendaIsFilteredByLabel(t *testing.T) {
 	b := sampleBoard(t)
 	b.sharing = &Sharing{}
 	for selector, want := range map[string]map[string][]string{
-		"region=eu":   {".names a": {"running"}, ".freeze + small": {"launch"}},
+		"region=eu":   {".upgrades .names a": {"running"}, ".freezes .names a": {"done", "failed", "running"}},
 		"region=mars": {".names a": nil, "main p.card": {"No cluster matches. Clear the filter"}},
 		"region in <eu>": {
 			".notice":                 {`The parameter label is "region in <eu>"; use a label selector such as region=eu,tier!=test.`},

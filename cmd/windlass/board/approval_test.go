@@ -27,7 +27,7 @@ func unapprovedBoard(t *testing.T) *board {
 }
 
 var canaryFindings = []string{
-	"1 of 1 cluster upgraded, 1 of them healthy now", "Check budgets before the upgrade: 1 passed r2", "Soak of 2h is complete",
+	"1 of 1 cluster upgraded and healthy now", "Check budgets before the upgrade: 1 passed r2", "Soak of 2h is complete",
 	"Promote by omar: <b>looks fine</b>", "mgmt-a/shop/done: check errors failed during the soak: 3% of requests; it passed later",
 }
 

@@ -110,13 +110,13 @@ var _ = Describe("the agenda, an approval and the patch lag", Label("agenda"), f
 		f.awaitApproval("v1.33.9")
 		f.serve()
 
-		inspect("9-agenda", "/agenda", allScreens, "8 of 9 clusters are upgraded in the next two weeks", "Needed now", "1 cluster frozen", hostile)
+		inspect("9-agenda", "/agenda", allScreens, "8 of 9 clusters will be upgraded in the next two weeks", "Needed now", "1 cluster frozen", hostile)
 		click("main a", "Review wave europe")
 		Eventually(address).Should(HavePrefix("/approval/"))
 		inspect("9-approval", get[string](`location.pathname + location.search`), allScreens,
 			"Check workloads during the soak: 1 passed", "Soak of 1h is complete", "v1.33.9 on 2 clusters", "windlass approve")
 		Expect(text("[data-dialog]")()).To(BeEmpty())
-		inspect("9-lag", "/report", allScreens, "A cluster was over the objective of 14d in", "The records start on Tue 1 Sep 2026")
+		inspect("9-lag", "/report", allScreens, "A cluster was over the objective of 14d during", "The records start on Tue 1 Sep 2026")
 		inspect("9-agenda-error", "/agenda?label="+url.QueryEscape("region in eu"), someScreens, `The parameter label is "region in eu"`)
 	})
 
@@ -125,7 +125,7 @@ var _ = Describe("the agenda, an approval and the patch lag", Label("agenda"), f
 		f.awaitApproval("v1.33.9")
 		f.serve()
 
-		inspect("500-agenda", "/agenda", allScreens, "of 500 clusters are upgraded in the next two weeks")
+		inspect("500-agenda", "/agenda", allScreens, "of 500 clusters will be upgraded in the next two weeks")
 		inspect("500-agenda-eu", "/agenda?label=region%3Deu", someScreens, "of 167 clusters")
 		inspect("500-approval", "/approval/"+virtual.Namespace+"/production", allScreens, "Approval of wave europe")
 		inspect("500-lag", "/report", someScreens, "Patch lag by week")

@@ -81,7 +81,7 @@ func (e example) matchShown() types.GomegaMatcher {
 
 var (
 	generatedName = regexp.MustCompile(`\b(patches|freeze-all|expedite-staging|expedite-production|minor-1-36)-\w{5}\b`)
-	instant       = regexp.MustCompile(`((Mon|Tue|Wed|Thu|Fri|Sat|Sun) )?(\d{4}-\d\d-\d\d[ T])?\d\d:\d\d(:\d\d)?`)
+	instant       = regexp.MustCompile(`((Mon|Tue|Wed|Thu|Fri|Sat|Sun) )?(\d{4}-\d\d-\d\d[ T]|\d\d? [A-Z][a-z]{2} (\d{4} )?)?\d\d:\d\d(:\d\d)?`)
 	age           = regexp.MustCompile(`\b(\d+[hms])+\b`)
 )
 

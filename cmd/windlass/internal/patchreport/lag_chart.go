@@ -43,7 +43,9 @@ type lagColumn struct {
 	X, Middle                 percentage
 	// WorstTop and MedianTop are the upper ends of its two bars.
 	WorstTop, MedianTop percentage
-	Missed, HasUnknown  bool
+	// Missed and MedianMissed mean that they are above the objective.
+	Missed, MedianMissed bool
+	HasUnknown           bool
 }
 
 // chart returns nil for a report without a history.
@@ -73,7 +75,7 @@ func (h *lagHistory) chart(objective Seconds) *lagChart {
 		column := lagColumn{
 			Week: text.Date(w.from), Worst: worst.rounded(), Median: median.rounded(), Note: h.noteOn(w), Behind: len(w.lags),
 			X: left + (slot-c.Width)/2, Middle: left + slot/2, WorstTop: min(top(worst), visible), MedianTop: min(top(median), visible),
-			Missed: worst > objective, HasUnknown: w.unknown > 0,
+			Missed: worst > objective, MedianMissed: median > objective, HasUnknown: w.unknown > 0,
 		}
 		c.Columns = append(c.Columns, column)
 		c.HasUnknown = c.HasUnknown || column.HasUnknown
@@ -134,7 +136,7 @@ func (h *lagHistory) summary(highest, objective Seconds, missedWeeks int) string
 		summary = fmt.Sprintf("The longest recorded lag since %s was %s.", text.Date(h.weeks[0].from), highest.rounded())
 	}
 	if missedWeeks > 0 {
-		summary += fmt.Sprintf(" A cluster was over the objective of %s in %s.", objective.exact(), text.Count(missedWeeks, "week"))
+		summary += fmt.Sprintf(" A cluster was over the objective of %s during %d of these weeks.", objective.exact(), missedWeeks)
 	}
 	switch {
 	case !h.hasRecords(h.weeks[len(h.weeks)-1]):

@@ -190,7 +190,7 @@ func TestAHistoryHasTheRevertOfAnImage(t *testing.T) {
 		f.Owner(mgmt, "p2").SetVariable("", "amiID", "ami-old")
 		f.Run(time.Hour)
 		const revert = "Reverted: Cluster/p2 has amiID=ami-old"
-		f.want("report --cluster p2", "FAULTS AND STOPS since 2026-09-01: "+revert)
+		f.want("report --cluster p2", "FAULTS AND STOPS since Tue 1 Sep 2026: "+revert)
 
 		for _, v := range []string{urgentPatch, laterPatch} {
 			f.publish(v)
@@ -198,7 +198,7 @@ func TestAHistoryHasTheRevertOfAnImage(t *testing.T) {
 			f.Run(2 * time.Hour)
 		}
 		f.require(len(f.policyNamed("production").Status.Episodes) == 0, "the policy keeps what a record has")
-		f.want("report --cluster p2", "2026-09-01, for .*: "+revert, "!Reverted.*Reverted")
+		f.want("report --cluster p2", "Tue 1 Sep 2026, for .*: "+revert, "!Reverted.*Reverted")
 		f.want("report --since 30d", "FAILURES AND ROLLBACKS mgmt/shop/p2 .*"+revert)
 		f.want("report --cluster p3", "!Reverted")
 	})
