@@ -30,7 +30,7 @@ type verb struct {
 // verbs lists the available commands. The dashboard runs them rather than creating objects itself.
 var verbs = map[string]verb{
 	"approve": {
-		"Approve the wave", "The clusters below start in order, inside their maintenance windows, unless something else blocks them.",
+		"Approve the wave", "Its clusters start in order, inside their maintenance windows, unless something else blocks them.",
 		"canaries checked, no alerts",
 	},
 	"reject": {"Reject the wave", "No cluster of the wave starts until you approve it. Clusters in progress continue.", "alerts since the upgrade"},

@@ -217,10 +217,12 @@ func (b *builder) judgedInPeriod(c *cluster, rows []Row) (all []Row) {
 
 // recordedFrom returns when the oldest known rollout was planned, or zero.
 func (b *builder) recordedFrom() time.Time {
-	if len(b.rollouts) == 0 {
-		return time.Time{}
+	for _, r := range b.rollouts {
+		if r.CreatedAt != nil { // It is in part 1 of a record, which may be missing.
+			return r.plannedAt()
+		}
 	}
-	return b.rollouts[0].plannedAt()
+	return time.Time{}
 }
 
 // asOf returns a row as it was at a time.

@@ -131,12 +131,12 @@ func (h *lagHistory) noteOn(w lagWeek) string {
 }
 
 func (h *lagHistory) summary(highest, objective Seconds, missedWeeks int) string {
-	summary := "No lag is recorded since " + text.Date(h.weeks[0].from) + "."
+	summary := fmt.Sprintf("No lag is recorded in these %d weeks.", len(h.weeks))
 	if highest > 0 {
-		summary = fmt.Sprintf("The longest recorded lag since %s was %s.", text.Date(h.weeks[0].from), highest.rounded())
+		summary = fmt.Sprintf("The longest recorded lag in these %d weeks was %s.", len(h.weeks), highest.rounded())
 	}
 	if missedWeeks > 0 {
-		summary += fmt.Sprintf(" A cluster was over the objective of %s during %d of these weeks.", objective.exact(), missedWeeks)
+		summary += fmt.Sprintf(" A cluster was over the objective of %s during %d of them.", objective.exact(), missedWeeks)
 	}
 	switch {
 	case !h.hasRecords(h.weeks[len(h.weeks)-1]):

@@ -79,7 +79,7 @@ func TestTheFileAndTheDashboardDrawTheLag(t *testing.T) {
 		t.Fatal(err, printErr)
 	}
 	for _, want := range []string{
-		"was 12d. A cluster was over the objective of 7d during 2 of these weeks. The records start on Tue 2 Mar 2027.",
+		"was 12d. A cluster was over the objective of 7d during 2 of them. The records start on Tue 2 Mar 2027.",
 		`<rect class="unrecorded" width="84.62%"`, // 22 of 26 weeks
 		`Week of Mon 15 Mar 2027: longest 12d`, `<rect class="worst over"`,
 		`y="14.29%"`, // 12 of the 14 days of its axis

@@ -27,9 +27,9 @@ func (b *builder) limits() (all []string) {
 	for _, warning := range b.state.Warnings() {
 		all = append(all, "Some objects are missing: "+warning)
 	}
-	if first := b.recordedFrom(); first.IsZero() {
+	if len(b.rollouts) == 0 {
 		all = append(all, "The hub has no record of any rollout.")
-	} else if first.After(b.from) {
+	} else if first := b.recordedFrom(); first.After(b.from) {
 		all = append(all, "The hub has no records from before "+text.Date(first.UTC())+".")
 	}
 	for _, r := range b.rollouts {

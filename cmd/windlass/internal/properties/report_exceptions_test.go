@@ -152,9 +152,10 @@ func TestEditingACalendarDoesNotChangeWhoWasUpgradedOutsideIt(t *testing.T) {
 		f.Run(time.Minute)
 		setSchedule("0 */4 * * *") // It is always open, while the canary still soaks.
 		f.await(8*time.Hour, urgentPatch, "s2")
+		f.Run(10 * time.Minute) // Its upgrade ends inside the window.
 		setSchedule("0 0 1 1 *")
 		f.Run(time.Hour)
-		f.want("report --since 30d", "shop/s1 .* because of an expedited release", "!shop/s2 \\([^)]*\\): Outside a window")
+		f.want("report --since 30d", "shop/s1 .* because of an expedited release", `!shop/s2 \([^)]*\): Outside a window`)
 	})
 }
 
