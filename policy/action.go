@@ -108,7 +108,7 @@ func (a *action) continuationText() string {
 	case paused(a.rolloutSnapshot) != nil:
 		return "; nothing starts before the pause ends"
 	case a.status.phase == PhaseHalted:
-		return "; the rollout then continues automatically, unless the failures exceed maxFailures"
+		return "; the rollout then continues, unless too many clusters have failed"
 	}
 	return ""
 }

@@ -94,7 +94,7 @@ func TestDeferredClusterDoesNotCountAsSuccess(t *testing.T) {
 		}
 		s.at(time.Hour-1).wants("CatchingUp", "CatchingUp", "MemberUnreachable")
 		s.at(time.Hour).wants("CompletedWithFailures", "ClustersNotUpgraded", "")
-		if want := "3 of 4 clusters succeeded, 0 failed, 1 deferred and never upgraded"; s.last.Message != want {
+		if want := "3 of 4 upgraded; a/ns/c1 was deferred"; s.last.Message != want {
 			t.Errorf("says %q, want %q", s.last.Message, want)
 		}
 		s.at(2*time.Hour, is(1, "Wait Pending")).wants("CompletedWithFailures", "ClustersNotUpgraded", "")
@@ -146,7 +146,7 @@ func TestCompletionConsidersEveryWaveAndPreservesItsCounts(t *testing.T) {
 	}
 	s.at(3*time.Hour, is(1, "Run Failed"), func(f *policy.Fleet) { f.Clusters[1].EndedAt = noon.Add(3 * time.Hour) })
 	s.wants("Halted", "FailureBudgetExceeded", "FailureBudgetExceeded")
-	if want := "wave catch-up: 1 failed, and maxFailures is 0: a/ns/c1"; !strings.HasPrefix(s.last.Message, want) {
+	if want := "a/ns/c1 failed in wave catch-up, whose maxFailures is 0"; !strings.HasPrefix(s.last.Message, want) {
 		t.Errorf("says %q, want %q", s.last.Message, want)
 	}
 

@@ -137,7 +137,7 @@ func (status state) holdReason(scheduleWait *Waiting) Waiting {
 	if scheduleWait != nil {
 		return *scheduleWait
 	}
-	return *wait(status.reason, "the rollout is %s, so no further machine starts", status.phase)
+	return *wait(status.reason, "the rollout %s, so no further machine starts", Phrase(string(status.phase)))
 }
 
 // nextIntent returns the intent of a starting or started cluster, the start deadline for its machines, and the reason if it is

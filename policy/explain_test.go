@@ -162,7 +162,7 @@ func checkExplained(t *rapid.T, w *simulation, d policy.Decision, c policy.Clust
 		waits = append(waits, wave.Waiting)
 	}
 	if !slices.ContainsFunc(waits, func(why *policy.Waiting) bool {
-		return why != nil && (why.Reason == no || slices.Contains(full, why.Reason) || strings.Contains(why.Message, no))
+		return why != nil && (why.Reason == no || slices.Contains(full, why.Reason) || strings.Contains(why.Message, policy.Phrase(no)+" ("))
 	}) {
 		t.Fatalf("%s waits for %s, and the decision says something else: %s", c.ID, no, d)
 	}

@@ -263,7 +263,7 @@ func TestIndefiniteFreezeIsNamedIfNoWindowRemains(t *testing.T) {
 	)
 	const since = `, because Freeze "endless" (joe) applies from 2026-12-03T00:00:00Z until further notice, calendar nights`
 	for now, want := range map[string]string{
-		"2026-12-02T12:00:00Z": "closed, and it does not open again" + since,
+		"2026-12-02T12:00:00Z": "no further maintenance window opens" + since,
 		"2026-12-02T05:30:00Z": "no window within a year is long enough for a machine that takes 1h, plus 1m to start" + since,
 	} {
 		d := policy.Decide(f, utc(now))

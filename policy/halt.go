@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -27,16 +28,17 @@ func (s *rolloutSnapshot) halt(reason, format string, args ...any) *state {
 // maxErrorLength limits how many characters of an external error a halt message quotes.
 const maxErrorLength = 400
 
-// failureMessage returns the message of a failed cluster, which ends with advice, or else its truncated error.
+// failureMessage returns the fault of a failed cluster without the advice that follows it, or else its truncated error.
 func (c *Cluster) failureMessage() string {
 	if c.Message != "" {
-		return c.Message
+		fault, _ := text.FirstSentence(c.Message)
+		return fault
 	}
-	text := []rune(c.lastError())
-	if len(text) > maxErrorLength {
-		return string(text[:maxErrorLength-1]) + "…"
+	quoted := []rune(c.lastError())
+	if len(quoted) > maxErrorLength {
+		return string(quoted[:maxErrorLength-1]) + "…"
 	}
-	return string(text)
+	return string(quoted)
 }
 
 // isCanary reports whether the cluster was planned as a canary.
@@ -59,7 +61,7 @@ func canaryUnsuccessful(s *rolloutSnapshot) *state {
 			return s.halt(ReasonCanaryRemoved, "canary %s no longer exists", c.Path)
 		}
 		if c.Phase == Ineligible {
-			return s.halt(ReasonCanaryFailed, "canary %s is no longer eligible: %s", c.Path, c.failureMessage())
+			return s.halt(ReasonCanaryFailed, "canary %s is no longer eligible: %s", c.Path, cmp.Or(c.Message, c.failureMessage()))
 		}
 		return s.halt(ReasonCanaryFailed, "canary %s failed: %s", c.Path, c.failureMessage())
 	}
@@ -80,8 +82,7 @@ func overBudget(s *rolloutSnapshot) *state {
 			}
 			return c.Phase == Failed
 		})
-		return s.halt(ReasonFailureBudgetExceeded, "wave %s: %d failed, and maxFailures is %d: %s; last error: %s", w.Name,
-			w.failed, w.MaxFailures, failed, last)
+		return s.halt(ReasonFailureBudgetExceeded, "%s failed in wave %s, whose maxFailures is %d: %s", failed, w.Name, w.MaxFailures, last)
 	}
 	return nil
 }

@@ -145,7 +145,7 @@ func (s *slots) waveFull(*Cluster) *Waiting {
 	if taken < most {
 		return nil
 	}
-	why := wait(ReasonMaxConcurrency, "%d of %d slots of wave %s are taken", taken, most, w.Name)
+	why := wait(ReasonMaxConcurrency, "wave %s upgrades at most %s at once, and has %d in progress", w.Name, text.Count(most, "cluster"), taken)
 	if s.fleet.BesideActive > 0 && !w.Canary {
 		why.Message += fmt.Sprintf(", %d of them by rollouts of other versions", s.fleet.BesideActive)
 	}
@@ -175,7 +175,8 @@ func (s *slots) memberFull(c *Cluster) *Waiting {
 		return nil
 	}
 	most, active := s.fleet.Members[c.Member].MaxConcurrentClusters, s.inMember(c.Member)
-	return wait(ReasonMaxConcurrency, "%d of %d slots of management cluster %s are taken", active, most, c.Member)
+	return wait(ReasonMaxConcurrency, "management cluster %s allows at most %s at once, and has %d in progress", c.Member,
+		text.Count(most, "upgrade"), active)
 }
 
 // fullLimit returns the index of the first of Fleet.Limits that has no slot for a cluster, or else memberLimit.
@@ -206,6 +207,7 @@ func (s *slots) groupFull(c *Cluster) *Waiting {
 	case group == "":
 		where = "without label " + limit.Label
 	}
-	s.groupWaits[use] = wait(ReasonMaxConcurrency, "%d of at most %s %s in progress", use.active, text.Count(max(1, limit.Max), "cluster"), where)
+	s.groupWaits[use] = wait(ReasonMaxConcurrency, "the policy upgrades at most %s %s at once, and has %d in progress",
+		text.Count(max(1, limit.Max), "cluster"), where, use.active)
 	return s.groupWaits[use]
 }

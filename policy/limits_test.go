@@ -76,7 +76,7 @@ func TestGroupLimitsApplyAcrossRollouts(t *testing.T) {
 		t.Run(name, tc.check)
 	}
 	f := build(fleet(1, 2), sets(done, "Run Progressing"), concurrency(9), limits(site), groups("", "ulm", "ulm"))
-	want := "1 of at most 1 cluster with example.com/site=ulm in progress"
+	want := "the policy upgrades at most 1 cluster with example.com/site=ulm at once, and has 1 in progress"
 	if got := policy.Decide(f, noon).Waiting.Message; got != want {
 		t.Errorf("message %q, want %q", got, want)
 	}

@@ -124,13 +124,13 @@ func (w *Waiting) awaitsWindow() bool {
 
 func (h *schedule) missed(span window.Span, wave string, reported *Waiting) *Missed {
 	missed := &Missed{Span: span, Reason: reported.Reason}
-	why := reported.Reason
+	why := Phrase(reported.Reason)
 	switch {
 	case reported.awaitsWindow():
 		missed.Reason = ReasonHubDown
 		why = "the hub was not running"
 	case reported.Message != "":
-		why += ": " + reported.Message
+		why = reported.Message
 	}
 	missed.Message = fmt.Sprintf("no cluster of wave %s started in the window from %s to %s: %s", wave,
 		formatTime(span.Start), formatTime(span.End), why)

@@ -110,7 +110,7 @@ func TestMissedWindowReportsTheCauseAndTheNextWindow(t *testing.T) {
 	f.Waves[0].StartedAt = utc("2026-09-25T12:00:00Z")
 	d := policy.Decide(f, utc("2026-09-26T06:00:00Z"))
 	want := "no cluster of wave w2 started in the window from 2026-09-26T02:00:00Z to 2026-09-26T06:00:00Z: " +
-		"WaitingForWave: wave w1 is not complete; the next one opens at 2026-10-03T02:00:00Z (Sat 02:00 UTC), calendar sat"
+		"wave w1 must finish first; the next one opens at 2026-10-03T02:00:00Z (Sat 02:00 UTC), calendar sat"
 	if d.Missed == nil || d.Missed.Message != want {
 		t.Errorf("missed %+v, want %q", d.Missed, want)
 	}

@@ -137,10 +137,13 @@ func checkStable(t interface {
 	}
 }
 
-func TestAHaltQuotesTheAdviceOfALongFailure(t *testing.T) {
+// The required action of the halt has the advice.
+func TestAHaltQuotesTheWholeFaultWithoutItsAdvice(t *testing.T) {
 	f := build(fleet(1, 1), is(0, "Run Failed settled"))
-	f.Clusters[0].Message = "machine m has no Node, and " + strings.Repeat("a condition is long, ", 30) + "too. Correct it in the catalog"
-	if d := policy.Decide(f, noon); !strings.Contains(d.Message, f.Clusters[0].Message) {
-		t.Errorf("the halt lacks a part of the failure: %s", d.Message)
+	fault := "machine m has no Node, and " + strings.Repeat("a condition is long, ", 30) + "too"
+	f.Clusters[0].Message = fault + ". Correct it in the catalog"
+	want := "canary a/ns/c0 failed: " + fault + "; 1 other cluster was not started"
+	if diff := cmp.Diff(want, policy.Decide(f, noon).Message); diff != "" {
+		t.Errorf("message (-want +got):\n%s", diff)
 	}
 }

@@ -98,8 +98,7 @@ func (s *rolloutSnapshot) retrying() *state {
 	if len(again) == 0 {
 		return nil
 	}
-	return &state{PhaseHalted, ReasonRetrying, fmt.Sprintf("%s: retrying; the rollout then continues automatically, unless the "+
-		"failures exceed maxFailures", JoinNames(again))}
+	return &state{PhaseHalted, ReasonRetrying, fmt.Sprintf("retrying %s; the rollout then continues, unless too many clusters have failed", JoinNames(again))}
 }
 
 // retryBlockedTimeout is how long a retried cluster may be blocked before action is required.

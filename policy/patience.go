@@ -253,7 +253,7 @@ func escalate(w *Waiting, clocks []WaitClock) *Waiting {
 	soaks := ReasonIs(w.Reason, InSoak) && !RequiresAction(w.Reason)
 	switch {
 	case soaks && overdue(ReasonSoaking):
-		late.Message += fmt.Sprintf("; since its first start, it has run more than %d times as long as it should", soakAttempts)
+		late.Message += fmt.Sprintf("; the soak keeps restarting, and has taken more than %d times as long as planned", soakAttempts)
 	case overdue(w.Reason):
 		late.Message += "; this has lasted for more than " + text.Duration(Patience(w.Reason))
 	default:

@@ -61,17 +61,13 @@ func (s *rolloutSnapshot) nothingToDo() *state {
 
 func stopped(s *rolloutSnapshot) *state {
 	allWavesComplete := s.Committed && s.Stopped == "" && s.current == len(s.waves)
-	withdrawalMessage := func(why string) string {
-		return fmt.Sprintf("%s: withdrawing %s in progress, %d not started", why, text.Count(s.slots.taken, "cluster"),
-			s.notStarted)
-	}
 	switch {
 	case s.Stopped == PhaseCancelled, s.Stopped == PhaseSuperseded:
 		return &state{s.Stopped, s.StoppedReason, s.StoppedMessage}
 	case s.Cancelled && !allWavesComplete:
-		return &state{PhaseCancelled, ReasonCancelled, withdrawalMessage("cancelled")}
+		return &state{PhaseCancelled, ReasonCancelled, "the rollout was cancelled" + s.stoppedText()}
 	case s.Superseded && !allWavesComplete:
-		return &state{PhaseSuperseded, ReasonSuperseded, withdrawalMessage("a newer rollout of the policy takes over")}
+		return &state{PhaseSuperseded, ReasonSuperseded, "a newer rollout of the policy takes over" + s.stoppedText()}
 	case !s.Committed && s.PlanReason != "":
 		return &state{PhasePlanning, s.PlanReason, s.PlanMessage}
 	case !s.Committed:
@@ -80,6 +76,18 @@ func stopped(s *rolloutSnapshot) *state {
 		return s.stillHalted()
 	}
 	return nil
+}
+
+// stoppedText returns a message suffix that counts the clusters that a rollout leaves unfinished when it ends early.
+func (s *rolloutSnapshot) stoppedText() string {
+	suffix := ""
+	if s.slots.taken > 0 {
+		suffix += "; it stops " + text.Count(s.slots.taken, "upgrade") + " in progress"
+	}
+	if s.notStarted > 0 {
+		suffix += "; " + text.Count(s.notStarted, "cluster") + " had not started"
+	}
+	return suffix
 }
 
 func (s *rolloutSnapshot) stillHalted() *state {
@@ -113,37 +121,27 @@ func finished(s *rolloutSnapshot) *state {
 		sum.failedBefore += w.failedBefore
 		sum.newerThanTarget += w.newerThanTarget
 	}
-	message := fmt.Sprintf("%d of %d clusters succeeded", sum.succeeded, sum.clusters) + s.skippedText()
-	switch left := sum.clusters - sum.final(); {
+	partial := func(reason, note string) *state {
+		return &state{PhaseCompletedWithFailures, reason, s.partialResult(sum) + note}
+	}
+	switch {
 	case sum.clusters == sum.newerThanTarget:
 		return s.nothingToDo()
 	case s.artifacts.failed() != nil:
-		return &state{PhaseCompletedWithFailures, ReasonClustersNotUpgraded, message + "; " + s.artifacts.failed().failure.Message}
+		return partial(ReasonClustersNotUpgraded, "; "+s.artifacts.failed().failure.Message)
 	case s.untestedText() != "":
-		return &state{PhaseCompletedWithFailures, ReasonClustersNotUpgraded, message + s.untestedText()}
-	case left > 0:
-		return &state{
-			PhaseCompletedWithFailures, ReasonClustersNotUpgraded,
-			fmt.Sprintf("%s, %d failed, %d deferred and never upgraded", message, sum.failed, left),
-		}
+		return partial(ReasonClustersNotUpgraded, s.untestedText())
+	case sum.clusters > sum.final():
+		return partial(ReasonClustersNotUpgraded, "")
 	case sum.failedBefore > 0:
-		return &state{
-			PhaseCompletedWithFailures, ReasonFailuresWithinBudget,
-			fmt.Sprintf("%s, %d failed, and a user resumed the rollout despite %d of them", message, sum.failed,
-				sum.failedBefore),
-		}
+		return partial(ReasonFailuresWithinBudget, ", and a user resumed the rollout despite "+text.Count(sum.failedBefore, "failure"))
 	case slices.ContainsFunc(s.waves, func(w wave) bool { return w.tolerated > 0 }):
-		return &state{
-			PhaseCompletedWithFailures, ReasonFailuresWithinBudget,
-			fmt.Sprintf("%s, %d failed; clusters that had failed before do not count against maxFailures", message, sum.failed),
-		}
+		return partial(ReasonFailuresWithinBudget, "; clusters that had failed before do not count against maxFailures")
 	case sum.failed > 0:
-		return &state{
-			PhaseCompletedWithFailures, ReasonFailuresWithinBudget,
-			fmt.Sprintf("%s, %d failed, which maxFailures allows", message, sum.failed),
-		}
+		return partial(ReasonFailuresWithinBudget, ", which maxFailures allows")
 	}
-	return &state{PhaseSucceeded, ReasonSucceeded, message}
+	message := fmt.Sprintf("%d of %s succeeded", sum.succeeded, text.Count(sum.clusters, "cluster"))
+	return &state{PhaseSucceeded, ReasonSucceeded, message + s.skippedText()}
 }
 
 // skippedText returns a message suffix that lists the clusters that were skipped or are newer than the target, if any.
@@ -212,6 +210,6 @@ func (s *rolloutSnapshot) progress() state {
 	}
 	return state{
 		PhaseProgressing, ReasonProgressing,
-		fmt.Sprintf("wave %s: %d of %d clusters succeeded, %s", w.Name, w.succeeded, w.Planned, w.activeText()) + s.skippedText(),
+		fmt.Sprintf("wave %s: %d of %d done, %s", w.Name, w.succeeded, w.Planned, w.activeText()) + s.skippedText(),
 	}
 }

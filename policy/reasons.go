@@ -296,7 +296,7 @@ var (
 
 // These reasons, in addition to those above, explain the phase of a ClusterUpgrade.
 var (
-	ReasonWaiting = declare(OfUpgrade, "Waiting", "waits for its turn", ByEvent,
+	ReasonWaiting = declare(OfUpgrade, "Waiting", "has not started yet", ByEvent,
 		"it is waiting for its turn; its wave has the reason", event("its turn"), Covered)
 	ReasonStarting = declare(OfUpgrade, "Starting", "is starting its upgrade", ByEvent,
 		"the hub is writing the claim or the upgrade request", NormalProgress)

@@ -63,7 +63,7 @@ func TestExceedingTheFailureBudgetHaltsTheRollout(t *testing.T) {
 	s.wants("Progressing", "Progressing", "MaxConcurrency")
 	s.at(time.Minute, is(4, "Run Failed")).wants("Halted", "FailureBudgetExceeded", "FailureBudgetExceeded")
 	s.writes("c5=Withdraw c6=Hold")
-	if want := "wave w1: 2 failed, and maxFailures is 1: a/ns/c2, a/ns/c5"; !strings.HasPrefix(s.last.Message, want) {
+	if want := "a/ns/c2, a/ns/c5 failed in wave w1, whose maxFailures is 1"; !strings.HasPrefix(s.last.Message, want) {
 		t.Errorf("says %q, want %q", s.last.Message, want)
 	}
 	if !strings.Contains(s.last.Message, "4 other clusters were not started") {

@@ -238,7 +238,7 @@ func (s *waitSummary) waiting() *Waiting {
 	}
 	each := make([]string, 0, len(s.reasons))
 	for _, reason := range s.reasons {
-		each = append(each, fmt.Sprintf("%d %s", s.counts[reason], reason))
+		each = append(each, fmt.Sprintf("%s (%d)", Phrase(reason), s.counts[reason]))
 	}
 	why := *reported
 	why.Message += fmt.Sprintf("; %s waiting: %s", text.Count(s.total, "cluster"), strings.Join(each, ", "))

@@ -258,7 +258,10 @@ func (s *rolloutSnapshot) waveStates(phase Phase) []WaveState {
 
 // waitForWave returns the wait that later waves report until this one is complete.
 func (w *wave) waitForWave() *Waiting {
-	return wait(ReasonWaitingForWave, "wave %s is not complete", w.Name)
+	if w.Canary {
+		return wait(ReasonWaitingForWave, "the canaries must finish first")
+	}
+	return wait(ReasonWaitingForWave, "wave %s must finish first", w.Name)
 }
 
 func (s *rolloutSnapshot) waveState(i int, phase Phase) WaveState {

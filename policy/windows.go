@@ -261,7 +261,7 @@ func requiredWindow(each time.Duration) time.Duration {
 // untilOpen returns the wait for the next window that is long enough for a unit of work.
 func (h *schedule) untilOpen(next workUnit) *Waiting {
 	if !h.reopens {
-		why := wait(ReasonWindowClosed, "closed, and it does not open again%s, %s", h.endlessFreeze(), h.names())
+		why := wait(ReasonWindowClosed, "no further maintenance window opens%s, %s", h.endlessFreeze(), h.names())
 		why.NeedsPerson = true
 		return why
 	}
@@ -270,7 +270,7 @@ func (h *schedule) untilOpen(next workUnit) *Waiting {
 	if !fits {
 		return h.tooShort(h.next.Start, next)
 	}
-	why := wait(ReasonWindowClosed, "closed until %s", h.withNames(h.format(h.next.Start)))
+	why := wait(ReasonWindowClosed, "the next maintenance window opens at %s", h.withNames(h.format(h.next.Start)))
 	if at.After(h.next.Start) {
 		why.Message += fmt.Sprintf("; the first window long enough for %s opens at %s", next, h.format(at))
 	}

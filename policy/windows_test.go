@@ -218,7 +218,7 @@ func TestWindowWaitIncludesLocalTime(t *testing.T) {
 	})
 	f := build(fleet(1, 2), sets(done), calendars(eu), work(1, 5*time.Minute))
 	for now, want := range map[string]string{
-		"2026-12-01T12:00:00Z": "closed until 2026-12-05T02:00:00Z (Sat 03:00 Europe/Berlin), calendar eu-nights",
+		"2026-12-01T12:00:00Z": "the next maintenance window opens at 2026-12-05T02:00:00Z (Sat 03:00 Europe/Berlin), calendar eu-nights",
 		"2026-12-05T05:58:00Z": "the window closes at 2026-12-05T06:00:00Z (Sat 07:00 Europe/Berlin), too soon for a machine that " +
 			"takes 5m; the next one that is long enough opens at 2026-12-12T02:00:00Z (Sat 03:00 Europe/Berlin), calendar eu-nights",
 	} {
@@ -242,7 +242,7 @@ func TestWaveReportsEarliestExpiringWaitAndCountsAllReasons(t *testing.T) {
 	if diff := cmp.Diff(want, outcomeOf(d)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	words := "closed until 2026-12-02T02:00:00Z (Wed 02:00 UTC), calendar daily; 5 clusters waiting: 1 ClaimedByOther, 4 WindowClosed"
+	words := "the next maintenance window opens at 2026-12-02T02:00:00Z (Wed 02:00 UTC), calendar daily; 5 clusters waiting: another rollout is upgrading it (1), waits for its maintenance window (4)"
 	if d.Waiting.Message != words {
 		t.Errorf("message %q, want %q", d.Waiting.Message, words)
 	}
@@ -368,7 +368,7 @@ func TestWindowWaitSkipsWindowsThatAreTooShort(t *testing.T) {
 	timeCase{f, "2026-12-01T12:00:00Z", outcome{
 		Waiting: "WindowClosed until 2026-12-05T02:00:00Z", Recheck: "2026-12-02T02:00:00Z",
 	}}.check(t)
-	words := "closed until 2026-12-02T02:00:00Z (Wed 02:00 UTC), calendar hours; the first window long enough for a machine that takes " +
+	words := "the next maintenance window opens at 2026-12-02T02:00:00Z (Wed 02:00 UTC), calendar hours; the first window long enough for a machine that takes " +
 		"2h opens at 2026-12-05T02:00:00Z (Sat 02:00 UTC)"
 	if got := policy.Decide(f, noon).Waiting.Message; got != words {
 		t.Errorf("message %q, want %q", got, words)

@@ -97,11 +97,10 @@ func (c expiringCluster) isUnderWay() bool {
 }
 
 func (c expiringCluster) support() string {
-	verb := "ends"
 	if c.patchPolicy.now.After(c.end) {
-		verb = "ended"
+		return fmt.Sprintf("%s has been unsupported since %s", c.minor, text.Date(c.end))
 	}
-	return fmt.Sprintf("support for %s %s on %s", c.minor, verb, c.end.Format(time.DateOnly))
+	return fmt.Sprintf("support for %s ends on %s", c.minor, text.Date(c.end))
 }
 
 // EndOfLifeWarnings points to the minor upgrades that take some clusters off a minor version near its end of life. They require no action.

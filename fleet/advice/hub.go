@@ -100,9 +100,9 @@ func (a advisor) managementCluster(mc *fleetv1.ManagementCluster) (items []Item)
 	case ready && why.Reason == fleetv1.NotObservedReason:
 		items = s.itemsFor(why, name+" continues with the hub's permissions as last checked")
 	case ready:
-		items = s.itemsFor(why, name+" is read-only, and its "+clusters+" wait")
+		items = s.itemsFor(why, name+" is read-only, so its "+clusters+" cannot be upgraded")
 	default:
-		items = s.itemsFor(why, name+" is not ready, and its "+clusters+" wait")
+		items = s.itemsFor(why, name+" is not ready, so its "+clusters+" cannot be upgraded")
 	}
 	if len(items) > 0 && mc.Status.Command != "" {
 		items[0].Steps = []Step{{When: "Fix it:", Tool: Shell, Verb: mc.Status.Command}}

@@ -307,21 +307,23 @@ func approve(s subject) []Step {
 		args = append(args, wave)
 	}
 	exact := Step{When: "Then approve it", Verb: "approve", Args: args}
-	steps := []Step{{When: "review the wave", Verb: "approve", Args: args, Flags: []string{"--dry-run=server"}, ReadOnly: true}}
+	review := Step{When: "review the wave", Verb: "approve", Args: args, Flags: []string{"--dry-run=server"}, ReadOnly: true}
 	if approvesAllWaves(s) {
 		exact = Step{When: "approve all waves of the minor upgrade to " + s.version, Verb: "approve", Args: []string{ro.Name}, Flags: []string{"--all"}}
-		steps = nil
 	}
 	switch {
 	case waitOf(ro).Reason == policy.ReasonApprovalRejected:
 		exact.When = "Then the user who rejected it must approve it"
+		review.When = "ask the user who rejected the wave to review it"
 	case len(ro.Status.RequestedBy) > 0:
-		exact.When += " as a user other than " + policy.JoinNames(ro.Status.RequestedBy)
+		approver := " as a user other than " + policy.JoinNames(ro.Status.RequestedBy)
+		review.When += approver // The dry run refuses a requester too.
+		exact.When += approver
 	}
 	if ro.Status.Digest != "" {
 		exact.Flags = append(exact.Flags, "--digest="+policy.ShortDigest(ro.Status.Digest))
 	}
-	return append(steps, exact)
+	return append(stepsIf(!approvesAllWaves(s), review), exact)
 }
 
 // thaw ends the Freeze that the rollout names, or else one without an end that covers the cluster.

@@ -143,7 +143,7 @@ func (s subject) waitingItems(clusters []*fleetv1.ClusterUpgrade) (items []Item)
 func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUpgrade) (Item, []string) {
 	what, all, reason := "rollout "+s.label()+" waits", []Cause{{Why: why}}, why.Reason
 	if ro.Status.Phase == fleetv1.RolloutHalted {
-		what = "rollout " + s.label() + " is Halted"
+		what = "rollout " + s.label() + " is halted"
 	}
 	if stoppedByFailure(ro, reason) {
 		all = append(all, s.failureCauses(ro, why, failed)...)
@@ -190,15 +190,17 @@ func userWillLift(reason string) bool {
 	return policy.ReasonIs(reason, policy.HoldsRollout) && reason != policy.ReasonApprovalRejected
 }
 
-// failureCauses lists the failed clusters of a stop without repeating its message. With automatic recovery each is named nevertheless,
-// since the item of its repair continues the same problem.
+// failureCauses lists the failed clusters of a stop without repeating its message, which has the fault but not the advice. With automatic
+// recovery each is named even without advice, since the item of its repair continues the same problem.
 func (s subject) failureCauses(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUpgrade) []Cause {
 	all := causes(failed)
 	if describes(why, failed) {
-		if !s.ownPolicy().RecoversAutomatically() {
+		_, details := text.FirstSentence(failed[0].Status.Message)
+		details = text.Unrepeated(why.Message, details)
+		if details == "" && !s.ownPolicy().RecoversAutomatically() {
 			return nil
 		}
-		all[0].Why = &Why{Reason: all[0].Why.Reason, Since: all[0].Why.Since}
+		all[0].Why = &Why{Reason: all[0].Why.Reason, Message: details, Since: all[0].Why.Since}
 	}
 	for _, cu := range s.filter(ro, isFailed) {
 		// A cancelled rollback has no item that says why it has failed.

@@ -82,7 +82,7 @@ func (a advisor) shortPool(wc *fleetv1.WorkloadCluster, pool fleetv1.ShortPool) 
 		s = s.with(cu)
 		s.rollout = cu.Spec.Rollout.Name
 		s.policyName = s.ownRollout().Spec.Policy.Name
-		why = "rollout " + s.rollout + " holds it, and the cluster is " + string(cu.Status.Phase) + " (" + cu.Status.Reason + ")"
+		why = "rollout " + s.rollout + " holds it (" + cu.Spec.Cluster.Name + ": " + policy.Phrase(cu.Status.Reason) + ")"
 	}
 	return Item{
 		Kind: s.kind, Namespace: s.namespace, Name: s.name, Policy: s.policyName, Reason: poolHeld,

@@ -5,13 +5,13 @@ package advice
 
 import (
 	"slices"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // staleCatalog finds a catalog that policies follow and that is not maintained. Their clusters have no patch lag that would show it.
@@ -32,7 +32,7 @@ func (a advisor) staleCatalog(c *fleetv1.VersionCatalog) []Item {
 	slices.Sort(followers)
 	s := a.subjectOf(c)
 	why := action(catalogStale, "it has no source, so the clusters of "+policy.JoinNames(followers)+" get only the releases that you add", &metav1.Time{Time: since})
-	return s.itemsFor(why, "VersionCatalog "+s.label()+" has had no new release since "+since.UTC().Format(time.DateOnly))
+	return s.itemsFor(why, "VersionCatalog "+s.label()+" has had no new release since "+text.Date(since.UTC()))
 }
 
 // addRelease is for a subject that is a catalog.

@@ -53,7 +53,7 @@ func (s subject) notVerified(own, after observe.Series, target fleetv1.Target) [
 			s.rollout = last.Name
 		}
 	case last != nil && last.Status.Phase != fleetv1.RolloutSucceeded:
-		s.rollout, why = last.Name, fmt.Sprintf("rollout %s of policy %s has ended as %s", last.Name, after.Policy.Name, last.Status.Phase)
+		s.rollout, why = last.Name, fmt.Sprintf("rollout %s of policy %s %s", last.Name, after.Policy.Name, policy.Phrase(string(last.Status.Phase)))
 	case allUpgradedElsewhere(last):
 		why = fmt.Sprintf("rollout %s of policy %s found its clusters upgraded by another client, which is no evidence", last.Name, after.Policy.Name)
 	case len(target.Values) > 0 && (last != nil || !after.Needs(s.version)):

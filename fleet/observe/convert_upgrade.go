@@ -7,12 +7,14 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
@@ -72,12 +74,16 @@ func finalAtOfUpgrade(cu *fleetv1.ClusterUpgrade) time.Time {
 	return until
 }
 
-// failureSummary omits the message about a machine, whose advice a rollback makes obsolete.
+// failureSummary names the fault and its machine. It omits the advice of the message, which a rollback makes obsolete.
 func failureSummary(s *fleetv1.ClusterUpgradeStatus) string {
-	if s.CurrentMachine == "" || s.Reason == policy.ReasonCheckFailed {
-		return cmp.Or(s.Message, s.Reason)
+	if s.Phase != fleetv1.UpgradeFailed {
+		return s.Message
 	}
-	return s.Reason + " at machine " + s.CurrentMachine
+	fault := cmp.Or(cluster.Fault(s.Message), policy.Phrase(s.Reason))
+	if s.Reason == policy.ReasonCheckFailed || strings.Contains(fault, s.CurrentMachine) {
+		return fault
+	}
+	return fault + " (" + s.CurrentMachine + ")"
 }
 
 func detailsOf(cu *fleetv1.ClusterUpgrade) (d release.Details) {

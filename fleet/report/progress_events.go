@@ -44,7 +44,7 @@ func ClusterEvent(before fleetv1.UpgradePhase, cu *fleetv1.ClusterUpgrade) (e Ev
 	case s.Phase == before, len(cu.Spec.Owners) == 0:
 		return e, false
 	case s.Phase == fleetv1.UpgradeFailed:
-		e = Event{Type: eventWarning, What: "ClusterFailed", Message: s.Reason + ": " + s.Message}
+		e = Event{Type: eventWarning, What: "ClusterFailed", Message: s.Message}
 	case s.Phase == fleetv1.UpgradeSucceeded:
 		e = Event{Type: eventNormal, What: "ClusterSucceeded", Message: s.Message}
 	default:

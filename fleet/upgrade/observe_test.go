@@ -469,15 +469,15 @@ func TestReach(t *testing.T) {
 			mc(""), true, up, Reach{Message: "its ManagementCluster has not been reconciled yet", Access: true},
 		},
 		"reachable, but not accepted": {
-			mc(metav1.ConditionFalse), true, up, Reach{Message: "management cluster a: R: m", Access: true},
+			mc(metav1.ConditionFalse), true, up, Reach{Message: "management cluster a is not ready: m", Access: true},
 		},
 		"no longer reachable": {
-			mc(metav1.ConditionTrue), true, down, Reach{Connecting: true, Message: "management cluster a: Unreachable: refused", Access: true},
+			mc(metav1.ConditionTrue), true, down, Reach{Connecting: true, Message: "management cluster a is not ready: refused", Access: true},
 		},
 		"this process has not connected to it yet": {
 			mc(metav1.ConditionTrue), false,
 			member.Health{State: member.Connecting},
-			Reach{Connecting: true, Message: "management cluster a: Connecting: ", Access: true},
+			Reach{Connecting: true, Message: "management cluster a is not ready: the hub is connecting to it", Access: true},
 		},
 	}
 	for name, c := range cases {

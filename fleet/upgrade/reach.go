@@ -4,6 +4,7 @@
 package upgrade
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -17,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // Reach describes the hub's access to a management cluster.
@@ -67,10 +69,10 @@ func reachOf(mc *fleetv1.ManagementCluster, engaged bool, h member.Health, repla
 	case mc.Status.ObservedGeneration != mc.Generation:
 		reach.Message = "its ManagementCluster has not been reconciled since it was changed"
 	case !member.Accepted(mc):
-		reach.Message = fmt.Sprintf("management cluster %s: %s: %s", mc.Name, ready.Reason, ready.Message)
+		reach.Message = fmt.Sprintf("management cluster %s is not ready: %s", mc.Name, cmp.Or(ready.Message, policy.Phrase(ready.Reason)))
 	case !engaged || h.State != member.Ready:
 		reach.Connecting = true
-		reach.Message = fmt.Sprintf("management cluster %s: %s: %s", mc.Name, h.State, h.Message)
+		reach.Message = fmt.Sprintf("management cluster %s is not ready: %s", mc.Name, cmp.Or(h.Message, "the hub is connecting to it"))
 	case readOnly != "":
 		reach.Ready, reach.Message = true, fmt.Sprintf("management cluster %s is read-only: %s", mc.Name, readOnly)
 	default:

@@ -10,7 +10,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -330,7 +329,7 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSna
 		err = s.execute(ctx, step, now)
 	}
 	if err != nil && !errors.Is(err, drive.ErrStale) && !errors.Is(err, drive.ErrClaimLost) {
-		return reconcile.Result{}, objects.IsDenied(err), fmt.Errorf("%s: %w", step.Action, err)
+		return reconcile.Result{}, objects.IsDenied(err), err
 	}
 	return reconcile.Result{RequeueAfter: retryDelay}, err != nil, nil
 }

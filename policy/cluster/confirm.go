@@ -37,7 +37,7 @@ func awaitTopology(s *clusterSnapshot) (Step, bool) {
 
 func awaitSecondRead(s *clusterSnapshot) (Step, bool) {
 	step := Step{
-		Phase: policy.Verifying, Reason: policy.ReasonConfirming, Message: "every machine is verified; waiting for a second read to confirm",
+		Phase: policy.Verifying, Reason: policy.ReasonConfirming, Message: "all machines are upgraded, and the hub checks them once more",
 		AllProven: true, Recheck: s.now,
 	}
 	if s.ProvenSince.IsZero() {
@@ -67,27 +67,26 @@ func (s *clusterSnapshot) confirm() Step {
 		return step
 	}
 	during := Step{Phase: policy.Verifying, Reason: policy.ReasonCleaningUp, Message: "verified; removing upgrade annotations", AllProven: true}
-	done := Step{
-		Phase: policy.Succeeded, Reason: policy.ReasonProven, Message: s.verified() + s.Replacement.Kept, AllProven: true,
-		Versions: s.planned.versions(),
-	}
+	done := Step{Phase: policy.Succeeded, Reason: policy.ReasonProven, AllProven: true, Versions: s.planned.versions()}
 	switch {
 	case Started(s.planned):
+		done.Message = "the upgrade is complete"
 	case s.Recheck:
-		done.Message += "; it was already at the target, and was planned for its checks"
+		done.Message = "it already had the release, so it was only checked"
 	case s.Replacement.Commit != nil && s.Replacement.Commit.WasAtTarget:
-		done.Message += "; it was already at the target, so nothing was committed"
+		done.Message = "it already had the release, so nothing was committed"
 	default:
 		done.Reason = policy.ReasonUpgradedElsewhere
-		done.Message += "; another client upgraded it, so it is no evidence for other clusters"
+		done.Message = "another client upgraded it, so it does not count as a test of the release"
 	}
+	done.Message += s.evidenceText() + s.Replacement.Kept
 	return s.cleanUp(during, done)
 }
 
-// verified is the message of a cluster that has succeeded.
-func (s *clusterSnapshot) verified() string {
+// evidenceText is the second sentence of a success. It is the only account of the evidence that a RolloutRecord keeps.
+func (s *clusterSnapshot) evidenceText() string {
 	if s.Evidence == "" {
-		return "every machine was verified in two reads"
+		return ""
 	}
-	return "verified in two reads; " + s.Evidence
+	return ". " + s.Evidence
 }

@@ -5,6 +5,7 @@ package cluster
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -24,6 +25,12 @@ func (s *clusterSnapshot) failure() (Step, bool) {
 		return s.notVerifiedInTime("", s.K8sd.Message), true
 	}
 	return s.rules().failure(s, timedOut && (unfinished || s.Replacement.TopologyPending))
+}
+
+// Fault returns what is wrong with a cluster from the message of its failed upgrade, without the advice and the consequences that follow.
+func Fault(message string) string {
+	fault, _ := text.FirstSentence(WithoutUnfinished(message))
+	return strings.TrimSuffix(fault, "; "+policy.PartialUpgradeWarning)
 }
 
 func (s *clusterSnapshot) notVerifiedInTime(group, why string) Step {
@@ -72,7 +79,7 @@ func (s *clusterSnapshot) recovered() Step {
 		return step
 	}
 	step.Phase, step.Reason, step.Versions, step.AllProven = policy.Succeeded, policy.ReasonUpgradedElsewhere, s.planned.versions(), true
-	step.Message = s.verified() + "; the cluster reached the target after it had failed: " + s.Message
+	step.Message = "the cluster reached the target after it had failed: " + Fault(s.Message) + s.evidenceText()
 	return step
 }
 

@@ -90,7 +90,7 @@ func TestFailedClusterSucceedsOnceVerifiedAtTheTarget(t *testing.T) {
 	w.settle(t)
 	w.now = w.now.Add(cluster.ConfirmAfter)
 	step := w.settle(t)
-	if want := "every machine was verified in two reads; the cluster reached the target after it had failed: machine cp-1 failed 3 times"; step.Message != want || step.LastError != "" || step.Versions["amd64"] != latest {
+	if want := "the cluster reached the target after it had failed: machine cp-1 failed 3 times"; step.Message != want || step.LastError != "" || step.Versions["amd64"] != latest {
 		t.Errorf("%+v", step)
 	}
 }
@@ -140,4 +140,16 @@ func TestProgressDeadlineCountsOnlyAllowedTime(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestFaultOmitsAdviceAndConsequences(t *testing.T) {
+	for message, want := range map[string]string{
+		"machine m has no Node. There was no progress for 30m (machine.timeout). Check its log": "machine m has no Node",
+		"machine m failed 3 times: no space; " + policy.PartialUpgradeWarning:                   "machine m failed 3 times: no space",
+		"not verified after 1h: no Node; not upgraded: MachineDeployment/md":                    "not verified after 1h: no Node",
+	} {
+		if got := cluster.Fault(message); got != want {
+			t.Errorf("Fault(%q) = %q, want %q", message, got, want)
+		}
+	}
 }

@@ -50,7 +50,7 @@ func (s *clusterSnapshot) deferredAt(w policy.Waiting) time.Time {
 func (s *clusterSnapshot) waitForTurn() Step {
 	defer func(started bool) { s.started = started }(s.started)
 	s.started = false // The slot was released.
-	turn := waiting(policy.ReasonWaiting, "waiting for its turn in the wave%s", s.Deferral.ignored(s.now))
+	turn := waiting(policy.ReasonWaiting, "its rollout has not started it yet%s", s.Deferral.ignored(s.now))
 	return s.wait(cmp.Or(s.startBlocker(), s.nothingToRefresh(), s.Hold, turn))
 }
 

@@ -159,7 +159,7 @@ func (replacement) failure(s *clusterSnapshot, timedOut bool) (Step, bool) {
 		b = Blocker{Cause: s.FailedRequest.Message, Advice: "Check the admission policies, webhooks and RBAC permissions in the management cluster"}
 	}
 	if b.Cause == "" {
-		b = Blocker{Cause: "Cluster API reports no cause", Advice: "Check the cluster with clusterctl describe cluster <name> -n <namespace> --kubeconfig-context=…"}
+		b = Blocker{Cause: "the upgrade is stuck, and Cluster API reports no cause", Advice: "Check the cluster with clusterctl describe cluster <name> -n <namespace> --kubeconfig-context=…"}
 	}
 	if s.getsNoInstance() {
 		b.Advice = noInstanceAdvice
@@ -175,7 +175,7 @@ func (replacement) failure(s *clusterSnapshot, timedOut bool) (Step, bool) {
 	}
 	return Step{
 		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: b.Machine,
-		Message: fmt.Sprintf("no progress for %s (%s): %s. %s", text.Duration(s.ProgressDeadline), setting, b.Cause, b.Advice),
+		Message: fmt.Sprintf("%s. There was no progress for %s (%s). %s", b.Cause, text.Duration(s.ProgressDeadline), setting, b.Advice),
 	}, true
 }
 
@@ -313,7 +313,7 @@ func (replacement) unfinishedText(s *clusterSnapshot) string {
 		}
 	}
 	if len(behind) > 0 {
-		text += notUpgradedText + policy.JoinNames(behind) + ". Cluster API may not remediate these pools until they are"
+		text += notUpgradedText + policy.JoinNames(behind) + ". Cluster API may not remediate these pools until they are upgraded"
 	}
 	return text + s.Replacement.Reminder
 }

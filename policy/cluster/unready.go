@@ -35,7 +35,7 @@ func (s *clusterSnapshot) brokenByRefresh() (Machine, bool) {
 func (s *clusterSnapshot) failUnready(m Machine) Step {
 	step := Step{
 		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: m.Name,
-		Message: fmt.Sprintf("the Node of machine %s has not been ready for %s (machine.timeout) after its refresh. If the release is the "+
+		Message: fmt.Sprintf("machine %s is NotReady after its upgrade. It has not been ready for %s (machine.timeout). If the release is the "+
 			"cause, the next one refreshes that machine again",
 			m.Name, text.Duration(s.MachineTimeout)),
 	}

@@ -209,7 +209,7 @@ func TestAContradictionInTheWorkloadClusterOutlastsAnOutageAndARestart(t *testin
 
 func TestTheResultNamesItsEvidence(t *testing.T) {
 	t.Parallel()
-	const kubelets, provider = "verified in two reads; evidence: kubelet versions", ", the control plane's status.version"
+	const kubelets, provider = "the upgrade is complete. Verified with kubelet versions", ", the control plane's status.version"
 	const onlyProvider = "; only its provider reports the control plane's version, and Nodes that Cluster API does not manage were not checked, because "
 	for name, c := range map[string]struct {
 		kind      string

@@ -62,7 +62,7 @@ func TestACorrectionByPullRequestIsOneCallUntilItsWindow(t *testing.T) {
 	f.wantMergeWanted(b)
 	f.squashAndDelete(b)
 	f.wantOneCall(log, time.Hour)
-	f.wantAdvice("^ClusterBroken; .*closed until")
+	f.wantAdvice("^ClusterBroken; .*next maintenance window opens")
 }
 
 func TestTheCallForARollbackByPullRequestHasAllStepsToRepairTheCluster(t *testing.T) {

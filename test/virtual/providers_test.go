@@ -238,14 +238,14 @@ func TestAGroupWithoutMachinesFailsWithItsCause(t *testing.T) {
 	}{
 		"a hosted control plane that ignores the version": {
 			func(f *fixture) { f.NoScaling = true }, 2 * time.Hour,
-			`no progress for 2h \(hostedTimeout\): KamajiControlPlane/eu-cp reports version "v1.33.4", expected v1.33.9`,
+			`KamajiControlPlane/eu-cp reports version "v1.33.4", expected v1.33.9.* no progress for 2h \(hostedTimeout\)`,
 		},
 		"a MachinePool whose image has the old kubelet": {
 			func(f *fixture) {
 				f.AddImage(mgmt, "old", virtual.Image{Kubelet: virtual.InitialVersion})
 				f.SetField(mgmt, "MachinePool", "eu-mp", "old", "spec", "template", "spec", "infrastructureRef", "name")
 			}, time.Hour,
-			`\[MachinePool/eu-mp\]: no progress for 1h \(machine.timeout for each of 2 nodes\): MachinePool/eu-mp has 2 nodes with kubelet "v1.33.4".*node image`,
+			`\[MachinePool/eu-mp\]: MachinePool/eu-mp has 2 nodes with kubelet "v1.33.4".* no progress for 1h \(machine.timeout for each of 2 nodes\).*node image`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -69,20 +69,20 @@ func TestAStallNamesItsCauseAndItsMachine(t *testing.T) {
 		"a hook": {
 			"good", func(f *fixture) { f.Annotate(mgmt, "Cluster", "eu", map[string]string{virtual.HookAnnotation: ""}) },
 			`^Progressing ReplacementBlocked \[\w+/eu-cp\]: a lifecycle hook blocks the upgrade: .*` + virtual.HookAnnotation,
-			`\[\w+/eu-cp\]: no progress for .*a lifecycle hook.*Complete or remove that hook`,
+			`\[\w+/eu-cp\]: a lifecycle hook.*no progress for .*Complete or remove that hook`,
 		},
 		"a PodDisruptionBudget": {
 			"good", func(f *fixture) { f.EditNode("eu-md-2", func(n *virtual.Node) { n.DisruptionBudget = "web" }) },
 			`^Progressing ReplacementBlocked \[eu-md-2\]: the drain of machine eu-md-2 .*disruption budget web`,
-			`\[eu-md-2\]: no progress for .*disruption budget web.*relax the budget`,
+			`\[eu-md-2\]: .*disruption budget web.*no progress for .*relax the budget`,
 		},
 		"a machine without a Node": {
-			"bad", func(*fixture) {}, `^Progressing Upgrading \[eu-cp-4\]`, `\[eu-cp-4\]: no progress for .*machine eu-cp-4 has no Node`,
+			"bad", func(*fixture) {}, `^Progressing Upgrading \[eu-cp-4\]`, `\[eu-cp-4\]: machine eu-cp-4 has no Node. There was no progress for `,
 		},
 		"the wrong kubelet": {
 			"old", func(f *fixture) { f.AddImage(mgmt, "old", virtual.Image{Kubelet: virtual.InitialVersion}) },
 			`^Progressing ReplacementBlocked \[eu-cp-4\]: machine eu-cp-4 was created for v1.33.9 but runs kubelet v1.33.4`,
-			`\[eu-cp-4\]: no progress for .*runs kubelet v1.33.4. Its node image has the wrong version`,
+			`\[eu-cp-4\]: .*runs kubelet v1.33.4. There was no progress for .* Its node image has the wrong version`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -99,7 +99,7 @@ var rollbackScenarios = map[string]func(*fixture){
 			actions = append(actions, r.Spec.Actions...)
 		}
 		recorded := fmt.Sprint(actions)
-		for _, want := range []string{"image=bad, and its upgrade has failed: ProgressDeadlineExceeded at machine eu1-cp", "returns it to initial", "eu1 runs initial again"} {
+		for _, want := range []string{"image=bad, and its upgrade has failed: machine eu1-cp", "returns it to initial", "eu1 runs initial again"} {
 			if !regexp.MustCompile(want).MatchString(recorded) {
 				f.t.Errorf("the records lack %q:\n%s", want, recorded)
 			}

@@ -77,7 +77,7 @@ func TestAHeldPoolThatLacksAMachineRequiresAction(t *testing.T) {
 			f.awaitStart("-cp")
 			f.freeze()
 			f.Run(30 * time.Minute)
-			f.scaleHeldPool("Holding (Frozen)", "upgrade-now", f.refillVerb())
+			f.scaleHeldPool("is frozen", "upgrade-now", f.refillVerb())
 			a := &fleetv1.RolloutAction{Spec: fleetv1.RolloutActionSpec{
 				Rollout: f.rollout().Name, Verb: fleetv1.VerbUpgradeNow, Clusters: []string{path("eu")}, Bypass: []fleetv1.Bypass{fleetv1.BypassFreeze}, By: f.User, Reason: "test",
 			}}
@@ -89,7 +89,7 @@ func TestAHeldPoolThatLacksAMachineRequiresAction(t *testing.T) {
 			f.edit(automatic)
 			f.EditNode("eu-md-1", func(n *virtual.Node) { n.DisruptionBudget = "web" })
 			f.await(3*time.Hour, "eu", "^Deferred DrainBlocked")
-			f.scaleHeldPool("Deferred (DrainBlocked)", f.refillVerb())
+			f.scaleHeldPool("a node cannot be drained", f.refillVerb())
 			f.eu().ScalePool("MachineDeployment", "eu-md2", 1)
 			if f.Run(time.Minute); len(f.shortages()) > 0 {
 				f.t.Errorf("got %+v for a complete pool", f.shortages())
@@ -102,7 +102,7 @@ func TestAHeldPoolThatLacksAMachineRequiresAction(t *testing.T) {
 				f.wantRefilled()
 				return
 			}
-			if when := f.scaleHeldPool("Holding (SyncTimedOut)", "cleanup")[0].When; !strings.Contains(when, "its commit has not been applied") {
+			if when := f.scaleHeldPool("its commit was not applied in time", "cleanup")[0].When; !strings.Contains(when, "its commit has not been applied") {
 				f.t.Errorf("no warning in %q", when)
 			}
 			f.SuspendSync(false)

@@ -224,7 +224,7 @@ var trialScenarios = map[string]func(*fixture){
 		for i, image := range []string{"b", "c"} {
 			f.setImages(image)
 			f.wantFleet(5*time.Hour, i+2, image, image+"+initial", image, image)
-			f.wantAdvice("^PoolHeld; no progress for 30m .* eu2-cp-")
+			f.wantAdvice("^PoolHeld; machine eu2-cp-.* no progress for 30m")
 		}
 	},
 	"a cluster that has failed two trials lets another one try": func(f *fixture) {

@@ -29,7 +29,7 @@ func TestPages(t *testing.T) {
 			".lag li":         {"Clusters that lack a patch 5", "Near end of life 1"},
 			".action.harm h3": {"1 cluster of rollout prod-1 failed"},
 			".freezes li":     {"launch stops 9 clusters from 13:00 UTC until 15:00 UTC: product launch"},
-			".action h3":      {"management cluster mgmt-b is not ready, and its 0 clusters wait", "1 cluster of rollout prod-1 failed", "1 cluster of rollout prod-1 cannot continue"},
+			".action h3":      {"management cluster mgmt-b is not ready, so its 0 clusters cannot be upgraded", "1 cluster of rollout prod-1 failed", "1 cluster of rollout prod-1 cannot continue"},
 			".action .button": {"Retry", "Skip", "Skip"},
 			".group h3":       {"mgmt-a 8", "mgmt-b 1"},
 			".tiles a@title": {

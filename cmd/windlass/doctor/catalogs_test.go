@@ -24,7 +24,7 @@ func TestCatalogsThatAreMissingOrNotReadyAreReported(t *testing.T) {
 	}{
 		"ready": {"upstream", metav1.ConditionTrue, []doctor.Finding{}},
 		"failing": {"upstream", metav1.ConditionFalse, []doctor.Finding{{
-			Message: "VersionCatalog upstream is not ready: SourceUnavailable: status 503; the next attempt is at 2026-12-01T09:30:00Z",
+			Message: "VersionCatalog upstream is not ready: status 503; the next attempt is at 2026-12-01T09:30:00Z",
 			Command: "kubectl edit versioncatalog upstream -n fleet",
 		}}},
 		"missing": {"other", metav1.ConditionTrue, []doctor.Finding{{

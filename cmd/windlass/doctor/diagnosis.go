@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // Diagnosis is the result of checking a hub.
@@ -118,7 +119,7 @@ func finding(item advice.Item, hubFlags string) Finding {
 		if item.Kind == "ManagementCluster" {
 			item.What = "management cluster " + item.Name
 		}
-		parts := []string{item.What, item.Causes[0].Cluster, why.Reason, why.Message}
+		parts := []string{item.What, item.Causes[0].Cluster, cmp.Or(why.Message, policy.Phrase(why.Reason))}
 		f.Message = strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ": ")
 	}
 	if len(item.Steps) > 0 {

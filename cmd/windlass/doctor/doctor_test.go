@@ -222,7 +222,7 @@ func TestAViewerIsWarnedThatTheHubWasNotChecked(t *testing.T) {
 }
 
 func TestRequiredActionsAreReportedWithCommands(t *testing.T) {
-	const notRunning = "the hub is not running: this report may be stale, and freezes have no effect: NoLeader: "
+	const notRunning = "the hub is not running: this report may be stale, and freezes have no effect: "
 	for name, tc := range map[string]struct {
 		change func(*fixture)
 		// want holds the prefixes of each message and its command.
@@ -297,7 +297,7 @@ func TestRequiredActionsAreReportedWithCommands(t *testing.T) {
 		},
 		"a token expires": {
 			func(w *fixture) { expiring(w.mgmtA) },
-			[][2]string{{"management cluster mgmt-a: ExpiresSoon: the hub's credential expires on 2026-12-04 09:30 UTC", "windlass register mgmt-a -n fleet --member-context=…"}},
+			[][2]string{{"management cluster mgmt-a: the hub's credential expires on 2026-12-04 09:30 UTC", "windlass register mgmt-a -n fleet --member-context=…"}},
 		},
 		"the hub may not read Secrets": {
 			func(w *fixture) {
@@ -305,13 +305,13 @@ func TestRequiredActionsAreReportedWithCommands(t *testing.T) {
 					"the hub may not read Secrets in namespace fleet; run kubectl create rolebinding windlass-hub-secrets -n fleet")
 				w.mgmtA.Status.Command = "kubectl create rolebinding windlass-hub-secrets -n fleet"
 			},
-			[][2]string{{"management cluster mgmt-a: KubeconfigInvalid: the hub may not read Secrets in namespace fleet", "kubectl create rolebinding windlass-hub-secrets -n fleet"}},
+			[][2]string{{"management cluster mgmt-a: the hub may not read Secrets in namespace fleet", "kubectl create rolebinding windlass-hub-secrets -n fleet"}},
 		},
 		"a management cluster wants a command to be run": {
 			func(w *fixture) {
 				set(&w.mgmtA.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionFalse, fleetv1.UnauthorizedReason, "no; run kubectl delete ns fleet")
 			},
-			[][2]string{{"management cluster mgmt-a: Unauthorized: no; run kubectl delete", "windlass register mgmt-a"}},
+			[][2]string{{"management cluster mgmt-a: no; run kubectl delete", "windlass register mgmt-a"}},
 		},
 		"a permission is missing and writes are not confined": {
 			func(w *fixture) {
@@ -319,8 +319,8 @@ func TestRequiredActionsAreReportedWithCommands(t *testing.T) {
 				set(&w.mgmtA.Status.Conditions, fleetv1.WriteConfinedCondition, metav1.ConditionFalse, fleetv1.NotConfinedReason, "it may change all; apply that")
 			},
 			[][2]string{
-				{"management cluster mgmt-a: UpgradeNotPermitted: patch machines", "windlass register mgmt-a"},
-				{"management cluster mgmt-a: NotConfined: it may change all", "windlass register mgmt-a"},
+				{"management cluster mgmt-a: patch machines", "windlass register mgmt-a"},
+				{"management cluster mgmt-a: it may change all", "windlass register mgmt-a"},
 			},
 		},
 		"it has just been registered": {
@@ -334,11 +334,11 @@ func TestRequiredActionsAreReportedWithCommands(t *testing.T) {
 		},
 		"no component refreshes machines": {
 			func(w *fixture) { w.mgmtA.Status.Engine.ProviderPresent = false },
-			[][2]string{{"management cluster mgmt-a: ProviderAbsent", "windlass register mgmt-a -n fleet --member-context=… --refresh=K8sd"}},
+			[][2]string{{"management cluster mgmt-a: the Canonical Kubernetes providers are not running", "windlass register mgmt-a -n fleet --member-context=… --refresh=K8sd"}},
 		},
 		"no agent runs": {
 			func(w *fixture) { w.mgmtA.Spec.Engine = fleetv1.EngineAgent },
-			[][2]string{{"management cluster mgmt-a: EngineAbsent", "windlass register mgmt-a -n fleet --member-context=…"}},
+			[][2]string{{"management cluster mgmt-a: windlass-engine is not running", "windlass register mgmt-a -n fleet --member-context=…"}},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

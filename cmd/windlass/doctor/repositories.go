@@ -20,7 +20,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/upgrade"
-	"github.com/windlass-dev/windlass/policy"
 )
 
 // maxRefusals limits the findings for the clusters of one repository, which often have the same cause.
@@ -68,7 +67,7 @@ func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hu
 		problems, total := r.problems(in, clusters, declared[r.Namespace])
 		switch {
 		case r.content.Refused != "":
-			d.ToDo = append(d.ToDo, r.finding(name+": "+policy.ReasonRepositoryRefused+": "+r.content.Refused, "its Secret or its spec", hubFlags))
+			d.ToDo = append(d.ToDo, r.finding(name+": "+r.content.Refused, "its Secret or its spec", hubFlags))
 		case r.content.Unread != "":
 			d.NotLookedAt = append(d.NotLookedAt, "the access to "+name+", and its markers: "+r.content.Unread+
 				"; the plan command can check a local clone with --checkout")

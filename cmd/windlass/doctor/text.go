@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -58,7 +59,7 @@ func (d Diagnosis) Text(w io.Writer) error {
 	title("CLUSTERS THAT NO POLICY UPGRADES", len(d.NotUpgraded))
 	for _, c := range d.NotUpgraded {
 		const shown = 3
-		say(fmt.Sprintf("%s, %s: %s (%s)", format.Plural(len(c.Clusters), "cluster"), c.Reason, c.Message, text.Abbreviate(c.Clusters, shown)), c.Command)
+		say(fmt.Sprintf("%s: %s (%s)", format.Plural(len(c.Clusters), "cluster"), cmp.Or(c.Message, policy.Phrase(c.Reason)), text.Abbreviate(c.Clusters, shown)), c.Command)
 	}
 	section("PASSED", d.Fine)
 	section("NOT CHECKED", d.NotLookedAt)

@@ -34,7 +34,7 @@ func Summary(state *workload.ClusterState, all []fleetv1.Evidence, w *Workload, 
 			used = append(used, d.text)
 		}
 	}
-	parts := []string{"evidence: " + strings.Join(used, ", ")}
+	parts := []string{"Verified with " + strings.Join(used, ", ")}
 	if has(ProviderVersion) && !has(APIServer) {
 		parts = append(parts, "only its provider reports the control plane's version, and Nodes that Cluster API does not manage were not "+
 			"checked, because "+unread)

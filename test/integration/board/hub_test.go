@@ -155,7 +155,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 	})
 
 	It("shows without a reload that a rollout has halted, and the next steps", func() {
-		Eventually(text(".action")).Should(And(ContainSubstring("is Halted"), ContainSubstring("windlass retry"), ContainSubstring("disk full")))
+		Eventually(text(".action")).Should(And(ContainSubstring("is halted"), ContainSubstring("windlass retry"), ContainSubstring("disk full")))
 		Eventually(text(".action:first-of-type .button")).Should(Equal("Retry | Resume | Cancel"))
 		Eventually(text(".tiles :is(.is-Broken, .is-NeedsAction) b")).Should(ContainSubstring("web-1"))
 		Eventually(text(".action .problem div:not(.cause)")).Should(Equal("Cluster mgmt-eu/shop/web-1 | Machine web-1-blue-0"))
@@ -169,7 +169,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		inspect("6-act", "/act?w=resume&w="+policy+"&w=-n&w="+env.HubNamespace, allScreens, "Resume the rollout?", "windlass resume")
 		inspect("6-held", clusterPath("db"), someScreens, "Start conditions", "its owner holds upgrades: "+hostile)
 		inspect("6-canary", clusterPath("canary"), someScreens, "named After the upgrade Passed")
-		inspect("6-actions", "/actions", someScreens, "is Halted")
+		inspect("6-actions", "/actions", someScreens, "is halted")
 		inspect("6-rollouts", "/rollouts", someScreens, "Halted 1 of 4")
 		inspect("6-clusters", "/clusters", someScreens, "6 clusters", hostile)
 		inspect("6-versions", "/versions", someScreens, "catalog vendor", "Near end of life")

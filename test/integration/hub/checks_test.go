@@ -159,7 +159,7 @@ func (c checkedCluster) guide(ctx context.Context) {
 	c.Eventually(ctx, func() error {
 		return world.Hub.Get(ctx, client.ObjectKey{Namespace: ro.Namespace, Name: ro.Name + "-2"}, record)
 	}).Should(Succeed())
-	c.Expect(record.Spec.Clusters[0].Message).To(HaveSuffix("evidence: kubelet versions, the API server's /version, Nodes, k8sd's Upgrades"))
+	c.Expect(record.Spec.Clusters[0].Message).To(HaveSuffix("Verified with kubelet versions, the API server's /version, Nodes, k8sd's Upgrades"))
 	c.Expect(fmt.Sprint(record.Spec.Clusters[0].Checks)).To(MatchRegexp(`^\[{change-ticket BeforeWave Passed } {etcd-backup BeforeCluster Passed Job \S+ completed} ` +
 		`{workloads AfterCluster Passed 1 workload available} {error-rate Soak Passed the value is 0.001}]$`))
 	c.Eventually(ctx, func(g Gomega) {

@@ -31,7 +31,7 @@ func TestTheCommandsNameAMisspelledCluster(t *testing.T) {
 	q.env.Run(3 * time.Hour)
 	q.windlass("status")
 	golden.Equal(t, "testdata/misspelled-name.txt", q.transcript.String())
-	q.wantText(q.windlass("doctor"), "policy k8s has a cluster name that has never matched: ClusterNotFound: spec.waves[0].names")
+	q.wantText(q.windlass("doctor"), "policy k8s has a cluster name that has never matched: spec.waves[0].names")
 
 	stored := virtual.List[*fleetv1.RolloutPolicy](q.env)[0]
 	older := stored.DeepCopy()

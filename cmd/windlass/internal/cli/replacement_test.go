@@ -106,7 +106,7 @@ func TestDoctorReportsMissingCanonicalProvidersOnlyWhereNeeded(t *testing.T) {
 			s.useKubeadm()
 		}
 		virtual.Edit(s.Env, "mgmt-eu", func(mc *fleetv1.ManagementCluster) { mc.Spec.Refresh = fleetv1.RefreshProvider })
-		if out := s.windlass("doctor"); strings.Contains(out, "ProviderAbsent") != inPlace {
+		if out := s.windlass("doctor"); strings.Contains(out, "--refresh=K8sd") != inPlace {
 			t.Errorf("with clusters for in-place upgrades: %t, doctor prints:\n%s", inPlace, out)
 		}
 	}
