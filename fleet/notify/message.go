@@ -10,6 +10,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/windlass-dev/windlass/fleet/advice"
@@ -148,25 +149,17 @@ func rolloutNote(ro *fleetv1.Rollout, reason, note string) string {
 
 // result describes how a rollout has ended.
 func result(s *fleetv1.RolloutStatus) string {
-	summary := fmt.Sprintf("%d of %s upgraded", s.Done, text.Count(int(s.Total), "cluster"))
-	if s.Failed > 0 {
-		summary += fmt.Sprintf(", %d failed", s.Failed)
+	progress := fmt.Sprintf("%d of %d upgraded", s.Done, s.Total)
+	ready := meta.FindStatusCondition(s.Conditions, fleetv1.ReadyCondition)
+	switch {
+	case s.Phase == fleetv1.RolloutCancelled:
+		return "cancelled: " + progress
+	case s.Phase == fleetv1.RolloutSuperseded:
+		return "replaced by a newer rollout: " + progress
+	case ready == nil:
+		return "finished: " + progress
 	}
-	if s.Skipped > 0 {
-		summary += fmt.Sprintf(", %d skipped", s.Skipped)
-	}
-	parts := []string{summary}
-	for _, c := range s.DeferredClusters {
-		parts = append(parts, c.Name+": "+policy.Phrase(c.Reason))
-	}
-	summary = strings.Join(parts, "; ")
-	if s.Phase == fleetv1.RolloutCancelled {
-		return "cancelled with " + summary
-	}
-	if s.Phase == fleetv1.RolloutSuperseded {
-		return "replaced by a newer rollout with " + summary
-	}
-	return "finished with " + summary
+	return "finished: " + ready.Message
 }
 
 // quotedReason matches a word where notes have a reason: "Frozen: …" or "… (Frozen)".

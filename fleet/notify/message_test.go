@@ -20,7 +20,7 @@ import (
 func TestPeopleGetPlainWords(t *testing.T) {
 	ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1"}, Status: fleetv1.RolloutStatus{
 		Phase: fleetv1.RolloutCompletedWithFailures, Total: 6, Done: 4, Failed: 1,
-		DeferredClusters: []fleetv1.DeferredCluster{{Name: "mgmt/shop/eu-3", Reason: policy.ReasonFrozen}},
+		Conditions: []metav1.Condition{{Type: fleetv1.ReadyCondition, Message: "4 of 6 upgraded; mgmt/shop/eu-3 was frozen"}},
 	}}
 	ro.Spec.Policy.Name = "k8s"
 	ro.Spec.Target.Version = "v1.35.9"
@@ -28,7 +28,7 @@ func TestPeopleGetPlainWords(t *testing.T) {
 	for name, tc := range map[string]struct{ reason, note, want string }{
 		"an end": {
 			"Ended", "CompletedWithFailures: …",
-			title + "finished with 4 of 6 clusters upgraded, 1 failed; mgmt/shop/eu-3: " + policy.Phrase(policy.ReasonFrozen),
+			title + "finished: 4 of 6 upgraded; mgmt/shop/eu-3 was frozen",
 		},
 		"a reason": {
 			"Stalled", "action required: MemberUnreachable: MachineDeployment: no answer",
