@@ -96,9 +96,9 @@ func (b *board) confirmPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	if a.Answer = text; err != nil {
 		a.Answer, a.Refused = err.Error(), true
-		return a.Title, a, nil
+	} else {
+		a.Findings, a.Details = s.findingsOfCommand(r.Context(), a.Words)
 	}
-	a.Findings, a.Details = s.findingsOfCommand(r.Context(), a.Words)
 	return a.Title, a, nil
 }
 

@@ -66,7 +66,7 @@ func (b *board) agendaPage(r *http.Request, s *hubView) (string, any, error) {
 	selector, err := labels.Parse(page.Label)
 	if err != nil {
 		page.Problem = badParameter("label", page.Label, "a label selector such as region=eu,tier!=test").Error()
-		return title, page, nil
+		return title, page, nil //nolint:nilerr // The page shows it below its form, as the report does.
 	}
 	clusters := slices.DeleteFunc(slices.Clone(s.status.Clusters), func(c *status.Cluster) bool { return !selector.Matches(labels.Set(c.Object.Labels)) })
 	page.Clusters = len(clusters)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"strings"
 	"testing"
 	"time"
 
@@ -46,11 +47,11 @@ func TestTheAgendaGroupsUpgradesByDayAndWindow(t *testing.T) {
 			var got []string
 			for _, d := range append(a.Days, agendaDay{Title: "later", slotList: a.Later}, agendaDay{Title: "undated", slotList: a.Undated}) {
 				for _, s := range d.Slots {
-					line := d.Title + ": " + s.When + ":"
+					words := []string{d.Title + ":", s.When + ":"}
 					for _, cluster := range s.Open {
-						line += " " + cluster.Name
+						words = append(words, cluster.Name)
 					}
-					got = append(got, line)
+					got = append(got, strings.Join(words, " "))
 				}
 			}
 			if diff := cmp.Diff(c.want, got); diff != "" {
