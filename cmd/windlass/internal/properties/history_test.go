@@ -305,7 +305,7 @@ func TestOneCommandSaysWhenEachClusterGotAFix(t *testing.T) {
 		f.Run(time.Hour)
 		first := f.lastRollout("production")
 		f.want("report "+first, "has not ended", "windlass report --fix v1.33.9")
-		f.want("report --fix 1.33.9", "fix of v1.33.9: 4 of 5", "shop/p3 Lacking v1.33.4 - -", "shop/p3: v1.33.9 is expected on Sat 2026-09-05")
+		f.want("report --fix 1.33.9", "fix of v1.33.9: 4 of 5", "shop/p3 Lacking v1.33.4 - -", "shop/p3: v1.33.9 is expected on Sat 5 Sep")
 
 		f.publish(laterPatch)
 		f.await(6*time.Hour, laterPatch, "p1", "p2")
