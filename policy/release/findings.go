@@ -23,7 +23,7 @@ func (s *State) findings(use finding.Use, t Target, only ...finding.Source) find
 		if len(only) > 0 && !slices.Contains(only, source) {
 			return nil
 		}
-		return (&collector{state: s, release: t}).read(source)
+		return (&collector{state: s, use: use, release: t}).read(source)
 	})
 }
 
@@ -52,6 +52,7 @@ func releaseOf(artifact string) Target {
 // collector reads the findings against one release.
 type collector struct {
 	state   *State
+	use     finding.Use
 	release Target
 	found   finding.List
 }
@@ -107,7 +108,9 @@ func (c *collector) readCatalog() {
 	blocked := s.Catalog.Block(t.Version, t.Pairs...) != ""
 	withdrawn := s.follows() && s.Catalog.withdrawal(t.Version) != "" // A version that the policy names does not depend on the source.
 	if s.rolloutOf(t) != nil {                                        // Once a release has started, it also counts that the catalog or the channel has lost it.
-		blocked = s.Block(t) != ""
+		if c.use != finding.CountAsBehind { // A cluster still lacks the fixes of a release whose channel has a blocked one by now.
+			blocked = s.Block(t) != ""
+		}
 		withdrawn = s.whyNotOffered(t).Reason == policy.ReasonVersionWithdrawn
 	}
 	if blocked {

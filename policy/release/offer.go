@@ -100,7 +100,7 @@ func (s *State) Block(t Target) string {
 	}
 	for _, v := range s.inChannel(MinorNumber(t.Version)) {
 		why := s.Catalog.Block(v.Version)
-		waitsForNext := why != "" && s.Catalog.FromStore && s.Channel(s.newRecord(t)).hasMovedTo(v.Version)
+		waitsForNext := why != "" && s.Channel(s.newRecord(t)).hasMovedTo(v.Version)
 		if why != "" && !waitsForNext {
 			return why + ", which the channel now installs"
 		}

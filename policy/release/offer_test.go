@@ -60,7 +60,7 @@ func TestARolloutPausesWhileItsCatalogDoesNotOfferIt(t *testing.T) {
 	}.run(t, rolling, hold)
 }
 
-func TestABlockInTheChannelHaltsARollout(t *testing.T) {
+func TestOnlyABlockOfItsOwnReleaseHaltsARollout(t *testing.T) {
 	moved := func() *fixture {
 		f := withSnaps()
 		f.start(v7)
@@ -71,10 +71,14 @@ func TestABlockInTheChannelHaltsARollout(t *testing.T) {
 		"nothing is blocked":         {unchanged, ""},
 		"its own version is blocked": {func(f *fixture) { f.block(v7) }, "VersionCatalog main blocks v1.33.7"},
 		"the version in the channel is blocked, so it waits for the next release": {func(f *fixture) { f.block(v8) }, ""},
-		"an earlier catalog has blocked what the new one omits": {func(f *fixture) {
+		"so it does with a catalog without a source": {func(f *fixture) {
+			f.Catalog.FromStore = false
+			f.block(v8)
+		}, ""},
+		"and if an earlier catalog has blocked what the new one omits": {func(f *fixture) {
 			f.Catalog.FromStore = false
 			f.Catalog.Inherited = []release.Exclusion{{Version: v9, Blocked: true}}
-		}, "an earlier VersionCatalog has blocked v1.33.9 (accepted: true in spec.versions of VersionCatalog main lifts that), which the channel now installs"},
+		}, ""},
 		"a rollout of revisions decides for each cluster": {func(f *fixture) {
 			f.block(v8)
 			f.start(v7, "100")
