@@ -25,7 +25,7 @@ func PossibleRollbacks(s *hubstate.State, policyName string) (warnings []string)
 			continue
 		}
 		series := s.Series(p)
-		for _, v := range firstVersions(series) {
+		for _, v := range firstVersions(series, s.Steps(p)) {
 			if clusters := withOtherImage(s, series, v); len(clusters) > 0 {
 				warnings = append(warnings, fmt.Sprintf("Policy %s is going to replace the node image of %s, which it has not installed, with the values "+
 					"of %s in VersionCatalog %s. If the hub was restored from a backup, that may be a rollback: "+
@@ -37,18 +37,36 @@ func PossibleRollbacks(s *hubstate.State, policyName string) (warnings []string)
 	return warnings
 }
 
-// firstVersions returns the versions of a policy's current or next rollouts, unless it has started a cluster with them before.
-func firstVersions(s observe.Series) []string {
+// firstVersions returns the versions of a policy's current or next rollouts, unless it has started a cluster with them before. It
+// omits a release that has failed, is suspended or blocked, or was cancelled, since that is not about to replace anything.
+func firstVersions(s observe.Series, steps []fleetv1.PolicyStep) []string {
 	all := []string{s.Policy.Spec.Target.Version}
-	for _, step := range s.Policy.Status.Steps {
-		if !lacksValues(s, step.Next) {
-			all = append(all, step.Version, step.Next)
+	for _, step := range steps {
+		if lacksValues(s, step.Next) {
+			continue
+		}
+		if ro := observe.ByName(s.Rollouts)[step.Rollout]; ro != nil && !hasLostRelease(ro) {
+			all = append(all, step.Version)
+		}
+		if !stopsRelease(step.Reason) {
+			all = append(all, step.Next)
 		}
 	}
 	slices.Sort(all)
 	return slices.DeleteFunc(slices.Compact(all), func(v string) bool {
 		return v == "" || slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.Spec.Target.Version == v && ro.Status.StartedAt != nil })
 	})
+}
+
+func hasLostRelease(ro *fleetv1.Rollout) bool {
+	isStopped := ro.Status.Waiting != nil && stopsRelease(ro.Status.Waiting.Reason)
+	return isStopped || ro.Status.Phase == fleetv1.RolloutCancelled
+}
+
+func stopsRelease(reason string) bool {
+	return slices.Contains([]string{
+		policy.ReasonReleaseFailed, policy.ReasonVersionSuspended, policy.ReasonVersionBlocked, policy.ReasonVersionWithdrawn, policy.ReasonStepCancelled,
+	}, reason)
 }
 
 func lacksValues(s observe.Series, v string) bool {

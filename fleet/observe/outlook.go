@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
@@ -62,6 +63,15 @@ func (o Outlook) AbandonsNewest(wc *fleetv1.WorkloadCluster, v string) bool {
 	keepsItsOwn := wanted.Name() != o.converter.state.Target(v).Name() && wanted.Resolver.Installed(w) && wanted.Revisions.InstalledIn(v, w.Groups)
 	return keepsItsOwn || o.rules().AbandonsVersion(w, v)
 }
+
+// SetbackInStaging returns why the policy in follow.after is not going to verify a version by itself. The reason is empty if it may.
+func (o Outlook) SetbackInStaging(v string) policy.Waiting { return o.rules().SetbackInStaging(v) }
+
+// WhyAbandoned returns why a cluster lacks the current release of a version and is not going to get it, or an empty string.
+func (o Outlook) WhyAbandoned(v string) string { return o.rules().WhyAbandoned(v) }
+
+// WhyExcluded returns why the catalog lets the policy install neither a version nor a later patch, or an empty string.
+func (o Outlook) WhyExcluded(v string) string { return o.rules().WhyExcluded(v) }
 
 func foundObject(t release.Target, found bool) (fleetv1.Target, bool) {
 	if !found {

@@ -45,7 +45,8 @@ type Progress struct {
 	// Upgrades are its ClusterUpgrades in rollouts that have not ended, in the order of their activity. Without any, it has the last upgrade, if
 	// there is one.
 	Upgrades []*fleetv1.ClusterUpgrade
-	// Pending are the releases that its policies have yet to start.
+	// Pending are the releases that its policies have not started, with the reason. That includes one which has failed in staging, so
+	// only NextPatch is expected to come.
 	Pending []PendingRelease
 	// CatchesUpIn is a policy that is going to upgrade it in a rollout for the clusters that its last one has missed, or nil.
 	CatchesUpIn *fleetv1.RolloutPolicy
@@ -70,6 +71,9 @@ func (p Progress) NextPatch() *PendingRelease {
 		reason := policy.LookupReason(r.Reason)
 		endsByItself := reason.Of == policy.OfStep && reason.Ends == policy.ByEvent
 		starts := r.NotBefore != nil || endsByItself
+		if r.Reason == policy.ReasonVersionSuspended { // Its time is that of the verdict.
+			starts = false
+		}
 		if starts && !r.Policy.Spec.Paused && r.gain != release.GainsMinor && len(r.Policy.Spec.PatchedBy) == 0 {
 			return &p.Pending[i]
 		}
@@ -134,6 +138,16 @@ func (c *Cluster) activityIn(cu *fleetv1.ClusterUpgrade) Activity {
 	case s.Phase == fleetv1.UpgradeDeferred:
 		return Deferred
 	}
+	return activityBeforeStart(ro)
+}
+
+// activityBeforeStart is Idle in a rollout that has lost its release, and only waits to be cancelled or superseded.
+func activityBeforeStart(ro *fleetv1.Rollout) Activity {
+	reason := waitOf(ro)
+	hasLostChannel := reason == policy.ReasonChannelMoved && ro.Status.Phase == fleetv1.RolloutPaused
+	if hasLostChannel || reason == policy.ReasonVersionBlocked || reason == policy.ReasonRolledBack {
+		return Idle
+	}
 	return Waiting
 }
 
@@ -145,12 +159,13 @@ func (c *Cluster) activityAfterFailure(cu *fleetv1.ClusterUpgrade) Activity {
 }
 
 // addAwaited adds the rollouts that the policies of the cluster have yet to create.
-func (c *Cluster) addAwaited() {
+func (c *Cluster) addAwaited(steps map[*fleetv1.RolloutPolicy][]fleetv1.PolicyStep) {
 	progress, kubelets := &c.Progress, hubstate.Kubelets(c.Object, policy.ControlPlaneFirst)
 	for _, p := range c.Policies {
-		for _, step := range observe.NextReleases(p, kubelets...) {
-			if step.Gain > release.GainsValues || c.Release.IsBehind() {
-				progress.Pending = append(progress.Pending, PendingRelease{PolicyStep: step.PolicyStep, Policy: p, gain: step.Gain})
+		for _, next := range observe.NextReleases(p, kubelets...) {
+			if next.Gain > release.GainsValues || c.Release.IsBehind() {
+				i := slices.IndexFunc(steps[p], func(step fleetv1.PolicyStep) bool { return step.Minor == next.Minor })
+				progress.Pending = append(progress.Pending, PendingRelease{PolicyStep: steps[p][i], Policy: p, gain: next.Gain})
 			}
 		}
 		if c.Release.State == Lacking && c.catchesUpIn(p) {
@@ -158,12 +173,28 @@ func (c *Cluster) addAwaited() {
 		}
 	}
 	awaitsPatch := c.Release.IsBehind() && progress.NextPatch() != nil
+	if progress.Activity == Waiting && c.waitsForFailedRelease() {
+		progress.Activity = Idle
+	}
 	if progress.Activity != Idle {
 		return
 	}
 	if awaitsPatch || progress.CatchesUpIn != nil {
 		progress.Activity = AwaitingRollout
 	}
+}
+
+// waitsForFailedRelease reports whether the rollout of a waiting cluster has stopped for good, because its release has failed in
+// staging or was rolled back. After any other halt, a retry may still bring it.
+func (c *Cluster) waitsForFailedRelease() bool {
+	if c.Release.State != AwaitingCorrection {
+		return false
+	}
+	ro := c.rolloutOf(c.Progress.Current())
+	undoes := func(other *fleetv1.Rollout) bool {
+		return other.IsRollback() && other.Namespace == ro.Namespace && other.Spec.Rollback.Rollout == ro.Name
+	}
+	return waitOf(ro) == policy.ReasonVersionSuspended || slices.ContainsFunc(c.fleet.State.Rollouts, undoes)
 }
 
 // catchesUpIn reports whether a policy upgrades the clusters that its rollouts have missed, and has missed this one.

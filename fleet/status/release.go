@@ -63,7 +63,10 @@ type comparison struct {
 }
 
 func (f *Fleet) addReleases() {
-	all := newComparison(f)
+	all, steps := newComparison(f), map[*fleetv1.RolloutPolicy][]fleetv1.PolicyStep{}
+	for _, p := range f.State.Policies {
+		steps[p] = f.State.Steps(p)
+	}
 	for _, c := range f.Clusters {
 		if all.lags[c.Namespace] == nil {
 			all.lags[c.Namespace] = f.State.In(c.Namespace).Lags(f.Time)
@@ -72,7 +75,7 @@ func (f *Fleet) addReleases() {
 		c.Release = Release{Compared: all.versions[key{c.Namespace, c.Name}], Since: lag.Since, Wants: lag.Wants}
 		c.Release.Blocked = all.blockedIn(c)
 		c.Release.State = all.stateOf(c)
-		c.addAwaited()
+		c.addAwaited(steps)
 	}
 }
 
@@ -192,7 +195,7 @@ func (all *comparison) imagesOf(c *Cluster) release.Standing {
 		if shown != release.Has {
 			return shown
 		}
-		if committed != release.Has {
+		if committed != release.Has && len(filled.ClusterAPI.MarkedValues()) > 0 { // Without values in Git, none can be verified there.
 			return committed
 		}
 	}
