@@ -10,11 +10,13 @@ import (
 	"time"
 
 	"github.com/jedib0t/go-pretty/v6/progress"
-	"github.com/jedib0t/go-pretty/v6/text"
+	prettytext "github.com/jedib0t/go-pretty/v6/text"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 const (
@@ -81,7 +83,7 @@ func (b *bars) draw(r report.Report) {
 func (b *bars) set(w bar) {
 	indent := w.text[:len(w.text)-len(strings.TrimLeft(w.text, " "))]
 	// Names may be truncated here, since the changes above the bars show them in full.
-	w.text = text.Snip(indent+format.Line(w.text), textLength, "…")
+	w.text = prettytext.Snip(indent+format.Line(w.text), textLength, "…")
 	tracker, there := b.drawn[w.name]
 	if !there {
 		tracker = &progress.Tracker{
@@ -106,7 +108,7 @@ func barsOf(r report.Report) []bar {
 	for _, ro := range r.Rollouts {
 		for _, w := range ro.Waves {
 			name := ro.Name + "/" + w.Name
-			line := fmt.Sprintf("wave %s: %d/%d clusters, %s%s", w.Name, w.Succeeded, w.Planned, w.Phase, reasonSuffix(w.Phase, w.Why))
+			line := fmt.Sprintf("wave %s %s: %d/%d clusters%s", w.Name, policy.Phrase(w.Phase), w.Succeeded, w.Planned, reasonSuffix(w.Phase, w.Why, r.Time.UTC()))
 			put(name, line, w.Succeeded, w.Planned)
 		}
 		for c := range ro.Clusters {
@@ -117,21 +119,24 @@ func barsOf(r report.Report) []bar {
 	}
 	for _, c := range working[:min(len(working), clustersShown)] {
 		done := c.Done()
-		line := fmt.Sprintf("  %s: %s machines, %s%s", c.Name, done, c.Machine, reasonSuffix(c.Phase, c.Why))
+		line := fmt.Sprintf("  %s: %s machines, %s%s", c.Name, done, c.Machine, reasonSuffix(c.Phase, c.Why, r.Time.UTC()))
 		put(c.Namespace+"/"+c.Name, line, done.Done, done.Total)
 	}
 	return list
 }
 
-// reasonSuffix returns the reason in parentheses, unless it only repeats the phase.
-func reasonSuffix(phase string, why *report.Why) string {
-	switch {
-	case why == nil || why.Reason == phase:
+// reasonSuffix returns the phrase of a reason in parentheses, unless it only repeats the phase.
+func reasonSuffix(phase string, why *report.Why, now time.Time) string {
+	if why == nil || why.Reason == phase {
 		return ""
-	case why.Until != "":
-		return fmt.Sprintf(" (%s, until %s)", why.Reason, why.Until)
 	}
-	return fmt.Sprintf(" (%s)", why.Reason)
+	phrase := policy.Phrase(why.Reason)
+	if until, err := time.Parse(time.RFC3339, why.Until); err == nil {
+		phrase += ", until " + text.When(until, now)
+	} else if why.Until == fleetv1.UntilAct {
+		phrase += "; action required"
+	}
+	return " (" + phrase + ")"
 }
 
 // headlines returns the lines above the bars, with the phase of each rollout and why it is waiting.
@@ -141,7 +146,7 @@ func headlines(r report.Report) []string {
 		list = strings.Split(strings.TrimSpace(format.Wrap(format.Width, "", "", "The hub is not running: "+problem)), "\n")
 	}
 	for _, ro := range r.Rollouts {
-		line := fmt.Sprintf("rollout %s: %s%s, target %s", ro.Name, ro.Phase, reasonSuffix(ro.Phase, ro.Why), ro.Target)
+		line := fmt.Sprintf("rollout %s %s%s, target %s", ro.Name, policy.Phrase(ro.Phase), reasonSuffix(ro.Phase, ro.Why, r.Time.UTC()), ro.Target)
 		list = append(list, strings.Split(strings.TrimSpace(format.Wrap(format.Width, "", "", line)), "\n")...)
 	}
 	return list

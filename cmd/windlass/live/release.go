@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -17,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -96,40 +98,76 @@ func releaseResult(s *hubstate.State, r report.Report, o Options) (over bool, er
 // resultIn is releaseResult for one policy. It reads the catalog itself, since the status lags behind windlass catalog add.
 func resultIn(s *hubstate.State, r report.Report, p *fleetv1.RolloutPolicy, wanted string) (over bool, err error) {
 	series := s.Series(p)
+	ro, exists := awaitedRollout(s, r, series, wanted)
+	switch only := (report.Report{Time: r.Time, Rollouts: []report.Rollout{ro}}); {
+	case !exists:
+	case done(only):
+		// A cluster may have been rolled back after the rollout has succeeded.
+		return true, cmp.Or(outcome(only), notInstalled(r, p, wanted, series.Outlook().WhyAbandoned(ro.Version)))
+	case ro.Phase != string(fleetv1.RolloutPaused), ro.Upgrades.Active > 0:
+		return false, nil
+	}
+	if why := whyNeverStarted(s, series, wanted); why != "" {
+		return true, notInstalled(r, p, wanted, why)
+	}
+	if !exists && hasRelease(s, series, wanted) {
+		return true, nil
+	}
+	if p.Spec.Target.Follow == nil || isBeingRead(series.Catalog) {
+		return false, nil
+	}
+	err = notInstalled(r, p, wanted, series.Outlook().WhyExcluded(wanted))
+	return err != nil, err
+}
+
+// awaitedRollout returns the rollout that installs a release, or keeps it from starting.
+func awaitedRollout(s *hubstate.State, r report.Report, series observe.Series, wanted string) (report.Rollout, bool) {
+	p := series.Policy
 	for _, ro := range r.Rollouts {
 		if ro.Namespace != p.Namespace || ro.Policy != p.Name || !ro.Current || ro.RollbackOf != "" || !release.SameMinor(ro.Version, wanted) {
 			continue
 		}
 		installs := reaches(ro.Version, wanted) && !series.ValuesChanged(s.Rollout(ro.Namespace, ro.Name).Spec.Target)
 		isInTheWay := ro.Phase == string(fleetv1.RolloutHalted) && !p.RecoversAutomatically()
-		if only := (report.Report{Rollouts: []report.Rollout{ro}}); installs || isInTheWay {
-			if !done(only) {
-				return false, nil
-			}
-			return true, outcome(only)
+		if installs || isInTheWay {
+			return ro, true
 		}
 	}
-	if why := whyNeverStarted(series, wanted); why != "" {
-		return true, &EndedError{Rollouts: []string{format.Line("policy " + p.Name + " does not start " + wanted + ": " + why)}}
-	}
-	return hasRelease(s, series, wanted), nil
+	return report.Rollout{}, false
 }
 
-// whyNeverStarted is empty while a release may still start by itself.
-func whyNeverStarted(series observe.Series, wanted string) string {
+// notInstalled returns nil if why is empty.
+func notInstalled(r report.Report, p *fleetv1.RolloutPolicy, wanted, why string) error {
+	if why == "" {
+		return nil
+	}
+	return &EndedError{Rollouts: []string{format.Line("policy " + p.Name + " does not install " + wanted + ": " + text.WithTimes(why, r.Time.UTC()))}}
+}
+
+// isBeingRead reports whether the hub has yet to see the last edit of a catalog, which may be nil.
+func isBeingRead(c *fleetv1.VersionCatalog) bool {
+	return c != nil && c.Status.ObservedGeneration < c.Generation
+}
+
+// whyNeverStarted is empty while a release or a later patch may still start by itself.
+func whyNeverStarted(s *hubstate.State, series observe.Series, wanted string) string {
 	if why := series.WhyWithheld(wanted); why.Reason == policy.ReasonVersionBlocked {
 		return why.Message
 	}
-	if c := series.Catalog; c != nil && c.Status.ObservedGeneration < c.Generation { // The steps may be about its previous image.
+	if isBeingRead(series.Catalog) { // The steps may be about its previous image.
 		return ""
 	}
-	for _, step := range series.Policy.Status.Steps {
-		hasFailed := step.Reason == policy.ReasonReleaseFailed || step.Reason == policy.ReasonVersionSuspended
-		if hasFailed && step.NotBefore == nil && reaches(step.Next, wanted) {
+	stops := []string{policy.ReasonReleaseFailed, policy.ReasonVersionSuspended, policy.ReasonStepCancelled}
+	for _, step := range s.Steps(series.Policy) {
+		switch {
+		case !reaches(step.Next, wanted):
+		case slices.Contains(stops, step.Reason) && step.NotBefore == nil:
 			return step.Message
+		case step.Next != wanted:
+			return ""
 		}
 	}
-	return ""
+	return series.Outlook().WhyAbandoned(wanted)
 }
 
 // hasRelease reports whether the clusters of a policy need no rollout for a version.
@@ -150,7 +188,11 @@ func hasRelease(s *hubstate.State, series observe.Series, wanted string) bool {
 func pendingReleases(s *hubstate.State, o Options) (warnings []string) {
 	for _, p := range watched(s, o) {
 		series := s.Series(p)
-		for _, step := range p.Status.Steps {
+		for _, step := range releases.Steps(s, p) {
+			if step.Next == "" && step.Reason == policy.ReasonReleaseFailed {
+				warnings = append(warnings, "policy "+p.Name+" waits for a new release: "+step.Message)
+				continue
+			}
 			if pending := cmp.Or(step.Next, justPublished(series, s.Rollout(p.Namespace, step.Rollout))); pending != "" && !leavesToPatchPolicies(s, p, pending) {
 				warnings = append(warnings, "policy "+p.Name+" has not installed "+pending+" yet. To wait for it, add --release "+pending)
 			}

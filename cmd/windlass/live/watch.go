@@ -20,6 +20,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // debounceInterval is how long events are collected before the screen is redrawn.
@@ -181,11 +182,13 @@ func outcome(r report.Report) error {
 		if !ro.Current || ro.Phase == string(fleetv1.RolloutSucceeded) {
 			continue
 		}
-		text := "rollout " + ro.Name + " ended " + ro.Phase
-		if ro.Why != nil {
-			text += ": " + ro.Why.Reason + ": " + ro.Why.Message
+		line := "rollout " + ro.Name + " " + policy.Phrase(ro.Phase)
+		if ro.Why != nil && ro.Why.Message != "" {
+			line += ": " + text.WithTimes(ro.Why.Message, r.Time.UTC())
+		} else {
+			line += reasonSuffix(ro.Phase, ro.Why, r.Time.UTC())
 		}
-		others = append(others, format.Line(text))
+		others = append(others, format.Line(line))
 	}
 	if others == nil {
 		return nil

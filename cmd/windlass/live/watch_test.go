@@ -178,7 +178,7 @@ func TestAWatchPrintsEachChangeAndEndsWithTheReport(t *testing.T) {
 		"           InProgress",
 		"02:30:00Z  rollout k8s-1-33-7xk2p: Succeeded, 1 of 1 cluster done",
 		"02:30:00Z  wave canaries of k8s-1-33-7xk2p: Succeeded, 1 of 1 cluster done",
-		"No action required. 1 of 1 cluster done.",
+		"No action required.",
 	}
 	if diff := cmp.Diff(want, all[:min(len(all), len(want))]); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -196,7 +196,7 @@ func TestAHaltedRolloutEndsTheWatchWithItsReason(t *testing.T) {
 	if !errors.As(err, &ended) {
 		t.Fatalf("error %v, want an EndedError", err)
 	}
-	want := []string{"rollout k8s-1-33-7xk2p ended Halted: CanaryFailed: canary mgmt-a/shop/eu-1 failed"}
+	want := []string{"rollout k8s-1-33-7xk2p is halted: canary mgmt-a/shop/eu-1 failed"}
 	if diff := cmp.Diff(want, ended.Rollouts); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -287,16 +287,16 @@ func (c *closing) Write(p []byte) (int, error) {
 func TestOnATerminalWavesAndClustersAreBars(t *testing.T) {
 	c := hub(t, policy(), rollout(), upgrade())
 	out := &screen{seen: func(text string) bool {
-		return strings.Contains(text, "wave canaries: 0/1 clusters, Progressing") &&
-			strings.Contains(text, "mgmt-a/shop/eu-1: 0/1 machines, eu-1-cp-1 (Upgrading)")
+		return strings.Contains(text, "wave canaries is in progress: 0/1 clusters") &&
+			strings.Contains(text, "mgmt-a/shop/eu-1: 0/1 machines, eu-1-cp-1 (")
 	}, then: func() { change(t, c, succeed) }}
 	o := live.Options{Namespace: "fleet", Policy: "k8s-1-33", Out: out, Terminal: true, UntilDone: true, Now: now}
 	if err := live.Watch(t.Context(), c, o); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
-		"rollout k8s-1-33-7xk2p: Progressing, target channel=1.33-classic/stable", "100%", "wave canaries: 1/1 clusters, Succeeded",
-		"No action required. 1 of 1 cluster done.",
+		"rollout k8s-1-33-7xk2p is in progress, target channel=1.33-classic/stable", "100%", "wave canaries has succeeded: 1/1 clusters",
+		"No action required.",
 	} {
 		if !strings.Contains(out.text.String(), want) {
 			t.Errorf("the screen never said %q", want)

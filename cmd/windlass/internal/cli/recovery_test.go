@@ -89,7 +89,7 @@ func rolledBackSession(t *testing.T, staging *fleetv1.RolloutPolicy) *session {
 func TestAnImageThatFailedWithoutCanariesIsNotUntested(t *testing.T) {
 	staging := policyOf(t, codeBlocks(t, recoveryGuide, "yaml")[0])
 	staging.Spec.Canaries = fleetv1.Canaries{None: new(true)}
-	const want = "image=broken, published 2h ago\n    staging: 0 of 2 clusters, Failed (tried in mgmt/shop/test-eu)"
+	const want = "image=broken, published 2h ago\n    staging: 0 of 2 clusters, failed in mgmt/shop/test-eu"
 	if got := rolledBackSession(t, staging).windlass("versions"); !strings.Contains(got, want) {
 		t.Errorf("want %q in:\n%s", want, got)
 	}
@@ -117,7 +117,7 @@ func TestAnImageThatFailedInStagingLeavesProductionUpToDate(t *testing.T) {
 		t.Errorf("want clusters that are behind during the trial:\n%s", got)
 	}
 	s.env.Run(2 * time.Hour)
-	if got := s.windlass("versions"); strings.Contains(got, "behind broken") || !strings.Contains(got, "Failed (tried in") {
+	if got := s.windlass("versions"); strings.Contains(got, "behind broken") || !strings.Contains(got, "failed in mgmt/") {
 		t.Errorf("want a failed image that no cluster is behind:\n%s", got)
 	}
 }

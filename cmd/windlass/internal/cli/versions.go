@@ -27,7 +27,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/status"
-	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // versionsOptions holds the options of the versions command.
@@ -145,7 +145,7 @@ func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, onHub 
 		Versions []fleetVersion `json:"versions"`
 		Totals   status.Totals  `json:"totals"`
 	}{onHub, fleetVersions(objects, v.Now()), totalsOf(objects, v.Now())}
-	warn(c.ErrOrStderr(), append(catalogWarnings(catalogs), unmaintained(catalogs, all.Versions, v.Now())...))
+	warn(c.ErrOrStderr(), append(catalogWarnings(catalogs, v.Now()), unmaintained(catalogs, all.Versions, v.Now())...))
 	if len(v.below) > 0 {
 		all.Versions = slices.DeleteFunc(all.Versions, func(f fleetVersion) bool { return !mayBeBelow(f.Version, v.below) })
 		warn(c.ErrOrStderr(), unreachableWarnings(objects.Members))
@@ -189,13 +189,14 @@ func behindLine(totals status.Totals) string {
 	return "\n" + format.Wrap(format.Width, "", "  ", line+".")
 }
 
-func catalogWarnings(catalogs []*fleetv1.VersionCatalog) (warnings []string) {
+func catalogWarnings(catalogs []*fleetv1.VersionCatalog, now time.Time) (warnings []string) {
 	if len(catalogs) == 0 {
 		return []string{"there is no VersionCatalog to compare with; see docs/reference/release-rules.md"}
 	}
 	for _, c := range catalogs {
 		if ready := meta.FindStatusCondition(c.Status.Conditions, fleetv1.ReadyCondition); ready != nil && ready.Status != metav1.ConditionTrue {
-			warnings = append(warnings, fmt.Sprintf("VersionCatalog %s may be out of date since %s: %s", c.Name, fleetv1.UntilText(&ready.LastTransitionTime), ready.Message))
+			warnings = append(warnings, fmt.Sprintf("VersionCatalog %s may be out of date since %s: %s",
+				c.Name, text.When(ready.LastTransitionTime.UTC(), now), text.WithTimes(ready.Message, now.UTC())))
 			continue
 		}
 		if c.Spec.Source != "" && !slices.ContainsFunc(c.Status.Versions, func(v fleetv1.SeenVersion) bool { return v.Published }) {
@@ -219,7 +220,7 @@ func unmaintained(catalogs []*fleetv1.VersionCatalog, fleet []fleetVersion, now 
 		case len(c.Status.Versions) == 0:
 			warnings = append(warnings, "VersionCatalog "+c.Name+" has no source and no release"+consequence)
 		case !since.IsZero():
-			warnings = append(warnings, "VersionCatalog "+c.Name+" has had no new release since "+since.UTC().Format(time.DateOnly)+consequence)
+			warnings = append(warnings, "VersionCatalog "+c.Name+" has had no new release since "+text.Date(since.UTC())+consequence)
 		case c.CreationTimestamp.IsZero() && !slices.ContainsFunc(fleet, isBehind):
 			warnings = append(warnings, "VersionCatalog "+c.Name+" has no source, and its file does not show its age"+consequence)
 		}
@@ -231,22 +232,21 @@ func versionsTable(versions []fleetVersion, now time.Time) string {
 	var rows []format.Row
 	var blocked []string
 	for _, v := range versions {
-		end := "unknown"
-		switch days := int(v.EndOfLife.Sub(now.UTC().Truncate(24*time.Hour)).Hours() / 24); {
-		case v.EndOfLife.IsZero():
-		case days < 0:
-			end = fmt.Sprintf("%s, %s ago", v.EndOfLife.Format(time.DateOnly), format.Plural(-days, "day"))
-		default:
-			end = fmt.Sprintf("%s, in %s", v.EndOfLife.Format(time.DateOnly), format.Plural(days, "day"))
-		}
 		if v.Blocked {
 			blocked = append(blocked, v.Clusters...)
 		}
-		rows = append(rows, format.Row{Cells: []string{format.Line(v.Version), strconv.Itoa(len(v.Clusters)), cmp.Or(v.Newest, "-"), v.behind(), end}})
+		rows = append(rows, format.Row{Cells: []string{format.Line(v.Version), strconv.Itoa(len(v.Clusters)), cmp.Or(v.Newest, "-"), v.behind(), endOfLifeCell(v.EndOfLife, now)}})
 	}
-	text := format.Table("", "VERSION CLUSTERS NEWEST BEHIND END-OF-LIFE", rows)
-	if len(blocked) > 0 {
-		text += "\n" + format.Wrap(format.Width, "", "  ", "On a blocked version: "+policy.JoinNames(blocked))
+	return format.Table("", "VERSION CLUSTERS NEWEST BEHIND END-OF-LIFE", rows) + clusterList("On a blocked version", blocked)
+}
+
+func endOfLifeCell(end, now time.Time) string {
+	days := int(end.Sub(now.UTC().Truncate(24*time.Hour)).Hours() / 24)
+	switch {
+	case end.IsZero():
+		return "unknown"
+	case days < 0:
+		return "unsupported since " + text.Date(end.UTC())
 	}
-	return text
+	return text.Date(end.UTC()) + ", in " + format.Plural(days, "day")
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // releaseReport is the part of the output of versions that needs a hub.
@@ -65,17 +66,30 @@ func (r releaseReport) releasesText(now time.Time) string {
 			lines = append(lines, format.Wrap(format.Width, "  ", "      ", format.Line(heading)))
 		}
 		previous = heading
-		state := p.State
-		if p.TriedIn != "" {
-			state += " (tried in " + p.TriedIn + ")"
-		}
-		line := fmt.Sprintf("%s: %d of %s, %s", p.Policy, p.Installed, format.Plural(p.Clusters, "cluster"), state)
+		line := fmt.Sprintf("%s: %d of %s, %s", p.Policy, p.Installed, format.Plural(p.Clusters, "cluster"), resultInWords(p))
 		if p.Message != "" {
-			line += ": " + p.Message
+			line += ": " + text.WithTimes(p.Message, now.UTC())
 		}
 		lines = append(lines, format.Wrap(format.Width, "    ", "      ", format.Line(line)))
 	}
 	return strings.Join(lines, "")
+}
+
+// resultInWords returns the state of an artifact, with the cluster that has shown it.
+func resultInWords(p releases.Progress) string {
+	state, hasWords := map[string]string{"Untested": "not tried yet", "OnTrial": "being tried"}[p.State]
+	if !hasWords {
+		state = strings.ToLower(p.State)
+	}
+	switch {
+	case p.TriedIn == "":
+		return state
+	case p.State == "Suspended":
+		return state + " because of " + p.TriedIn
+	case p.State == "Blocked", p.State == "Cancelled":
+		return state + " (tried in " + p.TriedIn + ")"
+	}
+	return state + " in " + p.TriedIn
 }
 
 func shortAge(since, now time.Time) string {
