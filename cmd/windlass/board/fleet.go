@@ -20,6 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -111,8 +112,18 @@ type lag time.Duration
 
 func (l lag) String() string { return duration.ShortHumanDuration(time.Duration(l)) }
 
-// Words spells out the unit.
-func (l lag) Words() string { return approximately(time.Duration(l)) }
+// Words is String with the unit spelled out. It also rounds down.
+func (l lag) Words() string {
+	const day = 24 * time.Hour
+	d := time.Duration(l)
+	switch {
+	case d >= day:
+		return text.Count(int(d/day), "day")
+	case d >= time.Hour:
+		return text.Count(int(d/time.Hour), "hour")
+	}
+	return text.Count(int(d/time.Minute), "minute")
+}
 
 // Machines counts its machines.
 func (c *cluster) Machines() (n int) {

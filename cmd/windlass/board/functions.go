@@ -41,7 +41,7 @@ func (b *board) functions() template.FuncMap {
 		"brief":     func(message string) []phrase { return b.phrases(briefMessage, message) },
 		"at":        func(t *metav1.Time) *moment { return b.moment(fleetv1.Instant(t)) },
 		"instant":   b.moment,
-		"ends":      b.ends,
+		"endOf":     endOf,
 		"eta":       b.expectedEnd,
 		"ending":    ending,
 		"until":     b.until,
@@ -58,6 +58,7 @@ func (b *board) functions() template.FuncMap {
 		"mood":      phaseClass,
 		"policy":    policyLink,
 		"shared":    func() bool { return b.sharing != nil },
+		"simulated": func() bool { return b.simulation != nil },
 		"rollout":   rolloutLink,
 		"share":     func(x float64) string { return strconv.FormatFloat(100*x/width, 'f', 2, 64) + "%" },
 		"percent":   func(part, whole int) int { return 100 * part / max(1, whole) },
@@ -80,13 +81,13 @@ func number(n int) string {
 	return text
 }
 
-// ends returns the end of a wait, or nil if the wait has no end time.
-func (b *board) ends(why *report.Why) *moment {
+// endOf returns the end of a wait, or zero if the wait has no end time.
+func endOf(why *report.Why) time.Time {
 	at, _ := time.Parse(time.RFC3339, why.Until) // it may also be a word
-	return b.moment(at)
+	return at
 }
 
-// ending is the verb for the time that ends returns.
+// ending is the verb for the time that until returns.
 func ending(why *report.Why) string {
 	if awaitsSync(why) || why != nil && why.Reason == policy.ReasonWaitingForMerge {
 		return "times out"
@@ -99,7 +100,7 @@ func (b *board) until(why *report.Why) *moment {
 	if text.Unrepeated(clip(why.Message, briefMessage), why.Until) == "" {
 		return nil
 	}
-	return b.ends(why)
+	return b.moment(endOf(why))
 }
 
 // phaseClass returns the CSS class that colors a phase or a result.

@@ -51,13 +51,20 @@ var _ = Describe("500 clusters that follow releases", Ordered, Label("pictures")
 	})
 
 	It("shows one release in production, and the next one in staging", func() {
-		inspect("releases-overview", "/", allScreens, "12 clusters are being upgraded", "No action is required", "christmas stops 500 clusters from ")
+		inspect("releases-states", "/", someScreens, "12 clusters are being upgraded", "No action is required", "christmas stops 500 clusters from ")
 		inspect("releases-policy", "/policy/fleet/production", someScreens, "Not started: policy staging has not verified v1.36.10", "v1.36.9 on 203 of 476")
-		inspect("releases-by-version", "/?color=version", someScreens, "202 of 476", "(ends in 16 hours)", "policy staging has not verified v1.36.10")
+		inspect("releases-by-version", "/?color=version", someScreens, "202 of 476", "Waits for the soak to end (until Thu 17 Dec ", "policy staging has not verified v1.36.10")
 		Expect(text(".legend li")()).To(Equal("v1.36.10 24 | v1.36.9 203 | v1.36.4 273"))
 		Expect(text(".summaries")()).NotTo(ContainSubstring(" ago"), "a rollout that only soaks is not overdue")
 		inspect("releases-rollout", "/rollout/fleet/production-1", someScreens, "202 of 476", "Freeze christmas")
 		inspect("releases-versions", "/versions", someScreens, "v1.36.10 production Untested 0 of 476", "v1.36.9 production Passed 203 of 476")
+	})
+
+	It("shows a rollout by state", func() {
+		open("/")
+		setTime("2026-12-10T21:30")
+		inspect("releases-overview", "/", allScreens, "clusters are being upgraded", "No action is required")
+		expectDistinctSymbols(3)
 	})
 
 	It("keeps a release that is blocked in staging out of production", func() {
@@ -81,10 +88,10 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 
 	It("has further accessible pages", func() {
 		inspect("500-by-version", "/?color=version&group=wave", someScreens, "v1.36.4 251", "europe 143")
-		inspect("500-clusters", "/clusters", someScreens, "1–50 of 500")
-		inspect("500-cluster", failedCluster, someScreens, "the store is unreachable from there")
-		inspect("500-versions", "/versions", someScreens, "Past end of life", "Sun 28 Feb 2027")
-		inspect("500-fleet", "/fleet", someScreens, "weeknights in Europe/Berlin")
+		inspect("500-clusters", "/clusters", allScreens, "1–50 of 500")
+		inspect("500-cluster", failedCluster, allScreens, "the store is unreachable from there")
+		inspect("500-versions", "/versions", allScreens, "Past end of life", "Sun 28 Feb 2027")
+		inspect("500-fleet", "/fleet", allScreens, "weeknights in Europe/Berlin")
 	})
 
 	It("regroups and recolors the map, and keeps that in the URL", func() {
@@ -102,7 +109,7 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 
 	It("gives each state a symbol, and leads through the tiles with the keyboard", func() {
 		open("/")
-		expectDistinctSymbols(5)
+		expectDistinctSymbols(6)
 		press(".tiles a", kb.End, kb.Home, kb.ArrowDown, kb.ArrowUp, kb.ArrowRight, kb.ArrowRight, kb.ArrowLeft)
 		Expect(get[string](`getComputedStyle(document.activeElement, '::after').content`)).To(Equal(`"mgmt-au-1/prod/au-1-02-shop: Up to date"`))
 		do(chromedp.KeyEvent(kb.Tab))
