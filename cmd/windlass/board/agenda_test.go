@@ -76,7 +76,8 @@ func TestTheAgendaShowsAFreezeOnItsDays(t *testing.T) {
 		want       []string
 	}{
 		"scheduled": {
-			status.Freeze{From: midnight(2), Until: midnight(5)}, 3,
+			status.Freeze{From: midnight(2), Until: midnight(5)},
+			3,
 			[]string{"3 Dec: from Thu 3 Dec until Sun 6 Dec", "5 Dec: until Sun 6 Dec"},
 		},
 		"without an end":   {status.Freeze{Active: true}, agendaDays, []string{"1 Dec: until it is thawed"}},

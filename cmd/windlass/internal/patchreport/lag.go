@@ -59,8 +59,8 @@ func (h *lagHistory) addCluster(rows []Row) {
 				longest[i] = max(longest[i], secondsOf(policy.Earlier(h.weeks[i].to, knownUntil).Sub(row.Since)))
 			}
 		}
-		// Such a lag has no recorded start, or has ended at some time after it was last seen.
-		if row.Since.IsZero() || !row.isMeasured() && row.endedBy.Sub(knownUntil) > lagDelay {
+		endedUnseen := !row.isMeasured() && row.endedBy.Sub(knownUntil) > lagDelay
+		if row.Since.IsZero() || endedUnseen {
 			for i := max(0, h.indexOf(knownUntil)); i <= min(h.indexOf(row.endedBy), len(h.weeks)-1); i++ {
 				isUnknown[i] = true
 			}

@@ -34,12 +34,14 @@ func TestTheLagOfEachWeek(t *testing.T) {
 			march(1), [][]Row{{{Since: march(20), Behind: 4 * day, endedBy: march(24), Result: Open}}}, []string{none, none, "2d 2d", "4d 4d"},
 		},
 		"weeks before the oldest record": {
-			march(16), [][]Row{{patched(12, 17)}},
+			march(16),
+			[][]Row{{patched(12, 17)}},
 			[]string{"- - No records", "3d 3d Before the oldest record, so more clusters may have been behind", "5d 5d", none},
 		},
 		"no record at all": {time.Time{}, nil, []string{"- - No records", "- - No records", "- - No records", "- - No records"}},
 		"a lag that another tool has ended": {
-			march(1), [][]Row{{{Since: march(1), Behind: 9 * day, endedBy: march(16)}}},
+			march(1),
+			[][]Row{{{Since: march(1), Behind: 9 * day, endedBy: march(16)}}},
 			[]string{"7d 7d", "9d 9d The lag of 1 cluster is not fully recorded", "- - The lag of 1 cluster is not fully recorded", none},
 		},
 		"a lag without a start": {
