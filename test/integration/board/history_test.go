@@ -135,6 +135,8 @@ var _ = Describe("nine clusters with a history", Ordered, Label("history"), func
 		inspect("9-policies", "/policies", allScreens, "Broken 1")
 		inspect("9-policy", "/policy/fleet/production", allScreens, "v1.33.8")
 		inspect("9-versions", "/versions", allScreens, "Mon 28 Jun 2027")
+		Expect(text(".minors h2")()).To(Equal("v1.33"), "the canary with its suspended release is in the same minor version")
+		Expect(text(".patches tbody tr:first-child")()).To(Equal("v1.33.8 1 Ahead"))
 		inspect("9-fleet", "/fleet", allScreens, "Freeze launch")
 		inspect("9-rollouts", "/rollouts", allScreens, "v1.33.5")
 		inspect("9-rollout", get[string](`document.querySelector('tbody a[href*=production]').pathname`), allScreens, "6 of 7")

@@ -157,7 +157,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 	It("shows without a reload that a rollout has halted, and the next steps", func() {
 		Eventually(text(".action")).Should(And(ContainSubstring("is halted"), ContainSubstring("windlass retry"), ContainSubstring("disk full")))
 		Eventually(text(".action:first-of-type .button")).Should(Equal("Retry | Resume | Cancel"))
-		Eventually(text(".tiles :is(.is-Broken, .is-NeedsAction) b")).Should(ContainSubstring("web-1"))
+		Eventually(text(".tiles .is-NeedsAction b")).Should(ContainSubstring("web-1"))
 		Eventually(text(".action .problem div:not(.cause)")).Should(Equal("Cluster mgmt-eu/shop/web-1 | Machine web-1-blue-0"))
 	})
 

@@ -62,7 +62,7 @@ var _ = Describe("500 clusters that follow releases", Ordered, Label("pictures")
 
 	It("shows a rollout by state", func() {
 		open("/")
-		setTime("2026-12-10T21:30")
+		setTime("2026-12-11T00:30")
 		inspect("releases-overview", "/", allScreens, "clusters are being upgraded", "No action is required")
 		expectDistinctSymbols(3)
 	})

@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/status"
 )
 
@@ -92,4 +93,15 @@ func TestAContactIsText(t *testing.T) {
 	in.WorkloadClusters[1].Status.Contact = contact
 	b, _ := newTest(t, in, others...)
 	wantTexts(t, b, [][2]string{{clusterPath("failed"), "Contact " + contact}, {"/", "Contact: " + contact}, {"/actions", "Contact: " + contact}}...)
+}
+
+func TestAReaderWithoutButtonsCanReviewAnApproval(t *testing.T) {
+	in, others := sample()
+	s := &in.Rollouts[0].Status
+	s.Phase = fleetv1.RolloutAwaitingApproval
+	s.Waiting = &fleetv1.Waiting{Reason: "AwaitingApproval"}
+	s.Until = fleetv1.UntilAct
+	b, _ := newTest(t, in, others...)
+	b.sharing = &Sharing{}
+	visit(t, b, "/actions").expect(t, map[string][]string{".button": {"Review"}, ".button@href": {"/approval/fleet/prod-1?wave=rest"}})
 }
