@@ -24,7 +24,7 @@ type Finder struct {
 
 	state *hubstate.State
 	now   time.Time
-	// policies has the highest priority first, which wins a tie.
+	// policies has the highest priority first, and then a minor upgrade before its patch policies. The first wins a tie.
 	policies []*policyView
 }
 
@@ -39,15 +39,16 @@ type policyView struct {
 func NewFinder(s *hubstate.State, now time.Time) *Finder {
 	f := &Finder{state: s, now: now.UTC().Truncate(time.Second)}
 	for _, p := range s.Policies {
+		running := sync.OnceValue(func() []*rollout { return f.running(p) })
 		f.policies = append(f.policies, &policyView{
 			RolloutPolicy: p,
 			selected:      sync.OnceValue(func() map[string]*fleetv1.WorkloadCluster { return observe.ByName(s.Series(p).Selected()) }),
-			running:       sync.OnceValue(func() []*rollout { return f.running(p) }),
-			upcoming:      sync.OnceValue(func() []*rollout { return f.upcoming(p) }),
+			running:       running,
+			upcoming:      sync.OnceValue(func() []*rollout { return f.upcoming(p, running()) }),
 		})
 	}
 	slices.SortFunc(f.policies, func(a, b *policyView) int {
-		return cmp.Or(cmp.Compare(b.priority(), a.priority()), cmp.Compare(a.Name, b.Name))
+		return cmp.Or(cmp.Compare(b.priority(), a.priority()), cmp.Compare(len(b.Spec.PatchedBy), len(a.Spec.PatchedBy)), cmp.Compare(a.Name, b.Name))
 	})
 	return f
 }

@@ -6,6 +6,7 @@ package next
 import (
 	"cmp"
 	"maps"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // rollout is a Rollout that runs, or that a policy is going to create.
@@ -31,6 +33,9 @@ type rollout struct {
 	now, from time.Time
 	// delay is a wait of the whole rollout whose end is unknown, if it has one.
 	delay string
+	// stopped means that only a user ends that wait. likelyFrom is when the wait of a catch-up is expected to end, or zero.
+	stopped    bool
+	likelyFrom time.Time
 	// proposals has the predictions, by ID, that hold for pull requests despite the delay.
 	proposals map[string]fleetv1.Prediction
 	// expedited is Upgrade.Expedited.
@@ -43,7 +48,7 @@ func (f *Finder) newRollout(ro *fleetv1.Rollout, fleet policy.Fleet, upgrades []
 		clusters: map[string]*policy.Cluster{}, upgrades: observe.ByName(upgrades),
 	}
 	if e, found := observe.Expedited(f.state.Policy(ro.Namespace, ro.Spec.Policy.Name), ro); found && f.now.Before(e.Until.Time) {
-		r.expedited = "by " + e.By + " until " + e.Until.UTC().Format(timeLayout)
+		r.expedited = "by " + e.By + " until " + text.Time(e.Until.UTC())
 	}
 	for i := range fleet.Clusters {
 		c := &fleet.Clusters[i]
@@ -67,7 +72,8 @@ func (f *Finder) running(p *fleetv1.RolloutPolicy) (all []*rollout) {
 			r := f.newRollout(ro, f.state.Fleet(ro), f.state.UpgradesIn(ro))
 			r.exists = true
 			r.delay = whyStopped(ro)
-			if ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonVersionSuspended {
+			r.stopped = r.delay != ""
+			if mayBeAbandoned(ro, f.state.UpgradesIn(ro)) {
 				outlook := f.state.Series(p).Outlook()
 				f.omit(r, func(wc *fleetv1.WorkloadCluster, _ *fleetv1.ClusterUpgrade) bool {
 					return outlook.Abandons(wc, ro.Name)
@@ -77,6 +83,12 @@ func (f *Finder) running(p *fleetv1.RolloutPolicy) (all []*rollout) {
 		}
 	}
 	return all
+}
+
+// mayBeAbandoned reports whether the release of a rollout is suspended, or was rolled back in one of its clusters.
+func mayBeAbandoned(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) bool {
+	isSuspended := ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonVersionSuspended
+	return isSuspended || slices.ContainsFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.RolledBackBy != "" })
 }
 
 // isGivenUp reports whether a reason means that a release is not expected to be installed any more.
@@ -111,7 +123,7 @@ func whyStopped(ro *fleetv1.Rollout) string {
 	case why.Reason != policy.ReasonSoakStopped && ro.Status.Until != fleetv1.UntilAct:
 		return ""
 	}
-	return "rollout " + ro.Name + " to continue (" + why.Reason + ")"
+	return "rollout " + ro.Name + " to continue (" + policy.Phrase(why.Reason) + ")"
 }
 
 // planned returns a rollout as the hub would plan it now, or none if it would not.
@@ -126,6 +138,7 @@ func (f *Finder) planned(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec, fro
 	r := f.newRollout(h.Rollout, fleet, observe.OwnUpgrades(h))
 	r.from = from
 	r.delay = delay
+	r.stopped = p.Spec.Paused
 	isTooLarge := f.MaxSimulated > 0 && len(fleet.Clusters) > f.MaxSimulated
 	if delay == "" && !isTooLarge {
 		for name, prediction := range observe.Predictions(fleet, from) {

@@ -5,6 +5,8 @@ package next
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,23 +21,15 @@ import (
 )
 
 // upcoming returns the rollouts that a policy has yet to create: for its next releases, and for the clusters that are behind.
-func (f *Finder) upcoming(p *fleetv1.RolloutPolicy) (all []*rollout) {
+func (f *Finder) upcoming(p *fleetv1.RolloutPolicy, running []*rollout) (all []*rollout) {
 	series := f.state.Series(p)
 	number := observe.NextNumber(p, series.Rollouts)
 	for _, name := range p.Status.CurrentRollouts() {
 		if ro := f.state.Rollout(p.Namespace, name); ro != nil && catchesUpAfter(p, ro) {
-			spec := fleetv1.RolloutSpec{Target: ro.Spec.Target, Number: number, Step: ro.Spec.Step, Behind: true}
-			from, delay := f.now, "the end of rollout "+name
-			if ended := ro.Status.EndedAt; ended != nil {
-				from, delay = policy.Later(f.now, ended.Add(release.BehindPause)), ""
-			}
-			if e, found := observe.Expedited(p, ro); found && f.now.Before(e.Until.Time) {
-				from = f.now
-			}
-			all = append(all, f.planned(p, spec, from, delay)...)
+			all = append(all, f.catchUp(p, ro, number, running)...)
 		}
 	}
-	for _, step := range p.Status.Steps {
+	for _, step := range f.state.Steps(p) {
 		if urgent := f.expeditedInStaging(series, step); urgent != "" {
 			spec := fleetv1.RolloutSpec{Target: series.Target(urgent), Number: number, Step: true}
 			all = append(all, f.planned(p, spec, f.now, "policy "+series.After.Name+" to verify that release")...)
@@ -48,6 +42,32 @@ func (f *Finder) upcoming(p *fleetv1.RolloutPolicy) (all []*rollout) {
 				f.omitFailedInStaging(r, series)
 				all = append(all, r)
 			}
+		}
+	}
+	return all
+}
+
+// catchUp returns the rollout for the clusters that another one leaves behind, such as those that were created after its plan.
+func (f *Finder) catchUp(p *fleetv1.RolloutPolicy, previous *fleetv1.Rollout, number int64, running []*rollout) []*rollout {
+	spec := fleetv1.RolloutSpec{Target: previous.Spec.Target, Number: number, Step: previous.Spec.Step, Behind: true}
+	pause := release.BehindPause
+	if e, found := observe.Expedited(p, previous); found && f.now.Before(e.Until.Time) {
+		pause = 0
+	}
+	if ended := previous.Status.EndedAt; ended != nil {
+		return f.planned(p, spec, policy.Later(f.now, ended.Add(pause)), "")
+	}
+	i := slices.IndexFunc(running, func(r *rollout) bool { return r.Name == previous.Name })
+	if i < 0 { // Its release is given up.
+		return nil
+	}
+	all := f.planned(p, spec, f.now, "the end of rollout "+previous.Name)
+	for _, r := range all {
+		// A plan that is made now has each cluster without the release, but most of them get it from the running rollout.
+		maps.DeleteFunc(r.clusters, func(path string, _ *policy.Cluster) bool { return running[i].clusters[path] != nil })
+		r.stopped = r.stopped || running[i].stopped
+		if end := previous.Status.ETA; end != nil && !r.stopped {
+			r.likelyFrom = end.Add(pause)
 		}
 	}
 	return all
@@ -113,7 +133,7 @@ func (f *Finder) startOf(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) (fro
 	case policy.ReasonWaitingForStep:
 		return f.now, "the end of an earlier rollout"
 	}
-	return f.now, "the policy to start that release (" + step.Reason + ")"
+	return f.now, "the policy to start that release (" + policy.Phrase(step.Reason) + ")"
 }
 
 // otherStart returns the earliest start of a release that a step does not show because that is suspended for now, or zero.

@@ -56,8 +56,12 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	}
 	u.ValidUntil = policy.Earlier(u.ValidUntil, r.timetable.Window(c, u.NotBefore).End)
 	u.Delays = r.openEndedWaits(c)
+	u.stopped = r.stopped
+	if !r.likelyFrom.IsZero() {
+		u.likely = r.timetable.NotBefore(c, policy.Later(u.NotBefore, r.likelyFrom))
+	}
 	u.MayOpen = r.mayOpen(u, c)
-	u.Estimating = len(u.Delays) == 0 && r.awaitsEstimate(cu)
+	u.Estimating = len(u.Delays) == 0 && c.Rival == nil && r.awaitsEstimate(cu) // A cluster that another rollout takes first gets no estimate.
 	if p := r.predictionOf(u, cu); p.StartAt != nil {
 		// The hub updates a prediction only once a minute, and only if it moves by several minutes.
 		r.expect(u, c, r.timetable.NotBefore(c, policy.Later(u.NotBefore, cmp.Or(p.EarlierStartAt, p.StartAt).Time)))
@@ -88,7 +92,7 @@ func (r *rollout) predictionOf(u *Upgrade, cu *fleetv1.ClusterUpgrade) fleetv1.P
 // endlessWait describes what keeps a cluster from ever having a window.
 func (r *rollout) endlessWait(c *policy.Cluster) string {
 	if closed := r.timetable.Closed(c); closed != nil && closed.Reason != policy.ReasonFrozen {
-		return "a maintenance window (" + closed.Reason + ")"
+		return "a maintenance window (" + policy.Phrase(closed.Reason) + ")"
 	}
 	return "the end of a Freeze"
 }
@@ -149,7 +153,7 @@ func (r *rollout) openEndedWaits(c *policy.Cluster) (all []string) {
 		all = append(all, r.delay)
 	}
 	if policy.ReasonIs(c.Reason, policy.ReleasesSlot) && c.Reason != policy.ReasonDeferredByOwner {
-		all = append(all, "the cluster to be ready ("+c.Reason+")")
+		all = append(all, "the cluster to be ready ("+policy.Phrase(c.Reason)+")")
 	}
 	return all
 }

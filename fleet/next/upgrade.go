@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Upgrade is the next upgrade of a cluster.
@@ -57,44 +58,58 @@ type Upgrade struct {
 	// minor means that it changes the minor version. unapproved are the waves whose approval it awaits, which Delays ends with.
 	minor      bool
 	unapproved []string
+	// stopped means that its rollout continues only after a user's action.
+	stopped bool
+	// likely ranks a catch-up that has no Expected. It is the first window after the expected end of the rollout before it.
+	likely time.Time
 }
 
-const dayLayout, timeLayout = "Mon 2006-01-02", "Mon 2006-01-02 15:04 MST"
-
 // When returns the expected window, or the expected day of a cluster without a calendar. It is empty if that is unknown.
+// Programs read this form in the annotation of the Cluster. People get Timing.
 func (u *Upgrade) When() string {
 	if u.Expected.IsZero() {
 		return ""
 	}
-	return cmp.Or(u.Window, u.Expected.UTC().Format(dayLayout)+" (UTC)")
+	return cmp.Or(u.Window, u.Expected.UTC().Format("Mon 2006-01-02")+" (UTC)")
 }
 
-// Describe returns the answer in sentences, for an upgrade that has not started.
-func (u *Upgrade) Describe(now time.Time) string {
-	text := u.Release + ", by policy " + u.Policy
-	if u.Continues {
-		text = "the rest of " + text
-	}
-	if u.NotBefore.After(now) {
-		text += ", not before " + u.NotBefore.UTC().Format(timeLayout)
-	}
+// Timing returns the expected start for a sentence, such as "on Sat 9 Jan 02:00 UTC" or "at 14:45 UTC". It is empty if that is unknown.
+func (u *Upgrade) Timing(now time.Time) string {
 	switch {
 	case u.Expected.IsZero():
-	case u.Proposal:
-		text += ". Its pull request is expected at about " + u.Expected.UTC().Format(timeLayout)
-	default:
-		text += ". It is expected to start at about " + u.Expected.UTC().Format(timeLayout)
+		return ""
+	case isSameDay(u.Expected, now):
+		return "at " + text.When(u.Expected.UTC(), now)
 	}
-	if u.Window != "" {
-		text += ", in the window " + u.Window
+	return "on " + text.When(u.Expected.UTC(), now)
+}
+
+func isSameDay(a, b time.Time) bool { return a.Truncate(day).Equal(b.Truncate(day)) }
+
+// Describe returns the answer in sentences, for an upgrade that has not started: "v1.35.8 on Sat 9 Jan 02:00 UTC, by policy prod."
+func (u *Upgrade) Describe(now time.Time) string {
+	answer, timing := u.Release, u.Timing(now)
+	if u.Continues {
+		answer = "the rest of " + answer
+	}
+	if timing != "" && !u.Proposal {
+		answer += " " + timing
+	}
+	answer += ", by policy " + u.Policy
+	repeatsEstimate := timing != "" && u.Expected.Sub(u.NotBefore) < time.Hour
+	if u.NotBefore.After(now) && !repeatsEstimate {
+		answer += ", not before " + text.When(u.NotBefore.UTC(), now)
+	}
+	if timing != "" && u.Proposal {
+		answer += ". Its pull request is expected " + timing
 	}
 	if len(u.Delays) > 0 {
-		text += ". It waits for " + u.Waits()
+		answer += ". It waits for " + u.Waits()
 	}
 	if u.Expedited != "" {
-		text += ". It is expedited " + u.Expedited
+		answer += ". It is expedited " + u.Expedited
 	}
-	return text + "."
+	return answer + "."
 }
 
 // Waits joins the delays. All approvals are one clause.
@@ -110,10 +125,10 @@ func (u *Upgrade) Waits() string {
 // Brief returns the release and its day for a table, such as "v1.35.8, Sat 23 Jan".
 func (u *Upgrade) Brief(now time.Time) string {
 	short := func(t time.Time) string {
-		if t.UTC().Truncate(day).Equal(now.UTC().Truncate(day)) {
-			return t.UTC().Format("15:04Z")
+		if isSameDay(t, now) {
+			return text.When(t.UTC(), now)
 		}
-		return t.UTC().Format("Mon 2 Jan")
+		return text.Day(t.UTC(), now)
 	}
 	switch {
 	case u.Started:
@@ -131,15 +146,29 @@ func (u *Upgrade) precedes(other *Upgrade) bool {
 	if u.Started != other.Started {
 		return u.Started
 	}
-	// An estimate takes approvals for granted, but the other upgrade does not wait for them.
-	sharesWindow := !u.Opens.IsZero() && u.Opens.Equal(other.Opens)
-	if waits, otherWaits := len(u.unapproved) > 0, len(other.unapproved) > 0; sharesWindow && waits != otherWaits {
-		return otherWaits
+	if u.yieldsTo(other) != other.yieldsTo(u) {
+		return other.yieldsTo(u)
 	}
+	own, theirs := cmp.Or(u.Expected, u.likely), cmp.Or(other.Expected, other.likely)
 	// An expedited release has no estimate while it is in staging, but follows within hours. A new rollout gets its estimates in minutes.
-	if u.Expected.IsZero() != other.Expected.IsZero() && u.Expedited+other.Expedited == "" && !u.Estimating && !other.Estimating {
-		return other.Expected.IsZero()
+	followsSoon := u.Expedited+other.Expedited != "" || u.Estimating || other.Estimating
+	if own.IsZero() != theirs.IsZero() && !followsSoon {
+		return theirs.IsZero()
 	}
-	own, theirs := cmp.Or(u.Expected, u.NotBefore), cmp.Or(other.Expected, other.NotBefore)
-	return !own.Equal(theirs) && policy.Earlier(own, theirs).Equal(own)
+	own, theirs = cmp.Or(own, u.NotBefore), cmp.Or(theirs, other.NotBefore)
+	if own.Equal(theirs) {
+		return u.Expedited != "" && other.Expedited == ""
+	}
+	return policy.Earlier(own, theirs).Equal(own)
+}
+
+// yieldsTo reports whether an upgrade lacks an approval, and another one is ahead for that reason. An estimate takes approvals for granted.
+func (u *Upgrade) yieldsTo(other *Upgrade) bool {
+	if len(u.unapproved) == 0 || len(other.unapproved) > 0 {
+		return false
+	}
+	sharesWindow := !u.Opens.IsZero() && u.Opens.Equal(other.Opens)
+	// The estimate of an unapproved minor upgrade moves on with each window, so it would overtake a patch, and then fall behind it again.
+	patchIsComing := !other.minor && !other.stopped && !other.NotBefore.IsZero()
+	return sharesWindow || (u.minor && patchIsComing)
 }

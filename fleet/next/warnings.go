@@ -26,12 +26,12 @@ type Warning struct {
 func OverruledDeferral(wc *fleetv1.WorkloadCluster, policyName string, limit time.Duration, start time.Time) Warning {
 	request, until := "holds it", "…"
 	if wc.Status.Hold == "" {
-		request = "defers it until " + wc.Status.DeferUntil.UTC().Format(timeLayout)
+		request = "defers it until " + text.Time(wc.Status.DeferUntil.UTC())
 		until = wc.Status.DeferUntil.UTC().Format(time.RFC3339)
 	}
 	return Warning{
 		Message: fmt.Sprintf("its owner %s, but policy %s upgrades it from %s on, because deferral.max is %s",
-			request, policyName, start.UTC().Format(dayLayout), text.Setting(limit)),
+			request, policyName, text.Date(start.UTC()), text.Setting(limit)),
 		Steps: []advice.Step{{When: "To prevent that:", Verb: "freeze", Flags: []string{"--cluster=" + wc.Path(), "--until=" + until}, Namespace: wc.Namespace}},
 	}
 }
@@ -58,7 +58,7 @@ func Overlap(wc *fleetv1.WorkloadCluster, first, other string) Warning {
 
 // PausedPools is the warning for a cluster whose machines are replaced in more than one window.
 func PausedPools(until time.Time) Warning {
-	return Warning{Message: "its upgrade does not finish in one window, so its unfinished pools stay paused until " + until.UTC().Format(timeLayout) +
+	return Warning{Message: "its upgrade does not finish in one window, so its unfinished pools stay paused until " + text.Time(until.UTC()) +
 		". Cluster API neither scales nor remediates them meanwhile"}
 }
 

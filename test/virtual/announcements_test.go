@@ -166,7 +166,7 @@ func TestADeferralThatWillBeOverruledIsReportedBeforehand(t *testing.T) {
 	f.Annotate(mgmt, "Cluster", "us1", map[string]string{fleetv1.DeferUntilAnnotation: "2026-09-20T00:00:00Z; sale"})
 	f.apply(replaceWith("good"), byRegion, announces)
 	f.Run(3 * time.Minute)
-	f.wantStatus("us1: its owner defers it until Sun 2026-09-20 .* from Thu 2026-09-10 on, because deferral.max is 168h",
+	f.wantStatus("us1: its owner defers it until Sun 20 Sep 2026 .* from Thu 10 Sep 2026 on, because deferral.max is 168h",
 		"windlass freeze .*--until=2026-09-20T00:00:00Z")
 	f.wantNotices("us1 will get .* from Thu 2026-09-10 on despite a deferral")
 	f.passUntil(september(10, 10))

@@ -135,7 +135,7 @@ func TestAClusterThatFitsIntoNoWindowStartsWithAWarning(t *testing.T) {
 		s.Upgrade = &fleetv1.PolicyUpgrade{FinishInWindow: true, Machine: &fleetv1.PolicyMachine{Timeout: minutes(90)}}
 	})
 	f.Run(2 * time.Minute)
-	f.wantStatus("eu1: .* stay paused until Thu 2026-09-10 02:00 UTC")
+	f.wantStatus("eu1: .* stay paused until Thu 10 Sep 2026 02:00 UTC")
 	f.passUntil(september(3, 3))
 	f.wantStartIn("eu1", september(3, 2))
 }
@@ -147,7 +147,7 @@ func TestADeadWorkerOfAPoolThatIsPausedBetweenWindowsRequiresAction(t *testing.T
 	f.edit(announces)
 	f.passUntil(september(9, 3))
 	f.wantNotices("on Thu 2026-09-10 02:00 UTC .* in mgmt/shop/eu2")
-	f.wantStatus("^No action required", "eu2: .* stay paused until Thu 2026-09-10 02:00 UTC")
+	f.wantStatus("^No action required", "eu2: .* stay paused until Thu 10 Sep 2026 02:00 UTC")
 	f.EditNode("eu2-md-3", func(n *virtual.Node) { n.NotReady = true })
 	f.Run(40 * time.Minute)
 	f.wantStatus("^1 action required", "eu2-md .* has 1 unready machine, and is not remediated", "--hold=MachineDeployment/shop/eu2-md")

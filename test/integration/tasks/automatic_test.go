@@ -24,6 +24,6 @@ func setUpAutomaticPatches(ctx SpecContext) {
 	page.next("windlass catalog add").run(ctx)
 	Expect(run(ctx, "windlass plan -f patches.yaml")).To(ContainSubstring("Sat 22:00–04:00"))
 	page.next("windlass status").await(ctx)
-	Eventually(ctx, output).WithArguments("windlass explain eu-2").Should(ContainSubstring("Next upgrade: v1.35.6, by policy staging, not before Sat"))
+	Eventually(ctx, output).WithArguments("windlass explain eu-2").Should(MatchRegexp(`Next upgrade: v1.35.6 on S(at|un) [^,]+, by policy staging`))
 	Expect(refreshesSince(start)).To(BeEmpty())
 }

@@ -5,10 +5,10 @@ package tasks_test
 
 import (
 	"context"
+	"encoding/json"
 	"io"
 	"net/http"
 	"regexp"
-	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -17,10 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/test/demo/sandbox"
 )
 
-var (
-	startInExplain   = regexp.MustCompile(`It is expected to start at about (\w+ \S+ \S+ UTC)`)
-	startInDashboard = regexp.MustCompile(`<dt>Expected</dt><dd>to start <time datetime="([^"]+)"`)
-)
+var startInDashboard = regexp.MustCompile(`<dt>Expected</dt><dd>to start <time datetime="([^"]+)"`)
 
 // expectForecast checks that windlass explain and the dashboard expect a cluster to start at a time.
 func expectForecast(ctx context.Context, cluster string, want time.Time) {
@@ -34,9 +31,11 @@ func expectForecast(ctx context.Context, cluster string, want time.Time) {
 }
 
 func explainedStart(g Gomega, ctx context.Context, cluster string) (time.Time, error) { //nolint:revive // Eventually passes Gomega first.
-	explained, err := output(ctx, "windlass explain "+cluster)
+	out, err := output(ctx, "windlass explain -o json "+cluster)
 	g.Expect(err).NotTo(HaveOccurred())
-	return findTime(g, strings.Join(strings.Fields(explained), " "), startInExplain, "Mon 2006-01-02 15:04 MST")
+	var explained struct{ Next struct{ Expected time.Time } }
+	err = json.Unmarshal([]byte(out), &explained)
+	return explained.Next.Expected, err
 }
 
 func findTime(g Gomega, text string, pattern *regexp.Regexp, layout string) (time.Time, error) {

@@ -201,7 +201,7 @@ var viewFacts = map[string][]string{
 	"young-revision":         {"all healthy; 2 behind", "Behind 2 ", "0 up to date", "Behind: 2 of 2", "OUTDATED 2", "{behind} 2"},
 	"failed-in-staging":      {"!Next upgrade: v1.33.5", `!"release":"v1.33.5"`},
 	"patch-beside-minor":     {"!has not started", "!Open,false,v1.34.1", "Next upgrade: v1.33.5"},
-	"channel-moved":          {"Next upgrade: v1.33.6, by policy prod, not before Mon 2027-01-11 20:05 UTC", "!Next upgrade: v1.33.5"},
+	"channel-moved":          {"Next upgrade: v1.33.6 at 21:36 UTC, by policy prod, not before 20:05 UTC", "!Next upgrade: v1.33.5"},
 	"blocked":                {"1 cluster runs a blocked release (v1.33.6)", "Its release v1.33.6 is blocked", "!v1.33.5, published"},
 	"catch-up":               {"v1.33.5, 11:10Z waiting to catch up", "!not planned"},
 	"young-version":          {"Next upgrade: v1.33.5", `"release":"v1.33.5"`, "!v1.33.4 was first seen"},
