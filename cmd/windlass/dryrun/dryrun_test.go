@@ -93,7 +93,7 @@ func TestTimesAreShownInTheRequestedZone(t *testing.T) {
 	c.Zone = "America/New_York"
 	out := simulated(t, dryrun.Simulation{Common: c, Approve: true})
 	for _, want := range []string{
-		"Simulated from Mon 2026-12-28 00:00; all times are in America/New_York.", "Mon 2026-12-28 16:00", "America/New_York, after",
+		"Simulated from Mon 28 Dec 2026 00:00 EST; all times are in America/New_York.", "Mon 28 Dec 16:00 EST", "EST, after",
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in:\n%s", want, out)
@@ -104,7 +104,7 @@ func TestTimesAreShownInTheRequestedZone(t *testing.T) {
 func TestMissingApprovalsAreReportedWithTheApproveFlag(t *testing.T) {
 	out := simulated(t, dryrun.Simulation{Common: common(fleet)})
 	for _, want := range []string{
-		"The rollout does not end: AwaitingApproval: wave rest has 0 of 1 approvals", "--approve", "NOT STARTED (3): 3 of rest",
+		"The rollout does not end: waits for approval: wave rest has 0 of 1 approvals", "--approve", "NOT STARTED (3): 3 of rest",
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in:\n%s", want, out)
@@ -189,8 +189,8 @@ func TestTheLogComesFirstAndNamesClusters(t *testing.T) {
 	c.Zone = "Europe/Berlin"
 	out := simulated(t, dryrun.Simulation{Common: c, Approve: true, Log: true})
 	for _, want := range []string{
-		"2026-12-28 22:50  mgmt-a/shop/a-1 is done: 5 of 5 machines\n",
-		"2026-12-28 22:00  mgmt-a/shop/a-1 starts, machines may start until Mon 2026-12-28 23:50\n",
+		"Mon 28 Dec 2026 22:50 CET  mgmt-a/shop/a-1 is done: 5 of 5 machines\n",
+		"Mon 28 Dec 2026 22:00 CET  mgmt-a/shop/a-1 starts, machines may start until Mon 28 Dec 2026 23:50 CET\n",
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in:\n%s", want, out)
@@ -227,14 +227,14 @@ func TestInvalidFlagsAreReportedWithAnAcceptedValue(t *testing.T) {
 
 func TestFromTakesADateAnInstantAndALocalTime(t *testing.T) {
 	for text, want := range map[string]string{
-		"2026-12-29": "Tue 2026-12-29 00:00", "2026-12-29T01:00:00+01:00": "Tue 2026-12-29 01:00", "2026-12-29T07:30": "Tue 2026-12-29 07:30",
-		"": "Mon 2026-12-28 01:00", "Tue 2026-12-29 07:30": "Tue 2026-12-29 07:30", "2026-12-29 07:30": "Tue 2026-12-29 07:30",
-		"Tue 2026-12-29": "Tue 2026-12-29 00:00", "2026-12-29 07:30Z": "Tue 2026-12-29 08:30", "2026-12-29 07:30 UTC": "Tue 2026-12-29 08:30",
-		"Tue 2026-12-29 07:30 CET": "Tue 2026-12-29 07:30",
+		"2026-12-29": "Tue 29 Dec 2026 00:00", "2026-12-29T01:00:00+01:00": "Tue 29 Dec 2026 01:00", "2026-12-29T07:30": "Tue 29 Dec 2026 07:30",
+		"": "Mon 28 Dec 2026 01:00", "Tue 2026-12-29 07:30": "Tue 29 Dec 2026 07:30", "2026-12-29 07:30": "Tue 29 Dec 2026 07:30",
+		"Tue 2026-12-29": "Tue 29 Dec 2026 00:00", "2026-12-29 07:30Z": "Tue 29 Dec 2026 08:30", "2026-12-29 07:30 UTC": "Tue 29 Dec 2026 08:30",
+		"Tue 2026-12-29 07:30 CET": "Tue 29 Dec 2026 07:30",
 	} {
 		c := common(fleet)
 		c.From, c.Zone = text, "Europe/Berlin"
-		if out := simulated(t, dryrun.Simulation{Common: c, Approve: true}); !strings.Contains(out, "Simulated from "+want+";") {
+		if out := simulated(t, dryrun.Simulation{Common: c, Approve: true}); !strings.Contains(out, "Simulated from "+want+" CET;") {
 			t.Errorf("--from %q:\n%s", text, out)
 		}
 	}

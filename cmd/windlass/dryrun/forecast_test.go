@@ -80,12 +80,12 @@ var (
 			events:  "- {at: 2026-12-28, kind: MachineFails, cluster: m/shop/a, text: no disk}", want: "failed 5 times: no disk", wantFailure: true,
 		},
 		"event times in the zone": {
-			objects: rolloutPolicy("p", twoVersions, noCanaries), want: "Succeeded on Wed 2026-12-30 11:00 Asia/Tokyo",
+			objects: rolloutPolicy("p", twoVersions, noCanaries), want: "Succeeded on Wed 30 Dec 2026 11:00 JST",
 			events: "[{at: 2026-12-27, kind: PolicyPaused}, {at: Wed 2026-12-30 08:00, kind: PolicyResumed}]",
 		},
 		"a halted step blocks the next": {
 			objects: rolloutPolicy("p", twoVersions, noCanaries), events: "- {at: 2026-12-28, kind: MachineFails, cluster: m/shop/b}",
-			want: "v1.36.2: WaitingForStep", wantFailure: true,
+			want: "v1.36.2: waits for an earlier rollout to end", wantFailure: true,
 		},
 		"a patched fleet that follows a catalog": {
 			objects: rolloutPolicy("p", following, noCanaries) + object("VersionCatalog", "releases", "spec: {versions: [{version: v1.35.1}]}"),

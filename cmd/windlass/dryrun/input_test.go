@@ -88,7 +88,7 @@ func TestPolicyNamespaceDefaultsToTheInventoryNamespace(t *testing.T) {
 func TestMissingCalendarIsReportedAndClosed(t *testing.T) {
 	path := changed(t, "calendars: [nights]", "calendars: [night]")
 	out := simulated(t, dryrun.Simulation{Common: common(path), Approve: true})
-	for _, want := range []string{"Calendar night applies to 5 clusters; closed: ", "The rollout does not end: CalendarInvalid"} {
+	for _, want := range []string{"Calendar night applies to 5 clusters; closed: ", "The rollout does not end: its calendar is missing or invalid"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in:\n%s", want, out)
 		}
@@ -181,8 +181,8 @@ func TestPlanReportsClustersWithoutAnExpectedTime(t *testing.T) {
 		"status:\n  conditions: [{type: Ready, status: \"False\", reason: Unreachable")
 	out := planned(t, dryrun.Plan{Common: common(unreachable)})
 	for _, want := range []string{
-		"  4    mgmt-b/shop/b-1  cp 3 + md 9  -                     -                     MemberUnreachable\n",
-		"Expected end: Tue 2026-12-29 22:40 UTC, after 46h40m", "The time of 2 clusters is not known",
+		"  4    mgmt-b/shop/b-1  cp 3 + md 9  -                     -                     its management cluster is unreachable\n",
+		"Expected end: Tue 29 Dec 2026 22:40 UTC, after 46h40m", "The time of 2 clusters is not known",
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in:\n%s", want, out)

@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/gantt"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Simulation simulates a policy for an inventory.
@@ -133,7 +134,7 @@ func printLog(out io.Writer, prefix string, t *forecast.Simulation, zone *time.L
 		if e.Cluster != "" {
 			line = e.Cluster + " " + line
 		}
-		if _, err := fmt.Fprintf(out, "%s  %s\n", e.At.In(zone).Format("2006-01-02 15:04"), format.Line(prefix+line)); err != nil {
+		if _, err := fmt.Fprintf(out, "%s  %s\n", text.Time(e.At.In(zone)), format.Line(prefix+line)); err != nil {
 			return err
 		}
 	}

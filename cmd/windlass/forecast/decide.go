@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // This file acts on the hub's decisions about the policies of a series.
@@ -63,9 +64,27 @@ func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err err
 		default:
 			p.Status = report.Policy(series, d, s.now)
 			makeWay(s, p)
-			return policy.Earlier(d.Next.Recheck, d.Staging.Recheck), problemOf(p, d)
+			return policy.Earlier(policy.Earlier(d.Next.Recheck, d.Staging.Recheck), s.nextCatchUp(p)), problemOf(p, d)
 		}
 	}
+}
+
+// nextCatchUp returns when a policy may start the clusters that a rollout of the hub was planned without, or zero. The hub finds that
+// time by polling. A rollout that the forecast has planned lacks no cluster.
+func (s *Series) nextCatchUp(p *fleetv1.RolloutPolicy) (next time.Time) {
+	if p.Status.Behind == nil || p.Status.Behind.Count == 0 {
+		return next
+	}
+	for _, name := range p.Status.CurrentRollouts() {
+		ro := findByName(s.rollouts, name)
+		if ro == nil || ro.Status.EndedAt == nil || findByName(s.objects.Rollouts, name) == nil {
+			continue
+		}
+		if at := ro.Status.EndedAt.Add(release.BehindPause); at.After(s.now) {
+			next = policy.Earlier(next, at)
+		}
+	}
+	return next
 }
 
 // makeWay has the steps that now yield to an expedited release simulated again.

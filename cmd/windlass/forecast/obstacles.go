@@ -94,7 +94,7 @@ func (r *Rollout) overviewOf(t *Simulation) Overview {
 	for i, obstacles := range r.obstacles(t) {
 		cu := r.Hub.Upgrades[i]
 		if wait := certainWait(cu, clusters[cu.Spec.WorkloadCluster.Name], obstacles); wait.Reason != "" {
-			found.Add(cu.Path(), "the upgrade waits with "+wait.Reason+", because "+wait.Message)
+			found.Add(cu.Path(), "the upgrade waits ("+policy.Phrase(wait.Reason)+"), because "+wait.Message)
 		}
 		found.Add(cu.Path(), obstacles.Warnings()...)
 		found.Add(cu.Path(), obstacles.addOns, unreadImage(cu, clusters[cu.Spec.WorkloadCluster.Name]))

@@ -25,6 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Rollout is a rollout that is planned, or that a hub is running.
@@ -219,7 +220,7 @@ func (r *Rollout) prepare(in simulate.Input, zone *time.Location) (*Simulation, 
 	if r.Hub.Rollout.IsRollback() { // It is not superseded with the other rollouts of its policy, and takes none of their slots.
 		in.Name = r.Hub.Rollout.Name
 	}
-	in.FormatTime = func(at time.Time) string { return at.In(zone).Format(timeLayout) }
+	in.FormatTime = func(at time.Time) string { return text.Time(at.In(zone)) }
 	if !in.Quiet {
 		in.Watch = t.waits.watch
 	}

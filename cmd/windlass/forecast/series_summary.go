@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -232,9 +233,9 @@ func (s StepSummary) Text(w io.Writer, zone *time.Location) error {
 
 // Text writes the plan or the simulation of each step that has one, and then one line for each step.
 func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
-	p, rows := &printer{zone: zone}, [][]any{{"STEP", "POLICY", "VERSION", "UPGRADED", "START", "END", "RESULT"}}
+	p, rows := &printer{zone: zone, from: o.From}, [][]any{{"STEP", "POLICY", "VERSION", "UPGRADED", "START", "END", "RESULT"}}
 	for i, s := range o.Steps {
-		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.formatTime(s.StartedAt), p.formatTime(s.EndedAt), s.Phase})
+		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.cell(s.StartedAt), p.cell(s.EndedAt), plain.Words(s.Phase)})
 		if s.Plan == nil && s.Simulation == nil {
 			continue
 		}
@@ -277,6 +278,6 @@ func (p *printer) list(title string, lines []string) {
 		p.line("\n%s", title)
 	}
 	for _, line := range lines {
-		p.wrapped("  ", "    ", format.Line(line))
+		p.wrapped("  ", "    ", format.Line(plain.Text(line)))
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // surprises collects the warnings about the clusters of a simulated Series.
@@ -34,7 +35,7 @@ func (o *SeriesSummary) AddSurprises(of *Series) {
 	for _, stage := range append(patchPolicies(p, s.policies), p) {
 		for _, wc := range s.seriesOf(stage).WithoutCalendar(calendars) {
 			if selected[wc.Name] != nil {
-				s.found.Add(wc.Path(), "the upgrade waits with "+policy.ReasonNoCalendar+", because "+observe.WhyNoCalendar(stage, calendars))
+				s.found.Add(wc.Path(), "the upgrade waits ("+policy.Phrase(policy.ReasonNoCalendar)+"), because "+observe.WhyNoCalendar(stage, calendars))
 			}
 		}
 	}
@@ -49,6 +50,7 @@ func (o *SeriesSummary) AddSurprises(of *Series) {
 			s.addOverlap(other.Name, slices.DeleteFunc(shared, func(wc *fleetv1.WorkloadCluster) bool { return selected[wc.Name] == nil }))
 		}
 	}
+	s.addEarlierUpgrades(selected)
 	o.warn(p, slices.Concat(nextrelease.Windows(series, calendars, o.From), outrunByChannel(series, calendars, o.From), s.found.Lines()))
 }
 
@@ -72,7 +74,7 @@ func (s *surprises) addClusterWarnings(step *seriesStep, selected map[string]*fl
 	timetable := policy.NewTimetable(step.Fleet, step.At)
 	for i := range step.Fleet.Clusters {
 		if start := timetable.SkipsWindowsUntil(&step.Fleet.Clusters[i]); !start.IsZero() {
-			s.found.Add(step.Fleet.Clusters[i].Path, "with upgrade.finishInWindow, it skips all shorter windows until "+start.UTC().Format("Mon 2006-01-02")+
+			s.found.Add(step.Fleet.Clusters[i].Path, "with upgrade.finishInWindow, it skips all shorter windows until "+text.Date(start.UTC())+
 				". Set that to false, or make the frequent windows longer")
 		}
 	}

@@ -7,19 +7,17 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
 const (
-	timeLayout = "Mon 2006-01-02 15:04"
-	date       = "Mon 2006-01-02"
 	// maxListed is the number of clusters that a list shows.
 	maxListed = 12
 	// minIdleDays is the minimum number of consecutive idle days for which a line is printed.
@@ -28,7 +26,7 @@ const (
 
 // Text prints the summary as text, with times in a time zone.
 func (o Summary) Text(w io.Writer, zone *time.Location) error {
-	p := &printer{zone: zone}
+	p := &printer{zone: zone, from: o.From}
 	p.overview(o.Overview)
 	p.line("Simulated from %s; all times are in %s.", p.formatTime(o.From), zone)
 	p.reviewTime(o.Reviews)
@@ -47,13 +45,13 @@ func (p *printer) waves(o Summary) {
 	rows := [][]any{{"WAVE", "CLUSTERS", "DONE", "FAILED", "DEFERRED", "DAYS", "STARTED", "COMPLETED", "SOAKED UNTIL"}}
 	for _, w := range o.Waves {
 		rows = append(rows, []any{
-			w.Name, w.Planned, w.Succeeded, w.Failed, w.Deferred, w.Nights, p.formatTime(w.Begins), p.formatTime(w.Ends), p.formatTime(w.Soaked),
+			w.Name, w.Planned, w.Succeeded, w.Failed, w.Deferred, w.Nights, p.cell(w.Begins), p.cell(w.Ends), p.cell(w.Soaked),
 		})
 	}
 	p.table(rows)
 	for _, w := range o.Waves {
 		if w.Waiting != "" {
-			p.wrapped("", "  ", fmt.Sprintf("%s waits: %s", w.Name, w.Waiting))
+			p.wrapped("", "  ", "Wave "+w.Name+": "+plain.Text(w.Waiting))
 		}
 	}
 	p.line("")
@@ -75,7 +73,7 @@ func (p *printer) days(all []Day) {
 			p.line("%-15s no changes for %s", "…", text.Count(quiet, "day"))
 		}
 		last = day
-		p.line("%s", strings.TrimRight(fmt.Sprintf("%-15s %7d %5d %6d  %s", day.Format(date), d.Begun, d.Done, d.Failed,
+		p.line("%s", strings.TrimRight(fmt.Sprintf("%-15s %7d %5d %6d  %s", text.Date(day), d.Begun, d.Done, d.Failed,
 			strings.Join(d.Waves, ", ")), " "))
 		for _, text := range d.Happened {
 			p.wrapped("  * ", "    ", text)
@@ -96,25 +94,27 @@ func (w Wait) text() string {
 	if w.Clusters > 1 && w.More {
 		subject = "at least " + subject
 	}
-	return fmt.Sprintf("%s, %s: %s", subject, w.Reason, w.Message)
+	return subject + ": " + cmp.Or(w.Message, policy.Phrase(w.Reason))
 }
 
 func (p *printer) end(o Summary) {
 	if o.EndedAt.IsZero() {
-		p.wrapped("", "  ", "The rollout does not end: "+o.Stopped)
+		p.wrapped("", "  ", "The rollout does not end: "+plain.Text(o.Stopped))
 		if o.Reason == policy.ReasonAwaitingApproval {
 			p.line("  Use --approve to approve every wave automatically.")
 		}
 		return
 	}
-	p.wrapped("", "  ", fmt.Sprintf("%s on %s %s, after %s, at most %s at once: %s", o.Phase, p.formatTime(o.EndedAt), p.zone,
-		days(o.EndedAt.Sub(o.From)), text.Count(o.Peak, "cluster"), o.Message))
+	p.wrapped("", "  ", fmt.Sprintf("%s on %s, after %s, at most %s at once: %s", plain.Words(o.Phase), p.formatTime(o.EndedAt),
+		days(o.EndedAt.Sub(o.From)), text.Count(o.Peak, "cluster"), plain.Text(o.Message)))
 }
 
 // printer builds the human-readable output.
 type printer struct {
 	b    strings.Builder
 	zone *time.Location
+	// from is the start of the forecast, which its tables do not repeat.
+	from time.Time
 }
 
 func (p *printer) line(format string, args ...any) { fmt.Fprintf(&p.b, format+"\n", args...) }
@@ -124,7 +124,15 @@ func (p *printer) formatTime(t time.Time) string {
 	if t.IsZero() {
 		return "-"
 	}
-	return t.In(p.zone).Format(timeLayout)
+	return text.Time(t.In(p.zone))
+}
+
+// cell is formatTime for a table.
+func (p *printer) cell(t time.Time) string {
+	if t.IsZero() {
+		return "-"
+	}
+	return plain.Start(t.In(p.zone), p.from)
 }
 
 // table prints rows with aligned columns.
@@ -141,9 +149,9 @@ func (p *printer) table(rows [][]any) {
 }
 
 // wrapped breaks a text into lines, with one indent for the first line and another for the others.
-func (p *printer) wrapped(first, others, text string) {
+func (p *printer) wrapped(first, others, line string) {
 	const widest = 118
-	p.b.WriteString(format.Wrap(widest, first, others, text))
+	p.b.WriteString(format.Wrap(widest, first, others, text.WithTimes(line, p.from.In(cmp.Or(p.zone, time.UTC)))))
 }
 
 // clusters prints a list of clusters with their reasons and messages.
@@ -194,10 +202,13 @@ func (p *printer) ineligible(h Overview) {
 }
 
 func (c Cluster) text() string {
-	words := slices.DeleteFunc([]string{c.Path, c.Phase, c.Reason}, func(word string) bool { return word == "" })
-	line := strings.Join(slices.Compact(words), " ") // the reason may be the phase
-	if c.Message != "" {
-		line += ": " + text.WithoutSubject(c.Message, c.Path)
+	reason := c.Reason
+	if reason == c.Phase {
+		reason = ""
+	}
+	line := strings.TrimSpace(c.Path + " " + c.Phase)
+	if cause := cmp.Or(text.WithoutSubject(c.Message, c.Path), policy.Phrase(reason)); cause != "" {
+		line += ": " + cause
 	}
 	return line
 }

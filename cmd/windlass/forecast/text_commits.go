@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -30,7 +31,7 @@ func (p *printer) repository(r Repository) {
 	for _, c := range r.Commits {
 		switch {
 		case c.Reason == policy.ReasonRepositoryRefused:
-			refused, refusal = append(refused, c.Cluster), c.Reason+": "+c.Message
+			refused, refusal = append(refused, c.Cluster), plain.Cause(c.Reason, c.Message)
 		case r.Unread != "" && c.Reason == "" && !c.Started:
 			unread = append(unread, c.Cluster)
 		default:
@@ -38,7 +39,7 @@ func (p *printer) repository(r Repository) {
 		}
 	}
 	if len(refused) > 0 {
-		p.wrapped("  ", "    ", policy.JoinNames(refused)+" "+refusal)
+		p.wrapped("  ", "    ", policy.JoinNames(refused)+": "+refusal)
 	}
 	if len(unread) > 0 {
 		p.wrapped("  ", "    ", "The files of "+policy.JoinNames(unread)+" are not checked: "+r.Unread+".")
@@ -58,7 +59,7 @@ func (p *printer) commit(c Commit) {
 	line := c.Cluster
 	switch {
 	case c.Reason != "":
-		line += " " + c.Reason + ": " + c.Message
+		line += ": " + plain.Cause(c.Reason, c.Message)
 	case c.Hash != "":
 		line += fmt.Sprintf(": already committed as %.12s", c.Hash)
 	case c.Branch != "":

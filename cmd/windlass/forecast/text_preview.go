@@ -11,12 +11,14 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // Text prints the plan as text, with times in a time zone.
 func (v Preview) Text(w io.Writer, zone *time.Location) error {
-	p := &printer{zone: zone}
+	p := &printer{zone: zone, from: v.From}
 	p.overview(v.Overview)
 	verb := "starts"
 	if v.Continues != "" {
@@ -48,14 +50,14 @@ func (v Preview) Text(w io.Writer, zone *time.Location) error {
 
 func (p *printer) previewEnd(v Preview) {
 	if !v.EndsAt.Before(v.From) {
-		p.line("Expected end: %s %s, after %s. Nothing was created.", p.formatTime(v.EndsAt), p.zone, days(v.EndsAt.Sub(v.From)))
+		p.line("Expected end: %s, after %s. Nothing was created.", p.formatTime(v.EndsAt), days(v.EndsAt.Sub(v.From)))
 	}
 	p.refusals(v.Repositories)
 	if v.Untold > 0 {
 		p.line("The time of %s is not known: WINDOW shows the reason.", format.Plural(v.Untold, "cluster"))
 	}
 	if v.Stopped != "" {
-		p.wrapped("", "  ", "The rollout does not end: "+v.Stopped)
+		p.wrapped("", "  ", "The rollout does not end: "+plain.Text(v.Stopped))
 	}
 }
 
@@ -67,13 +69,13 @@ func (p *printer) previewWave(wave PreviewWave) {
 	case wave.Begins.IsZero():
 		p.line("%s: %s", wave.Name, format.Plural(len(wave.Clusters), "cluster"))
 	default:
-		p.line("%s: %s, from %s until %s", wave.Name, format.Plural(len(wave.Clusters), "cluster"), p.formatTime(wave.Begins), p.formatTime(wave.Ends))
+		p.line("%s: %s, from %s until %s", wave.Name, format.Plural(len(wave.Clusters), "cluster"), p.cell(wave.Begins), p.cell(wave.Ends))
 	}
 	rows := [][]any{{"  POS", "CLUSTER", "MACHINES", "START", "END", "WINDOW"}}
 	for _, c := range wave.Clusters {
 		rows = append(rows, []any{
-			fmt.Sprintf("  %d", c.Position), c.Path, c.machines(), p.formatTime(c.Start), p.formatTime(c.End),
-			cmp.Or(format.Line(c.Reason), c.window()),
+			fmt.Sprintf("  %d", c.Position), c.Path, c.machines(), p.cell(c.Start), p.cell(c.End),
+			cmp.Or(format.Line(policy.Phrase(c.Reason)), c.window()),
 		})
 	}
 	p.table(rows)

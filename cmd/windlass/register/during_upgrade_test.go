@@ -26,7 +26,7 @@ func TestAnUpgradeAllowsTheChangesThatDoNotStrandIt(t *testing.T) {
 	}{
 		"the printed command for workload access": {replacing, settings{Access: "Upgrade", ClusterAPI: new(true), WorkloadAccess: "Read", Namespaces: shop}, accepted},
 
-		"a new token":         {inPlace, settings{}, "token expires on 2027-12-01 09:30 UTC"},
+		"a new token":         {inPlace, settings{}, "token expires on Wed 1 Dec 2027 09:30 UTC"},
 		"--renew-token":       {inPlace, settings{RenewToken: new(true)}, accepted},
 		"--access Upgrade":    {settings{}, inPlace, accepted},
 		"--cluster-api":       {inPlace, replacing, accepted},

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -125,7 +126,7 @@ func (h Hub) notReady(mc *fleetv1.ManagementCluster, waited time.Duration) error
 		return fmt.Errorf("the hub has not reconciled ManagementCluster %s/%s within %s; check that windlass-hub is running with: %s",
 			mc.Namespace, mc.Name, text.Duration(waited), hint.ForHub("kubectl get", h.Flags)+" pods -n windlass-system")
 	case ready.Status != metav1.ConditionTrue:
-		return errors.New("ManagementCluster " + mc.Namespace + "/" + mc.Name + " is not ready: " + ready.Reason + ": " + ready.Message)
+		return errors.New("ManagementCluster " + mc.Namespace + "/" + mc.Name + " is not ready: " + plain.Words(ready.Reason) + ": " + ready.Message)
 	}
 	return nil
 }

@@ -268,7 +268,7 @@ func write[T client.Object](file string, objects ...T) error {
 }
 
 // formatTime formats a time in UTC, to the minute.
-func formatTime(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 UTC") }
+func formatTime(t time.Time) string { return text.Time(t.UTC()) }
 
 // Person is the former name of Registrar.
 //

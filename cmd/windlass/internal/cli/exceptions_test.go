@@ -153,7 +153,7 @@ func TestFinishInWindowReportsThatItSkipsUsableWindows(t *testing.T) {
 		"calendars: [hours], upgrade: {finishInWindow: true}")
 	v.publish("v1.33.5")
 	v.env.Run(10 * time.Minute)
-	v.says("plan prod", "it skips all shorter windows until Thu 2027-04-01")
+	v.says("plan prod", "it skips all shorter windows until Thu 1 Apr 2027")
 	step := v.expect(0, "WindowTooShort: edit patch cancel")["patch"]
 	if err := v.env.Operator().Patch(t.Context(), virtual.List[*fleetv1.RolloutPolicy](v.env)[0], mergePatchOf(step)); err != nil {
 		t.Fatal(err)

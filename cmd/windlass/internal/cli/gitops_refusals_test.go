@@ -43,9 +43,9 @@ func TestPlanAndDoctorReportTheSameProblems(t *testing.T) {
 		"another cluster":   {values("clusterName: eu-1\n" + version), sampleValues + ":2: the marker is in a document of cluster mgmt/shop/eu-1", true},
 		"a missing path":    {spec(func(r *fleetv1.ClusterRepositorySpec) { r.Path = "prod/${cluster.name}" }), "prod/eu-3", true},
 		"a shared path":     {spec(func(r *fleetv1.ClusterRepositorySpec) { r.Path = "clusters" }), "overlaps", true},
-		"a missing branch":  {spec(func(r *fleetv1.ClusterRepositorySpec) { r.Branch = "none" }), "RepositoryRefused", true},
+		"a missing branch":  {spec(func(r *fleetv1.ClusterRepositorySpec) { r.Branch = "none" }), "the branch none does not exist", true},
 		"a missing Secret":  {spec(func(r *fleetv1.ClusterRepositorySpec) { r.SecretRef.Name = "none" }), "there is no Secret none", true},
-		"a wrong password":  {func(s *gitSession) { s.use(s.server.HTTPS.With("password", "wrong")) }, "RepositoryRefused", true},
+		"a wrong password":  {func(s *gitSession) { s.use(s.server.HTTPS.With("password", "wrong")) }, "the server returned 401", true},
 		"no label": {func(s *gitSession) {
 			virtual.Edit(s.env, virtual.RepositoryName, func(o *corev1.Secret) { o.Labels = nil })
 		}, "not labeled", true},

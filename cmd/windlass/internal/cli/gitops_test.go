@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -122,7 +123,7 @@ func TestACommitThatWaitsForItsSyncIsNoProblem(t *testing.T) {
 	s.expect("doctor", "valid markers for 3 of 3")
 
 	s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.Clusters.MatchLabels = map[string]string{"gitops": "flux"} })
-	s.expect("plan production", "eu-2 CommitRefused: it has joined or left")
+	s.expect("plan production", "eu-2: "+policy.Phrase(policy.ReasonCommitRefused)+": it has joined or left")
 	s.expect("doctor", "ClusterRepository clusters declares no cluster")
 }
 
@@ -165,7 +166,7 @@ func TestRepositoryContentCannotForgeOutput(t *testing.T) {
 	s := newGitSession(t)
 	s.write("clusters/shop/eu-3/a\nExpected end\x1b[2J.yaml", "image: \"\x1b[2J\u202e\" # windlass: ${values.image}\n")
 	s.write("clusters/shop/eu-2/a\nExpected end\x1b[2J.yaml", "image: a # windlass: \x1b[2J\n")
-	s.expect(planSample+" --checkout ./", `"clusters/shop/eu-3/a\nExpected end\x1b[2J.yaml":1: "\x1b[2J\u202e" -> ami-0b7`, "eu-2 CommitRefused", "!\x1b")
+	s.expect(planSample+" --checkout ./", `"clusters/shop/eu-3/a\nExpected end\x1b[2J.yaml":1: "\x1b[2J\u202e" -> ami-0b7`, "eu-2: "+policy.Phrase(policy.ReasonCommitRefused), "!\x1b")
 	if n := strings.Count(s.transcript.String(), "\nExpected end"); n != 1 {
 		t.Errorf("a file name starts a line:\n%s", &s.transcript)
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -198,7 +199,7 @@ func TestOnlyADraftWaitsForAnInferredSource(t *testing.T) {
 		withoutImages := regexp.MustCompile(`(?s)    clusterAPI:\n.*?valuesFrom: \S+`).ReplaceAllString(q.draft, "    clusterAPI: {}")
 		q.write("wait.yaml", withoutImages)
 		q.write("warn.yaml", strings.Replace(withoutImages, "imageCheck: Wait", "imageCheck: Warn", 1))
-		q.wantText(q.windlass("plan -f ./wait.yaml"), "waits with KnownObstacle")
+		q.wantText(q.windlass("plan -f ./wait.yaml"), "the upgrade waits ("+policy.Phrase(policy.ReasonKnownObstacle))
 		warned := q.windlass("plan -f ./warn.yaml")
 		q.wantText(warned, "so new machines would not run "+quickStartPatch)
 		q.wantText(warned, "Expected end")

@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -47,7 +48,7 @@ func TestPlanPredictsThatAnIntegerVariableIsRefused(t *testing.T) {
 			s := templateSession(t)
 			s.windlass("catalog add images v1.33.4 --value image=" + value)
 			out := s.windlass("plan prod")
-			got := result{mentions(out, "waits with VersionRefused, because variable templateID is an integer"), mentions(out, "Succeeded")}
+			got := result{mentions(out, "waits ("+policy.Phrase(policy.ReasonVersionRefused)+"), because variable templateID is an integer"), mentions(out, "Succeeded")}
 			if diff := cmp.Diff(want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s\n%s", diff, out)
 			}

@@ -88,7 +88,7 @@ func TestImportedHolidaysFitIntoACalendar(t *testing.T) {
 	}
 	const windows = "  windows: [{schedule: 0 22 * * *, duration: 2h}]"
 	fleet := strings.Replace(page(t, "cmd/windlass/dryrun/testdata/fleet.yaml"), windows, windows+strings.ReplaceAll("\n"+out, "\n", "\n  "), 1)
-	if _, out, errs = windlass(t, "plan", "-f", write("fleet.yaml", fleet), "--from", "2026-12-28"); !strings.Contains(out, "canaries: 1 cluster, from Wed 2026-12-30") {
+	if _, out, errs = windlass(t, "plan", "-f", write("fleet.yaml", fleet), "--from", "2026-12-28"); !strings.Contains(out, "canaries: 1 cluster, from Wed 30 Dec") {
 		t.Errorf("the plan is:\n%s%s", out, errs)
 	}
 }

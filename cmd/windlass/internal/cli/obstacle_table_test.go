@@ -179,7 +179,7 @@ func TestPreflightPlanAndTheHubAgreeOnEachObstacle(t *testing.T) {
 			v, to := c.start(t)
 			inPreflight, inPlan := "!STOPS THE UPGRADE", "!the upgrade waits with"
 			if c.waits != "" {
-				inPreflight, inPlan = "STOPS THE UPGRADE", "the upgrade waits with "+c.waits
+				inPreflight, inPlan = "STOPS THE UPGRADE", "the upgrade waits ("+policy.Phrase(c.waits)
 			}
 			v.preflight("prod --cluster eu", c.want, inPreflight)
 			v.preflight("--cluster eu --to "+to, c.want, inPreflight)

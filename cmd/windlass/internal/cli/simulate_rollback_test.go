@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
@@ -57,7 +58,7 @@ func TestASimulationShowsARollback(t *testing.T) {
 			events: badImage + `
 - {at: 2026-09-03T03:00:00Z, kind: CheckFails, cluster: mgmt/shop/test-eu, name: apps}
 - {at: 2026-09-03T06:00:00Z, kind: CheckPasses, cluster: mgmt/shop/test-eu, name: apps}`,
-			want: []string{"check apps failed during its soak", "RolledBack: ", "ami-eu0 (rollback) 1 of 1 Thu 2026-09-03 05:00"},
+			want: []string{"check apps failed during its soak", policy.Phrase(policy.ReasonRolledBack) + ": ", "ami-eu0 (rollback) 1 of 1 Thu 3 Sep 05:00"},
 		},
 		"the event precedes the rollout": {
 			events: badImage + strings.Replace(canaryFails, "09-03", "09-02", 1),
@@ -73,7 +74,7 @@ func TestASimulationShowsARollback(t *testing.T) {
 		},
 		"a correction comes during the rollback": {
 			events: badImage + canaryFails + strings.Replace(goodImage, "2026-09-05", "2026-09-03T02:10:00Z", 1),
-			want:   []string{"Thu 2026-09-03 02:10 Superseded", "ami-eu0 (rollback) 1 of 1", "good 2 of 2"},
+			want:   []string{"Thu 3 Sep 02:10 UTC Superseded", "ami-eu0 (rollback) 1 of 1", "good 2 of 2"},
 		},
 		"an unhealthy cluster": {
 			events: badImage + "- {at: 2026-09-03T03:00:00Z, kind: ClusterSick, cluster: mgmt/shop/test-eu}",
@@ -89,7 +90,7 @@ func TestASimulationShowsARollback(t *testing.T) {
 		},
 		"rollback: Patches": {
 			policy: strings.Replace(stagingPolicy, "rollback: Images", "rollback: Patches", 1), events: badImage + canaryFails,
-			want: []string{"RolledBack: ", "ami-eu0 (rollback) 1 of 1"},
+			want: []string{policy.Phrase(policy.ReasonRolledBack) + ": ", "ami-eu0 (rollback) 1 of 1"},
 		},
 		"a rollback does not repair the canary": {
 			events: badImage + soakFails,
@@ -97,7 +98,7 @@ func TestASimulationShowsARollback(t *testing.T) {
 		},
 		"the canary recovers after its rollback": {
 			events: badImage + soakFails + checkPasses,
-			want:   []string{"staging: 3 rollouts", "bad 2 of 2 Fri 2026-09-04 00:00"},
+			want:   []string{"staging: 3 rollouts", "bad 2 of 2 Fri 4 Sep 00:00"},
 		},
 		"without a rollback, the canary stays broken": {
 			policy: neverRollsBack, events: badImage + soakFails,
@@ -105,7 +106,7 @@ func TestASimulationShowsARollback(t *testing.T) {
 		},
 		"without a rollback, the canary recovers": {
 			policy: neverRollsBack, events: badImage + soakFails + checkPasses,
-			want: []string{"staging: 2 rollouts", "2 of 2 Fri 2026-09-04 00:00"},
+			want: []string{"staging: 2 rollouts", "2 of 2 Fri 4 Sep 00:00"},
 		},
 		"a check keeps failing after the upgrade": {
 			policy: afterCluster.Replace(neverRollsBack), events: badImage + failsAtOnce,
@@ -113,7 +114,7 @@ func TestASimulationShowsARollback(t *testing.T) {
 		},
 		"a check passes again after the upgrade": {
 			policy: afterCluster.Replace(neverRollsBack), events: badImage + failsAtOnce + checkPasses,
-			want: []string{"staging: 2 rollouts", "2 of 2 Fri 2026-09-04 00:00"},
+			want: []string{"staging: 2 rollouts", "2 of 2 Fri 4 Sep 00:00"},
 		},
 		"a failed Job stands": {
 			policy: strings.Replace(afterCluster.Replace(neverRollsBack), "builtin: Workloads", "job: {cronJob: shop/smoke}", 1),

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -48,9 +49,9 @@ func TestPlanWarnsOfUpgradesThatNobodyExpects(t *testing.T) {
 		spec, more string
 		want       []string
 	}{
-		{spec: "calendars: [eu, us]", want: []string{"write calendarsByCluster: [eu, us] instead", "stay paused until Sat 2026-09-12 02:00 UTC"}},
+		{spec: "calendars: [eu, us]", want: []string{"write calendarsByCluster: [eu, us] instead", "stay paused until Sat 12 Sep 2026 02:00 UTC"}},
 		{spec: "anyTime: true", want: []string{"upgrades mgmt/shop/typo, which no calendar selects, at any time"}},
-		{spec: "calendarsByCluster: [eu, us], upgrade: {finishInWindow: true}", want: []string{"typo: the upgrade waits with NoCalendar", "deferral.max is 168h"}},
+		{spec: "calendarsByCluster: [eu, us], upgrade: {finishInWindow: true}", want: []string{"typo: the upgrade waits (" + policy.Phrase(policy.ReasonNoCalendar), "deferral.max is 168h"}},
 		{spec: "calendars: [eu], priority: 10", more: own, want: []string{"payments upgrades it first"}},
 	} {
 		s.write("policy.yaml", regionalPolicy("prod", allInOneWave, tc.spec)+tc.more)

@@ -102,11 +102,11 @@ func Obstacles(s observe.Series, clusters []*fleetv1.WorkloadCluster, now time.T
 			found.Add(wc.Path(), when+"the upgrade is refused, because "+err.Error())
 		}
 		if refused := observe.Obstacles(u.Refusals()).Certain(); refused != "" {
-			found.Add(wc.Path(), when+"the upgrade waits with "+policy.ReasonVersionRefused+", because "+refused)
+			found.Add(wc.Path(), when+"the upgrade waits ("+policy.Phrase(policy.ReasonVersionRefused)+"), because "+refused)
 		}
 		obstacles := causedByTarget(u)
 		if certain := obstacles.Certain(); certain != "" {
-			found.Add(wc.Path(), when+"the upgrade waits with "+policy.ReasonKnownObstacle+", because "+certain)
+			found.Add(wc.Path(), when+"the upgrade waits ("+policy.Phrase(policy.ReasonKnownObstacle)+"), because "+certain)
 		}
 		for _, warning := range obstacles.Warnings() {
 			found.Add(wc.Path(), when+warning)

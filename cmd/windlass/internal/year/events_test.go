@@ -17,7 +17,7 @@ type event func(*year)
 var (
 	eachEventOnce = []event{
 		soon((*year).vulnerability), soon((*year).badPatch), soon((*year).freezeFleet), soon((*year).deferCluster),
-		soon((*year).createCluster), soon((*year).deleteCluster), (*year).cancelInACluster,
+		(*year).createClusterMidway, soon((*year).deleteCluster), (*year).cancelInACluster,
 	}
 	eventsOfAYear = slices.Concat(eachEventOnce, []event{
 		soon((*year).vulnerability), soon((*year).freezeCluster), soon((*year).createCluster), soon((*year).restartHub),
@@ -120,6 +120,15 @@ func (y *year) createCluster() {
 	oldest := slices.MinFunc(y.existing(production), func(a, b *cluster) int { return compareReleases(a.oldest(), b.oldest()) })
 	y.addCluster(regions[1+y.random.IntN(2)].name, oldest.oldest())
 	y.addApprovalCause("a cluster is new")
+}
+
+// createClusterMidway waits until the minor upgrade has reached a cluster, so that its plan certainly lacks the new one.
+func (y *year) createClusterMidway() {
+	hasStarted := func() bool {
+		return slices.ContainsFunc(y.clusters, func(c *cluster) bool { return c.newest().minor == y.minor.to })
+	}
+	delay := y.between(0, 3*day)
+	y.when(hasStarted, func() { y.schedule(delay, y.createCluster) })
 }
 
 func (y *year) deleteCluster() { y.removeCluster(y.drawCluster(production)) }

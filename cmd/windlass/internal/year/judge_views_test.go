@@ -6,6 +6,7 @@ package year_test
 import (
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -32,6 +33,8 @@ type viewJudge struct {
 	sampledAt time.Time
 	// seen counts the samples in which a figure was not zero, so that the test can tell that it has compared something.
 	seen map[status.Figure]int
+	// seenNew counts the samples with a next upgrade for a cluster that was created during the running minor upgrade.
+	seenNew int
 }
 
 type clusterRow struct {
@@ -73,6 +76,8 @@ func (j *viewJudge) visit() {
 		j.seen[figure] += min(1, want[figure])
 	}
 	j.judgeTotals(list.Totals)
+	j.judgeStates(list.Clusters)
+	j.judgeNextUpgrades(list.Clusters)
 }
 
 func (j *viewJudge) decode(into any, args ...string) {
@@ -139,13 +144,17 @@ func (j *viewJudge) judgeTotals(totals status.Totals) {
 
 	pages := j.dashboard.Text(j.t, "/") + j.dashboard.Text(j.t, "/fleet")
 	for label, figure := range map[string]status.Figure{
-		"On schedule": status.FigureOnSchedule, "Behind": status.FigureBehind, "Upgrading": status.FigureUpgrading,
+		"Clusters that lack a patch": status.FigureBehind, "Upgrading": status.FigureUpgrading,
 		"Healthy": status.FigureHealthy, "Broken": status.FigureBroken,
 	} {
-		if !strings.Contains(pages, fmt.Sprintf("\n%s %d ", label, totals[figure])) {
+		if !hasFigure(pages, label, totals[figure]) {
 			j.object("the dashboard does not have %s %d:\n%s", label, totals[figure], pages)
 		}
 	}
+}
+
+func hasFigure(page, label string, n int) bool {
+	return regexp.MustCompile(fmt.Sprintf(`\n%s %d\b`, label, n)).MatchString(page)
 }
 
 func (j *viewJudge) compare(view string, figure status.Figure, got, want int) {

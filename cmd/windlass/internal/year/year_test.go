@@ -134,6 +134,9 @@ func live(t *testing.T, s spec) *year {
 	y.judgeUpgradeHistories()
 	y.judgeEventHistories()
 	y.notices.finish()
+	if len(s.events) > 0 && y.views.seenNew == 0 {
+		t.Error("no sample of the views has had a cluster that was created during the minor upgrade")
+	}
 	t.Logf("samples of the views by the figures that they had: %v", y.views.seen)
 	t.Logf("%d upgrades, %d commands %v, %d calls %v", f.upgrades, total(y.user.commands), y.user.commands, total(y.calls.byReason), y.calls.byReason)
 	return y

@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// The forecast of a patch policy omits a minor upgrade that runs beside it, and that of the minor upgrade takes its approvals for
+// granted. Either may thus show another upgrade of a cluster than its next one, which windlass status and explain name.
+
+// addEarlierUpgrades names the next upgrade of each cluster that the forecast starts with another policy.
+func (s *surprises) addEarlierUpgrades(selected map[string]*fleetv1.WorkloadCluster) {
+	own, all := s.chosen(), s.objects
+	hasStartedBeside := func(p *fleetv1.RolloutPolicy) bool {
+		concernsOwn := p.Name == own.Name || slices.Contains(p.Spec.PatchedBy, own.Name)
+		return isMinorPolicy(p) && concernsOwn && p.Status.Rollout != ""
+	}
+	if !slices.ContainsFunc(inNamespaces(all.Policies, own.Namespace), hasStartedBeside) {
+		return
+	}
+	var freezes []*fleetv1.Freeze
+	for _, f := range inNamespaces(all.Freezes, own.Namespace, s.hubNamespace) { // Those of the hub's own namespace apply here too.
+		f = f.DeepCopy()
+		f.Namespace = own.Namespace
+		freezes = append(freezes, f)
+	}
+	finder := next.NewFinder(&hubstate.State{Objects: hubstate.Objects{
+		Namespace: own.Namespace, Policies: all.Policies, ManagementClusters: all.Members, WorkloadClusters: all.Clusters,
+		Calendars: all.Calendars, Checks: all.Checks, Catalogs: all.Catalogs, Freezes: freezes, Rollouts: all.Rollouts, ClusterUpgrades: all.Upgrades,
+		Approvals: all.Approvals, Repositories: all.Repositories,
+	}}, s.in.From)
+	first := s.firstStarts()
+	for _, name := range slices.Sorted(maps.Keys(selected)) {
+		wc := selected[name]
+		start, found := first[wc.Path()]
+		if u := finder.Of(wc); found && u != nil && !u.Started && u.Policy != start.policy {
+			s.found.Add(wc.Path(), "the times here may not hold, because its next upgrade is "+strings.TrimSuffix(u.Describe(s.in.From), "."))
+		}
+	}
+}
+
+// start is when a policy starts a cluster in the forecast.
+type start struct {
+	policy string
+	at     time.Time
+}
+
+// firstStarts returns the first start of each cluster, by path.
+func (s *surprises) firstStarts() map[string]start {
+	first := map[string]start{}
+	for _, step := range s.steps {
+		for _, c := range step.simulation.Clusters {
+			earlier, found := first[c.Path]
+			if c.Phase == policy.Succeeded && !c.Began.Before(s.in.From) && (!found || c.Began.Before(earlier.at)) {
+				first[c.Path] = start{step.Policy.Name, c.Began}
+			}
+		}
+	}
+	return first
+}
