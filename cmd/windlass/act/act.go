@@ -20,6 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Options holds the flags that all rollout control commands share.
@@ -86,12 +87,15 @@ func (p *Commands) writer() client.Writer {
 func (o Options) asText() bool { return o.Output == "" || o.Output == "text" }
 
 // printf prints a wrapped paragraph, unless the output is JSON or YAML.
-func (p *Commands) printf(text string, args ...any) {
+func (p *Commands) printf(layout string, args ...any) {
 	if p.asText() {
 		// A closed output stream must not fail the action.
-		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...)))
+		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "", "  ", p.withTimes(fmt.Sprintf(layout, args...))))
 	}
 }
+
+// withTimes rewrites the times in the messages of the hub for people.
+func (p *Commands) withTimes(message string) string { return text.WithTimes(message, p.Now.UTC()) }
 
 // suggest prints a command for the next step.
 func (p *Commands) suggest(introduction, command string) {
@@ -101,9 +105,9 @@ func (p *Commands) suggest(introduction, command string) {
 }
 
 // item prints an item of a list.
-func (p *Commands) item(text string, args ...any) {
+func (p *Commands) item(layout string, args ...any) {
 	if p.asText() {
-		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "  ", "    ", fmt.Sprintf(text, args...)))
+		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "  ", "    ", p.withTimes(fmt.Sprintf(layout, args...))))
 	}
 }
 
@@ -111,11 +115,11 @@ func (p *Commands) item(text string, args ...any) {
 const unchanged = "The API server accepted the request. Nothing was changed (--dry-run=server)."
 
 // printResult prints the result of a change, or notes that a dry run changed nothing.
-func (p *Commands) printResult(text string, args ...any) {
+func (p *Commands) printResult(layout string, args ...any) {
 	if p.isDryRun() {
-		text, args = unchanged, nil
+		layout, args = unchanged, nil
 	}
-	p.printf(text, args...)
+	p.printf(layout, args...)
 }
 
 // userName returns the caller's user name from the API server. Admission accepts no other value in spec.by.
@@ -164,11 +168,11 @@ func (p *Commands) submit(ctx context.Context, r request) (bool, error) {
 		p.offerExactArgs(r.exact)
 		return false, nil
 	}
-	text, err := p.await(ctx, r)
+	result, err := p.await(ctx, r)
 	if err != nil {
 		return false, err
 	}
-	p.printf("%s", text)
+	p.printf("%s", result)
 	return true, nil
 }
 

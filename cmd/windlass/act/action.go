@@ -93,7 +93,11 @@ func (p *Commands) actOnRollout(ctx context.Context, a Action) error {
 	if len(named) > 0 {
 		of = strings.Join(named, ", ") + " in " + of
 	}
-	p.printf("%s requests %s of %s.", by, a.Verb, of)
+	requested := string(a.Verb)
+	if a.Verb == fleetv1.VerbUpgradeNow {
+		requested = "an immediate upgrade"
+	}
+	p.printf("%s requests %s of %s.", by, requested, of)
 	if err := p.preview(ctx, o); err != nil {
 		p.suggestContinuing(ctx, a.Verb, ro.Name)
 		return err

@@ -24,8 +24,7 @@ func (r review) refuseRequester(by string) error {
 	if !r.commands.isDryRun() || r.decision != fleetv1.DecisionApproved || !f.Requested(by) || withdraws {
 		return nil
 	}
-	return &RefusedError{fmt.Sprintf("the approval would not be valid: %s: %s has requested this change, so another user must approve it",
-		fleetv1.RequestedBySelfReason, by)}
+	return &RefusedError{fmt.Sprintf("the approval would not be valid: %s has requested this change, so another user must approve it", by)}
 }
 
 // result returns the outcome from the status of a new Approval.
@@ -38,7 +37,7 @@ func (r review) result(o *fleetv1.Approval, wave *fleetv1.WaveStatus) (string, e
 	case valid.Reason == fleetv1.RequestedBySelfReason && withdraws:
 		return fmt.Sprintf("%s has withdrawn the rejection. As a requester of the change, that user cannot also approve it.", by), nil
 	case valid.Status != metav1.ConditionTrue:
-		return "", &RefusedError{fmt.Sprintf("%s is not valid: %s: %s", o.Name, valid.Reason, valid.Message)}
+		return "", &RefusedError{fmt.Sprintf("%s is not valid: %s", o.Name, valid.Message)}
 	case o.Spec.Decision == fleetv1.DecisionRejected:
 		return fmt.Sprintf("Rejected by %s. No cluster of wave %s starts until you approve it or delete Approval %s.", by, wave.Name, o.Name), nil
 	}

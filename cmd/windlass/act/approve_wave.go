@@ -17,10 +17,12 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // This file prints what an approval of a wave allows.
@@ -57,7 +59,7 @@ func (p *Commands) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *flee
 	}
 	p.showOverrides(ro)
 	for _, e := range ro.Status.CheckHistory.Edits {
-		p.printf("At %s, check %s %s.", e.Time.UTC().Format("2006-01-02 15:04 MST"), e.Check, e.Message)
+		p.printf("On %s, check %s %s.", text.Time(e.Time.UTC()), e.Check, e.Message)
 	}
 	for _, a := range approvals {
 		if valid := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition); valid != nil && valid.Reason == fleetv1.DigestChangedReason {
@@ -103,13 +105,11 @@ func phaseOrStart(cu *fleetv1.ClusterUpgrade, now time.Time) string {
 	case cu.Status.Phase != "" && cu.Status.Phase != fleetv1.UpgradePending:
 		return ": " + string(cu.Status.Phase)
 	case urgent != nil && now.Before(urgent.Until.Time):
-		return ": next (UpgradeNow)"
-	case begins == nil || begins.Window == "" && begins.StartAt == nil:
+		return ": next, because of upgrade-now"
+	case begins == nil || begins.StartAt == nil:
 		return ""
-	case begins.Window == "":
-		return ": expected " + begins.StartAt.UTC().Format("Mon 2006-01-02 15:04 MST")
 	default:
-		return ": expected " + begins.Window
+		return ": expected " + plain.Start(begins.StartAt.UTC(), now)
 	}
 }
 
@@ -141,9 +141,9 @@ func settings(ro *fleetv1.Rollout, wave *fleetv1.WaveStatus) string {
 			parts = append(parts, fmt.Sprintf("check %s at %s", c.Name, c.At))
 		}
 	}
-	text := strings.Join(parts, "; ")
+	all := strings.Join(parts, "; ")
 	if len(calendars) == 0 {
-		return text + "; at any time"
+		return all + "; at any time"
 	}
-	return text + "; calendars: " + strings.Join(calendars, ", ")
+	return all + "; calendars: " + strings.Join(calendars, ", ")
 }

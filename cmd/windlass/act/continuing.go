@@ -6,6 +6,7 @@ package act
 import (
 	"context"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -33,16 +34,16 @@ func (p *Commands) suggestContinuing(ctx context.Context, tried fleetv1.Verb, na
 	if err != nil {
 		return // The error of the command itself is more useful.
 	}
-	rollouts := rolloutsMeantBy(s, name)
-	for _, f := range freezesMeantBy(status.Of(s, p.Now), name, rollouts) {
+	meant := meaningOf(s, name)
+	for _, f := range meant.freezes(status.Of(s, p.Now)) {
 		covers := "Freeze " + f.Name + " covers " + text.Count(len(f.Clusters), "cluster")
 		p.suggest(covers+". End it with:", fmt.Sprintf(`%s thaw %s -n %s --reason="…"`, p.Program, f.Name, f.Namespace))
 	}
-	for _, ro := range rollouts {
+	for _, ro := range meant.rollouts {
 		if owner := s.Policy(ro.Namespace, ro.Spec.Policy.Name); owner != nil && owner.Spec.Paused {
 			p.suggestUnpausing(owner.Name)
 		}
-		for _, step := range continuations(s, ro) {
+		for _, step := range meant.continuations(s, ro) {
 			isWhatFailed := step.Verb == Command(tried) && name == ro.Name && len(step.Clusters) == 0
 			if !isWhatFailed && advice.Accepts(s, step, p.Now) {
 				p.suggest(step.When, strings.Join(slices.Concat([]string{p.Program, step.Verb}, step.Args, step.Clusters), " ")+" -n "+p.Namespace+` --reason="…"`)
@@ -57,11 +58,15 @@ func (p *Commands) suggestUnpausing(policyName string) {
 }
 
 // continuations returns the steps that fit the state of a rollout. The hub may still refuse them.
-func continuations(s *hubstate.State, ro *fleetv1.Rollout) (steps []advice.Step) {
+func (m meaning) continuations(s *hubstate.State, ro *fleetv1.Rollout) (steps []advice.Step) {
 	step := func(when, verb string, clusters ...string) advice.Step {
 		return advice.Step{When: when, Verb: verb, Args: []string{ro.Name}, Clusters: clusters, Namespace: ro.Namespace}
 	}
-	if failed := failedPaths(s.UpgradesIn(ro)); len(failed) > 0 {
+	failed := failedPaths(s.UpgradesIn(ro))
+	if ro.Status.Phase != fleetv1.RolloutHalted { // The failures of other clusters stop no cluster then.
+		failed = slices.DeleteFunc(failed, func(path string) bool { return !m.includes(path) })
+	}
+	if len(failed) > 0 {
 		steps = append(steps, step("A cluster has failed. Give it new attempts with:", "retry", failed...))
 	}
 	switch phase := ro.Status.Phase; {
@@ -73,29 +78,55 @@ func continuations(s *hubstate.State, ro *fleetv1.Rollout) (steps []advice.Step)
 	return steps
 }
 
-// freezesMeantBy returns the Freeze with a name, and those that stop the cluster with that name or one of some rollouts.
-func freezesMeantBy(fleet *status.Fleet, name string, rollouts []*fleetv1.Rollout) []*status.Freeze {
-	return slices.DeleteFunc(slices.Clone(fleet.Freezes), func(f *status.Freeze) bool {
-		stops := slices.ContainsFunc(rollouts, func(ro *fleetv1.Rollout) bool { return stopsRollout(fleet, f, ro) })
-		coversCluster := f.Active && slices.ContainsFunc(f.Clusters, func(path string) bool { return isNamed(path, name) })
-		return f.Name != name && !stops && !coversCluster
-	})
+// meaning is what a user wants to continue with a name.
+type meaning struct {
+	name string
+	// isCluster means that no rollout or policy has that name.
+	isCluster bool
+	// rollouts has the Rollout with that name, the current ones of the policy, or those that have yet to upgrade the cluster.
+	rollouts []*fleetv1.Rollout
 }
 
-func stopsRollout(fleet *status.Fleet, f *status.Freeze, ro *fleetv1.Rollout) bool {
-	return f.Active && ro.Status.EndedAt == nil && slices.ContainsFunc(fleet.State.UpgradesIn(ro), func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Status.EndedAt == nil && slices.Contains(f.Clusters, cu.Path())
-	})
-}
-
-// rolloutsMeantBy returns the Rollout with a name, or else the current ones of the policy or the cluster with that name.
-func rolloutsMeantBy(s *hubstate.State, name string) []*fleetv1.Rollout {
+func meaningOf(s *hubstate.State, name string) meaning {
 	if ro := s.Rollout(s.Namespace, name); ro != nil {
-		return []*fleetv1.Rollout{ro}
+		return meaning{name: name, rollouts: []*fleetv1.Rollout{ro}}
 	}
-	return slices.DeleteFunc(s.Relevant(), func(ro *fleetv1.Rollout) bool {
-		hasCluster := slices.ContainsFunc(s.UpgradesIn(ro), func(cu *fleetv1.ClusterUpgrade) bool { return isNamed(cu.Path(), name) })
-		return ro.Spec.Policy.Name != name && !hasCluster
+	m := meaning{name: name, isCluster: s.Policy(s.Namespace, name) == nil}
+	isUnfinished := func(cu *fleetv1.ClusterUpgrade) bool {
+		return isNamed(cu.Path(), name) && cu.Spec.Ineligible == nil && cu.Status.Phase != fleetv1.UpgradeSucceeded
+	}
+	for _, ro := range s.Relevant() {
+		if ro.Spec.Policy.Name == name || (m.isCluster && slices.ContainsFunc(s.UpgradesIn(ro), isUnfinished)) {
+			m.rollouts = append(m.rollouts, ro)
+		}
+	}
+	return m
+}
+
+func (m meaning) includes(path string) bool { return !m.isCluster || isNamed(path, m.name) }
+
+// freezes returns the Freeze with that name, and those that stop what it means.
+func (m meaning) freezes(fleet *status.Fleet) (all []*status.Freeze) {
+	for _, f := range fleet.Freezes {
+		stops := slices.ContainsFunc(m.rollouts, func(ro *fleetv1.Rollout) bool { return stopsRollout(fleet.State, f, ro) })
+		if m.isCluster {
+			stops = slices.ContainsFunc(f.Clusters, m.includes)
+		}
+		if f.Name == m.name || (f.Active && stops) {
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+// stopsRollout reports whether a Freeze covers a cluster that a rollout has yet to finish. One for another policy of that cluster does not.
+func stopsRollout(s *hubstate.State, f *status.Freeze, ro *fleetv1.Rollout) bool {
+	if ro.Status.EndedAt != nil {
+		return false
+	}
+	applies := slices.ContainsFunc(s.Fleet(ro).Freezes, func(own policy.Freeze) bool { return path.Base(own.Name) == f.Name })
+	return applies && slices.ContainsFunc(s.UpgradesIn(ro), func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Status.EndedAt == nil && slices.Contains(f.Clusters, cu.Path())
 	})
 }
 
@@ -110,7 +141,7 @@ func (p *Commands) withRolloutOfCluster(ctx context.Context, a Action) (Action, 
 	if err != nil || s.Rollout(p.Namespace, a.Rollout) != nil || s.Policy(p.Namespace, a.Rollout) != nil {
 		return a, nil //nolint:nilerr // A user who may read only some kinds can still name the rollout.
 	}
-	if !slices.ContainsFunc(pathsOf(s.WorkloadClusters), func(path string) bool { return isNamed(path, a.Rollout) }) {
+	if !namesCluster(s, a.Rollout) {
 		return a, nil
 	}
 	wc, err := WorkloadCluster(a.Rollout, "namespace "+p.Namespace, s.WorkloadClusters)

@@ -53,7 +53,7 @@ func (p *Commands) showState(ctx context.Context, ro *fleetv1.Rollout) (string, 
 	failed := failedPaths(upgrades)
 	state := []string{string(ro.UID), ro.Status.Digest, ro.Status.Wave}
 	if why := ro.Status.Waiting; why != nil {
-		p.printf("Rollout %s is %s: %s.", ro.Name, ro.Status.Phase, strings.TrimSuffix(why.Message, "."))
+		p.printf("Rollout %s %s: %s.", ro.Name, policy.Phrase(string(ro.Status.Phase)), strings.TrimSuffix(why.Message, "."))
 		state = append(state, why.Reason)
 	}
 	if len(failed) > 0 {

@@ -139,7 +139,7 @@ func (p rollbackCommand) showWait(ro *fleetv1.Rollout) {
 	if w == nil {
 		return
 	}
-	p.printf("Rollout %s is waiting. %s: %s.", ro.Name, w.Reason, strings.TrimSuffix(w.Message, "."))
+	p.printf("Rollout %s has not started (%s): %s.", ro.Name, policy.Phrase(w.Reason), strings.TrimSuffix(w.Message, "."))
 	bypass := func(gate string) string {
 		return fmt.Sprintf(`%s upgrade-now %s %s --bypass=%s --for=8h -n %s --reason="…"`, p.Program, ro.Name, ro.Spec.Rollback.Cluster, gate, p.Namespace)
 	}
@@ -149,7 +149,8 @@ func (p rollbackCommand) showWait(ro *fleetv1.Rollout) {
 	case policy.ReasonIs(w.Reason, policy.ForWindow), w.Reason == policy.ReasonWindowTooShort:
 		p.suggest("Start it outside its maintenance windows, which requires the ClusterRole "+emergency+":", bypass("calendar"))
 	case w.Reason == policy.ReasonAwaitingApproval:
-		p.suggest("A user other than "+policy.JoinNames(ro.Status.RequestedBy)+" approves it with:", fmt.Sprintf(`%s approve %s -n %s --reason="…"`, p.Program, ro.Name, p.Namespace))
+		p.suggest("Its requesters ("+policy.JoinNames(ro.Status.RequestedBy)+") cannot approve it. Ask someone else to run:",
+			fmt.Sprintf(`%s approve %s -n %s --reason="…"`, p.Program, ro.Name, p.Namespace))
 	case w.Reason == policy.ReasonPaused:
 		p.suggestUnpausing(ro.Spec.Policy.Name)
 	}

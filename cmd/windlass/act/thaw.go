@@ -14,30 +14,40 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Thaw lifts a Freeze. The object is kept as a record of who lifted it and why. A Freeze that has not started is deleted,
-// since it has had no effect.
+// Thaw lifts the Freeze with a name, or else the Freezes of the cluster with that name. The object is kept as a record of who lifted it
+// and why. A Freeze that has not started is deleted, since it has had no effect.
 func (p *Commands) Thaw(ctx context.Context, name string) error {
 	o := &fleetv1.Freeze{}
 	err := p.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: name}, o)
-	if apierrors.IsNotFound(err) {
-		known, err := names[fleetv1.Freeze](ctx, p)
-		if err != nil {
-			return err
-		}
-		p.suggestContinuing(ctx, thaw, name)
-		return fmt.Errorf("there is no Freeze %q in namespace %q%s", name, p.Namespace, listKnownNames(name, known))
+	if err == nil {
+		return p.endFreeze(ctx, o)
 	}
+	if !apierrors.IsNotFound(err) {
+		return err
+	}
+	// A user who may read only Freezes gets the error below.
+	if s, err := p.readState(ctx, hubstate.Rollouts); err == nil && namesCluster(s, name) {
+		return thawCommand{p, s}.thawCluster(ctx, name)
+	}
+	known, err := names[fleetv1.Freeze](ctx, p)
 	if err != nil {
 		return err
 	}
+	p.suggestContinuing(ctx, thaw, name)
+	return fmt.Errorf("there is no Freeze %q in namespace %q%s", name, p.Namespace, listKnownNames(name, known))
+}
+
+func (p *Commands) endFreeze(ctx context.Context, o *fleetv1.Freeze) error {
 	now := p.Now.Truncate(time.Second)
 	from, until := observe.FreezeSpan(&o.Spec)
 	switch {
 	case !until.IsZero() && !until.After(now):
-		p.printf("Freeze %s already ended at %s. Nothing was changed.", name, until.UTC().Format(time.RFC3339))
+		p.printf("Freeze %s already ended on %s. Nothing was changed.", o.Name, text.Time(until.UTC()))
 		return nil
 	case from.After(now):
 		return p.deletePendingFreeze(ctx, o)
@@ -81,7 +91,6 @@ func (p *Commands) liftFreeze(ctx context.Context, o *fleetv1.Freeze, at time.Ti
 	if err := p.writer().Patch(ctx, o, patch); err != nil {
 		return denied(err, editor)
 	}
-	p.printResult("Freeze %s ended at %s. Upgrades continue unless something else blocks them.", o.Name,
-		at.UTC().Format(time.RFC3339))
+	p.printResult("Freeze %s ended at %s. Upgrades continue unless something else blocks them.", o.Name, text.When(at.UTC(), at))
 	return nil
 }

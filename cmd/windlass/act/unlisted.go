@@ -12,6 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/next"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // upgrade-now only moves a cluster to the front of its rollout, and no cluster joins a committed plan. This file tells a user why a
@@ -104,7 +105,7 @@ func (u unlistedCluster) explainRollout(of *fleetv1.RolloutPolicy, ro *fleetv1.R
 		return true
 	}
 	if eta := ro.Status.ETA; eta != nil {
-		p.printf("That rollout is expected to end at about %s.", eta.UTC().Format("Mon 2006-01-02 15:04 MST"))
+		p.printf("That rollout is expected to end at about %s.", text.When(eta.UTC(), p.Now))
 	}
 	if catchUp := of.Spec.CatchUp; catchUp == nil || catchUp.Behind != fleetv1.BehindUpgrade {
 		p.suggest("Once it has ended, start a rollout that includes the cluster with:", restart)

@@ -249,13 +249,14 @@ func freezeCommand(o *options) *cobra.Command {
 
 func thawCommand(o *options) *cobra.Command {
 	return withActionFlags(o, &cobra.Command{
-		Use: "thaw <freeze>", Short: "End a freeze now",
+		Use: "thaw <freeze | cluster>", Short: "End a freeze now",
 		Long: "The Freeze is kept, and records who ended it and why. Clusters continue unless something else stops them.\n" +
-			"kubectl get freezes lists them.",
-		Example: "  windlass thaw freeze-all-x7k2p --reason \"disks replaced\"",
+			"kubectl get freezes lists them. The name of a cluster ends the Freezes that cover only that cluster. For one that it\n" +
+			"shares with others, and for a deferral by its owner, thaw changes nothing and prints the command that does.",
+		Example: "  windlass thaw freeze-all-x7k2p --reason \"disks replaced\"\n  windlass thaw eu-1 --reason \"the launch is over\"",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return fmt.Errorf("specify one Freeze: %s; %s lists them", usage(c), hint.ForHub("kubectl get", hubFlags(c))+" freezes -n "+namespaceHint(c))
+				return fmt.Errorf("specify one Freeze or cluster: %s; %s lists the Freezes", usage(c), hint.ForHub("kubectl get", hubFlags(c))+" freezes -n "+namespaceHint(c))
 			}
 			return nil
 		},

@@ -198,14 +198,14 @@ func TestThePrintedCommandEndsTheWaitOfARollback(t *testing.T) {
 	}{
 		"a closed window": {
 			change: func(p *fleetv1.RolloutPolicySpec) { p.Calendars, p.AnyTime = []string{"nights"}, nil },
-			want:   "is waiting. WindowClosed", verb: "upgrade-now", answer: "Done",
+			want:   "has not started (waits for its maintenance window", verb: "upgrade-now", answer: "Done",
 		},
 		"an approval": {
 			change: func(p *fleetv1.RolloutPolicySpec) {
 				p.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1}
 				p.Change = &fleetv1.Change{RequestedBy: "jane"}
 			},
-			want: "is waiting. AwaitingApproval", verb: "approve", answer: "1 cluster to be rolled back to v1.33.4 with node-a in eu-2-md",
+			want: "has not started (waits for approval", verb: "approve", answer: "1 cluster to be rolled back to v1.33.4 with node-a in eu-2-md",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -256,7 +256,7 @@ func TestTheClusterOfARollbackIsCompletedAndUnique(t *testing.T) {
 func TestASimulationShowsTheRepairOfAPatch(t *testing.T) {
 	const (
 		aborted   = "(rollback) 1 of 1"
-		corrected = "v1.33.9 good (correction) 1 of 1 Sun 2026-09-06 00:00"
+		corrected = "v1.33.9 good (correction) 1 of 1 Sun 6 Sep 00:00 UTC"
 	)
 	for name, c := range map[string]struct {
 		withClass, withoutFlag bool

@@ -78,16 +78,16 @@ func (v *preview) cannotBeVerified(s *scope) bool {
 }
 
 // addRolloutDelays finds the gates of the clusters that a rollout has yet to upgrade.
-func (v *preview) addRolloutDelays(step forecast.StepSummary) {
+func (v *preview) addRolloutDelays(step forecast.StepSummary, unfrozen map[string]simulate.ClusterResult) {
 	f, hub := &step.Rollout.Fleet, step.Rollout.Hub
 	clusters, namespace := observe.ByName(hub.WorkloadClusters), hub.Policy.Namespace
+	timetable := policy.NewTimetable(*f, step.StartedAt)
 	for i := range f.Clusters {
 		c, result := &f.Clusters[i], step.Result.Clusters[i]
 		if c.Phase == policy.Succeeded || c.Wave < 0 {
 			continue
 		}
 		v.addApprovals(step, f.Waves[c.Wave])
-		v.addFreezes(f.Freezes, result, namespace)
 		if !f.Expedite.AnyTime && len(v.request.Bypass) == 0 && result.Window.Start.After(step.StartedAt) {
 			v.addDelay("clusters of policy " + step.Policy + " wait for their maintenance windows; --bypass calendar ignores those")
 		}
@@ -95,13 +95,16 @@ func (v *preview) addRolloutDelays(step forecast.StepSummary) {
 			v.addDelay("clusters of policy "+step.Policy+" wait until their pull requests are merged; the times omit that",
 				advice.Step{When: "List the open ones with:", Verb: "status", Args: []string{step.Policy}, Namespace: namespace, ReadOnly: true})
 		}
-		if wc := clusters[hub.Upgrades[i].Spec.WorkloadCluster.Name]; wc != nil && f.DeferralMax > 0 && observe.OwnerDefers(wc, step.StartedAt) {
+		// A deferral that ends before the cluster's window delays nothing.
+		earliest := policy.Later(step.StartedAt, timetable.NotBefore(c, step.StartedAt))
+		if wc := clusters[hub.Upgrades[i].Spec.WorkloadCluster.Name]; f.DeferralMax > 0 && observe.OwnerDefers(wc, earliest) {
 			v.addDelay("the owner of "+c.Path+" defers it", advice.Step{
 				When: "To overrule that, once the canaries have soaked:", Verb: "upgrade-now", Args: []string{step.Policy}, Clusters: []string{c.Path},
 				Flags: []string{"--bypass=deferral"}, Namespace: namespace,
 			})
 		}
 	}
+	v.addFreezes(step, unfrozen)
 }
 
 func (v *preview) addApprovals(step forecast.StepSummary, w policy.Wave) {
@@ -126,15 +129,34 @@ func (v *preview) addApprovals(step forecast.StepSummary, w policy.Wave) {
 	})
 }
 
-func (v *preview) addFreezes(freezes []policy.Freeze, c simulate.ClusterResult, namespace string) {
-	for _, f := range freezes {
-		covers := f.All || f.Clusters[c.ID]
-		hasEnded := !f.Until.IsZero() && !f.Until.After(v.now)
-		if !covers || hasEnded || f.From.After(cmp.Or(c.Ended, v.request.Until)) {
+// addFreezes finds the Freezes without which a cluster would have the release earlier. unfrozen has the results without any, by path.
+func (v *preview) addFreezes(step forecast.StepSummary, unfrozen map[string]simulate.ClusterResult) {
+	for _, f := range step.Rollout.Fleet.Freezes {
+		var delayed []string
+		for _, c := range step.Result.Clusters {
+			if (f.All || f.Clusters[c.ID]) && isDelayedBy(f, c, unfrozen[c.Path]) {
+				delayed = append(delayed, c.Path)
+			}
+		}
+		if len(delayed) == 0 {
 			continue
 		}
 		own, name := path.Split(f.Name)
-		v.addDelay(fmt.Sprintf("Freeze %s stops clusters (%s: %s)", f.Name, f.By, f.Reason),
-			advice.Step{When: "To end it:", Verb: "thaw", Args: []string{name}, Namespace: cmp.Or(strings.TrimSuffix(own, "/"), namespace)})
+		v.addDelay(fmt.Sprintf("Freeze %s stops %s (%s: %s)", f.Name, policy.JoinNames(delayed), f.By, f.Reason), advice.Step{
+			When: "To end it for all its clusters:", Verb: "thaw", Args: []string{name},
+			Namespace: cmp.Or(strings.TrimSuffix(own, "/"), step.Rollout.Policy.Namespace),
+		})
 	}
+}
+
+// isDelayedBy reports whether a cluster finishes later than it would without Freezes, and one of them lies between those two upgrades.
+func isDelayedBy(f policy.Freeze, actual, unfrozen simulate.ClusterResult) bool {
+	if unfrozen.Began.IsZero() {
+		return false
+	}
+	neverEnds := actual.Phase != policy.Succeeded
+	isLater := neverEnds || actual.Ended.After(unfrozen.Ended)
+	startsInTime := neverEnds || f.From.Before(actual.Ended)
+	lastsUntilItsTurn := f.Until.IsZero() || f.Until.After(unfrozen.Began)
+	return isLater && startsInTime && lastsUntilItsTurn
 }

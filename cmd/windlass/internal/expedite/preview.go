@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -25,8 +26,6 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
-
-const timeLayout, cellLayout = "Mon 2006-01-02 15:04 MST", "2006-01-02 15:04Z"
 
 // preview is the forecast of a Plan.
 type preview struct {
@@ -102,15 +101,41 @@ func (p *Plan) accepted() *files.Objects {
 type policyForecast struct {
 	forecast.SeriesSummary
 	err error
+	// unfrozen is the same forecast without Freezes. It is empty if there are none.
+	unfrozen forecast.SeriesSummary
+}
+
+// unfrozenResults returns how each cluster would first get a release without Freezes, by path.
+func (f policyForecast) unfrozenResults(s *scope) map[string]simulate.ClusterResult {
+	results := map[string]simulate.ClusterResult{}
+	for _, step := range slices.Backward(f.unfrozen.Steps) {
+		if step.Policy != s.series.Policy.Name || !s.isFixedBy(step.Rollout.Hub.Rollout) {
+			continue
+		}
+		for _, c := range step.Result.Clusters {
+			if c.Phase == policy.Succeeded {
+				results[c.Path] = c
+			}
+		}
+	}
+	return results
 }
 
 // simulate assumes that approvals are given and pull requests are merged at once.
 func (p *Plan) simulate(all *files.Objects, name string) (f policyForecast) {
-	series, err := forecast.NewSeries(all, name, p.request.HubNamespace, p.now)
-	if err != nil {
-		return policyForecast{err: err}
+	run := func(objects files.Objects) (forecast.SeriesSummary, error) {
+		series, err := forecast.NewSeries(&objects, name, p.request.HubNamespace, p.now)
+		if err != nil {
+			return forecast.SeriesSummary{}, err
+		}
+		return series.Simulate(simulate.Input{Approved: true, Quiet: true}, time.UTC)
 	}
-	f.SeriesSummary, f.err = series.Simulate(simulate.Input{Approved: true, Quiet: true}, time.UTC)
+	if f.SeriesSummary, f.err = run(*all); f.err != nil || len(all.Freezes) == 0 {
+		return f
+	}
+	unfrozen := *all
+	unfrozen.Freezes = nil
+	f.unfrozen, f.err = run(unfrozen)
 	return f
 }
 
@@ -124,12 +149,13 @@ func (v *preview) add(s *scope, f policyForecast) {
 	why := "policy " + p.Name + " starts no rollout of " + s.version
 	for _, line := range f.Waiting {
 		if wait, found := strings.CutPrefix(line, p.Name+", "+s.version+": "); found {
-			why = "policy " + p.Name + " waits with " + wait
+			why = "policy " + p.Name + " does not start it: " + plain.Text(wait)
 		}
 	}
 	for _, step := range f.Steps {
 		if step.Policy == p.Name && s.isFixedBy(step.Rollout.Hub.Rollout) {
 			v.addRollout(step)
+			v.addRolloutDelays(step, f.unfrozenResults(s))
 			why = "its rollout does not include it"
 		}
 	}
@@ -158,20 +184,19 @@ func (v *preview) addRollout(step forecast.StepSummary) {
 			last = policy.Later(last, c.Ended)
 			v.fixedAt[c.Path] = c.Ended
 		case c.Message != "" && !policy.ReasonIs(c.Reason, policy.Routine):
-			v.whyNot[c.Path] = c.Reason + ": " + c.Message
+			v.whyNot[c.Path] = plain.Cause(c.Reason, c.Message)
 		default:
-			v.whyNot[c.Path] = "its rollout stops: " + step.Message
+			v.whyNot[c.Path] = "its rollout stops: " + plain.Text(step.Message)
 		}
 	}
 	for _, c := range step.Rollout.Plan.Ineligible {
-		v.whyNot[c.Path] = c.Reason + ": " + text.WithoutSubject(c.Message, c.Path)
+		v.whyNot[c.Path] = plain.Cause(c.Reason, text.WithoutSubject(c.Message, c.Path))
 	}
 	if fixed > 0 {
 		v.rows = append(v.rows, format.Row{Cells: []string{
-			step.Policy, step.Version, strconv.Itoa(fixed), policy.Later(first, v.now).UTC().Format(cellLayout), last.UTC().Format(cellLayout),
+			step.Policy, step.Version, strconv.Itoa(fixed), plain.Start(policy.Later(first, v.now).UTC(), v.now), plain.Start(last.UTC(), v.now),
 		}})
 	}
-	v.addRolloutDelays(step)
 }
 
 // explain gives a cause to the clusters that lack the release and have no result yet. It reports whether there are any.
@@ -201,7 +226,7 @@ func (v *preview) schedule() string {
 			late = append(late, path)
 		}
 	}
-	summary := fmt.Sprintf("%s will have the fix by about %s.", format.Plural(len(v.fixedAt), "more cluster"), last.UTC().Format(timeLayout))
+	summary := fmt.Sprintf("%s will have the fix by about %s.", format.Plural(len(v.fixedAt), "more cluster"), plain.Start(last.UTC(), v.now))
 	if len(late) > 0 {
 		summary += " The action expires before these have it: " + policy.JoinNames(late) + "."
 	}
@@ -214,7 +239,7 @@ func (v *preview) leftOut() string {
 	count := 0
 	for _, wc := range slices.SortedFunc(slices.Values(v.objects.Clusters), func(a, b *fleetv1.WorkloadCluster) int { return cmp.Compare(a.Path(), b.Path()) }) {
 		if why := v.whyLeftOut(wc); why != "" {
-			found.Add(wc.Path(), why)
+			found.Add(wc.Path(), text.WithTimes(why, v.now.UTC()))
 			count++
 		}
 	}

@@ -47,7 +47,7 @@ func (r *Request) Check(now time.Time) error {
 	}
 	switch limit := text.Setting(fleetv1.MaxExpedite); {
 	case r.Until.Sub(now) > fleetv1.MaxExpedite:
-		return fmt.Errorf("--for or --until: %s is more than %s from now; use, for example, --for 48h", r.Until.UTC().Format(timeLayout), limit)
+		return fmt.Errorf("--for or --until: %s is more than %s from now; use, for example, --for 48h", text.Time(r.Until.UTC()), limit)
 	case r.Soak < time.Second, r.Soak > fleetv1.MaxExpedite:
 		return fmt.Errorf("--soak %s must be from 1s to %s, for example 30m", r.Soak, limit)
 	}

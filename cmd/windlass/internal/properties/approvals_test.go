@@ -115,7 +115,7 @@ func TestWhatEndsARejectionAfterAnEdit(t *testing.T) {
 func TestADryRunRefusesTheApprovalOfARequester(t *testing.T) {
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.awaitStagingApproval()
-		f.decide("author", "approve staging --dry-run=server", "would not be valid: RequestedBySelf", "!To apply exactly")
+		f.decide("author", "approve staging --dry-run=server", "would not be valid: author has requested this change", "!To apply exactly")
 		f.decide("author", "reject staging --dry-run=server", "To apply exactly")
 		f.decide("approver", "approve staging --dry-run=server", "To apply exactly")
 	})
@@ -173,8 +173,8 @@ func TestTheAuthorOfARollbackCannotApproveIt(t *testing.T) {
 		t.Run(approve, func(t *testing.T) {
 			onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 				f.requestRollback()
-				f.decide("editor", approve+" --dry-run=server", "RequestedBySelf")
-				f.decide("editor", approve, "RequestedBySelf")
+				f.decide("editor", approve+" --dry-run=server", "another user must approve")
+				f.decide("editor", approve, "another user must approve")
 				f.Run(time.Hour)
 				f.want("status", "AwaitingApproval.* as a user other than editor.* author")
 				f.decide("approver", approve, "Wave rollback", "1 of 1 approval")
@@ -206,7 +206,7 @@ func TestTheApprovalOfAMinorUpgradeLapsesWhenAClusterLosesItsCalendar(t *testing
 		f.Run(time.Hour)
 		f.wantUntouchedBy(nextMinor, "s1")
 		f.decide("editor", "approve minor-1-34 --all", "Since approver approved it, .* calendar staging no longer applies to mgmt/shop/s1.* mgmt/shop/s2",
-			"RequestedBySelf")
+			"another user must approve")
 		f.Run(time.Hour)
 		f.wantUntouchedBy(nextMinor, "s1")
 		f.decide("bystander", "approve minor-1-34 --all", "at any time")

@@ -159,7 +159,7 @@ func TestExpediteNamesWhatItCannotDo(t *testing.T) {
 		refusal := virtual.List[*fleetv1.RolloutAction](f.Env)[0].Status.Message
 		f.require(strings.Contains(refusal, "its current one is v1.33.9@"), refusal)
 
-		out := f.want(expedite, "s2: you have named no release of v1.34", "p3: policy production waits with VersionNotVerified")
+		out := f.want(expedite, "s2: you have named no release of v1.34", "p3: policy production does not start it: .*policy staging has not verified")
 		value := regexp.MustCompile(`accept-unverified=([^\s']+)`).FindStringSubmatch(strings.ReplaceAll(out, "\\\n", ""))[1]
 		accept := func(value string) {
 			virtual.Edit(f.Env, "production", func(p *fleetv1.RolloutPolicy) {
