@@ -326,10 +326,18 @@ func approve(s subject) []Step {
 	return append(stepsIf(!approvesAllWaves(s), review), exact)
 }
 
-// thaw ends the Freeze that the rollout names, or else one without an end that covers the cluster.
+// thaw ends the Freeze that the rollout names, unless that only stops other clusters. Otherwise it ends one without an end that covers
+// the first cluster.
 func thaw(s subject) []Step {
 	freeze := waitOf(s.ownRollout()).Freeze
-	for _, f := range s.Fleet(s.Rollout(s.namespace, s.rollout)).Freezes {
+	freezes := s.Fleet(s.Rollout(s.namespace, s.rollout)).Freezes
+	for _, f := range freezes {
+		covers := func(cu *fleetv1.ClusterUpgrade) bool { return f.All || f.Clusters[cu.Name] }
+		if f.Name == freeze && len(s.clusters) > 0 && !slices.ContainsFunc(s.clusters, covers) {
+			freeze = ""
+		}
+	}
+	for _, f := range freezes {
 		if f.Until.IsZero() && (f.All || len(s.clusters) > 0 && f.Clusters[s.clusters[0].Name]) {
 			freeze = cmp.Or(freeze, f.Name)
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -146,6 +147,7 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 		what = "rollout " + s.label() + " is halted"
 	}
 	if stoppedByFailure(ro, reason) {
+		all[0].Why = withAdvice(why, failed)
 		all = append(all, s.failureCauses(ro, why, failed)...)
 	}
 	s = s.with(s.blockers(ro, reason)...)
@@ -190,17 +192,15 @@ func userWillLift(reason string) bool {
 	return policy.ReasonIs(reason, policy.HoldsRollout) && reason != policy.ReasonApprovalRejected
 }
 
-// failureCauses lists the failed clusters of a stop without repeating its message, which has the fault but not the advice. With automatic
-// recovery each is named even without advice, since the item of its repair continues the same problem.
+// failureCauses lists the failed clusters of a stop without repeating its message. With automatic recovery each is named nevertheless,
+// since the item of its repair continues the same problem.
 func (s subject) failureCauses(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUpgrade) []Cause {
 	all := causes(failed)
 	if describes(why, failed) {
-		_, details := text.FirstSentence(failed[0].Status.Message)
-		details = text.Unrepeated(why.Message, details)
-		if details == "" && !s.ownPolicy().RecoversAutomatically() {
+		if !s.ownPolicy().RecoversAutomatically() {
 			return nil
 		}
-		all[0].Why = &Why{Reason: all[0].Why.Reason, Message: details, Since: all[0].Why.Since}
+		all[0].Why = &Why{Reason: all[0].Why.Reason, Since: all[0].Why.Since}
 	}
 	for _, cu := range s.filter(ro, isFailed) {
 		// A cancelled rollback has no item that says why it has failed.
@@ -209,6 +209,19 @@ func (s subject) failureCauses(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.
 		}
 	}
 	return all
+}
+
+// withAdvice completes the message of a halt, which quotes only the fault, if that is all that the item shows of its failed cluster.
+func withAdvice(why *Why, failed []*fleetv1.ClusterUpgrade) *Why {
+	if !describes(why, failed) {
+		return why
+	}
+	_, details := text.FirstSentence(cluster.WithoutUnfinished(failed[0].Status.Message))
+	complete := *why
+	if text.Unrepeated(why.Message, details) != "" {
+		complete.Message += ". " + details
+	}
+	return &complete
 }
 
 // describes reports whether the message of a stop already describes all failed clusters.

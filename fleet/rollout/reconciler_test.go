@@ -477,7 +477,7 @@ func TestPlanningWaitsUntilSomethingCanBeUpgraded(t *testing.T) {
 		"a minor upgrade that is not allowed": {
 			[]client.Object{member("mgmt-a", 1), older},
 			"NoClusters",
-			"nothing can be upgraded, because the target cannot be applied to mgmt-a/shop/a (MinorUpgradeNotAllowed); mgmt-a/shop/a: runs " +
+			"nothing can be upgraded, because the target cannot be applied to mgmt-a/shop/a (the policy allows no minor upgrade); mgmt-a/shop/a: runs " +
 				"an older minor version than v1.33.9, and the policy does not allow minor upgrades; set target.minorUpgrade: Allow",
 		},
 		"a cluster is not recorded yet": {

@@ -141,7 +141,7 @@ func (p Plan) CheckUseful() error {
 	}
 	var refused []string
 	for _, c := range p.Ineligible {
-		refused = append(refused, fmt.Sprintf("%s (%s)", c.Path, c.Reason))
+		refused = append(refused, fmt.Sprintf("%s (%s)", c.Path, policy.Phrase(c.Reason)))
 	}
 	return planError(policy.ReasonNoClusters, "nothing can be upgraded, because the target cannot be applied to %s; %s",
 		policy.JoinNames(refused), p.Ineligible[0].Message)
@@ -188,7 +188,7 @@ func (p *planner) addCanaries(canaries []*entry) error {
 	why := ""
 	for _, e := range inPlanOrder(canaries) {
 		if e.eligibility.reason != "" && !policy.ReasonIs(e.eligibility.reason, policy.SitsOut) {
-			refused, why = append(refused, fmt.Sprintf("%s (%s)", e.Path, e.eligibility.reason)), cmp.Or(why, e.Path+": "+e.eligibility.message)
+			refused, why = append(refused, fmt.Sprintf("%s (%s)", e.Path, policy.Phrase(e.eligibility.reason))), cmp.Or(why, e.Path+": "+e.eligibility.message)
 		}
 	}
 	if len(refused) > 0 {

@@ -160,7 +160,7 @@ func TestMakeRejectsInvalidOrIncompleteInput(t *testing.T) {
 		},
 		"an ineligible canary": {
 			in:     plan.Input{Waves: rest, Candidates: []plan.Candidate{candidate("a/ns/1", canary, single)}},
-			reason: policy.ReasonCanaryIneligible, names: "a/ns/1 (SingleControlPlane)",
+			reason: policy.ReasonCanaryIneligible, names: "a/ns/1 (its control plane would lose quorum)",
 		},
 		"an unknown cluster name": {
 			in: plan.Input{
