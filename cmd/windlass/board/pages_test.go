@@ -174,8 +174,11 @@ func TestEachCountLinksToItsClusters(t *testing.T) {
 	for _, path := range []string{"/", "/?group=wave&color=version", "/?group=label:region", rolloutPath, "/versions", "/fleet"} {
 		page := visit(t, b, path)
 		for _, place := range []struct{ link, count string }{
-			{`.figures a[href^="/clusters"]`, `.figures a[href^="/clusters"] b`}, {".legend a", ".legend b"}, {".group h3 a", ".group h3 span"},
-			{".states a", ".states b"}, {".lag a", ".lag a b"},
+			{`.figures a[href^="/clusters"]`, `.figures a[href^="/clusters"] b`},
+			{".legend a", ".legend b"},
+			{".group h3 a", ".group h3 span"},
+			{".states a", ".states b"},
+			{".lag a", ".lag a b"},
 		} {
 			counts := page.texts(place.count)
 			for i, target := range page.attributes(place.link, "href") {
