@@ -48,7 +48,7 @@ func firstVersions(s observe.Series, steps []fleetv1.PolicyStep) []string {
 		if ro := observe.ByName(s.Rollouts)[step.Rollout]; ro != nil && !hasLostRelease(ro) {
 			all = append(all, step.Version)
 		}
-		if !stopsRelease(step.Reason) {
+		if !hubstate.StopsRelease(step.Reason) {
 			all = append(all, step.Next)
 		}
 	}
@@ -59,14 +59,8 @@ func firstVersions(s observe.Series, steps []fleetv1.PolicyStep) []string {
 }
 
 func hasLostRelease(ro *fleetv1.Rollout) bool {
-	isStopped := ro.Status.Waiting != nil && stopsRelease(ro.Status.Waiting.Reason)
+	isStopped := ro.Status.Waiting != nil && hubstate.StopsRelease(ro.Status.Waiting.Reason)
 	return isStopped || ro.Status.Phase == fleetv1.RolloutCancelled
-}
-
-func stopsRelease(reason string) bool {
-	return slices.Contains([]string{
-		policy.ReasonReleaseFailed, policy.ReasonVersionSuspended, policy.ReasonVersionBlocked, policy.ReasonVersionWithdrawn, policy.ReasonStepCancelled,
-	}, reason)
 }
 
 func lacksValues(s observe.Series, v string) bool {

@@ -28,6 +28,14 @@ func (s *State) Steps(p *fleetv1.RolloutPolicy) []fleetv1.PolicyStep {
 	return steps
 }
 
+// StopsRelease reports whether the reason of a step or a rollout means that its release has failed, is suspended, blocked or withdrawn,
+// or was cancelled.
+func StopsRelease(reason string) bool {
+	declared := policy.LookupReason(reason)
+	awaitsUser := declared.Of == policy.OfStep && declared.Ends == policy.ByPerson
+	return awaitsUser || reason == policy.ReasonVersionBlocked || policy.ReasonIs(reason, policy.LostRelease)
+}
+
 // awaitsStaging is false if follow.afterTimeout is going to start the release.
 func awaitsStaging(step fleetv1.PolicyStep) bool {
 	isUnverified := step.Reason == policy.ReasonVersionNotVerified && step.NotBefore == nil

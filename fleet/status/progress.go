@@ -173,7 +173,7 @@ func (c *Cluster) addAwaited(steps map[*fleetv1.RolloutPolicy][]fleetv1.PolicySt
 		}
 	}
 	awaitsPatch := c.Release.IsBehind() && progress.NextPatch() != nil
-	if progress.Activity == Waiting && c.waitsForFailedRelease() {
+	if progress.Activity == Waiting && waitsForFailedRelease(c) {
 		progress.Activity = Idle
 	}
 	if progress.Activity != Idle {
@@ -186,7 +186,7 @@ func (c *Cluster) addAwaited(steps map[*fleetv1.RolloutPolicy][]fleetv1.PolicySt
 
 // waitsForFailedRelease reports whether the rollout of a waiting cluster has stopped for good, because its release has failed in
 // staging or was rolled back. After any other halt, a retry may still bring it.
-func (c *Cluster) waitsForFailedRelease() bool {
+func waitsForFailedRelease(c *Cluster) bool {
 	if c.Release.State != AwaitingCorrection {
 		return false
 	}

@@ -157,11 +157,10 @@ func whyNeverStarted(s *hubstate.State, series observe.Series, wanted string) st
 	if isBeingRead(series.Catalog) { // The steps may be about its previous image.
 		return ""
 	}
-	stops := []string{policy.ReasonReleaseFailed, policy.ReasonVersionSuspended, policy.ReasonStepCancelled}
 	for _, step := range s.Steps(series.Policy) {
 		switch {
 		case !reaches(step.Next, wanted):
-		case slices.Contains(stops, step.Reason) && step.NotBefore == nil:
+		case hubstate.StopsRelease(step.Reason) && step.NotBefore == nil:
 			return step.Message
 		case step.Next != wanted:
 			return ""
