@@ -88,7 +88,7 @@ func rollbackOutlook(ro *fleetv1.Rollout) string {
 	case ro.Status.Active+ro.Status.Done > 0 && ro.Status.Waiting == nil:
 		return rollback + " is in progress"
 	}
-	return rollback + " has not started: " + policy.Phrase(waitOf(ro))
+	return rollback + " is waiting (" + policy.Phrase(waitOf(ro)) + ")"
 }
 
 // repairKind is "rollback" for a Rollout that no longer exists.

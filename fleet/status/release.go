@@ -164,7 +164,8 @@ func (all *comparison) stateBehind(c *Cluster) ReleaseState {
 // hasAbandoned reports whether a policy of a cluster no longer installs the version that it lacks, or the release of its upgrade.
 func (all *comparison) hasAbandoned(c *Cluster) bool {
 	wanted, _ := release.SplitArtifact(c.Release.Wants)
-	if version.Newer(wanted, c.Release.Compared.Newest) {
+	isFixedTarget := slices.ContainsFunc(c.Policies, func(p *fleetv1.RolloutPolicy) bool { return p.Spec.Target.Version == wanted })
+	if version.Newer(wanted, c.Release.Compared.Newest) && (!isFixedTarget || c.Progress.Activity == Idle) { // A catalog need not list a fixed target.
 		return true
 	}
 	return slices.ContainsFunc(all.State.Rollouts, func(ro *fleetv1.Rollout) bool {

@@ -6,7 +6,6 @@ package status
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -16,6 +15,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -37,21 +37,28 @@ func (c *Cluster) Sentence() string {
 	}
 	gets := "Gets " + u.Release
 	if !u.Expected.IsZero() {
-		gets += " " + c.expectedOn(u.Expected)
+		gets += " " + wording{c}.expectedOn(u.Expected)
 	}
 	return strings.TrimSuffix(gets+". "+now, ". ")
 }
 
-func (c *Cluster) expectedOn(expected time.Time) string {
+func (c wording) expectedOn(expected time.Time) string {
 	expected, now := expected.UTC(), c.fleet.Time.UTC()
 	if text.Date(expected) == text.Date(now) {
-		return "at about " + text.When(expected, now)
+		return "at " + text.When(expected, now)
 	}
 	return "on " + text.Day(expected, now)
 }
 
 // Now is Sentence without the next upgrade, which may take a simulation.
 func (c *Cluster) Now() string {
+	return text.Capitalize(text.WithTimes(wording{c}.now(), c.fleet.Time.UTC()))
+}
+
+// wording finds the clauses of a sentence. They start in lower case, and have times in RFC 3339.
+type wording struct{ *Cluster }
+
+func (c wording) now() string {
 	var now string
 	switch c.State() {
 	case StateNotManaged:
@@ -75,10 +82,10 @@ func (c *Cluster) Now() string {
 	case StateUpToDate:
 		now = cmp.Or(c.recovery(), c.Stop(), c.wait())
 	}
-	return text.Capitalize(text.WithTimes(now, c.fleet.Time.UTC()))
+	return now
 }
 
-func (c *Cluster) whyUnknown() string {
+func (c wording) whyUnknown() string {
 	switch {
 	case !c.fleet.hubRuns():
 		return "the hub is not running"
@@ -103,7 +110,7 @@ func messageOf(wc *fleetv1.WorkloadCluster, condition string) string {
 	return ""
 }
 
-func (c *Cluster) outage() string {
+func (c wording) outage() string {
 	mc := c.fleet.State.ManagementCluster(c.Namespace, c.Object.Spec.ManagementCluster)
 	if mc == nil {
 		return "its management cluster is not registered"
@@ -119,7 +126,7 @@ func (c *Cluster) outage() string {
 }
 
 // fault is empty for a healthy cluster. The message of a fault may start with the name of an object.
-func (c *Cluster) fault() string {
+func (c wording) fault() string {
 	switch {
 	case c.Fault == nil:
 		return ""
@@ -129,7 +136,7 @@ func (c *Cluster) fault() string {
 	return "has a fault: " + c.Fault.Message
 }
 
-func (c *Cluster) damage() string {
+func (c wording) damage() string {
 	if c.Incident != nil && c.Incident.Broken {
 		return "since " + versionOf(c.Incident.Artifact) + ", " + c.Fault.Message
 	}
@@ -140,7 +147,7 @@ func (c *Cluster) damage() string {
 }
 
 // halfUpgraded describes a cluster that a rollout has ended in with two versions. It is empty for other clusters.
-func (c *Cluster) halfUpgraded() string {
+func (c wording) halfUpgraded() string {
 	last := c.history.LastChange()
 	if last == nil || last.Status.Phase == fleetv1.UpgradeSucceeded || c.rolloutOf(last).Status.EndedAt == nil {
 		return ""
@@ -162,7 +169,7 @@ func (c *Cluster) halfUpgraded() string {
 }
 
 // machinesWith counts the machines whose kubelet has a version, and all machines.
-func (c *Cluster) machinesWith(target string) (done, total int32) {
+func (c wording) machinesWith(target string) (done, total int32) {
 	for _, group := range observe.OwnersOf(c.Object, policy.ControlPlaneFirst) {
 		for _, kubelets := range group.ByKubelet {
 			total += kubelets.Count
@@ -175,7 +182,7 @@ func (c *Cluster) machinesWith(target string) (done, total int32) {
 }
 
 // requiredFor returns the cause that the first required action has for the cluster.
-func (c *Cluster) requiredFor() string {
+func (c wording) requiredFor() string {
 	for _, item := range c.Actions() {
 		for _, cause := range item.Causes {
 			if cause.Cluster == c.Name && cause.Why != nil {
@@ -189,7 +196,7 @@ func (c *Cluster) requiredFor() string {
 	return "its management cluster requires action"
 }
 
-func (c *Cluster) machinesUpgraded() string {
+func (c wording) machinesUpgraded() string {
 	cu := c.Progress.Current()
 	ro := c.rolloutOf(cu)
 	progress := machinesDone(cu) + " upgraded to " + ro.Spec.Target.Version
@@ -215,7 +222,7 @@ func machinesDone(cu *fleetv1.ClusterUpgrade) string {
 }
 
 // afterSomeMachines adds to the cause of a wait that the upgrade has stopped midway, if it has.
-func (c *Cluster) afterSomeMachines(cause string) string {
+func (c wording) afterSomeMachines(cause string) string {
 	if c.Progress.Activity != Holding {
 		return cause
 	}
@@ -223,7 +230,7 @@ func (c *Cluster) afterSomeMachines(cause string) string {
 }
 
 // failure is empty unless the last upgrade has failed.
-func (c *Cluster) failure() string {
+func (c wording) failure() string {
 	if c.Progress.Activity != Failed {
 		return ""
 	}
@@ -231,7 +238,7 @@ func (c *Cluster) failure() string {
 	if rollback := c.fleet.State.Rollout(cu.Namespace, cu.Spec.RolledBackBy); rollback != nil && rollback.Status.Done > 0 {
 		return rollback.Spec.Rollback.Result()
 	}
-	return "its upgrade to " + c.rolloutOf(cu).Spec.Target.Version + " has failed: " + policy.Phrase(cu.Status.Reason)
+	return "its upgrade to " + c.rolloutOf(cu).Spec.Target.Version + " has failed: " + cmp.Or(cluster.Fault(cu.Status.Message), policy.Phrase(cu.Status.Reason))
 }
 
 // Stop describes the Freeze or the request of the cluster owner that applies now. It is empty if none does.
@@ -250,11 +257,6 @@ func (c *Cluster) Stop() string {
 	return ""
 }
 
-func (c *Cluster) isPausedByOwner() bool {
-	cu := c.Progress.Current()
-	return c.Progress.Activity == Deferred && slices.Contains([]string{policy.ReasonClusterPaused, policy.ReasonOwnerPaused}, cu.Status.Reason)
-}
-
 func withReason(what, reason string) string {
 	if reason == "" {
 		return what
@@ -263,7 +265,7 @@ func withReason(what, reason string) string {
 }
 
 // recovery describes a fault that has ended, or a repair after which nothing else has happened.
-func (c *Cluster) recovery() string {
+func (c wording) recovery() string {
 	if c.Incident != nil && c.Progress.Activity != Failed {
 		return c.Incident.Outlook
 	}
@@ -278,7 +280,7 @@ func (c *Cluster) recovery() string {
 }
 
 // wait says what a planned upgrade waits for. It is empty if none is planned.
-func (c *Cluster) wait() string {
+func (c wording) wait() string {
 	cu := c.Progress.Current()
 	switch c.Progress.Activity {
 	case Deferred, Holding:
@@ -289,14 +291,14 @@ func (c *Cluster) wait() string {
 		if patch := c.Progress.NextPatch(); patch != nil && c.Progress.CatchesUpIn == nil {
 			return policy.Phrase(patch.Reason)
 		}
-		return "waits for the rollout of the clusters that were left out"
+		return "waits to catch up"
 	case Upgrading, Failed, Idle:
 	}
 	return ""
 }
 
 // waitInRollout has the reason of an upgrade, or that of its wave or its rollout while it only waits for its turn.
-func (c *Cluster) waitInRollout(cu *fleetv1.ClusterUpgrade) string {
+func (c wording) waitInRollout(cu *fleetv1.ClusterUpgrade) string {
 	ro := c.rolloutOf(cu)
 	if reason := cu.Status.Reason; reason != "" && reason != policy.ReasonWaiting {
 		return policy.Phrase(reason)
@@ -321,7 +323,7 @@ func (c *Cluster) waitInRollout(cu *fleetv1.ClusterUpgrade) string {
 }
 
 // lack says why nothing is planned for a cluster that lacks a fix.
-func (c *Cluster) lack() string {
+func (c wording) lack() string {
 	switch r := c.Release; {
 	case r.Blocked != "" && !r.IsBehind():
 		return "runs a blocked release; no fix is published"
@@ -347,7 +349,7 @@ func (c *Cluster) lack() string {
 }
 
 // withoutFix describes a cluster whose policies have given up each release that it lacks.
-func (c *Cluster) withoutFix() string {
+func (c wording) withoutFix() string {
 	return "needs a newer release: " + versionOf(c.Release.Wants) + " has failed or is blocked"
 }
 

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/windlass-dev/windlass/fleet/advice"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -71,7 +72,7 @@ func (c *Cluster) State() State {
 		return StateUnknown
 	case c.Health == Broken:
 		return StateBroken
-	case c.RequiresAction():
+	case c.RequiresAction(), c.hasHaltedItsRollout():
 		return StateNeedsAction
 	case c.changesMachines():
 		return StateUpgrading
@@ -122,6 +123,11 @@ func (c *Cluster) stateOfRelease() State {
 	return StateBehind
 }
 
+// hasHaltedItsRollout reports whether the cluster has failed, and its rollout requires action. That action names the cluster only in its message.
+func (c *Cluster) hasHaltedItsRollout() bool {
+	return c.Progress.Activity == Failed && slices.ContainsFunc(c.Actions(), func(item advice.Item) bool { return item.Kind == "Rollout" })
+}
+
 // changesMachines includes an upgrade that has been stopped, while it finishes the machine that had started.
 func (c *Cluster) changesMachines() bool {
 	if c.Progress.Activity == Holding {
@@ -150,4 +156,13 @@ func (c *Cluster) awaitsRelease() bool {
 func (c *Cluster) isUnsupported() bool {
 	end := c.Release.Compared.EndOfLife
 	return !end.IsZero() && end.Before(c.fleet.Time)
+}
+
+// isPausedByOwner reports whether a pause of the Cluster or of a node group defers its upgrade.
+func (c *Cluster) isPausedByOwner() bool {
+	if c.Progress.Activity != Deferred {
+		return false
+	}
+	reason := c.Progress.Current().Status.Reason
+	return reason == policy.ReasonClusterPaused || reason == policy.ReasonOwnerPaused
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -58,8 +59,8 @@ func (c *Cluster) patchOutlook(u *next.Upgrade) string {
 		return withReason("no upgrade is planned", c.whyUnplanned())
 	case len(u.Delays) > 0:
 		return u.Release + " waits for " + u.Waits()
-	case u.When() != "":
-		return u.Release + " is expected on " + u.When()
+	case !u.Expected.IsZero():
+		return u.Release + " is expected on " + text.Time(u.Expected.UTC()) // A report may be read much later.
 	}
 	return "policy " + u.Policy + " is going to install " + u.Release
 }
@@ -71,7 +72,7 @@ func (c *Cluster) whyUnplanned() string {
 		}
 	}
 	if c.Release.State == AwaitingCorrection {
-		return c.withoutFix()
+		return wording{c}.withoutFix()
 	}
 	for _, r := range c.Progress.Pending {
 		if r.gain != release.GainsMinor {

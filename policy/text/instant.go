@@ -13,6 +13,7 @@ import (
 var instantLayouts = []string{
 	time.RFC3339, "2006-01-02T15:04Z07:00", "2006-01-02T15:04:05", "2006-01-02T15:04", time.DateOnly,
 	"2006-01-02 15:04:05Z07:00", "2006-01-02 15:04Z07:00", time.DateTime, "2006-01-02 15:04", "2006-01-02 15:04 MST",
+	"2 Jan 2006 15:04 MST", "2 Jan 2006 15:04", "2 Jan 2006",
 }
 
 // ParseInstant reads a date or a time that a user has typed, with an optional weekday such as "Mon" before it, and returns it in UTC.

@@ -44,3 +44,13 @@ func TestTimesAreRewrittenInSentencesButNotInValues(t *testing.T) {
 		}
 	}
 }
+
+func TestAPrintedTimeCanBeTypedAgain(t *testing.T) {
+	at := time.Date(2026, 12, 29, 7, 30, 0, 0, time.UTC)
+	for printed, want := range map[string]time.Time{Time(at): at, Date(at): at.Truncate(24 * time.Hour)} {
+		got, err := ParseInstant(printed, time.UTC)
+		if diff := cmp.Diff(want, got); diff != "" || err != nil {
+			t.Errorf("%s: %v (-want +got):\n%s", printed, err, diff)
+		}
+	}
+}

@@ -48,6 +48,7 @@ var messageReaders = map[string]string{
 	// Typesetting, which decides nothing.
 	"cmd/windlass/board.clipSentences":   "shortens a message between two sentences",
 	"policy/cluster.WithoutUnfinished":   "omits a clause of a stored message that a rollback has outdated",
+	"policy/text.WithTimes":              "shows timestamps in the format for people; a stored message has them only as text",
 	"policy/text.Unrepeated":             "omits a repeated detail",
 	"policy/text.WithoutSubject":         "omits a repeated name",
 	"cmd/windlass/report.withoutRepeats": "omits a cluster that the message above it names",

@@ -60,11 +60,17 @@ func Instant(flag, value string, zone *time.Location, fallback time.Time) (time.
 	return t, nil
 }
 
-// Clip shortens a line to a width, and marks the cut with an ellipsis.
+// Clip shortens a line to a width. It omits a later sentence that does not fit, and otherwise marks the cut with an ellipsis.
 func Clip(line string, width int) string {
 	if columns(line) <= width {
 		return line
 	}
-	head, _ := cut(line, width-1)
+	head, tail := cut(line, width-1)
+	if end := strings.LastIndex(head, ". "); end > 0 {
+		return head[:end]
+	}
+	if end := strings.LastIndex(head, " "); end > 0 && !strings.HasPrefix(tail, " ") {
+		head = head[:end]
+	}
 	return strings.TrimRight(head, " .,:;") + "…"
 }

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -179,6 +180,7 @@ func (x *index) policies(now time.Time) []Policy {
 			entry.LackingSince = fleetv1.WholeSeconds(x.Series(p).LackingSince(now))
 		}
 		entry.Remaining, entry.Continues = advice.RemainingInMinorUpgrade(x.State, p, now)
+		entry.Steps = releases.Steps(x.State, p)
 		entry.PatchedBy = p.Spec.PatchedBy
 		for _, c := range x.status.Clusters {
 			if c.Release.IsBehind() && slices.Contains(c.Policies, p) {
@@ -203,7 +205,7 @@ func policyOf(p *fleetv1.RolloutPolicy, current string) Policy {
 		Namespace: p.Namespace, Name: p.Name, Target: cmp.Or(p.Status.Target, observe.Text(p.Spec.Target)),
 		Ready: ready, Paused: p.Spec.Paused, Settled: p.Status.ObservedGeneration >= p.Generation, Why: why,
 		Rollout: current, Selected: int(p.Status.Selected), Canaries: int(p.Status.Canaries),
-		Steps: p.Status.Steps, Ineligible: p.Status.Ineligible, Catalog: p.Spec.Target.Catalog(),
+		Ineligible: p.Status.Ineligible, Catalog: p.Spec.Target.Catalog(),
 		Behind: int(behind.Count), BehindClusters: behind.Clusters,
 		UpgradesBehind: p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade,
 	}

@@ -31,9 +31,9 @@ type Change struct {
 
 // String formats the time, subject, phase and reason, and wraps long lines.
 func (c Change) String() string {
-	at := c.Time.UTC().Format(time.TimeOnly + "Z  ")
-	text := wrap(at, strings.Repeat(" ", len(at)), c.Subject+": "+join(c.Phase, c.Why))
-	return strings.TrimSuffix(text, "\n")
+	at := text.When(c.Time.UTC(), c.Time) + "  "
+	line := text.WithTimes(c.Subject+": "+join(c.Phase, c.Why), c.Time.UTC())
+	return strings.TrimSuffix(wrap(at, strings.Repeat(" ", len(at)), line), "\n")
 }
 
 // Changes lists the differences between two reports, in this order: management clusters, policies, rollouts, waves, and

@@ -80,8 +80,8 @@ func (p *page) nextUpgrades() {
 			earliest = p.instant(u.NotBefore)
 		}
 		what := u.Release
-		if when := u.When(); when != "" {
-			what += " on " + when
+		if timing := u.Timing(p.Time.Time); timing != "" {
+			what += " " + timing
 		}
 		if len(u.Delays) > 0 {
 			what += "; waits for " + u.Waits()

@@ -109,7 +109,7 @@ func TestEachStoppedRolloutListsItsNextSteps(t *testing.T) {
 func TestAHaltedRolloutWhoseClustersAreAllAtTheTargetStillRequiresAction(t *testing.T) {
 	in := canaryHalted()
 	in.WorkloadClusters = allSucceeded().WorkloadClusters
-	if page := text(t, in, false); !strings.HasPrefix(page, "1 action required. ") {
+	if page := text(t, in, false); !strings.HasPrefix(page, "1 action required.") {
 		t.Errorf("it says\n%s", page)
 	}
 }
@@ -129,7 +129,7 @@ func TestAClusterInTheNextRolloutRequiresNoAction(t *testing.T) {
 	if page := text(t, last, false); !strings.Contains(page, "has ended without 1 cluster\n") {
 		t.Errorf("alone it says\n%s", page)
 	}
-	if page := text(t, both(last, next), false); !strings.HasPrefix(page, "No action required. ") {
+	if page := text(t, both(last, next), false); !strings.HasPrefix(page, "No action required.") {
 		t.Errorf("with the next rollout it says\n%s", page)
 	}
 }
@@ -142,7 +142,7 @@ func TestClustersThatAreBehindRequireActionUnlessTheHubUpgradesThem(t *testing.T
 		t.Errorf("it says\n%s", page)
 	}
 	in.Policies[0].Spec.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade}
-	if page := text(t, in, false); !strings.HasPrefix(page, "No action required. ") || !strings.Contains(page, "mgmt-b/shop/new  ") {
+	if page := text(t, in, true); !strings.HasPrefix(page, "No action required.") || !strings.Contains(page, "mgmt-b/shop/new  ") {
 		t.Errorf("when the hub upgrades them it says\n%s", page)
 	}
 }

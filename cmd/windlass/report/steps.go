@@ -26,7 +26,7 @@ type NextVersion struct {
 func (r Report) NextVersions() (all []NextVersion) {
 	for _, p := range r.Policies {
 		for _, step := range p.Steps {
-			if step.Next != "" || step.Reason == policy.ReasonStepCancelled {
+			if step.Next != "" || step.Reason == policy.ReasonStepCancelled || step.Reason == policy.ReasonReleaseFailed {
 				all = append(all, NextVersion{r.name(p.Namespace, p.Name), releases.WithEarliestStart(step)})
 			}
 		}

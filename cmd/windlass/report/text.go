@@ -51,7 +51,7 @@ func (r Report) Text(w io.Writer, all bool) error {
 	case all, r.Policy != "":
 		p.details()
 	default:
-		p.summary()
+		summary{p}.print()
 	}
 	_, err := io.WriteString(w, p.text.String())
 	return err
@@ -59,7 +59,6 @@ func (r Report) Text(w io.Writer, all bool) error {
 
 // details prints all that is known about the fleet or about one policy.
 func (p *page) details() {
-	p.wrap("\n", "", p.progress())
 	p.incidents()
 	p.freezes()
 	if p.all {
@@ -132,6 +131,9 @@ func (p *page) head() {
 	if len(p.Required) > 0 || !hubWaits {
 		sentences = append(sentences, hint.Summary(len(p.Required)))
 	}
+	if p.all || p.Policy != "" { // The summary has a row for each policy instead.
+		sentences = append(sentences, p.progress())
+	}
 	symbol := screen.Symbol(p.worstState())
 	indent := strings.Repeat(" ", utf8.RuneCountInString(symbol))
 	p.wrap(symbol, indent, strings.Join(sentences, " "))
@@ -179,13 +181,13 @@ func (p *page) states() string {
 
 func (p *page) requiredActions() {
 	if len(p.Required) > 0 {
-		p.wrap("\n", "", "ACTION REQUIRED")
+		p.wrap("\n", "  ", "ACTION REQUIRED (in the runbook: "+strings.Join(reasonsOf(p.Required), ", ")+")")
 	}
 	for i, n := range p.Required {
 		if i > 0 {
 			p.text.WriteString("\n")
 		}
-		p.wrap("  ", "  ", n.What+" (runbook: "+n.Reason+")")
+		p.wrap("  ", "  ", n.What)
 		n.Causes = withoutRepeats(n.Causes)
 		for _, of := range n.Causes[:min(len(n.Causes), shown)] {
 			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.cause((*Why)(of.Why)), ": "))
@@ -198,6 +200,15 @@ func (p *page) requiredActions() {
 		}
 		p.text.WriteString(hint.Steps("    ", "", n.Steps, p.HubFlags))
 	}
+}
+
+func reasonsOf(items []advice.Item) (reasons []string) {
+	for _, item := range items {
+		if !slices.Contains(reasons, item.Reason) {
+			reasons = append(reasons, item.Reason)
+		}
+	}
+	return reasons
 }
 
 // withoutRepeats omits the cluster that the wait of its rollout already shows, with the same reason.

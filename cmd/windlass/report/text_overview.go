@@ -10,6 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/next"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
@@ -90,7 +91,10 @@ func (p *page) unplannedRows(ro Rollout) []format.Row {
 	var rows []format.Row
 	for _, of := range ro.Behind {
 		until, why := none, ""
+		isUpgradedByAnother := func(u next.Upgrade) bool { return u.Cluster == of.Cluster && u.Policy != ro.Policy }
 		switch {
+		case slices.ContainsFunc(p.NextUpgrades, isUpgradedByAnother):
+			continue
 		case !ro.ended():
 			why = "rollout " + ro.Name + " does not upgrade it, and must end first"
 		case ro.Phase == string(fleetv1.RolloutCancelled):

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/duration"
@@ -18,7 +19,7 @@ import (
 )
 
 // policyRows has a row for each rollout and each next version. Policies that are at work come first, because a summary may cut the list.
-func (p *page) policyRows() (rows []format.Row) {
+func (p summary) policyRows() (rows []format.Row) {
 	isAtRest := func(entry Policy) bool {
 		return !slices.ContainsFunc(p.rolloutsOf(entry), func(ro Rollout) bool { return !ro.ended() || ro.stopping() })
 	}
@@ -45,7 +46,7 @@ func (p *page) policyRows() (rows []format.Row) {
 	return rows
 }
 
-func (p *page) rolloutsOf(entry Policy) []Rollout {
+func (p summary) rolloutsOf(entry Policy) []Rollout {
 	return slices.DeleteFunc(slices.Clone(p.Rollouts), func(ro Rollout) bool {
 		isOver := ro.ended() && !ro.stopping()
 		return ro.Namespace != entry.Namespace || ro.Policy != entry.Name || !ro.Current && isOver
@@ -53,7 +54,7 @@ func (p *page) rolloutsOf(entry Policy) []Rollout {
 }
 
 // deletedPolicies returns those that still have a rollout.
-func (p *page) deletedPolicies() (deleted []Policy) {
+func (p summary) deletedPolicies() (deleted []Policy) {
 	for _, ro := range p.Rollouts {
 		isItsPolicy := func(entry Policy) bool { return entry.Namespace == ro.Namespace && entry.Name == ro.Policy }
 		if !slices.ContainsFunc(p.Policies, isItsPolicy) && !slices.ContainsFunc(deleted, isItsPolicy) {
@@ -64,32 +65,35 @@ func (p *page) deletedPolicies() (deleted []Policy) {
 }
 
 // progressOf sums up a rollout, as in "4 of 6 upgraded; waits for its window until Sat 9 Jan 02:00 UTC".
-func (p *page) progressOf(ro Rollout) string {
+func (p summary) progressOf(ro Rollout) string {
 	u := ro.Upgrades
 	u.Total += len(ro.without(p.policyWith(ro).Remaining))
-	progress := join(fmt.Sprintf("%d of %d upgraded", u.Done, u.Total),
-		counted(Count{"in progress", u.Active}, Count{"awaiting a merge", u.Proposed}, Count{"failed", u.Failed}, Count{"skipped", u.Skipped}))
+	progress := fmt.Sprintf("%d of %d upgraded", u.Done, u.Total)
+	if ro.Image != "" && strings.HasPrefix(ro.Target, "clusterAPI") { // In place, it is only a snap revision.
+		progress += " to " + ro.Image
+	}
+	progress = join(progress, counted(Count{"in progress", u.Active}, Count{"awaiting a merge", u.Proposed}, Count{"failed", u.Failed}, Count{"skipped", u.Skipped}))
 	switch {
+	case ro.RollbackOf != "" && u.Active > 0:
+		progress = text.Capitalize(ro.Repair) + " is in progress"
 	case ro.RollbackOf != "":
 		progress = text.Capitalize(ro.Repair)
 	case ro.Plan == nil:
 		progress = "Not started"
 	case ro.Plan.Total == 0 && ro.ended():
 		return "No cluster needed it"
-	case ro.Image != "":
-		progress += " to " + ro.Image
 	}
 	return progress + p.stateOf(ro)
 }
 
 // stateOf returns the end of the sentence about a rollout: when it has ended, or what it waits for.
-func (p *page) stateOf(ro Rollout) string {
+func (p summary) stateOf(ro Rollout) string {
 	why := ro.State()
 	switch phase := fleetv1.RolloutPhase(ro.Phase); {
 	case ro.stopping():
-		return "; " + policy.Phrase(ro.Phase) + ", and stops after the current step"
+		return "; " + strings.ToLower(ro.Phase) + ", but what has started finishes"
 	case phase == fleetv1.RolloutCancelled, phase == fleetv1.RolloutSuperseded:
-		return "; " + policy.Phrase(ro.Phase) + p.ago(fleetv1.Instant(ro.EndedAt))
+		return "; " + strings.ToLower(ro.Phase) + p.ago(fleetv1.Instant(ro.EndedAt))
 	case ro.ended():
 		return "; ended" + p.ago(fleetv1.Instant(ro.EndedAt))
 	case why.Reason == policy.ReasonProgressing, why.Reason == policy.ReasonCatchingUp:
@@ -101,9 +105,13 @@ func (p *page) stateOf(ro Rollout) string {
 }
 
 // waitOf has the message of a wait only if that is unusual, and if no required action and no row of a cluster has its cause.
-func (p *page) waitOf(ro Rollout, why *Why) string {
+func (p summary) waitOf(ro Rollout, why *Why) string {
 	wait := policy.Phrase(why.Reason)
-	if until, err := time.Parse(time.RFC3339, why.Until); err == nil {
+	if why.Reason == policy.ReasonFrozen {
+		wait = "the rest " + wait
+	}
+	// The time of a halt is not its end, but when it starts to require action.
+	if until, err := time.Parse(time.RFC3339, why.Until); err == nil && ro.Phase != string(fleetv1.RolloutHalted) {
 		return wait + " until " + p.instant(until)
 	}
 	hasOtherLines := len(ro.Required) > 0 || why.Reason == policy.ReasonFrozen
@@ -113,10 +121,11 @@ func (p *page) waitOf(ro Rollout, why *Why) string {
 	if hasOtherLines || why.Message == "" {
 		return wait
 	}
-	return why.Message
+	cause, _ := text.FirstSentence(why.Message)
+	return cause
 }
 
-func (p *page) ago(t time.Time) string {
+func (p summary) ago(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
@@ -124,7 +133,7 @@ func (p *page) ago(t time.Time) string {
 }
 
 // outlookOf says when a next version starts.
-func (p *page) outlookOf(n NextVersion) string {
+func (p summary) outlookOf(n NextVersion) string {
 	switch {
 	case n.Next == "":
 		return text.Capitalize(n.Message)

@@ -25,6 +25,9 @@ const (
 	firstClusters = 3
 )
 
+// summary is the page of a whole fleet without --all.
+type summary struct{ *page }
+
 // excerpt is a part of what a summary could show.
 type excerpt struct {
 	policies, clusters []format.Row
@@ -32,7 +35,7 @@ type excerpt struct {
 	notes []string
 }
 
-func (p *page) summary() {
+func (p summary) print() {
 	whole := excerpt{policies: p.policyRows(), clusters: p.clusterRows(), notes: p.notes()}
 	room := summaryLines - strings.Count(p.text.String(), "\n")
 	if len(p.Required) > 1 { // The reader has to scroll anyway.
@@ -67,7 +70,7 @@ func (p *page) summary() {
 	p.text.WriteString(p.render(part, whole))
 }
 
-func (p *page) render(part, whole excerpt) string {
+func (p summary) render(part, whole excerpt) string {
 	var b strings.Builder
 	if len(part.policies) > 0 {
 		b.WriteString("\n" + p.tabulated("", "POLICY VERSION PROGRESS", part.policies))
@@ -82,25 +85,18 @@ func (p *page) render(part, whole excerpt) string {
 	if p.Namespace == "" {
 		scope = "-A"
 	}
-	var omitted []string
-	if len(part.policies) < len(whole.policies) {
-		omitted = append(omitted, "policies")
-	}
-	if len(part.clusters) < len(whole.clusters) {
-		omitted = append(omitted, "clusters")
-	}
-	if n := len(whole.notes) - len(part.notes); n > 0 {
-		omitted = append(omitted, text.Count(n, "note"))
-	}
 	introduction := "As of " + p.instant(p.Time.Time) + ". Details:"
-	if len(omitted) > 0 {
-		introduction = "More " + strings.Join(omitted, ", ") + ":"
+	switch omitted := len(whole.notes) - len(part.notes); {
+	case omitted > 0:
+		introduction = "Details and " + text.Count(omitted, "more note") + ":"
+	case len(part.policies) < len(whole.policies), len(part.clusters) < len(whole.clusters):
+		introduction = "The rest, and details:"
 	}
 	return b.String() + "\n" + hint.Line(introduction, hint.ForHub("windlass status", p.HubFlags)+" --all "+scope)
 }
 
 // clusterRows lists the clusters that are not routine, the most urgent first. Those with the same state and sentence share a row.
-func (p *page) clusterRows() (rows []format.Row) {
+func (p summary) clusterRows() (rows []format.Row) {
 	type group struct {
 		state status.State
 		now   string
@@ -112,7 +108,7 @@ func (p *page) clusterRows() (rows []format.Row) {
 		if c.IsRoutine || hasOwnLines {
 			continue
 		}
-		g := group{c.State, c.Now}
+		g := group{c.State, c.Now + p.outlookFor(c)}
 		if names[g] == nil {
 			groups = append(groups, g)
 		}
@@ -131,8 +127,18 @@ func (p *page) clusterRows() (rows []format.Row) {
 	return rows
 }
 
+// outlookFor returns what the hub does about a broken cluster, unless the headline or a required action says that.
+func (p summary) outlookFor(c ClusterState) string {
+	for _, b := range p.Broken {
+		if b.Namespace == c.Namespace && b.Cluster == c.Cluster && b.Outlook != "" && b.WaitsUntil.IsZero() && len(p.Required) == 0 {
+			return "; " + b.Outlook
+		}
+	}
+	return ""
+}
+
 // notes returns the paragraphs below the tables.
-func (p *page) notes() (all []string) {
+func (p summary) notes() (all []string) {
 	if proposals := p.proposals(); proposals != "" {
 		all = append(all, strings.TrimPrefix(proposals, "\n"))
 	}
@@ -154,7 +160,7 @@ func (p *page) notes() (all []string) {
 }
 
 // span describes the clusters and the time of a scheduled Freeze.
-func (p *page) span(f status.Freeze) string {
+func (p summary) span(f status.Freeze) string {
 	span := text.Count(len(f.Clusters), "cluster") + " from " + p.instant(f.From)
 	if f.Until.IsZero() {
 		return span

@@ -9,21 +9,17 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/next"
-	fleetreport "github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -63,7 +59,9 @@ func (p *page) head() {
 	own := p.status
 	p.printf("%s", strings.TrimSuffix(p.Path+": "+screen.Label(own.State())+". "+format.Line(own.Now()), ". ")+".")
 	runs := strings.Replace(cmp.Or(strings.Join(p.Kubelets, " and "), "unknown"), "unknown", "an unknown version", 1)
-	if blocked := own.Release.Blocked; blocked != "" {
+	if blocked := own.Release.Blocked; blocked == runs {
+		runs += ", which is blocked"
+	} else if blocked != "" {
 		runs += "; " + format.Line(blocked) + " is blocked"
 	}
 	if own.Release.IsBehind() {
@@ -88,7 +86,7 @@ func (p *page) incident() {
 	if x == nil {
 		return
 	}
-	when := text.At(x.Why.Since.UTC(), p.now) + ", with " + format.Line(x.Artifact)
+	when := text.At(x.Why.Since.UTC(), p.now) + ", after getting " + format.Line(x.Artifact)
 	switch {
 	case x.Broken:
 		p.row("broke", when)
@@ -186,140 +184,4 @@ func (p *page) row(name, value string) {
 		first := fmt.Sprintf("  %-12s", name)
 		p.b.WriteString(format.Wrap(screen.Width(), first, strings.Repeat(" ", len(first)), text.WithTimes(value, p.now.UTC())))
 	}
-}
-
-func (p *page) inRollout(in InRollout) {
-	cu, path := in.Upgrade, "It"
-	where := fmt.Sprintf("wave %s of rollout %s", cu.Spec.Wave, in.Rollout.Name)
-	switch {
-	case cu.Spec.Ineligible != nil:
-		no := cu.Spec.Ineligible
-		p.printf("%s is not upgraded by rollout %s: %s", path, in.Rollout.Name, p.reason(no.Reason, no.Message))
-	case in.reverted:
-		p.printf("%s was upgraded in %s, and another client has set it back since.", path, where)
-	case in.recovered && cu.Status.Phase == fleetv1.UpgradeFailed:
-		p.printf("%s has recovered: it is healthy at the target, after it failed in %s (%s).", path, where, p.reason(cu.Status.Reason, ""))
-	case cu.Status.Reason == policy.ReasonProven && cu.Status.EndedAt != nil && in.rollback == nil && !p.All:
-		p.printf("%s was %s %s, in %s.", path, in.result(), text.At(cu.Status.EndedAt.UTC(), p.now), where)
-		p.row("commit", repositories.Commit(cu))
-	case fleetreport.Ended(in.Rollout.Status.Phase) && cu.Status.StartedAt == nil && cu.Status.EndedAt == nil:
-		p.printf("%s %s: rollout %s has ended (%s), and does not continue.", path, in.omission(), in.Rollout.Name,
-			p.reason(string(in.Rollout.Status.Phase), ""))
-		if policy.ReasonIs(cu.Status.Reason, policy.ReleasesSlot) {
-			p.row("why", p.reason(cu.Status.Reason, cu.Status.Message))
-		}
-	case len(in.Conditions) == 0, in.rollback != nil:
-		p.started(where, in)
-	default:
-		p.printf("%s %s.", path, in.wait(where))
-		p.conditions(in.Conditions)
-	}
-}
-
-// result describes an upgrade that has succeeded.
-func (in InRollout) result() string {
-	if in.Rollout.IsRollback() {
-		return in.Rollout.Spec.Rollback.Result()
-	}
-	return strings.TrimSuffix("upgraded to "+in.Rollout.Spec.Target.Version, " to ")
-}
-
-// omission describes a cluster that a rollout has ended without.
-func (in InRollout) omission() string {
-	switch {
-	case in.unfinished:
-		return "has an unfinished upgrade"
-	case in.Rollout.IsRollback():
-		return "was not rolled back"
-	}
-	return "was not upgraded"
-}
-
-// wait describes a cluster that waits for its start conditions.
-func (in InRollout) wait(where string) string {
-	switch {
-	case in.Rollout.IsRollback():
-		return "waits for its rollback to " + in.Rollout.Spec.Rollback.To + ", in rollout " + in.Rollout.Name
-	case in.unfinished:
-		return "has an unfinished upgrade, and waits in " + where
-	}
-	return "waits in " + where
-}
-
-// conditions prints the gates that are not met, or else all. The first that is not met is why the cluster waits.
-func (p *page) conditions(all []policy.Condition) {
-	if !slices.ContainsFunc(all, func(c policy.Condition) bool { return c.Waiting != nil }) {
-		p.printf("All start conditions are met: it starts at the hub's next reconcile.")
-	}
-	const indent = "             "
-	said := map[string]bool{}
-	for _, c := range all {
-		if c.Waiting == nil {
-			if p.All {
-				fmt.Fprintf(&p.b, "  %-9s%s\n", "met", c.Name)
-			}
-			continue
-		}
-		why := p.reason(c.Waiting.Reason, c.Waiting.Message)
-		if until := c.Waiting.Until; !until.IsZero() && text.Unrepeated(why, until.UTC().Format(time.RFC3339)) != "" {
-			why += "; until " + until.UTC().Format(time.RFC3339)
-		}
-		if said[c.Waiting.Reason] && !p.All {
-			continue
-		}
-		said[c.Waiting.Reason] = true
-		if !p.All {
-			p.row("why", why)
-			continue
-		}
-		fmt.Fprintf(&p.b, "  %-9s%s\n", "not met", c.Name)
-		if said[why] {
-			why = c.Waiting.Reason + ", as above"
-		}
-		said[why] = true
-		p.b.WriteString(format.Wrap(screen.Width(), indent, indent, text.WithTimes(why, p.now.UTC())))
-	}
-}
-
-// started prints the progress or result of an upgrade that has started.
-func (p *page) started(where string, in InRollout) {
-	s := &in.Upgrade.Status
-	p.printf("Its upgrade is %s in %s.", cmp.Or(string(s.Phase), string(fleetv1.UpgradePending)), where)
-	message := s.Message
-	if in.Upgrade.Spec.RolledBackBy != "" {
-		message = cluster.WithoutUnfinished(message)
-	}
-	p.row("why", p.reason(s.Reason, message))
-	if !s.Since.IsZero() {
-		p.row("since", s.Since.UTC().Format(time.RFC3339))
-	}
-	if ro := in.rollback; ro != nil && ro.IsRollback() {
-		p.row(ro.Spec.Rollback.Noun(), fmt.Sprintf("to %s, by rollout %s (%s)", ro.Spec.Rollback.To, ro.Name, cmp.Or(ro.Status.Phase, fleetv1.RolloutPlanning)))
-	} else {
-		p.row("until", p.until(in))
-	}
-	p.row("branch", repositories.Proposal(in.Upgrade))
-	p.row("commit", repositories.Commit(in.Upgrade))
-	if s.UnmergedProposal() == nil {
-		p.row("machine", s.CurrentMachine)
-	}
-	p.row("last error", text.Unrepeated(s.Message, s.LastError))
-	if sum := s.Summary; sum != nil {
-		p.row("machines", fmt.Sprintf("%s of the control plane done, %s of the workers", sum.CP, sum.Workers))
-	}
-}
-
-// until describes the end of the wait of an upgrade.
-func (p *page) until(in InRollout) string {
-	switch phase, value := in.Rollout.Status.Phase, in.Upgrade.Status.Until; {
-	case value == fleetv1.UntilAct && len(p.summary.Required) == 0 && in.Rollout.Status.EndedAt == nil:
-		return "the hub's recovery has ended; no action is required yet"
-	case value == fleetv1.UntilAct:
-		return "action is taken"
-	case value != fleetv1.UntilEvent:
-		return value
-	case fleetreport.Ended(phase):
-		return "the hub has cleaned up; the rollout is " + string(phase) + ", so the upgrade does not continue"
-	}
-	return "that clears; then it continues automatically"
 }

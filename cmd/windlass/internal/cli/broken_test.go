@@ -55,7 +55,7 @@ func (v *views) wantHealth(want status.Health) {
 	if got := list.Clusters[0].Health; got != want {
 		v.t.Fatalf("a is %s, want %s:\n%s%s", got, want, out, v.windlass("explain a"))
 	}
-	saysBroken := regexp.MustCompile(`\b(is|has|[1-9])\s+broken|It broke|Health \| Broken`).MatchString
+	saysBroken := regexp.MustCompile(`\b(is|has|[1-9])\s+broken|: Broken\.|State \| Broken|Health \| Broken`).MatchString
 	got := map[string]bool{
 		"status":         saysBroken(out),
 		"status -o json": len(r.Broken) > 0 || len(r.Incidents) > 0 && r.Incidents[0].Broken,

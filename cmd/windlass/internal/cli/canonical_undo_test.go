@@ -21,7 +21,7 @@ func undoneSituation(t *testing.T, controlPlane int, workloadAccess bool) *situa
 	s.PublishSnap(guideVersion)
 	s.applySnapDraft(s.saveDraft(edit.Replace(s.prints("policy new --follow"))))
 	s.Run(90 * time.Minute)
-	s.prints("status", "all healthy")
+	s.prints("status", "!unknown", "!broken")
 	s.BreakSnap(s.PublishSnap(guidePatch), virtual.RefreshFails)
 	s.RunUntil(6*time.Hour, func() bool { return len(s.Node("eu-1-cp-1").Requests) == 2 })
 	if !workloadAccess {
@@ -43,7 +43,7 @@ func TestCanonicalUndoneRefreshIsReportedWithItsFix(t *testing.T) {
 			golden.Equal(t, "testdata/canonical-undone-"+name+".txt", s.recorded.String())
 			s.Run(time.Hour)
 			for _, command := range []string{"status", "status patches", "status --all", "explain eu-1"} {
-				s.prints(command, "sudo snap restart k8s.k8sd", "!all healthy")
+				s.prints(command, "sudo snap restart k8s.k8sd", "!1 up to date")
 			}
 			s.Annotate("mgmt-eu", "Machine", "eu-1-cp-1", map[string]string{protocol.InstalledKey: "{}"})
 			s.Run(time.Minute)

@@ -108,10 +108,10 @@ func TestFreezeFailsAndNamesTheClustersThatDoNotHold(t *testing.T) {
 
 func TestStatusReportsAMissingLeaderFirstAndEveryFailOnFails(t *testing.T) {
 	s := started(t, 5*time.Minute)
-	s.expect("status --fail-on=halted,failed,skipped,stalled,unreachable", exitOK, "all healthy")
+	s.expect("status --fail-on=halted,failed,skipped,stalled,unreachable", exitOK, "No action required")
 	s.StopHub()
 	for _, trouble := range []string{"halted", "failed", "skipped", "stalled", "unreachable"} {
-		if out := s.expect("status --fail-on="+trouble, exitFinding, "health unknown"); !strings.HasPrefix(out, "The hub is not running.") {
+		if out := s.expect("status --fail-on="+trouble, exitFinding, ": 6 unknown"); !strings.HasPrefix(out, "The hub is not running.") {
 			t.Error(out)
 		}
 	}
@@ -123,10 +123,10 @@ func TestSkippedClustersAreReported(t *testing.T) {
 	s.expect("status --fail-on=skipped", exitOK)
 	s.expect("skip k8s-1-33 us-3 --reason=x", exitOK)
 	s.Run(time.Minute)
-	s.expect("status --fail-on=skipped", exitFinding, "1 skipped.", "skipped: cluster mgmt-us/shop/us-3")
+	s.expect("status --fail-on=skipped", exitFinding, "1 skipped", "skipped: cluster mgmt-us/shop/us-3")
 	s.approve()
 	s.Run(5 * time.Hour)
-	s.expect("status --fail-on=skipped", exitFinding, "In rollouts that ended: 1 skipped.")
+	s.expect("status --fail-on=skipped", exitFinding, "5 of 6 upgraded, 1 skipped; ended")
 	s.expect("status -o json", exitOK, `"skipped": 1`)
 	s.expect("report "+virtual.List[*fleetv1.Rollout](s.Env)[0].Name, exitOK, "5 of 6 clusters succeeded, 1 skipped (mgmt-us/shop/us-3)")
 }

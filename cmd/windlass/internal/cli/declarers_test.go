@@ -101,7 +101,7 @@ func TestADraftForOnlyOmittedClustersHasACanary(t *testing.T) {
 	s.expect("plan -f ./policy.yaml", "declare mgmt/shop/argo in a ClusterRepository")
 	s.env.AddRepository()
 	s.env.Run(3 * time.Hour)
-	s.expect("explain argo", "is Succeeded in wave canaries")
+	s.expect("explain argo", "It was upgraded", "in wave canaries")
 }
 
 func TestAnApplicationThatIgnoresTheVersionIsSelectedAlsoWhileItCannotBeRead(t *testing.T) {

@@ -113,7 +113,7 @@ func TestANewClusterGetsAnExpeditedFixWhileAnotherIsFrozen(t *testing.T) {
 	v := newViews(t, "a", "b", "c")
 	v.addPolicy("prod", followsReleases, canaryAndRest, unattended)
 	exemptions["freeze"](v, "c")
-	v.says("explain c", "It is frozen until 21 Jan 09:00Z: launch.")
+	v.says("explain c", "Frozen until Thu 21 Jan 09:00 UTC: launch.")
 	v.publish("v1.33.5")
 	v.awaitNodes("v1.33.5", "a", "b")
 	v.publish("v1.33.6")
@@ -139,7 +139,7 @@ func TestAFreezeThatHoldsLaterWavesSaysSo(t *testing.T) {
 	v.says("freeze --cluster c --for 1h --reason launch", "!Warning")
 	v.says("freeze --cluster b --for 10d --reason launch", "Warning: it also holds the later waves of prod-")
 	v.env.Run(5 * time.Hour)
-	v.says("status", "it also holds the later waves of prod-")
+	v.says("status", "also holds the later waves of prod-")
 	if !v.runs(virtual.InitialVersion, "b", "c") {
 		t.Errorf("the rollout has continued without its frozen canary:\n%s", v.windlass("clusters"))
 	}
@@ -180,7 +180,7 @@ func TestABlockInStagingOnlyDelaysTheOlderRolloutOfProduction(t *testing.T) {
 	v.env.Run(20 * time.Minute)
 	v.silently("catalog block k8s v1.33.6")
 	v.env.Run(2 * time.Hour)
-	v.says("status", "No action required", "ChannelMoved", "!VersionBlocked:")
+	v.says("status --all", "No action required", "ChannelMoved", "!VersionBlocked:")
 	v.env.PublishSnap("v1.33.7", virtual.AMD64)
 	v.await("prod", "b", fleetv1.UpgradeSucceeded)
 	if !v.runs("v1.33.7", "a", "b") {

@@ -78,7 +78,7 @@ func TestPreflightRefusesWhatAPlanOmits(t *testing.T) {
 	v.preflight("far", "SkewTooWide", "v1.34", "[exit code 2]")
 	v.says("plan far", "SkewTooWide")
 	v.env.Run(time.Minute)
-	v.says("explain a", "SkewTooWide")
+	v.says("explain a --all", "SkewTooWide")
 }
 
 func TestAMinorUpgradeWaitsForTheNetworkAddOnWhilePatchesContinue(t *testing.T) {
@@ -113,7 +113,7 @@ func TestAMinorUpgradeWaitsForTheNetworkAddOnWhilePatchesContinue(t *testing.T) 
 
 	install("b", "v1.19.2", 1)
 	v.env.Run(4 * time.Hour)
-	v.says("explain b", "runs v1.33.5,", "CheckBlocked", "kube-system/cilium")
+	v.says("explain b --all", "runs v1.33.5", "CheckBlocked", "kube-system/cilium")
 	install("b", "v1.19.2", 2)
 	v.awaitNodes("v1.34.2", "b")
 }

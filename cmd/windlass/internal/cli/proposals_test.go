@@ -150,7 +150,7 @@ var proposalScenarios = map[string]func(*gitSession){
 		s.merge("eu-2")
 		s.take(s.session.expect(time.Hour, "Frozen: thaw", "UnexpectedMerge: describe upgrade-now")["upgrade-now"])
 		steps := s.session.expect(time.Hour, "Frozen: thaw")
-		s.expect("explain eu-2", "is Succeeded")
+		s.expect("explain eu-2", "It was upgraded")
 		s.expectHolding(fleetv1.StoppedReason)
 		s.take(steps["thaw"])
 		s.finish("eu-3")
@@ -179,7 +179,7 @@ var proposalScenarios = map[string]func(*gitSession){
 		s.session.expect(time.Minute, "ReviewTimedOut: explain push skip cancel")
 		s.merge("eu-1")
 		s.env.Run(time.Hour)
-		s.expect("status", "Rollbacks: 1 finished", "!AWAITING")
+		s.expect("status --all", "Rollbacks: 1 finished", "!AWAITING")
 		s.transcript.WriteString(message)
 	},
 	"undeletable": func(s *gitSession) {

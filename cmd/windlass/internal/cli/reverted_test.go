@@ -49,7 +49,7 @@ func TestStatusPromisesNoCatchUpAfterASecondRevert(t *testing.T) {
 		applyOriginal()
 		s.env.Run(20 * time.Minute)
 		s.transcript.Reset()
-		s.windlass("status")
+		s.windlass("status --all")
 		promised = append(promised, strings.Contains(strings.Join(strings.Fields(s.transcript.String()), " "), promise))
 	}
 	if diff := cmp.Diff([]bool{true, false}, promised); diff != "" {

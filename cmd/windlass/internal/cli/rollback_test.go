@@ -299,7 +299,7 @@ func TestAClusterThatItsOwnerHasSetBackIsNotShownAsBroken(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.env.Run(10 * time.Minute)
-	if out := s.quietly("status"); !strings.Contains(out, "all healthy") || strings.Contains(out, "broken") {
+	if out := s.quietly("status"); strings.Contains(out, "unhealthy") || strings.Contains(out, "unknown") || strings.Contains(out, "broken") {
 		t.Errorf("after the repair:\n%s", out)
 	}
 }

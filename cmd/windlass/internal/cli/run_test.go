@@ -125,7 +125,7 @@ func windlass(t *testing.T, args ...string) (code int, out, errs string) {
 func TestStatusOnlyReadsAndReadsOnlyTheHub(t *testing.T) {
 	h := newHub(t)
 	code, out, errs := windlass(t, "status")
-	if code != exitOK || !strings.Contains(out, "0 of 3 clusters done, 1 failed") {
+	if code != exitOK || !strings.Contains(out, "0 of 3 upgraded, 1 failed") {
 		t.Fatalf("exit %d: %s%s", code, out, errs)
 	}
 	for _, asked := range h.asked {

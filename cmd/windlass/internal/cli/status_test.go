@@ -25,8 +25,8 @@ func TestTheCommandsThatTheReportNamesCanBeRun(t *testing.T) {
 	}
 	for _, name := range pages {
 		text := strings.ReplaceAll(page(t, filepath.Join("cmd/windlass/internal/cli", name)), " \\\n", " ")
-		for _, line := range regexp.MustCompile(`(?m)^ *windlass .*$`).FindAllString(text, -1) {
-			line, _, _ = strings.Cut(strings.TrimSpace(line), "  ") // remove the description
+		for _, line := range regexp.MustCompile(`(?m)(^ *|: )windlass .*$`).FindAllString(text, -1) {
+			line, _, _ = strings.Cut(strings.TrimLeft(line, ": "), "  ") // remove the description
 			command, args, err := root("windlass", Dependencies{}).Find(strings.Fields(line)[1:])
 			if err == nil {
 				err = command.ParseFlags(args)

@@ -5,6 +5,7 @@ package cli
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -195,19 +196,19 @@ var viewSituations = map[string]func(*testing.T) *views{
 
 // viewFacts are what the transcript of each situation has to say, or with "!" must not say. Unlike the golden files, -update keeps them.
 var viewFacts = map[string][]string{
-	"worker-not-ready":       {"1 cluster is broken: mgmt/shop/a. The hub waits until 12:01Z.", "no action is required yet", "!Action required Cluster"},
-	"check-between-machines": {"1 healthy, 1 unhealthy", "1 healthy, 1 broken", "!all healthy"},
+	"worker-not-ready":       {"a is broken. Action is required from 12:01 UTC, unless it recovers.", "no action is required yet", "!Action required Cluster"},
+	"check-between-machines": {"1 upgrading, 1 waiting", "machines upgraded to v1.33.5; check workloads fails", "1 broken, 1 behind"},
 	"two-broken":             {"clusters mgmt/shop/a, mgmt/shop/b have broken", "{broken} 2"},
-	"young-revision":         {"all healthy; 2 behind", "Behind 2 ", "0 up to date", "Behind: 2 of 2", "OUTDATED 2", "{behind} 2"},
+	"young-revision":         {"namespace fleet: 2 waiting", "Behind 2 ", "0 up to date", "Behind: 2 of 2", "OUTDATED 2", "{behind} 2"},
 	"failed-in-staging":      {"!Next upgrade: v1.33.5", `!"release":"v1.33.5"`},
 	"patch-beside-minor":     {"!has not started", "!Open,false,v1.34.1", "Next upgrade: v1.33.5"},
 	"channel-moved":          {"Next upgrade: v1.33.6 at 21:36 UTC, by policy prod, not before 20:05 UTC", "!Next upgrade: v1.33.5"},
-	"blocked":                {"1 cluster runs a blocked release (v1.33.6)", "Its release v1.33.6 is blocked", "!v1.33.5, published"},
-	"catch-up":               {"v1.33.5, 11:10Z waiting to catch up", "!not planned"},
+	"blocked":                {"1 cluster runs a blocked release (v1.33.6)", "v1.33.6, which is blocked", "!v1.33.5, published"},
+	"catch-up":               {"Gets v1.33.5 at 11:10 UTC", "Waits to catch up", "!not planned"},
 	"young-version":          {"Next upgrade: v1.33.5", `"release":"v1.33.5"`, "!v1.33.4 was first seen"},
-	"freezes":                {"launch now Sun 00:00Z mgmt/shop/b", "sale 2027-01-20T00:00Z 2027-01-23T00:00Z", "!Freeze past"},
-	"one-frozen":             {"Progressing: wave rest: 1 in progress", "!Frozen: mgmt/shop/a: frozen", "!minutes ago. "},
-	"past-an-abort":          {"!1 failed", "!{prod failed"},
+	"freezes":                {"b Exempt Frozen until Sun 17 Jan: product launch", "Freeze sale will stop 2 clusters from Wed 20 Jan until Sat 23 Jan", "!Freeze past"},
+	"one-frozen":             {"0 of 3 upgraded, 1 in progress CLUSTER", "1 upgrading, 2 exempt", "!{onSchedule} 2", "!Frozen: mgmt/shop/a: frozen", "!minutes ago. "},
+	"past-an-abort":          {"2 up to date", "!1 failed", "!{prod failed"},
 	"caught-up":              {"{prod succeeded catch-up} 1", "!{prod deferred"},
 }
 
@@ -216,6 +217,7 @@ func TestAllViewsOfAFleet(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			transcript := arrange(t).transcript.String()
 			golden.Equal(t, "testdata/views/"+name+".txt", transcript)
+			wantScreensToFit(t, transcript)
 			words := strings.Join(strings.Fields(transcript), " ")
 			for _, fact := range viewFacts[name] {
 				if text, isAbsent := strings.CutPrefix(fact, "!"); strings.Contains(words, text) == isAbsent {
@@ -233,8 +235,50 @@ func TestClustersHasSelectorsAndFormats(t *testing.T) {
 	v.addPolicy("prod", followsReleases, canaryAndRest, unattended)
 	v.publish("v1.33.5")
 	v.env.Run(time.Hour)
-	for _, flags := range []string{"-l tier=test", "-l tier!=test -o yaml", "-o csv", "-A", "-l tier=none", "-l tier==,"} {
+	for _, flags := range []string{"-l tier=test", "-l tier!=test -o yaml", "-o csv", "-A", "-l tier=none", "-l tier==,",
+		"-L tier -o wide", "-L tier -o csv", "--sort-by {.metadata.labels.tier}", "--sort-by age"} {
 		v.windlass("clusters " + flags)
 	}
 	golden.Equal(t, "testdata/views/formats.txt", v.transcript.String())
+}
+
+// wantScreensToFit requires that status and explain fit a terminal with its prompt, and that the lines of clusters do.
+func wantScreensToFit(t *testing.T, transcript string) {
+	t.Helper()
+	for _, m := range regexp.MustCompile(`(?ms)^\$ windlass (status|clusters|explain \S+)\n(.*?)^\[exit code`).FindAllStringSubmatch(transcript, -1) {
+		golden.Fits(t, 80, m[2])
+		if lines := strings.Count(m[2], "\n"); lines > 24 {
+			t.Errorf("%s has %d lines:\n%s", m[1], lines, m[2])
+		}
+	}
+}
+
+func TestClustersAreSortedByAColumnOrALabel(t *testing.T) {
+	v := newViews(t, "a", "c")
+	v.env.AddCluster(mgmt, virtual.Cluster{Name: "b", Kind: virtual.Kubeadm, ControlPlane: 1, Labels: map[string]string{"tier": "test"}})
+	v.create(&fleetv1.Freeze{}, "{metadata: {name: sale}, spec: {scope: {clusters: [mgmt/shop/c]}, until: '2027-01-17T00:00:00Z', reason: sale, by: kim}}")
+	v.addPolicy("prod", followsReleases, canaryAndRest, unattended)
+	v.publish("v1.33.5")
+	v.await("prod", "a", fleetv1.UpgradeSucceeded)
+	v.env.Run(5 * time.Minute)
+	for sortBy, want := range map[string]string{
+		"cluster": "abc", "version": "bca", "STATE": "cba", "lag": "bca", "{.behindSince}": "bca", "next": "bca", ".labels.tier": "acb",
+	} {
+		got := ""
+		for _, line := range strings.Split(strings.TrimSpace(v.silently("clusters --sort-by "+sortBy)), "\n")[1:] {
+			got += line[:1]
+		}
+		if got != want {
+			t.Errorf("--sort-by %s lists %q, want %q", sortBy, got, want)
+		}
+	}
+}
+
+func TestExplainNamesTheContactAndSaysThatTheHubIsDown(t *testing.T) {
+	s := started(t, 5*time.Minute)
+	s.Annotate("mgmt-eu", "Cluster", "eu-1", map[string]string{fleetv1.ContactAnnotation: "#team-shop"})
+	s.Run(time.Minute)
+	s.expect("explain eu-1", exitOK, "#team-shop")
+	s.StopHub()
+	s.expect("explain eu-1", exitOK, "Unknown. The hub is not running.", "Action required")
 }
