@@ -65,9 +65,9 @@ func stopped(s *rolloutSnapshot) *state {
 	case s.Stopped == PhaseCancelled, s.Stopped == PhaseSuperseded:
 		return &state{s.Stopped, s.StoppedReason, s.StoppedMessage}
 	case s.Cancelled && !allWavesComplete:
-		return &state{PhaseCancelled, ReasonCancelled, "the rollout was cancelled" + s.stoppedText()}
+		return &state{PhaseCancelled, ReasonCancelled, "the rollout was cancelled" + stoppedText(s)}
 	case s.Superseded && !allWavesComplete:
-		return &state{PhaseSuperseded, ReasonSuperseded, "a newer rollout of the policy takes over" + s.stoppedText()}
+		return &state{PhaseSuperseded, ReasonSuperseded, "a newer rollout of the policy takes over" + stoppedText(s)}
 	case !s.Committed && s.PlanReason != "":
 		return &state{PhasePlanning, s.PlanReason, s.PlanMessage}
 	case !s.Committed:
@@ -79,7 +79,7 @@ func stopped(s *rolloutSnapshot) *state {
 }
 
 // stoppedText returns a message suffix that counts the clusters that a rollout leaves unfinished when it ends early.
-func (s *rolloutSnapshot) stoppedText() string {
+func stoppedText(s *rolloutSnapshot) string {
 	suffix := ""
 	if s.slots.taken > 0 {
 		suffix += "; it stops " + text.Count(s.slots.taken, "upgrade") + " in progress"
@@ -122,7 +122,7 @@ func finished(s *rolloutSnapshot) *state {
 		sum.newerThanTarget += w.newerThanTarget
 	}
 	partial := func(reason, note string) *state {
-		return &state{PhaseCompletedWithFailures, reason, s.partialResult(sum) + note}
+		return &state{PhaseCompletedWithFailures, reason, partialResult(s, sum) + note}
 	}
 	switch {
 	case sum.clusters == sum.newerThanTarget:

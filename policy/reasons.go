@@ -58,7 +58,7 @@ var (
 	ReasonNothingProven = declare(OfRollout, "NothingProven", "a wave ended without any upgrade", ByPerson,
 		"Halted: a wave ended, and this rollout has upgraded none of its clusters. If another client upgraded them, `windlass resume` accepts that",
 		EndsByRetry)
-	ReasonRolledBack = declare(OfRollout, "RolledBack", "a cluster has broken and is rolled back", ByEvent,
+	ReasonRolledBack = declare(OfRollout, "RolledBack", "its release has broken a cluster", ByEvent,
 		"a cluster has broken, and its [rollback](concepts/failures.md#a-bad-image-is-undone) is due or done; the next release, or a repetition of this one, supersedes the rollout",
 		event("new image"), Covered, Idle)
 	ReasonRetrying = declare(OfRollout, "Retrying", "retries the failed clusters", ByEvent,

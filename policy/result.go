@@ -7,7 +7,7 @@ import "fmt"
 
 // partialResult describes a rollout that has ended without upgrading all its clusters, and names those: "4 of 6 upgraded; eu-3 was
 // frozen; us-2 was deferred".
-func (s *rolloutSnapshot) partialResult(sum counts) string {
+func partialResult(s *rolloutSnapshot, sum counts) string {
 	var failed, frozen, deferred, skipped []string
 	for i := range s.Clusters {
 		switch c := &s.Clusters[i]; {

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -16,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 func (c *converter) upgradesOf(objects []*fleetv1.ClusterUpgrade) []*release.Upgrade {
@@ -80,7 +80,7 @@ func failureSummary(s *fleetv1.ClusterUpgradeStatus) string {
 		return s.Message
 	}
 	fault := cmp.Or(cluster.Fault(s.Message), policy.Phrase(s.Reason))
-	if s.Reason == policy.ReasonCheckFailed || strings.Contains(fault, s.CurrentMachine) {
+	if s.Reason == policy.ReasonCheckFailed || text.Unrepeated(fault, s.CurrentMachine) == "" {
 		return fault
 	}
 	return fault + " (" + s.CurrentMachine + ")"

@@ -49,6 +49,8 @@ var messageReaders = map[string]string{
 	"cmd/windlass/board.clipSentences":   "shortens a message between two sentences",
 	"policy/cluster.WithoutUnfinished":   "omits a clause of a stored message that a rollback has outdated",
 	"policy/text.WithTimes":              "shows timestamps in the format for people; a stored message has them only as text",
+	"policy/text.FirstSentence":          "shortens a message to its first sentence",
+	"policy/cluster.Fault":               "omits the warning that follows the fault in a stored message",
 	"policy/text.Unrepeated":             "omits a repeated detail",
 	"policy/text.WithoutSubject":         "omits a repeated name",
 	"cmd/windlass/report.withoutRepeats": "omits a cluster that the message above it names",
