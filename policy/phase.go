@@ -65,9 +65,9 @@ func stopped(s *rolloutSnapshot) *state {
 	case s.Stopped == PhaseCancelled, s.Stopped == PhaseSuperseded:
 		return &state{s.Stopped, s.StoppedReason, s.StoppedMessage}
 	case s.Cancelled && !allWavesComplete:
-		return &state{PhaseCancelled, ReasonCancelled, "the rollout was cancelled" + stoppedText(s)}
+		return &state{PhaseCancelled, ReasonCancelled, "the rollout was cancelled" + stoppedText(s.slots.taken, s.notStarted)}
 	case s.Superseded && !allWavesComplete:
-		return &state{PhaseSuperseded, ReasonSuperseded, "a newer rollout of the policy takes over" + stoppedText(s)}
+		return &state{PhaseSuperseded, ReasonSuperseded, "a newer rollout of the policy takes over" + stoppedText(s.slots.taken, s.notStarted)}
 	case !s.Committed && s.PlanReason != "":
 		return &state{PhasePlanning, s.PlanReason, s.PlanMessage}
 	case !s.Committed:
@@ -79,13 +79,13 @@ func stopped(s *rolloutSnapshot) *state {
 }
 
 // stoppedText returns a message suffix that counts the clusters that a rollout leaves unfinished when it ends early.
-func stoppedText(s *rolloutSnapshot) string {
+func stoppedText(inProgress, notStarted int) string {
 	suffix := ""
-	if s.slots.taken > 0 {
-		suffix += "; it stops " + text.Count(s.slots.taken, "upgrade") + " in progress"
+	if inProgress > 0 {
+		suffix += "; it stops " + text.Count(inProgress, "upgrade") + " in progress"
 	}
-	if s.notStarted > 0 {
-		suffix += "; " + text.Count(s.notStarted, "cluster") + " had not started"
+	if notStarted > 0 {
+		suffix += "; " + text.Count(notStarted, "cluster") + " had not started"
 	}
 	return suffix
 }
@@ -122,7 +122,7 @@ func finished(s *rolloutSnapshot) *state {
 		sum.newerThanTarget += w.newerThanTarget
 	}
 	partial := func(reason, note string) *state {
-		return &state{PhaseCompletedWithFailures, reason, partialResult(s, sum) + note}
+		return &state{PhaseCompletedWithFailures, reason, partialResult(s.Clusters, sum) + note}
 	}
 	switch {
 	case sum.clusters == sum.newerThanTarget:

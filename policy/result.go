@@ -7,14 +7,16 @@ import "fmt"
 
 // partialResult describes a rollout that has ended without upgrading all its clusters, and names those: "4 of 6 upgraded; eu-3 was
 // frozen; us-2 was deferred".
-func partialResult(s *rolloutSnapshot, sum counts) string {
-	var failed, frozen, deferred, skipped []string
-	for i := range s.Clusters {
-		switch c := &s.Clusters[i]; {
+func partialResult(clusters []Cluster, sum counts) string {
+	var failed, frozen, deferred, skipped, newer []string
+	for i := range clusters {
+		switch c := &clusters[i]; {
 		case c.Phase == Failed:
 			failed = append(failed, c.Path)
 		case c.Phase == Skipped:
 			skipped = append(skipped, c.Path)
+		case c.Phase == Ineligible:
+			newer = append(newer, c.Path)
 		case c.final():
 		case c.Reason == ReasonFrozen:
 			frozen = append(frozen, c.Path)
@@ -22,7 +24,8 @@ func partialResult(s *rolloutSnapshot, sum counts) string {
 			deferred = append(deferred, c.Path)
 		}
 	}
-	message := fmt.Sprintf("%d of %d upgraded", sum.succeeded, sum.clusters) + s.listed(Ineligible, "already newer than the target")
+	message := fmt.Sprintf("%d of %d upgraded", sum.succeeded, sum.clusters)
+	message += clause(newer, "already newer than the target")
 	message += clause(frozen, "frozen") + clause(deferred, "deferred") + clause(skipped, "skipped")
 	if len(failed) > 0 {
 		message += "; " + JoinNames(failed) + " failed"
@@ -31,12 +34,12 @@ func partialResult(s *rolloutSnapshot, sum counts) string {
 }
 
 // clause returns a message suffix such as "; a, b were frozen". It is empty without clusters.
-func clause(paths []string, participle string) string {
+func clause(paths []string, state string) string {
 	switch len(paths) {
 	case 0:
 		return ""
 	case 1:
-		return "; " + paths[0] + " was " + participle
+		return "; " + paths[0] + " was " + state
 	}
-	return "; " + JoinNames(paths) + " were " + participle
+	return "; " + JoinNames(paths) + " were " + state
 }

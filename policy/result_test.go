@@ -10,8 +10,7 @@ import (
 )
 
 func TestAPartialResultNamesTheClustersThatWereNotUpgraded(t *testing.T) {
-	var s rolloutSnapshot
-	s.Clusters = []Cluster{
+	clusters := []Cluster{
 		{Path: "a", Phase: Succeeded},
 		{Path: "b", Phase: Failed},
 		{Path: "c", Phase: Pending, Reason: ReasonFrozen},
@@ -20,7 +19,7 @@ func TestAPartialResultNamesTheClustersThatWereNotUpgraded(t *testing.T) {
 		{Path: "f", Phase: Skipped},
 	}
 	want := "1 of 6 upgraded; c was frozen; d, e were deferred; f was skipped; b failed"
-	if diff := cmp.Diff(want, partialResult(&s, counts{clusters: 6, succeeded: 1})); diff != "" {
+	if diff := cmp.Diff(want, partialResult(clusters, counts{clusters: 6, succeeded: 1})); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
