@@ -112,7 +112,7 @@ type lag time.Duration
 
 func (l lag) String() string { return duration.ShortHumanDuration(time.Duration(l)) }
 
-// Words is String with the unit spelled out. It also rounds down.
+// Words is String with the unit spelled out. It also rounds down, but not below a minute.
 func (l lag) Words() string {
 	const day = 24 * time.Hour
 	d := time.Duration(l)
@@ -122,7 +122,7 @@ func (l lag) Words() string {
 	case d >= time.Hour:
 		return text.Count(int(d/time.Hour), "hour")
 	}
-	return text.Count(int(d/time.Minute), "minute")
+	return text.Count(max(1, int(d/time.Minute)), "minute")
 }
 
 // Machines counts its machines.
