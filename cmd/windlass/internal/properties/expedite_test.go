@@ -72,7 +72,7 @@ func TestTwoHundredClustersGetAnExpeditedPatchInTheTimeThatTheirGatesRequire(t *
 	required := 2*shortSoak + (2*13+1)*(f.BootTime+f.DrainTime)
 	f.await(required+required/10, urgentPatch, f.clusters...)
 	t.Logf("it took %s, and its gates require %s", f.Clock.Since(start), required)
-	promised, err := time.Parse("2006-01-02 15:04", regexp.MustCompile(`about \w+ (.{16})`).FindStringSubmatch(preview)[1])
+	promised, err := time.Parse("2006 2 Jan 15:04", start.Format("2006 ")+regexp.MustCompile(`about \w+ (\d+ \w+ \S+)`).FindStringSubmatch(preview)[1])
 	f.require(err == nil && f.Clock.Since(promised).Abs() < required/10, "the preview was wrong")
 
 	f.publish(laterPatch)

@@ -78,7 +78,7 @@ func TestACatchUpKeepsItsPauseOnceTheExpediteHasExpired(t *testing.T) {
 		f.addLateCluster("p4", "production")
 		f.Run(30 * time.Minute)
 		f.wantUntouchedBy(urgentPatch, "p4")
-		f.want("upgrade-now production p4 --reason=CVE", "was planned without it", "windlass restart production-", "not before")
+		f.want("upgrade-now production p4 --reason=CVE", "was planned without it", "windlass restart production-", "is v1.33.9 at 13:28 UTC")
 		f.want(expedite, "Done: policy production expedites|requests Expedite in policy production")
 		f.await(10*time.Minute, urgentPatch, "p4")
 	})
