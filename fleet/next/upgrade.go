@@ -169,6 +169,6 @@ func (u *Upgrade) yieldsTo(other *Upgrade) bool {
 	}
 	sharesWindow := !u.Opens.IsZero() && u.Opens.Equal(other.Opens)
 	// The estimate of an unapproved minor upgrade moves on with each window, so it would overtake a patch, and then fall behind it again.
-	patchIsComing := !other.minor && !other.stopped && !other.NotBefore.IsZero()
-	return sharesWindow || (u.minor && patchIsComing)
+	patchIsComing := u.minor && !other.minor && !other.stopped && !other.NotBefore.IsZero()
+	return sharesWindow || patchIsComing
 }

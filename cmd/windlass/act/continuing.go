@@ -96,7 +96,8 @@ func meaningOf(s *hubstate.State, name string) meaning {
 		return isNamed(cu.Path(), name) && cu.Spec.Ineligible == nil && cu.Status.Phase != fleetv1.UpgradeSucceeded
 	}
 	for _, ro := range s.Relevant() {
-		if ro.Spec.Policy.Name == name || (m.isCluster && slices.ContainsFunc(s.UpgradesIn(ro), isUnfinished)) {
+		hasCluster := m.isCluster && slices.ContainsFunc(s.UpgradesIn(ro), isUnfinished)
+		if ro.Spec.Policy.Name == name || hasCluster {
 			m.rollouts = append(m.rollouts, ro)
 		}
 	}
@@ -112,7 +113,8 @@ func (m meaning) freezes(fleet *status.Fleet) (all []*status.Freeze) {
 		if m.isCluster {
 			stops = slices.ContainsFunc(f.Clusters, m.includes)
 		}
-		if f.Name == m.name || (f.Active && stops) {
+		stopsNow := f.Active && stops
+		if f.Name == m.name || stopsNow {
 			all = append(all, f)
 		}
 	}

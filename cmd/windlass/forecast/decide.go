@@ -64,14 +64,14 @@ func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err err
 		default:
 			p.Status = report.Policy(series, d, s.now)
 			makeWay(s, p)
-			return policy.Earlier(policy.Earlier(d.Next.Recheck, d.Staging.Recheck), s.nextCatchUp(p)), problemOf(p, d)
+			return policy.Earlier(policy.Earlier(d.Next.Recheck, d.Staging.Recheck), nextCatchUp(s, p)), problemOf(p, d)
 		}
 	}
 }
 
 // nextCatchUp returns when a policy may start the clusters that a rollout of the hub was planned without, or zero. The hub finds that
 // time by polling. A rollout that the forecast has planned lacks no cluster.
-func (s *Series) nextCatchUp(p *fleetv1.RolloutPolicy) (next time.Time) {
+func nextCatchUp(s *Series, p *fleetv1.RolloutPolicy) (next time.Time) {
 	if p.Status.Behind == nil || p.Status.Behind.Count == 0 {
 		return next
 	}

@@ -61,7 +61,8 @@ func (s *surprises) firstStarts() map[string]start {
 	for _, step := range s.steps {
 		for _, c := range step.simulation.Clusters {
 			earlier, found := first[c.Path]
-			if c.Phase == policy.Succeeded && !c.Began.Before(s.in.From) && (!found || c.Began.Before(earlier.at)) {
+			isFirst := !found || c.Began.Before(earlier.at)
+			if c.Phase == policy.Succeeded && !c.Began.Before(s.in.From) && isFirst {
 				first[c.Path] = start{step.Policy.Name, c.Began}
 			}
 		}

@@ -134,7 +134,8 @@ func (v *preview) addFreezes(step forecast.StepSummary, unfrozen map[string]simu
 	for _, f := range step.Rollout.Fleet.Freezes {
 		var delayed []string
 		for _, c := range step.Result.Clusters {
-			if (f.All || f.Clusters[c.ID]) && isDelayedBy(f, c, unfrozen[c.Path]) {
+			covers := f.All || f.Clusters[c.ID]
+			if covers && isDelayedBy(f, c, unfrozen[c.Path]) {
 				delayed = append(delayed, c.Path)
 			}
 		}
