@@ -56,7 +56,7 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 		{"/policy/fleet/prod", "canaries Succeeded 1 of 1 upgraded rest In progress 0 of 4 upgraded, 1 failed"},
 		{"/report", "20d, overdue"},
 		{"/report?objective=soon", `objective "soon" must be`},
-		{"/", "Patch lag 20 days longest Clusters that lack a patch 7 Overdue 2"},
+		{"/", "Longest patch lag 20 days Clusters that lack a patch 7 Overdue 2"},
 		{"/", "v1.33.22 ami-2"},
 		{"/versions", "v1.33.22 ami-2"},
 		{"/versions", "v1.33.22 next Suspended 0 of"},

@@ -168,7 +168,10 @@ func (s *hubView) minors(now time.Time) (all []minor) {
 // commonNewest returns the oldest release with which a cluster is compared. A canary that runs a suspended release has a newer one.
 func commonNewest(patches []patch) (newest string) {
 	for _, p := range patches {
-		if p.Newest != "" && (newest == "" || version.Newer(newest, p.Newest)) {
+		if p.Newest == "" {
+			continue
+		}
+		if newest == "" || version.Newer(newest, p.Newest) {
 			newest = p.Newest
 		}
 	}
