@@ -86,7 +86,7 @@ func (u *Upgrade) Timing(now time.Time) string {
 
 func isSameDay(a, b time.Time) bool { return a.Truncate(day).Equal(b.Truncate(day)) }
 
-// Describe returns the answer in sentences, for an upgrade that has not started: "v1.35.8 on Sat 9 Jan 02:00 UTC, by policy prod."
+// Describe returns the answer in sentences, for an upgrade that has not started: "v1.35.8 on Sat 9 Jan 02:00 UTC, by policy prod".
 func (u *Upgrade) Describe(now time.Time) string {
 	answer, timing := u.Release, u.Timing(now)
 	if u.Continues {

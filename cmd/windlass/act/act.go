@@ -90,12 +90,9 @@ func (o Options) asText() bool { return o.Output == "" || o.Output == "text" }
 func (p *Commands) printf(layout string, args ...any) {
 	if p.asText() {
 		// A closed output stream must not fail the action.
-		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "", "  ", p.withTimes(fmt.Sprintf(layout, args...))))
+		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "", "  ", text.WithTimes(fmt.Sprintf(layout, args...), p.Now.UTC())))
 	}
 }
-
-// withTimes rewrites the times in the messages of the hub for people.
-func (p *Commands) withTimes(message string) string { return text.WithTimes(message, p.Now.UTC()) }
 
 // suggest prints a command for the next step.
 func (p *Commands) suggest(introduction, command string) {
@@ -107,7 +104,7 @@ func (p *Commands) suggest(introduction, command string) {
 // item prints an item of a list.
 func (p *Commands) item(layout string, args ...any) {
 	if p.asText() {
-		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "  ", "    ", p.withTimes(fmt.Sprintf(layout, args...))))
+		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "  ", "    ", text.WithTimes(fmt.Sprintf(layout, args...), p.Now.UTC())))
 	}
 }
 

@@ -42,6 +42,14 @@ func Command(v fleetv1.Verb) string {
 	return strings.ToLower(string(v))
 }
 
+// nounOf names a verb in a sentence.
+func nounOf(v fleetv1.Verb) string {
+	if v == fleetv1.VerbUpgradeNow {
+		return "an immediate upgrade"
+	}
+	return string(v)
+}
+
 // Do creates a RolloutAction and prints its result.
 func (p *Commands) Do(ctx context.Context, a Action) error {
 	if a.Verb == fleetv1.VerbRollback {
@@ -93,11 +101,7 @@ func (p *Commands) actOnRollout(ctx context.Context, a Action) error {
 	if len(named) > 0 {
 		of = strings.Join(named, ", ") + " in " + of
 	}
-	requested := string(a.Verb)
-	if a.Verb == fleetv1.VerbUpgradeNow {
-		requested = "an immediate upgrade"
-	}
-	p.printf("%s requests %s of %s.", by, requested, of)
+	p.printf("%s requests %s of %s.", by, nounOf(a.Verb), of)
 	if err := p.preview(ctx, o); err != nil {
 		p.suggestContinuing(ctx, a.Verb, ro.Name)
 		return err

@@ -25,14 +25,14 @@ func (p *Commands) Thaw(ctx context.Context, name string) error {
 	o := &fleetv1.Freeze{}
 	err := p.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: name}, o)
 	if err == nil {
-		return p.endFreeze(ctx, o)
+		return thawCommand{commands: p}.endFreeze(ctx, o)
 	}
 	if !apierrors.IsNotFound(err) {
 		return err
 	}
 	// A user who may read only Freezes gets the error below.
 	if s, err := p.readState(ctx, hubstate.Rollouts); err == nil && namesCluster(s, name) {
-		return thawCommand{p, s}.thawCluster(ctx, name)
+		return thawCommand{commands: p, state: s}.thawCluster(ctx, name)
 	}
 	known, err := names[fleetv1.Freeze](ctx, p)
 	if err != nil {
@@ -42,7 +42,8 @@ func (p *Commands) Thaw(ctx context.Context, name string) error {
 	return fmt.Errorf("there is no Freeze %q in namespace %q%s", name, p.Namespace, listKnownNames(name, known))
 }
 
-func (p *Commands) endFreeze(ctx context.Context, o *fleetv1.Freeze) error {
+func (t thawCommand) endFreeze(ctx context.Context, o *fleetv1.Freeze) error {
+	p := t.commands
 	now := p.Now.Truncate(time.Second)
 	from, until := observe.FreezeSpan(&o.Spec)
 	switch {

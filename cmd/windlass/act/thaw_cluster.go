@@ -24,23 +24,24 @@ import (
 // windlass thaw eu-1 ends the Freezes that name only eu-1. Any other would also release clusters that the user has not named, so the
 // command prints how to end that instead. The same goes for a deferral, which belongs to the cluster owner.
 
-// thawCommand is windlass thaw for a cluster.
+// thawCommand is windlass thaw. It has a state only if the user has named a cluster.
 type thawCommand struct {
-	*Commands
-	state *hubstate.State
+	commands *Commands
+	state    *hubstate.State
 }
 
 // thawCluster fails if it has ended no Freeze.
-func (p thawCommand) thawCluster(ctx context.Context, name string) error {
-	wc, err := WorkloadCluster(name, "namespace "+p.Namespace, p.state.WorkloadClusters)
+func (t thawCommand) thawCluster(ctx context.Context, name string) error {
+	p := t.commands
+	wc, err := WorkloadCluster(name, "namespace "+p.Namespace, t.state.WorkloadClusters)
 	if err != nil {
 		return err
 	}
-	c := status.Of(p.state, p.Now).Cluster(wc.Namespace, wc.Path())
+	c := status.Of(t.state, p.Now).Cluster(wc.Namespace, wc.Path())
 	var shared []*status.Freeze
 	ended := 0
 	for _, f := range c.Progress.Freezes {
-		own := p.ownFreeze(f, wc)
+		own := t.ownFreeze(f, wc)
 		switch {
 		case !f.Active:
 		case own == nil:
@@ -49,13 +50,13 @@ func (p thawCommand) thawCluster(ctx context.Context, name string) error {
 			if ended++; ended > 1 && p.Output == "yaml" {
 				_, _ = io.WriteString(p.Out, "---\n")
 			}
-			if err := p.endFreeze(ctx, own); err != nil {
+			if err := t.endFreeze(ctx, own); err != nil {
 				return err
 			}
 		}
 	}
-	p.suggestForSharedFreezes(wc, shared)
-	p.suggestEndingDeferral(wc)
+	t.suggestForSharedFreezes(wc, shared)
+	t.suggestEndingDeferral(wc)
 	switch {
 	case ended > 0:
 		return nil
@@ -68,8 +69,8 @@ func (p thawCommand) thawCluster(ctx context.Context, name string) error {
 }
 
 // ownFreeze returns a copy of the object of a Freeze whose scope is exactly one cluster, or nil.
-func (p thawCommand) ownFreeze(f *status.Freeze, wc *fleetv1.WorkloadCluster) *fleetv1.Freeze {
-	for _, o := range p.state.Freezes {
+func (t thawCommand) ownFreeze(f *status.Freeze, wc *fleetv1.WorkloadCluster) *fleetv1.Freeze {
+	for _, o := range t.state.Freezes {
 		isOwn := equality.Semantic.DeepEqual(o.Spec.Scope, fleetv1.FreezeScope{Clusters: []string{wc.Path()}})
 		if o.Name == f.Name && o.Namespace == f.Namespace && o.Namespace == wc.Namespace && isOwn {
 			return o.DeepCopy()
@@ -78,24 +79,26 @@ func (p thawCommand) ownFreeze(f *status.Freeze, wc *fleetv1.WorkloadCluster) *f
 	return nil
 }
 
-func (p thawCommand) suggestForSharedFreezes(wc *fleetv1.WorkloadCluster, shared []*status.Freeze) {
+func (t thawCommand) suggestForSharedFreezes(wc *fleetv1.WorkloadCluster, shared []*status.Freeze) {
+	p := t.commands
 	for _, f := range shared {
 		p.printf("Freeze %s still stops %s. It is not only for that cluster, and covers %s: %s.", f.Name, wc.Path(),
 			text.Count(len(f.Clusters), "cluster"), format.Line(f.Reason))
-		p.suggestStep(advice.Step{When: "End it for all of them with:", Verb: "thaw", Args: []string{f.Name}, Namespace: f.Namespace})
+		t.suggestStep(advice.Step{When: "End it for all of them with:", Verb: "thaw", Args: []string{f.Name}, Namespace: f.Namespace})
 	}
 	if len(shared) == 0 {
 		return
 	}
-	for _, rollout := range rolloutsToActIn(p.state, wc, fleetv1.VerbUpgradeNow) {
-		p.suggestStep(advice.Step{
+	for _, rollout := range rolloutsToActIn(t.state, wc, fleetv1.VerbUpgradeNow) {
+		t.suggestStep(advice.Step{
 			When: "Or upgrade only this cluster, which requires the ClusterRole " + emergency + ":", Verb: "upgrade-now", Args: []string{rollout},
 			Clusters: []string{wc.Path()}, Flags: []string{"--bypass=freeze"}, Namespace: wc.Namespace,
 		})
 	}
 }
 
-func (p thawCommand) suggestEndingDeferral(wc *fleetv1.WorkloadCluster) {
+func (t thawCommand) suggestEndingDeferral(wc *fleetv1.WorkloadCluster) {
+	p := t.commands
 	var removals []string
 	if wc.Status.Hold != "" {
 		p.printf("The owner of %s holds it: %s.", wc.Path(), format.Line(wc.Status.Hold))
@@ -106,7 +109,7 @@ func (p thawCommand) suggestEndingDeferral(wc *fleetv1.WorkloadCluster) {
 		removals = append(removals, fleetv1.DeferUntilAnnotation+"-")
 	}
 	if len(removals) > 0 {
-		p.suggestStep(advice.Step{
+		t.suggestStep(advice.Step{
 			When: "End that in management cluster " + wc.Spec.ManagementCluster + " with:", Tool: advice.MemberKubectl, Verb: "annotate",
 			Args: []string{"clusters.cluster.x-k8s.io/" + wc.Spec.Cluster.Name}, Namespace: wc.Spec.Cluster.Namespace, Flags: removals,
 		})
@@ -114,8 +117,9 @@ func (p thawCommand) suggestEndingDeferral(wc *fleetv1.WorkloadCluster) {
 }
 
 // suggestStep omits a command that the hub would refuse.
-func (p thawCommand) suggestStep(step advice.Step) {
-	if p.asText() && advice.Accepts(p.state, step, p.Now) {
+func (t thawCommand) suggestStep(step advice.Step) {
+	p := t.commands
+	if p.asText() && advice.Accepts(t.state, step, p.Now) {
 		_, _ = io.WriteString(p.Out, hint.Steps("", "", []advice.Step{step}, p.HubFlags))
 	}
 }

@@ -64,23 +64,24 @@ func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err err
 		default:
 			p.Status = report.Policy(series, d, s.now)
 			makeWay(s, p)
-			return policy.Earlier(policy.Earlier(d.Next.Recheck, d.Staging.Recheck), nextCatchUp(s, p)), problemOf(p, d)
+			recheck = policy.Earlier(d.Next.Recheck, d.Staging.Recheck)
+			return policy.Earlier(recheck, nextCatchUp(p, s.rollouts, s.objects.Rollouts, s.now)), problemOf(p, d)
 		}
 	}
 }
 
 // nextCatchUp returns when a policy may start the clusters that a rollout of the hub was planned without, or zero. The hub finds that
 // time by polling. A rollout that the forecast has planned lacks no cluster.
-func nextCatchUp(s *Series, p *fleetv1.RolloutPolicy) (next time.Time) {
+func nextCatchUp(p *fleetv1.RolloutPolicy, simulated, stored []*fleetv1.Rollout, now time.Time) (next time.Time) {
 	if p.Status.Behind == nil || p.Status.Behind.Count == 0 {
 		return next
 	}
 	for _, name := range p.Status.CurrentRollouts() {
-		ro := findByName(s.rollouts, name)
-		if ro == nil || ro.Status.EndedAt == nil || findByName(s.objects.Rollouts, name) == nil {
+		ro := findByName(simulated, name)
+		if ro == nil || ro.Status.EndedAt == nil || findByName(stored, name) == nil {
 			continue
 		}
-		if at := ro.Status.EndedAt.Add(release.BehindPause); at.After(s.now) {
+		if at := ro.Status.EndedAt.Add(release.BehindPause); at.After(now) {
 			next = policy.Earlier(next, at)
 		}
 	}

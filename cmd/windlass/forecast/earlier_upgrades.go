@@ -39,7 +39,7 @@ func (s *surprises) addEarlierUpgrades(selected map[string]*fleetv1.WorkloadClus
 		Calendars: all.Calendars, Checks: all.Checks, Catalogs: all.Catalogs, Freezes: freezes, Rollouts: all.Rollouts, ClusterUpgrades: all.Upgrades,
 		Approvals: all.Approvals, Repositories: all.Repositories,
 	}}, s.in.From)
-	first := s.firstStarts()
+	first := firstStarts(s.steps, s.in.From)
 	for _, name := range slices.Sorted(maps.Keys(selected)) {
 		wc := selected[name]
 		start, found := first[wc.Path()]
@@ -56,13 +56,13 @@ type start struct {
 }
 
 // firstStarts returns the first start of each cluster, by path.
-func (s *surprises) firstStarts() map[string]start {
+func firstStarts(steps []*seriesStep, from time.Time) map[string]start {
 	first := map[string]start{}
-	for _, step := range s.steps {
+	for _, step := range steps {
 		for _, c := range step.simulation.Clusters {
 			earlier, found := first[c.Path]
 			isFirst := !found || c.Began.Before(earlier.at)
-			if c.Phase == policy.Succeeded && !c.Began.Before(s.in.From) && isFirst {
+			if c.Phase == policy.Succeeded && !c.Began.Before(from) && isFirst {
 				first[c.Path] = start{step.Policy.Name, c.Began}
 			}
 		}
