@@ -131,12 +131,16 @@ func (c wording) fault() string {
 	case c.Fault == nil:
 		return ""
 	case c.Fault.Suspected:
-		return "may have a fault: " + c.Fault.Message
+		return "unconfirmed: " + c.Fault.Message
 	}
 	return "has a fault: " + c.Fault.Message
 }
 
 func (c wording) damage() string {
+	// The upgrade names the machine that it has waited for in vain, while the health of the cluster may only count replicas.
+	if cu := c.Progress.Current(); c.Progress.Activity == Failed && cu.Status.Reason == policy.ReasonProgressDeadlineExceeded {
+		return "since " + c.rolloutOf(cu).Spec.Target.Version + ", " + cmp.Or(cluster.Fault(cu.Status.Message), c.Fault.Message)
+	}
 	if c.Incident != nil && c.Incident.Broken {
 		return "since " + versionOf(c.Incident.Artifact) + ", " + c.Fault.Message
 	}

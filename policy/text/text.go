@@ -75,10 +75,11 @@ func Abbreviate(names []string, shown int) string {
 	return fmt.Sprintf("%s and %d more", List(names[:shown]), len(names)-shown)
 }
 
-// Capitalize starts a text with a capital letter. The text must start with a word, not with the name of an object.
+// Capitalize starts a text with a capital letter. It leaves a version or a name with a digit or a slash as it is.
 func Capitalize(text string) string {
 	first, size := utf8.DecodeRuneInString(text)
-	if size == 0 {
+	word, _, _ := strings.Cut(text, " ")
+	if size == 0 || strings.ContainsAny(word, "/0123456789") {
 		return text
 	}
 	return string(unicode.ToUpper(first)) + text[size:]

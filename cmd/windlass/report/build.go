@@ -51,12 +51,13 @@ func From(fleet *status.Fleet, policyName string) (Report, error) {
 	}
 	r.Incidents = x.incidents()
 	members, clusters := covered(r)
-	r.Hub, r.Warnings = hubOf(s.Leader, required), advice.PossibleRollbacks(s, policyName)
-	r.Warnings = slices.Concat(r.Warnings, advice.DoubtfulNames(s, policyName), x.unmatchedAcceptances())
+	r.Hub = hubOf(s.Leader, required)
 	proposals, unheld := x.openInGit(r.Rollouts, now)
 	r.Proposals = proposals
 	selected := x.selected()
-	r.Warnings = slices.Concat(r.Warnings, unheld, advice.IgnoredChecks(s, selected), snaps.RefreshedOutside(selected), advice.EndOfLifeWarnings(s, selected, now))
+	r.Dangers = slices.Concat(advice.PossibleRollbacks(s, policyName), unheld)
+	r.Warnings = slices.Concat(r.Dangers, advice.DoubtfulNames(s, policyName), x.unmatchedAcceptances(),
+		advice.IgnoredChecks(s, selected), snaps.RefreshedOutside(selected), advice.EndOfLifeWarnings(s, selected, now))
 	r.Suspected = advice.Suspected(s, selected)
 	r.Required = slices.DeleteFunc(required, func(item advice.Item) bool {
 		return policyName != "" && !x.concerns(item, members, clusters) && !isAboutAny(item, selected)

@@ -54,14 +54,14 @@ func (p *page) nextVersions() {
 }
 
 func (p *page) warnings() {
-	for _, warning := range p.warningTexts() {
+	for _, warning := range slices.Concat(p.dangers(), p.warningTexts()) {
 		p.text.WriteString("\n" + warning)
 	}
 }
 
-// warningTexts returns a paragraph for each warning, with its steps.
-func (p *page) warningTexts() (all []string) {
-	for _, warning := range p.Warnings {
+// dangers returns a paragraph for each warning that a reader must not miss, with its steps.
+func (p *page) dangers() (all []string) {
+	for _, warning := range p.Dangers {
 		all = append(all, p.wrapped("", "  ", "Warning: "+format.Line(warning)+"."))
 	}
 	for _, item := range p.Suspected[:min(len(p.Suspected), shown)] {
@@ -69,6 +69,16 @@ func (p *page) warningTexts() (all []string) {
 	}
 	if more := len(p.Suspected) - shown; more > 0 {
 		all = append(all, wrap("", "", fmt.Sprintf("Such a warning also applies to %s; -o json lists all.", format.Plural(more, "other cluster"))))
+	}
+	return all
+}
+
+// warningTexts returns a paragraph for each other warning.
+func (p *page) warningTexts() (all []string) {
+	for _, warning := range p.Warnings {
+		if !slices.Contains(p.Dangers, warning) {
+			all = append(all, p.wrapped("", "  ", "Warning: "+format.Line(warning)+"."))
+		}
 	}
 	all = append(all, p.surprises()...)
 	for _, entry := range p.Policies {

@@ -36,7 +36,7 @@ func (p summary) policyRows() (rows []format.Row) {
 		}
 		for _, n := range p.NextVersions() {
 			if n.Policy == p.name(entry.Namespace, entry.Name) {
-				add(cmp.Or(n.Next, n.Version, n.Minor), p.outlookOf(n))
+				add(cmp.Or(n.Next, none), p.outlookOf(n))
 			}
 		}
 		if name != "" {
@@ -70,7 +70,7 @@ func (p summary) progressOf(ro Rollout) string {
 	u.Total += len(ro.without(p.policyWith(ro).Remaining))
 	progress := fmt.Sprintf("%d of %d upgraded", u.Done, u.Total)
 	if ro.Image != "" && strings.HasPrefix(ro.Target, "clusterAPI") { // In place, it is only a snap revision.
-		progress += " to " + ro.Image
+		progress += " to image " + ro.Image
 	}
 	progress = join(progress, counted(Count{"in progress", u.Active}, Count{"awaiting a merge", u.Proposed}, Count{"failed", u.Failed}, Count{"skipped", u.Skipped}))
 	switch {
@@ -78,9 +78,9 @@ func (p summary) progressOf(ro Rollout) string {
 		progress = text.Capitalize(ro.Repair) + " is in progress"
 	case ro.RollbackOf != "":
 		progress = text.Capitalize(ro.Repair)
-	case ro.Plan == nil:
+	case ro.Plan == nil && u.Total == 0:
 		progress = "Not started"
-	case ro.Plan.Total == 0 && ro.ended():
+	case u.Total == 0 && ro.ended():
 		return "No cluster needed it"
 	}
 	return progress + p.stateOf(ro)
@@ -107,12 +107,12 @@ func (p summary) stateOf(ro Rollout) string {
 // waitOf has the message of a wait only if that is unusual, and if no required action and no row of a cluster has its cause.
 func (p summary) waitOf(ro Rollout, why *Why) string {
 	wait := policy.Phrase(why.Reason)
-	if why.Reason == policy.ReasonFrozen {
+	if strings.HasPrefix(wait, "is ") { // as in "is frozen", which describes clusters
 		wait = "the rest " + wait
 	}
 	// The time of a halt is not its end, but when it starts to require action.
 	if until, err := time.Parse(time.RFC3339, why.Until); err == nil && ro.Phase != string(fleetv1.RolloutHalted) {
-		return wait + " until " + p.instant(until)
+		return wait + ", until " + p.instant(until)
 	}
 	hasOtherLines := len(ro.Required) > 0 || why.Reason == policy.ReasonFrozen
 	for _, trait := range []policy.Trait{policy.Routine, policy.ReleasesSlot, policy.NamesFailure, policy.CausedByCluster} {
@@ -136,7 +136,7 @@ func (p summary) ago(t time.Time) string {
 func (p summary) outlookOf(n NextVersion) string {
 	switch {
 	case n.Next == "":
-		return text.Capitalize(n.Message)
+		return "No next release: " + n.Message
 	case n.NotBefore != nil && n.Reason == policy.ReasonVersionTooNew:
 		return "Next, from " + p.instant(n.NotBefore.Time)
 	}

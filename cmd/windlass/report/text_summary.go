@@ -15,8 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// The summary has to fit a terminal of 24 lines, so that its headline does not scroll away. The headline and the required actions are
-// always complete. The rest is added in the order of its importance for as long as it fits, and the last lines count what is left.
+// The summary has to fit a terminal of 24 lines, so that its headline does not scroll away. The headline, the required actions and the
+// warnings of harm are always complete. The rest is added by its importance for as long as it fits, and the last line says if more is left.
 
 const (
 	// summaryLines leaves one line of the terminal for the prompt.
@@ -36,6 +36,9 @@ type excerpt struct {
 }
 
 func (p summary) print() {
+	for _, danger := range p.dangers() {
+		p.text.WriteString("\n" + danger)
+	}
 	whole := excerpt{policies: p.policyRows(), clusters: p.clusterRows(), notes: p.notes()}
 	room := summaryLines - strings.Count(p.text.String(), "\n")
 	if len(p.Required) > 1 { // The reader has to scroll anyway.

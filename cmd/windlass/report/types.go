@@ -68,6 +68,8 @@ type Report struct {
 	Holds []Hold `json:"holds,omitempty"`
 	// Warnings may need no action.
 	Warnings []string `json:"warnings,omitempty"`
+	// Dangers are those of Warnings about an upgrade that may do harm soon. A summary never omits them.
+	Dangers []string `json:"-"`
 	// OtherClusters lists the clusters that are in none of the rollouts. It is empty in the report of a policy.
 	OtherClusters []Cluster `json:"otherClusters,omitempty"`
 }

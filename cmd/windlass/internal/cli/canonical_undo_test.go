@@ -47,7 +47,7 @@ func TestCanonicalUndoneRefreshIsReportedWithItsFix(t *testing.T) {
 			}
 			s.Annotate("mgmt-eu", "Machine", "eu-1-cp-1", map[string]string{protocol.InstalledKey: "{}"})
 			s.Run(time.Minute)
-			s.prints("status", "all healthy", "!sudo snap restart")
+			s.prints("status", "!nconfirmed", "!broken", "!sudo snap restart")
 		})
 	}
 }

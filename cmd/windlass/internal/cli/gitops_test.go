@@ -209,7 +209,7 @@ func withInterveningVersion(t *testing.T, recovery fleetv1.Recovery) *gitSession
 
 func TestAVersionThatArrivesBeforeTheCommitHasAWayOut(t *testing.T) {
 	s := withInterveningVersion(t, fleetv1.RecoveryManual)
-	s.expect("status", "1 failed", "--hold=Cluster/shop/eu-2", "Releasing the hold installs "+intervening+" with amiID=ami-0b5")
+	s.expect("status", "1 needs action", "--hold=Cluster/shop/eu-2", "Releasing the hold installs "+intervening+" with amiID=ami-0b5")
 	s.expect("cleanup --member-context=… --hold=Cluster/shop/eu-2", "Released")
 	s.env.Run(time.Hour)
 	s.windlass("retry production eu-2 --reason=released")

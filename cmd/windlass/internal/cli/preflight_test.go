@@ -76,7 +76,7 @@ func TestPreflightRefusesWhatAPlanOmits(t *testing.T) {
 	v.env.Run(time.Minute)
 	v.addPolicy("far", "target: {version: v1.35.3, minorUpgrade: Allow, clusterAPI: {}}, clusters: {all: true}", oneWave)
 	v.preflight("far", "SkewTooWide", "v1.34", "[exit code 2]")
-	v.says("plan far", "SkewTooWide")
+	v.says("plan far", "cannot skip a minor version")
 	v.env.Run(time.Minute)
 	v.says("explain a --all", "SkewTooWide")
 }

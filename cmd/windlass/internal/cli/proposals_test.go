@@ -273,9 +273,9 @@ func TestSimulateTakesAReviewTime(t *testing.T) {
 		}
 	}
 	s.expect(simulate+"--events ./events.yaml --log", "was not merged into main within 3d")
-	s.expect(simulate+"--review-time 100h --must-succeed", "ReviewTimedOut: mgmt/shop/eu-2", "3 of 3 clusters succeeded")
+	s.expect(simulate+"--review-time 100h --must-succeed", "mgmt/shop/eu-2: branch windlass/mgmt/shop/eu-2/… of ClusterRepository clusters was not merged", "3 of 3 clusters succeeded")
 	s.write("freeze.yaml", "[{at: 2026-09-01T01:00:00Z, kind: Frozen, name: incident, until: 2026-09-03T00:00:00Z}]")
-	s.expect(simulate+"--events ./freeze.yaml --log", "2026-09-03 00:00 mgmt/shop/eu-1 has its proposal merged", "3 of 3 clusters succeeded")
+	s.expect(simulate+"--events ./freeze.yaml --log", "Thu 3 Sep 2026 00:00 UTC mgmt/shop/eu-1 has its proposal merged", "3 of 3 clusters succeeded")
 	s.expect(simulate+"--review-time -1h", "--review-time -1h0m0s is negative")
 	s.replace("hub/repository.yaml")
 	s.expect(simulate, "!--review-time")

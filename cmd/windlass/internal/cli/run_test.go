@@ -211,7 +211,7 @@ func TestExitCodesDistinguishErrorsFromFindings(t *testing.T) {
 		"an end in the past":                 {[]string{"freeze", "--all", "--reason=x", "--until=2016-01-01"}, exitError, "--until 2016-01-01 is in the past"},
 		"a wave too many":                    {[]string{"reject", "k8s-1-33", "a", "b"}, exitError, "at most one wave"},
 		"a wave and all waves":               {[]string{"approve", "k8s-1-33", "a", "--all"}, exitError, "mutually exclusive"},
-		"no freeze to end":                   {[]string{"thaw"}, exitError, "kubectl get freezes -n <namespace> lists them"},
+		"no freeze to end":                   {[]string{"thaw"}, exitError, "kubectl get freezes -n <namespace> lists the Freezes"},
 		"a cluster that does not exist":      {[]string{"explain", "eu-1"}, exitError, `there is no cluster "eu-1" in namespace fleet`},
 		"an argument that version cannot do": {[]string{"version", "now"}, exitError, "now"},
 	} {
