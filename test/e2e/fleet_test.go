@@ -148,7 +148,7 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 	})
 
 	It("names the budget that blocks a drain, and finishes after the fix", func() {
-		eventually("windlass status | tr -s ' \n' ' '").Should(MatchRegexp("ReplacementBlocked.*(?i:budget) (default/)?web"))
+		eventually("windlass status --all | tr -s ' \n' ' '").Should(MatchRegexp("ReplacementBlocked.*(?i:budget) (default/)?web"))
 		run("windlass status")
 		Expect(other.sample(running)).To(HaveField("Nodes", ContainElement(And(HaveField("Cordoned", true), HaveField("Image", Not(HaveSuffix("-feb")))))))
 		run(other.kubectl + `patch pdb web -p '{"spec": {"maxUnavailable": 1}}'`)
@@ -167,7 +167,8 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		run("kubectl apply -f test/e2e/testdata/bad-patch.yaml")
 		eventually(pool).Should(HavePrefix(sandbox.NextPatch + " eu-3-wl-"))
 		run(`kubectl patch -n fleet rolloutpolicy bad-patch --type merge -p '{"spec": {"upgrade": null}}'`) // The rollback may take longer.
-		eventually("windlass status bad-patch | tr -s ' \n' ' '").Should(MatchRegexp("Rollbacks: 1 finished.* all healthy"))
+		eventually("windlass status bad-patch | tr -s ' \n' ' '").Should(ContainSubstring("Rollbacks: 1 finished"))
+		eventually("windlass status bad-patch -o json").Should(MatchRegexp(`"totals": {[^}]*"clusters": 1,[^}]*"healthy": 1\b`))
 		Expect(run("windlass status bad-patch")).To(ContainSubstring("rolled back to " + sandbox.NextMinor + " with os-jan in eu-3-workers"))
 		Expect(run("windlass status bad-patch --all")).To(ContainSubstring("eu-3 runs " + sandbox.NextMinor + " with os-jan in eu-3-workers again"))
 		Expect(run("kubectl get -n shop machines -l cluster.x-k8s.io/cluster-name=eu-3 -o name | wc -l")).To(Equal("3"))

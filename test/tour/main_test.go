@@ -30,17 +30,17 @@ func TestTheSampleShowsEachRuleThatTheTourIsAbout(t *testing.T) {
 	text := strings.Join(strings.Fields(out.String()), " ")
 	for rule, want := range map[string]string{
 		"the fleet":                         "500 clusters in 12 management clusters: 484 to upgrade",
-		"a canary's soak":                   "wave early, Soaking: wave canaries soaks until 2026-12-01T15:41:10Z",
+		"a canary's soak":                   "wave early: wave canaries soaks until 15:41 UTC",
 		"approval by two users":             "wave europe has 1 of 2 approvals",
-		"a calendar for banks alone":        "WindowClosed: calendar bank-days is closed for them",
-		"a failure within budget":           "1 cluster of wave europe, Failed: mgmt-eu-3/prod/eu-3-15-bank",
-		"a window that closes":              "NotEnoughTimeLeft: partially upgraded",
-		"a deferral by the cluster owner":   "DeferredByOwner: mgmt-in-1/prod/in-1-20-edge",
-		"an unreachable management cluster": "35 clusters of wave world, MemberUnreachable: management cluster mgmt-au-2",
-		"no start that would not end":       "WouldNotFinishBeforeFreeze: for example mgmt-us-1/prod/us-1-19-shop: its 9 machines would not finish",
-		"the freeze":                        "wave world, Frozen: frozen by Freeze",
-		"catch-up and its start":            "catch-up 35 35 0 0 3 Thu 2027-01-07 14:00",
-		"the end, in the next year":         "CompletedWithFailures on Tue 2027-01-12 19:38 UTC",
+		"a calendar for banks alone":        "clusters of wave early: calendar bank-days is closed for them",
+		"a failure within budget":           "1 cluster of wave europe: mgmt-eu-3/prod/eu-3-15-bank: the store is unreachable",
+		"a window that closes":              "clusters of wave europe: partially upgraded; no further machine starts for now",
+		"a deferral by the cluster owner":   "mgmt-in-1/prod/in-1-20-edge: the cluster owner deferred it",
+		"an unreachable management cluster": "35 clusters of wave world: management cluster mgmt-au-2 is unreachable",
+		"no start that would not end":       "mgmt-us-1/prod/us-1-19-shop: its 9 machines would not finish in its maintenance windows before Freeze",
+		"the freeze":                        "wave world: frozen by Freeze",
+		"catch-up and its start":            "catch-up 35 35 0 0 3 Thu 7 Jan 14:00 UTC",
+		"the end, in the next year":         "Completed with failures on Tue 12 Jan 2027 19:38 UTC",
 	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%s: %q is missing in:\n%s", rule, want, out.String())

@@ -45,7 +45,7 @@ func (c *cluster) freezeBetweenTwoPools(ctx context.Context) {
 	betweenPools := And(HaveLen(3), HaveKeyWithValue(ContainSubstring("-more-"), before), ConsistOf(after, after, before))
 	Eventually(ctx, c.kubelets).Should(betweenPools)
 	Consistently(ctx, c.kubelets).Should(betweenPools)
-	Expect(windlass(ctx, "status", c.Name)).To(And(MatchRegexp(`(?s)^Freeze .*\.\s+No action required`), ContainSubstring(policy.ReasonFrozen)))
+	Expect(windlass(ctx, "status", c.Name, "--all")).To(And(MatchRegexp(`(?s)^Freeze .*\.\s+No action required`), ContainSubstring(policy.ReasonFrozen)))
 
 	windlass(ctx, "thaw", c.Name, "--reason=test", "--timeout=5m")
 	c.awaitSuccess(ctx, after)

@@ -45,12 +45,12 @@ var _ = Describe("a node image in a machine template", Ordered, suite.Slow(), fu
 		p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{}
 		Expect(hub.Hub.Create(ctx, p)).To(Succeed())
 		Eventually(ctx, hub.upgrades).Should(ContainElement(MatchRegexp(policy.ReasonKnownObstacle + ": .*DevMachineTemplate/copied.*base-jan.*customImage")))
-		Expect(hub.windlass(ctx, "status")).To(ContainSubstring("target.clusterAPI.images"))
+		Expect(hub.windlass(ctx, "status", "--all")).To(ContainSubstring("target.clusterAPI.images"))
 
 		const images = `{"spec": {"target": {"clusterAPI": {"images": [{"value": "${values.image}"}]}}}}`
 		Expect(hub.Hub.Patch(ctx, p, client.RawPatch(types.MergePatchType, []byte(images)))).To(Succeed())
 		Eventually(ctx, hub.upgrades).Should(ContainElement(MatchRegexp(policy.ReasonVersionRefused + ": .*--copy-templates=DevMachineTemplate")))
-		Expect(hub.windlass(ctx, "status")).To(ContainSubstring("--copy-templates"))
+		Expect(hub.windlass(ctx, "status", "--all")).To(ContainSubstring("--copy-templates"))
 		Expect(log.events()).To(BeEmpty())
 		Expect(describeTemplates(ctx, copied)).To(ConsistOf(original))
 	})

@@ -65,7 +65,7 @@ var _ = Describe("a fleet that Git partly declares", Ordered, func() {
 	syncCommit := func(ctx context.Context, cluster string) {
 		GinkgoHelper()
 		hub.await(ctx, cluster, ContainSubstring(policy.ReasonWaitingForSync))
-		Expect(hub.windlass(ctx, "status")).To(ContainSubstring(hub.git.Head()[:7]))
+		Expect(hub.windlass(ctx, "status", "--all")).To(ContainSubstring(hub.git.Head()[:7]))
 		expectNoDrift(ctx, cluster, apply[cluster], hub.git.Files(gitserver.Branch + "^")[fileOf(cluster)])
 		Expect(logs[cluster].events()).To(BeEmpty())
 		apply[cluster](ctx, hub.git.Read(fileOf(cluster)))
@@ -170,7 +170,7 @@ var _ = Describe("a fleet that Git partly declares", Ordered, func() {
 		GinkgoWriter.Println(err)
 		Expect(err).To(MatchError(And(ContainSubstring("MachineDeployment"), ContainSubstring("roll"))))
 		hub.await(ctx, charted, And(HavePrefix("Failed"), ContainSubstring("rolled back in the management cluster")))
-		Expect(hub.windlass(ctx, "status")).NotTo(ContainSubstring("author"))
+		Expect(hub.windlass(ctx, "status", "--all")).NotTo(ContainSubstring("author"))
 		Expect(logs[charted].events()).NotTo(ContainElement(Or(HavePrefix("md "), HavePrefix("more "))))
 	})
 })

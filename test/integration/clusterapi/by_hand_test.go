@@ -75,7 +75,7 @@ func undoAPool(ctx context.Context) {
 	Expect(running).To(And(
 		HaveKeyWithValue(And(ContainSubstring("-cp-"), BeKeyOf(upgraded)), firstPatch), HaveKeyWithValue(ContainSubstring("-md-"), before)))
 	c.expectToStay(ctx, returned, running)
-	c.expectCalmStatus(ctx, "all healthy")
+	c.expectHealthyStatus(ctx)
 }
 
 // undoAMistypedVersion ends with the patch that was meant.
@@ -104,7 +104,7 @@ func undoAMistypedVersion(ctx context.Context) {
 	c.publish(ctx, "v1.33.9", "image=base-feb")
 	Eventually(ctx, c.upgrades).WithPolling(time.Second).Should(ContainElement(HaveField("Status.Phase", fleetv1.UpgradeSucceeded)))
 	Expect(stack.Kubelets(ctx, string(c))).To(And(HaveLen(2), HaveEach("v1.33.9")))
-	c.expectCalmStatus(ctx, "all healthy")
+	c.expectHealthyStatus(ctx)
 }
 
 func (c canary) releasePool(ctx context.Context) {

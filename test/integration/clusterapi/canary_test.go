@@ -224,14 +224,22 @@ func (c canary) rollbacks(ctx context.Context) ([]fleetv1.Rollout, error) {
 }
 
 func (c canary) status(ctx context.Context) (string, error) {
-	return windlass(ctx, "status", string(c))
+	return windlass(ctx, "status", string(c), "--all")
 }
 
 // expectCalmStatus requires that windlass status shows some text, and no required action but for the agent, which this suite does not run.
 func (c canary) expectCalmStatus(ctx context.Context, text string) {
 	GinkgoHelper()
-	calm := Or(ContainSubstring("No action required."), And(MatchRegexp(`\b1 action required\.`), ContainSubstring("EngineAbsent, action required")))
+	calm := Or(ContainSubstring("No action required."), And(MatchRegexp(`\b1 action required\.`), ContainSubstring("(in the runbook: "+policy.ReasonEngineAbsent+")")))
 	Eventually(ctx, c.status).WithPolling(5 * time.Second).WithTimeout(2 * time.Minute).Should(And(calm, ContainSubstring(text)))
+}
+
+// expectHealthyStatus requires a calm status that counts the cluster as healthy. Only JSON has that figure.
+func (c canary) expectHealthyStatus(ctx context.Context) {
+	GinkgoHelper()
+	Eventually(ctx, windlass).WithArguments("status", string(c), "--output=json").WithPolling(5 * time.Second).WithTimeout(2 * time.Minute).
+		Should(MatchRegexp(`"totals": {[^}]*"clusters": 1,[^}]*"healthy": 1\b`))
+	c.expectCalmStatus(ctx, "1 cluster in namespace "+env.HubNamespace)
 }
 
 func (c canary) rollBack(ctx context.Context) (string, error) {

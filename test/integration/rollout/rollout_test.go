@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -114,7 +115,7 @@ var _ = It("has Cluster API replace each machine of a cluster", func(ctx SpecCon
 	Eventually(ctx, func() string { return windlass(ctx, "status", "-o", "json") }).Should(ContainSubstring(`"clusterAPIRelease": "v1.12.7"`))
 	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: replacement}}
 	Expect(hub.Hub.Patch(ctx, p, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"target": {"version": "v1.33.12"}}}`)))).To(Succeed())
-	Eventually(ctx, func() string { return windlass(ctx, "status", replacement) }).Should(ContainSubstring("KnownObstacle"))
+	Eventually(ctx, func() string { return windlass(ctx, "status", replacement, "--all") }).Should(ContainSubstring("KnownObstacle"))
 	Expect(windlass(ctx, "plan", replacement)).To(ContainSubstring("this canary runs management cluster " + replacement))
 }, SpecTimeout(10*time.Minute))
 
@@ -137,11 +138,12 @@ func rollOut(ctx context.Context, name string, target fleetv1.Target, clusters .
 	Expect(windlass(ctx, "status", name)).To(ContainSubstring("Succeeded"))
 }
 
+// windlass runs a command that must succeed, and returns its output in one line.
 func windlass(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	kubeconfig := filepath.Join(GinkgoT().TempDir(), "kubeconfig")
 	Expect(os.WriteFile(kubeconfig, hub.Server.Kubeconfig(), 0o600)).To(Succeed())
 	out, err := exec.CommandContext(ctx, cli, append(args, "--kubeconfig", kubeconfig, "-n", env.HubNamespace)...).CombinedOutput()
 	Expect(err).NotTo(HaveOccurred(), "%s", out)
-	return string(out)
+	return strings.Join(strings.Fields(string(out)), " ")
 }
