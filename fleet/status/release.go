@@ -165,7 +165,8 @@ func (all *comparison) stateBehind(c *Cluster) ReleaseState {
 func (all *comparison) hasAbandoned(c *Cluster) bool {
 	wanted, _ := release.SplitArtifact(c.Release.Wants)
 	isFixedTarget := slices.ContainsFunc(c.Policies, func(p *fleetv1.RolloutPolicy) bool { return p.Spec.Target.Version == wanted })
-	if version.Newer(wanted, c.Release.Compared.Newest) && (!isFixedTarget || c.Progress.Activity == Idle) { // A catalog need not list a fixed target.
+	isPlanned := isFixedTarget && c.Progress.Activity != Idle // A catalog need not list a fixed target.
+	if version.Newer(wanted, c.Release.Compared.Newest) && !isPlanned {
 		return true
 	}
 	return slices.ContainsFunc(all.State.Rollouts, func(ro *fleetv1.Rollout) bool {

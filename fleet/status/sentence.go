@@ -315,7 +315,8 @@ func (c wording) waitInRollout(cu *fleetv1.ClusterUpgrade) string {
 		isOwn := w.Name == cu.Spec.Wave
 		switch {
 		case !isOwn:
-			awaitsCanary = awaitsCanary || w.Canary && w.CompletedAt == nil
+			isOpenCanaryWave := w.Canary && w.CompletedAt == nil
+			awaitsCanary = awaitsCanary || isOpenCanaryWave
 		case w.Waiting == nil, w.Waiting.Reason == policy.ReasonFrozen: // That Freeze is of another cluster.
 		case w.Waiting.Reason == policy.ReasonWaitingForWave && awaitsCanary:
 			return "waits for the canary"

@@ -48,8 +48,8 @@ func (p summary) policyRows() (rows []format.Row) {
 
 func (p summary) rolloutsOf(entry Policy) []Rollout {
 	return slices.DeleteFunc(slices.Clone(p.Rollouts), func(ro Rollout) bool {
-		isOver := ro.ended() && !ro.stopping()
-		return ro.Namespace != entry.Namespace || ro.Policy != entry.Name || !ro.Current && isOver
+		isPast := !ro.Current && ro.ended() && !ro.stopping()
+		return ro.Namespace != entry.Namespace || ro.Policy != entry.Name || isPast
 	})
 }
 
