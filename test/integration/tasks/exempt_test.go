@@ -17,16 +17,16 @@ func exemptACluster(ctx SpecContext) {
 
 	By("seeing when the cluster is due, although it has no calendar")
 	startSmallRollout(ctx, "exempting", version, soak)
-	awaitStatus(ctx, "Soaking")
+	awaitStatus(ctx, soaking)
 	expectForecast(ctx, "us-2", time.Now().Add(soak))
 
 	By("putting it on hold, while the others are upgraded")
 	page.next("kubectl annotate").run(ctx)
 	page.next("windlass explain").await(ctx)
-	Eventually(ctx, output).WithArguments("windlass status").Should(ContainSubstring("us-2: its owner holds it, but policy exempting"))
+	awaitStatus(ctx, "us-2: its owner holds it, but policy exempting")
 	Eventually(ctx, explainedStart).WithArguments("us-2").Should(BeTemporally("~", time.Now().Add(7*24*time.Hour), 11*time.Minute))
 	run(ctx, "windlass promote exempting --reason test")
-	awaitStatus(ctx, "No action required. 2 of 3 clusters done, 1 deferred.")
+	awaitStatus(ctx, "No action required.", "2 of 3 upgraded; the rest is deferred by its cluster owner", "us-2 Exempt")
 	Expect(refreshesSince(start)).To(Equal(oneUpgradeOf("eu-1", "ap-1")))
 
 	By("ending the hold")

@@ -28,7 +28,7 @@ func upgradeTheMinorVersion(ctx SpecContext) {
 	page.next("kubectl apply").run(ctx)
 	shortenPatches(ctx)
 	cancelAndRestart(ctx, page.next("kubectl patch"))
-	awaitStatus(ctx, "Soaking")
+	awaitStatus(ctx, soaking)
 	page.next("windlass promote").run(ctx)
 	page.next("windlass status").await(ctx)
 	Expect(fleet.Running("v1.36.2")).To(ConsistOf("eu-1"))
@@ -43,13 +43,13 @@ func upgradeTheMinorVersion(ctx SpecContext) {
 	By("approving production")
 	start = time.Now()
 	page.next("windlass approve").run(ctx)
-	Eventually(ctx, output).WithArguments("windlass status").Should(MatchRegexp(`Soaking:\s+wave\s+production-canaries`))
+	Eventually(ctx, output).WithArguments("windlass status --all").Should(MatchRegexp(`Soaking:\s+wave\s+production-canaries`))
 	page.next("windlass promote").run(ctx)
 	page.next("windlass watch").run(ctx)
 	Expect(fleet.Running("v1.36.2")).To(ConsistOf(stagedFleet))
 	expectOrder(start, "us-1", "us-2", "eu-2")
 	page.next("kubectl delete").run(ctx)
-	Eventually(ctx, output).WithArguments("windlass status").Should(And(HavePrefix("No action required"), Not(ContainSubstring("NEXT VERSIONS"))))
+	Eventually(ctx, output).WithArguments("windlass status --all").Should(And(HavePrefix("No action required"), Not(ContainSubstring("NEXT VERSIONS"))))
 }
 
 // shortenPatches removes the waits of days and hours from staging and production.

@@ -28,7 +28,7 @@ func findTheNextUpgrade(ctx SpecContext) {
 	Expect(run(ctx, annotations)).To(ContainSubstring(opens.UTC().Format(time.RFC3339)))
 	expectForecast(ctx, "ap-1", opens)
 	expectForecast(ctx, "eu-1", start.Add(time.Hour))
-	Expect(run(ctx, "windlass status patches")).To(MatchRegexp(`mgmt-ap/shop/ap-1 .* v1.35.10 on `))
+	Expect(run(ctx, "windlass status patches")).To(MatchRegexp(`mgmt-ap/shop/ap-1 .* v1.35.10 (at|on) `))
 	Eventually(ctx, output).WithArguments("kubectl get events").Should(MatchRegexp(`UpgradeAnnounced .* v1.35.10 is expected on .* JST in mgmt-ap/shop/ap-1`))
 
 	By("deleting the policy")

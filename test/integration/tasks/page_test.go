@@ -79,9 +79,15 @@ func (e example) matchShown() types.GomegaMatcher {
 	return WithTransform(normalize, MatchRegexp(strings.Join(parts, ".*")))
 }
 
+// A screen omits the day of a time if that is today, and the clock at midnight.
+const (
+	day   = `(Mon|Tue|Wed|Thu|Fri|Sat|Sun) (\d{4}-\d\d-\d\d|\d\d? [A-Z][a-z]{2}( \d{4})?)`
+	clock = `\d\d:\d\d( UTC)?`
+)
+
 var (
 	generatedName = regexp.MustCompile(`\b(patches|freeze-all|expedite-staging|expedite-production|minor-1-36)-\w{5}\b`)
-	instant       = regexp.MustCompile(`((Mon|Tue|Wed|Thu|Fri|Sat|Sun) )?(\d{4}-\d\d-\d\d[ T]|\d\d? [A-Z][a-z]{2} (\d{4} )?)?\d\d:\d\d(:\d\d)?`)
+	instant       = regexp.MustCompile(`(\b(at|on) )?(` + day + `( ` + clock + `)?|\d{4}-\d\d-\d\dT[\d:]+Z|` + clock + `)`)
 	age           = regexp.MustCompile(`\b(\d+[hms])+\b`)
 )
 

@@ -14,7 +14,7 @@ func stopARelease(ctx SpecContext) {
 	page := readPage("tasks/roll-back.md", "Stop the release")
 	start := time.Now()
 	applyPair(ctx, "v1.35.14", "1h", "  waves: [{name: rest, rest: true}]\n")
-	awaitStatus(ctx, "Soaking")
+	awaitStatus(ctx, soaking)
 	page.next("windlass catalog block").run(ctx)
 	page.next("windlass status").await(ctx)
 	page.next("windlass cancel").run(ctx)

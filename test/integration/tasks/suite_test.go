@@ -9,6 +9,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -83,11 +84,17 @@ func run(ctx context.Context, line string) string {
 	return out
 }
 
-// awaitStatus waits until windlass status prints a text.
-func awaitStatus(ctx context.Context, text string) {
+// awaitStatus waits until windlass status prints some texts in their order, wherever their lines break.
+func awaitStatus(ctx context.Context, texts ...string) {
 	GinkgoHelper()
-	Eventually(ctx, output).WithArguments("windlass status").Should(ContainSubstring(text))
+	example{command: "windlass status", shown: strings.Join(texts, "…")}.await(ctx)
 }
+
+// These are the words of windlass status for the waits of a rollout.
+const (
+	soaking          = "waits for the soak to end"
+	awaitingApproval = "waits for approval"
+)
 
 // resetCatalog leaves one version in the catalog, so that a page finds none of the releases of earlier specs.
 func resetCatalog(ctx context.Context, version string) {

@@ -33,7 +33,7 @@ func expediteAPatch(ctx SpecContext) {
 	resetCatalog(ctx, sandbox.FirstVersion)
 	page.next("kubectl apply").run(ctx)
 	page.next("windlass catalog add").run(ctx)
-	awaitStatus(ctx, "minAge")
+	awaitStatus(ctx, "staging v1.35.6 Next, from")
 
 	By("lacking the role")
 	_, err := output(ctx, "windlass expedite v1.35.6 --reason CVE --context approver")
@@ -48,5 +48,5 @@ func expediteAPatch(ctx SpecContext) {
 	Expect(fleet.Refreshes("us-2", start)[0]).To(BeTemporally(">", fleet.Refreshes("us-1", start)[3].Add(10*time.Second)), "the canary soaks")
 	rollout := run(ctx, "kubectl get rolloutpolicy staging -o jsonpath={.status.rollout}")
 	Expect(normalize(run(ctx, "windlass report "+rollout))).To(ContainSubstring("operator@example.com, Expedite (expedite-staging): CVE-2027-1234"))
-	awaitStatus(ctx, "No action required. No cluster is being upgraded")
+	awaitStatus(ctx, "No action required.", "production v1.35.6 2 of 2 upgraded; ended", "staging v1.35.6 2 of 2 upgraded; ended")
 }

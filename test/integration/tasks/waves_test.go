@@ -24,7 +24,7 @@ func rollOutInWaves(ctx SpecContext) {
 	page.next("kubectl apply").run(ctx)
 
 	By("reading the forecast while the canary soaks")
-	awaitStatus(ctx, "Soaking")
+	awaitStatus(ctx, soaking)
 	soakEnd := time.Now().Add(times.Soak)
 	page.next("windlass explain").await(ctx)
 	for _, cluster := range []string{"eu-2", "eu-3", "us-1", "us-2", "us-3"} {
@@ -40,7 +40,7 @@ func rollOutInWaves(ctx SpecContext) {
 
 	By("upgrading the first wave")
 	page.next("windlass promote").run(ctx)
-	awaitStatus(ctx, "AwaitingApproval")
+	awaitStatus(ctx, awaitingApproval)
 	Expect(refreshesSince(start)).To(Equal(oneUpgradeOf("eu-1", "eu-2", "us-1")))
 
 	By("approving the second wave, in which one region waits")
@@ -53,7 +53,7 @@ func rollOutInWaves(ctx SpecContext) {
 	times.LateWindow = start
 	Expect(fleet.WritePolicy(times)).To(Succeed())
 	run(ctx, "kubectl apply -f policy.yaml")
-	awaitStatus(ctx, "AwaitingApproval")
+	awaitStatus(ctx, awaitingApproval)
 	approval.run(ctx)
 	page.next("windlass watch").run(ctx)
 	Expect(fleet.Running("v1.35.5")).To(Equal(sandbox.Clusters()))

@@ -25,11 +25,11 @@ func useRegionalWindows(ctx SpecContext) {
 		`-e 's|canaries: .*|canaries: {none: true}|' -e '/name: early/d' -e 's|, approval: {count: 1}||' policy.yaml`)
 	run(ctx, "kubectl apply -f policy.yaml")
 	page.next("windlass status").await(ctx)
-	awaitStatus(ctx, "1 of 3 clusters done")
+	awaitStatus(ctx, "1 of 3 upgraded")
 	Expect(refreshesSince(start)).To(Equal(oneUpgradeOf("eu-3")))
 
 	By("correcting it, while one region stays closed")
 	page.next("kubectl label").run(ctx)
-	awaitStatus(ctx, "No action required. 2 of 3 clusters done")
+	awaitStatus(ctx, "No action required.", "2 of 3 upgraded")
 	Expect(refreshesSince(start)).To(Equal(oneUpgradeOf("eu-3", "us-3")))
 }

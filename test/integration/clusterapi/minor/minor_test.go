@@ -64,7 +64,7 @@ var _ = It("holds after a cancellation while a patch passes, and finishes after 
 
 	By("restarting")
 	run(ctx, `windlass restart minor-1-36 --reason "the operator is fixed"`)
-	Eventually(ctx, status).Should(MatchRegexp(`^No action required.* minor-1-36-\w+ .*Soaking: wave canaries`))
+	Eventually(ctx, details).Should(MatchRegexp(`^No action required.* minor-1-36-\w+ .*Soaking: wave canaries`))
 	Expect(canary(ctx)).To(ConsistOf(upgraded, upgraded, upgraded))
 	run(ctx, `windlass promote minor-1-36 --reason "seen enough"`)
 	Eventually(ctx, status).Should(And(HavePrefix("1 action required"), ContainSubstring(policy.ReasonAwaitingApproval)))
@@ -72,7 +72,7 @@ var _ = It("holds after a cancellation while a patch passes, and finishes after 
 
 	By("approving all waves at once")
 	run(ctx, `windlass approve minor-1-36 --all --reason "staging works" --context approver`)
-	Eventually(ctx, status).Should(MatchRegexp(`^No action required.*Soaking: wave production-canaries`))
+	Eventually(ctx, details).Should(MatchRegexp(`^No action required.*Soaking: wave production-canaries`))
 	Expect(releasesOf("us-1")(ctx)).To(HaveEach(upgraded))
 	Expect(releasesOf("eu-2", "us-2")(ctx)).To(HaveEach(patched))
 	run(ctx, `windlass promote minor-1-36 --reason "seen enough"`)

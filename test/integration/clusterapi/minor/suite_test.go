@@ -58,8 +58,13 @@ func run(ctx context.Context, line string) string {
 }
 
 // status returns the output of windlass status on one line.
-func status(ctx context.Context) (string, error) {
-	out, err := fleet.Shell(ctx, "windlass status").CombinedOutput()
+func status(ctx context.Context) (string, error) { return oneLine(ctx, "windlass status") }
+
+// details is status with --all, which names each rollout and the wave that it waits for.
+func details(ctx context.Context) (string, error) { return oneLine(ctx, "windlass status --all") }
+
+func oneLine(ctx context.Context, command string) (string, error) {
+	out, err := fleet.Shell(ctx, command).CombinedOutput()
 	return strings.Join(strings.Fields(string(out)), " "), err
 }
 
