@@ -210,6 +210,9 @@ func (c wording) machinesUpgraded() string {
 	switch {
 	case cu.Status.Reason == policy.ReasonChecking && c.Fault != nil:
 		return progress + "; " + c.Fault.Message
+	case cu.Status.Reason == policy.ReasonReplacementBlocked:
+		cause, _ := text.FirstSentence(cu.Status.Message)
+		return progress + "; " + cause
 	case c.Progress.Activity == Holding:
 		return progress + "; stops after " + cu.Status.CurrentMachine
 	}

@@ -96,7 +96,7 @@ func TestATeamHearsWhatBecameOfAnAnnouncedUpgrade(t *testing.T) {
 		}, "is deferred in mgmt/shop/eu2, and is now expected on Thu 2026-09-10 .*. It is done in mgmt/shop/eu1$"},
 		"an outage that ends in the window": {func(f *fixture) { f.disconnectUntil(september(3, 3)) }, "is done in mgmt/shop/eu1, mgmt/shop/eu2$"},
 		"an outage that outlasts the window": {
-			func(f *fixture) { f.disconnectUntil(september(3, 8)) }, `is deferred in mgmt/shop/eu1, mgmt/shop/eu2, and waits for .*\(MemberUnreachable\)$`,
+			func(f *fixture) { f.disconnectUntil(september(3, 8)) }, `is deferred in mgmt/shop/eu1, mgmt/shop/eu2, and waits for .*\(its management cluster is unreachable\)$`,
 		},
 		"paused": {func(f *fixture) { f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Paused = true }) }, "is deferred in mgmt/shop/eu1, mgmt/shop/eu2, and waits"},
 		"called off": {func(f *fixture) {

@@ -4,6 +4,7 @@
 package virtual_test
 
 import (
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -209,7 +210,7 @@ func (f *routedFleet) wantNoMachine(within time.Duration) {
 	}
 }
 
-// status returns the output of windlass status.
+// status returns the output of windlass status, and then that of status --all.
 func (f *fixture) status() string {
 	f.t.Helper()
 	state, err := hubstate.Read(f.t.Context(), f.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
@@ -222,7 +223,7 @@ func (f *fixture) status() string {
 	}
 	r.AddNextUpgrades(state)
 	var out strings.Builder
-	if err := r.Text(&out, false); err != nil {
+	if err := errors.Join(r.Text(&out, false), r.Text(&out, true)); err != nil {
 		f.t.Fatal(err)
 	}
 	return out.String()

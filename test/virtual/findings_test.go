@@ -52,7 +52,7 @@ func TestALateFaultOfAnotherClusterIsOnlyReported(t *testing.T) {
 		f.wantBuilds(3*time.Hour, "a", "a", initial)
 		f.down["eu2"] = true
 		f.Run(11 * time.Minute)
-		f.wantStatus("^1 cluster is broken: .*\\. No action required", "1 broken")
+		f.wantStatus("^\\S+ is broken\\. ", "!ACTION REQUIRED", "1 broken")
 		f.OnChange = func(_, after client.Object) {
 			if run, is := after.(*fleetv1.CheckRun); is && run.Spec.Cluster.Name == "eu2" && run.Spec.Observes {
 				f.t.Errorf("an unchanged result was written: %+v", run.Status)
@@ -61,7 +61,7 @@ func TestALateFaultOfAnotherClusterIsOnlyReported(t *testing.T) {
 		f.wantBuilds(150*time.Minute, "a", "a", initial)
 		f.Owner(mgmt, "eu3").SetPaused(false)
 		f.wantBuilds(time.Hour, "a", "a", "a")
-		f.wantStatus("^1 cluster is broken: .*\\. No action required", "1 broken")
+		f.wantStatus("^\\S+ is broken\\. ", "!ACTION REQUIRED", "1 broken")
 		f.OnChange = func(_, _ client.Object) {}
 		f.down["eu2"] = false
 		f.Run(11 * time.Minute)
@@ -74,7 +74,7 @@ func TestAHalfUpgradedClusterIsRolledBackIfItsImageFailsElsewhere(t *testing.T) 
 		f.rebuild("leaks")
 		f.stopMidway("eu2", "leaks")
 		f.wantBuilds(leakTime+30*time.Minute, "leaks", "initial+leaks")
-		f.wantStatus("^2 clusters are broken: .*\\. No action required", "2 broken")
+		f.wantStatus("^2 clusters are broken: ", "!ACTION REQUIRED", "2 broken")
 		f.wantBuilds(3*time.Hour, initial, initial)
 		f.wantStatus("No action required", "!broken", "!a user")
 	})
@@ -179,7 +179,7 @@ func TestAnUnrelatedFaultOfTheCanaryCondemnsNoBuild(t *testing.T) {
 			f.t.Errorf("production has got a revision before staging has passed it: %+v", verified)
 		}
 		f.wantBuilds(5*time.Hour, "b", "b", "b")
-		f.wantStatus("^1 cluster is broken: .*\\. 1 action required", "1 broken")
+		f.wantStatus("^\\S+ is broken.*\\. 1 action required", "1 broken")
 		for _, x := range f.policy(policyName).Status.Incidents {
 			if x.State == "Failed" {
 				f.t.Errorf("%s has failed", x.Artifact)
@@ -272,7 +272,7 @@ func TestCancellingAFailedRollbackLeavesAWayOut(t *testing.T) {
 	f.Run(time.Hour)
 	f.actOnRollback(fleetv1.VerbCancel)
 	f.Run(time.Hour)
-	f.wantStatus("^1 cluster is broken: .*\\. 1 action required", "windlass catalog add .*windlass cancel "+f.rollout().Name)
+	f.wantStatus("^\\S+ is broken.*\\. 1 action required", "windlass catalog add .*windlass cancel "+f.rollout().Name)
 }
 
 func TestACorrectionThatInstallsNothingDoesNotFailItsImage(t *testing.T) {

@@ -78,7 +78,7 @@ var machineCheckScenarios = map[string]func(*storageFleet){
 		f.breakOn("4002")
 		f.rollOut()
 		f.wantRevisions(time.Hour, 1, brokenControlPlane)
-		f.wantStatus(`^1 cluster is broken: .*\. No action required`)
+		f.wantStatus(`^\S+ is broken\. `, "!ACTION REQUIRED")
 		f.await(2*time.Hour, "a", "^Failed CheckFailed .*after 1 machine: .*DaemonSet shop/storage has 4 of 5")
 		f.PublishSnap(oldRelease)
 		f.wantRevisions(5*time.Hour, 2, allRepaired)

@@ -42,7 +42,7 @@ func TestAPolicyWithoutAnEligibleClusterNamesTheFieldToSet(t *testing.T) {
 		target fleetv1.Target
 	}{
 		"minorUpgrade":    {target: fleetv1.Target{Channel: new("1.34-classic/stable"), Version: "v1.34.1"}},
-		"ManagedTopology": {class: true, target: inPlace()},
+		"managedTopology": {class: true, target: inPlace()},
 	} {
 		t.Run(field, func(t *testing.T) {
 			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", ControlPlane: 1, Class: c.class})

@@ -21,7 +21,7 @@ func TestTheCauseOfAFailureIsTheMissingNodeOfADeletedMachine(t *testing.T) {
 		t.Fatal(err)
 	}
 	f.await(10*time.Minute, "eu1", "^Failed")
-	if got, want := f.state("eu1"), "machine "+stuck+" was deleted before it had a Node. Check"; !strings.Contains(got, want) {
+	if got, want := f.state("eu1"), "machine "+stuck+" was deleted before it had a Node. There was no progress for 30m (machine.timeout). Check"; !strings.Contains(got, want) {
 		t.Errorf("the upgrade is\n%s\nwant %s", got, want)
 	}
 }

@@ -159,7 +159,7 @@ func TestTheConditionOfANewMachineIsQuoted(t *testing.T) {
 	for name, c := range map[string]struct{ status, reason, want string }{
 		"a failed instance": {
 			"{conditions: [{type: InfrastructureReady, status: 'False', reason: InstanceProvisionFailed, message: vCPU quota exceeded}]}",
-			"ReplacementBlocked", "has no Node, and its condition InfrastructureReady is False: vCPU quota exceeded. Fix that cause",
+			"ReplacementBlocked", "has no Node, and its condition InfrastructureReady is False: vCPU quota exceeded. .*Fix that cause",
 		},
 		"any other reason": {
 			"{conditions: [{type: InfrastructureReady, status: 'False', reason: NotReady, message: no free host}]}",

@@ -41,7 +41,7 @@ func TestThePartnerOfABrokenClusterWaitsUntilThatIs(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := newPairs(t)
-			f.wantStatus(`^1 cluster is broken: .*\. 1 action required`)
+			f.wantStatus(`^\S+ is broken.*\. 1 action required`)
 			end(f)
 			f.await(2*time.Hour, "a2", "^Succeeded")
 		})

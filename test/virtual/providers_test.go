@@ -16,6 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -36,6 +37,12 @@ func (f *fixture) wantIneligible(target fleetv1.Target, pattern string) {
 	f.t.Helper()
 	f.apply(target)
 	f.Run(time.Hour)
+	pattern = regexp.MustCompile(`^[A-Z]\w+`).ReplaceAllStringFunc(pattern, func(word string) string {
+		if phrase := policy.LookupReason(word).Phrase; phrase != "" { // The message has that instead of the name of a reason.
+			return phrase
+		}
+		return word
+	})
 	w := f.rollout().Status.Waiting
 	if w == nil || !regexp.MustCompile(pattern).MatchString(w.Message) {
 		f.t.Errorf("the rollout is %s %+v, want %s", f.rollout().Status.Phase, w, pattern)

@@ -64,7 +64,7 @@ func TestNoAutomaticRollbackFollowsAnUnrecordedUpgradeOfTheControlPlane(t *testi
 	if got := f.specVersion("eu-md"); got != newVersion {
 		t.Errorf("the pool has returned to %s", got)
 	}
-	f.wantStatus(`^1 cluster is broken: .*\. 1 action required`)
+	f.wantStatus(`^\S+ is broken.*\. 1 action required`)
 }
 
 func TestASuspensionRequiresActionOnceItsUpgradeIsDeleted(t *testing.T) {

@@ -273,7 +273,7 @@ var valueScenarios = map[string]func(*fixture){
 		f.setValues(newVersion, "A_1")
 		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target.ClusterAPI.ClusterClass = "${values.image}" })
 		f.wantFleet(15*time.Minute, 1, "initial", "initial")
-		f.wantAdvice(`ValueInvalid.*clusterClass would be "A_1"`)
+		f.wantAdvice(`a value of the release is invalid.*clusterClass would be "A_1"`)
 		f.setValues(newVersion, "a")
 		f.wantFleet(time.Hour, 2, "a", "a")
 	},

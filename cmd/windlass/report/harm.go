@@ -94,7 +94,7 @@ func (r Report) brokenSentence(at func(time.Time) string) string {
 	}
 	outlook := format.Line(strings.ReplaceAll(first.Outlook, first.WaitsUntil.Format(time.RFC3339), at(first.WaitsUntil)))
 	if len(names) > 1 {
-		return sentence + " For " + r.shortName(first.Namespace, first.Cluster) + ", " + outlook + "."
+		return sentence + " For " + r.shortName(first.Namespace, first.Cluster) + ": " + outlook + "."
 	}
 	return sentence + " " + text.Capitalize(outlook) + "."
 }

@@ -272,6 +272,8 @@ func (p *page) formatReason(why *Why) string {
 	line := p.reason(why.Reason)
 	switch {
 	case len(times) == 0:
+	case p.all && why.Since.IsZero():
+		line = join(line, join(times...))
 	case p.all:
 		line += " " + join(times...)
 	default:

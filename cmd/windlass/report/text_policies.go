@@ -40,7 +40,7 @@ func (p summary) policyRows() (rows []format.Row) {
 			}
 		}
 		if name != "" {
-			add(none, text.Capitalize(cmp.Or(p.line(entry.Why), "no rollout so far")))
+			add(none, text.Capitalize(cmp.Or(p.line(entry.Why), "has had nothing to install")))
 		}
 	}
 	return rows
@@ -98,6 +98,8 @@ func (p summary) stateOf(ro Rollout) string {
 		return "; ended" + p.ago(fleetv1.Instant(ro.EndedAt))
 	case why.Reason == policy.ReasonProgressing, why.Reason == policy.ReasonCatchingUp:
 		return ""
+	case ro.Upgrades.Active > 0 && policy.ReasonIs(why.Reason, policy.Routine):
+		return "" // The other clusters wait for those in progress.
 	case phase == fleetv1.RolloutHalted:
 		return "; halted" + p.ago(fleetv1.Instant(why.Since)) + ": " + p.waitOf(ro, why)
 	}

@@ -187,7 +187,7 @@ func TestCanonicalWithdrawnRevisionIsBlockedWithoutItsVersion(t *testing.T) {
 	block := "catalog block snap v1.36.4 -n fleet --value revisionAmd64=" + withdrawn
 	s.prints("status", block)
 	s.prints(block)
-	s.prints("status", "VersionBlocked", "!VersionWithdrawn")
+	s.prints("status --all", "VersionBlocked", "!VersionWithdrawn")
 }
 
 func TestCanonicalStepsUpgradeAControlPlaneThatHasRefusedAMachine(t *testing.T) {

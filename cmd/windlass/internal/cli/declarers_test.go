@@ -66,7 +66,7 @@ func TestADraftNamesEachDeclarerAndOmitsAToolThatKeepsApplying(t *testing.T) {
 
 	s.env.AddRepository()
 	s.env.Run(time.Minute)
-	s.expect("status", "!Omitted", "!Not selected")
+	s.expect("status", "!Omitted", "!not managed")
 	s.expect("explain argo --all", "!omits it", "declared by ClusterRepository")
 }
 

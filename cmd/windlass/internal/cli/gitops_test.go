@@ -105,7 +105,7 @@ func TestEachStepIsPlannedOnTheCommitsOfThePreviousOne(t *testing.T) {
 	s.serve()
 	s.replace("hub/policy.yaml", "    version: v1.36.7", "    versions: [v1.37.2, v1.38.1]\n    minorUpgrade: Allow",
 		"  - {version: v1.36.7", "  - {version: v1.38.1, values: [{name: image, value: ami-0c1}]}\n  - {version: v1.37.2")
-	s.expect(planSample, ":5: 1.36.4 -> 1.37.2", ":5: 1.37.2 -> 1.38.1", ":6: ami-0b7 -> ami-0c1", "2 rollouts", "!Refused")
+	s.expect(planSample, ":5: 1.36.4 -> 1.37.2", ":5: 1.37.2 -> 1.38.1", ":6: ami-0b7 -> ami-0c1", "2 rollouts", "!"+policy.Phrase(policy.ReasonCommitRefused), "!"+policy.Phrase(policy.ReasonRepositoryRefused))
 	s.expect("simulate -f ./hub -f ./inventory.yaml --must-succeed", "2 rollouts", "v1.38.1 (3)", "!Error")
 	if s.fetches != 1 {
 		t.Errorf("%d fetches, want 1", s.fetches)
@@ -119,7 +119,7 @@ func TestACommitThatWaitsForItsSyncIsNoProblem(t *testing.T) {
 	s.env.Run(time.Minute)
 	s.serve()
 	s.server.Commit("Upgrade", map[string]string{"clusters/shop/eu-1/machines.yaml": s.env.Git.File(virtual.FileOf("eu-1"))})
-	s.expect("plan production", "eu-1: already committed as "+s.env.Git.Pushed()[0].Hash[:12], ":5: 1.36.4 -> 1.36.7", "!Refused")
+	s.expect("plan production", "eu-1: already committed as "+s.env.Git.Pushed()[0].Hash[:12], ":5: 1.36.4 -> 1.36.7", "!"+policy.Phrase(policy.ReasonCommitRefused), "!"+policy.Phrase(policy.ReasonRepositoryRefused))
 	s.expect("doctor", "valid markers for 3 of 3")
 
 	s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.Clusters.MatchLabels = map[string]string{"gitops": "flux"} })

@@ -177,7 +177,7 @@ func TestPreflightPlanAndTheHubAgreeOnEachObstacle(t *testing.T) {
 	for name, c := range obstacleCases {
 		t.Run(name, func(t *testing.T) {
 			v, to := c.start(t)
-			inPreflight, inPlan := "!STOPS THE UPGRADE", "!the upgrade waits with"
+			inPreflight, inPlan := "!STOPS THE UPGRADE", "!the upgrade waits ("
 			if c.waits != "" {
 				inPreflight, inPlan = "STOPS THE UPGRADE", "the upgrade waits ("+policy.Phrase(c.waits)
 			}

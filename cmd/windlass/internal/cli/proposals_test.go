@@ -213,7 +213,7 @@ var proposalScenarios = map[string]func(*gitSession){
 		s.windlass("cancel production --reason=incident")
 		s.windlass("skip production eu-1 --reason=incident")
 		s.env.Run(time.Hour)
-		s.expect("status", "!Cancelled")
+		s.expect("status", "!but what has started finishes")
 		s.expectHolding(fleetv1.StoppingReason)
 		s.env.SuspendSync(false)
 		s.env.Run(time.Hour)

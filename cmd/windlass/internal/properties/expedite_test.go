@@ -46,7 +46,7 @@ func TestAnExpeditedPatchOvertakesAnOlderRollout(t *testing.T) {
 		f.publish(urgentPatch)
 		f.want(expedite+" --dry-run=server", "expires before these have it", "--bypass calendar ignores")
 		f.want(expedite+" --bypass=calendar", "5 more clusters will have the fix by about Tue", "!will not get", "Done: policy production expedites")
-		f.want("status", "^No action required", "In policy production and policy staging, v1.33.9 is expedited by oncall@example.com until 2026-09-03.*: CVE")
+		f.want("status", "^No action required", "In policy production and policy staging, v1.33.9 is expedited by oncall@example.com until Thu 3 Sep.*: CVE")
 		f.want("explain p3", "Next upgrade: v1.33.9, by policy production. It waits for policy staging .* It is expedited by oncall")
 		f.await(2*time.Hour, urgentPatch, f.clusters...)
 		f.require(f.started[[2]string{"p3", olderPatch}].IsZero(), "the older rollout has started another cluster")

@@ -14,7 +14,7 @@ func TestStatusShowsAFreezeWithoutAnEndBeforeItStopsARollout(t *testing.T) {
 		f.publish(urgentPatch)
 		f.Run(time.Minute)
 		f.want("freeze --all --for=1h --reason=holiday --timeout=1ms")
-		f.want("status", `^Freeze freeze-all-\S+ stops \d+ clusters until \d\d:\d\dZ. No action required`)
+		f.want("status", `^Freeze freeze-all-\S+ stops \d+ clusters until \d\d:\d\d UTC. No action required`)
 		f.want("freeze --all --reason=network --timeout=1ms")
 		f.want("status", `^2 Freezes stop \d+ clusters. No action required`, listed)
 		f.editBoth(atOnce)

@@ -419,7 +419,7 @@ func TestMinorActionAtTheEndOfLife(t *testing.T) {
 		u.approve(time.Hour)
 		u.await(2*time.Hour, "v1.35.1", u.clusters...)
 		u.expect(time.Hour)
-		u.want("status", "!minor-1-3")
+		u.want("status", "^No action required", "5 up to date", "!([Pp]olicy|rollout) minor-1-3")
 		u.want("doctor", "!minor-1-3")
 	})
 }
@@ -455,7 +455,8 @@ func TestMinorActionViewsCountANewCluster(t *testing.T) {
 				u.expect(time.Hour)
 				u.publish("v1.34.3")
 				u.expect(3 * time.Hour)
-				for _, command := range []string{"status", "doctor", "explain p4"} {
+				u.want("status", `minor-1-34 v1.34.2 1 of 1 upgraded[^;]*; ended`, "!ACTION REQUIRED", "![Pp]olicy minor-1-34", "!rollout minor-1-34")
+				for _, command := range []string{"doctor", "explain p4"} {
 					u.want(command, "!minor-1-34")
 				}
 				out, finished := u.quietly(time.Minute, "watch minor-1-34 --until-done")

@@ -370,9 +370,10 @@ func TestTheForecastOfADraftAgreesWithTheHub(t *testing.T) {
 // endOfMinor returns when the last rollout of the minor upgrade succeeds in a forecast.
 func (f *stagedFleet) endOfMinor(command string) time.Time {
 	f.t.Helper()
-	row := regexp.MustCompile(`(?m)^\d+ +minor-1-34 .* (\S+ \S+) +Succeeded$`).FindStringSubmatch(f.windlass(command))
+	row := regexp.MustCompile(`(?m)^\d+ +minor-1-34 .* (\d+ \w+ [\d:]+) UTC +Succeeded$`).FindStringSubmatch(f.windlass(command))
 	f.require(row != nil, "it does not succeed")
-	end, _ := time.Parse("2006-01-02 15:04", row[1])
+	end, err := time.Parse("2006 2 Jan 15:04", f.Clock.Now().Format("2006 ")+row[1])
+	f.require(err == nil, fmt.Sprint(err))
 	return end
 }
 
@@ -382,7 +383,7 @@ func TestAfterARestartThePlanAndPreflightOfADraftHaveTheRemainingClusters(t *tes
 		f.wantOnly(time.Hour, nextMinor, "s1")
 		f.want("cancel minor-1-34 --reason=doubts", "Done")
 		f.Run(time.Minute)
-		f.want("plan minor-1-34", "StepCancelled")
+		f.want("plan minor-1-34", "its last rollout was cancelled")
 		f.want("restart minor-1-34 --reason=ok", "Done")
 		f.Run(time.Minute)
 		f.want("plan minor-1-34", "3 of 3 .* Succeeded")

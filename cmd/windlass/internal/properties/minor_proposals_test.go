@@ -115,7 +115,7 @@ func TestAPatchOvertakesThePullRequestOfAMinorUpgradeAfterReviewTimeout(t *testi
 		timeout := f.open.CreatedAt.Add(minorReviewTimeout)
 		f.publish(urgentPatch)
 		f.Run(time.Hour)
-		waits := "awaits the merge of its minor upgrade of mgmt/shop/s1.* from " + timeout.UTC().Format("2006-01-02T15:04") + `\S+ on \(reviewTimeout\)`
+		waits := "awaits the merge of its minor upgrade of mgmt/shop/s1.* from " + timeout.UTC().Format("15:04") + ` UTC on \(reviewTimeout\)`
 		f.want("status", "^No action required", waits)
 		f.want("explain s1", waits)
 		f.Run(timeout.Sub(f.Clock.Now()) - time.Minute)
@@ -154,7 +154,7 @@ func TestAPatchTakesTheSlotOfThePullRequestOfAMinorUpgrade(t *testing.T) {
 	})
 	f.publish(urgentPatch)
 	f.Run(time.Hour)
-	f.want("status", "^No action required", `in management cluster mgmt in progress: rollout minor-1-34-\S+ awaits the merge.*\(reviewTimeout\)`)
+	f.want("status", "^No action required", `in management cluster mgmt at once, and has 1 in progress: rollout minor-1-34-\S+ awaits the merge.*\(reviewTimeout\)`)
 	f.await(minorReviewTimeout, urgentPatch, "s2")
 	f.await(time.Hour, urgentPatch, "s1")
 	f.awaitMinorProposal(time.Hour)

@@ -173,7 +173,7 @@ func TestASuspendedMinorUpgradeIsListedOnceTheFailedPatchIsCancelled(t *testing.
 		f.failMinorReleaseAsPatch()
 		f.want("cancel staging --reason=test --timeout=1ms")
 		f.Run(time.Hour)
-		f.want("status", "^1 action required", "rollout minor-1-34-.* VersionSuspended.* windlass cancel minor-1-34-", "and its rollout was cancelled")
+		f.want("status", "^1 action required", "rollout minor-1-34-.* VersionSuspended.* windlass cancel minor-1-34-", "; its rollout was cancelled")
 	})
 }
 

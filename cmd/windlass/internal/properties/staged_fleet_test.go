@@ -190,6 +190,9 @@ func (f *stagedFleet) windlass(line string) string {
 func (f *stagedFleet) want(line string, patterns ...string) string {
 	f.t.Helper()
 	out := f.windlass(line)
+	if line == "status" { // The summary omits details, and the names of reasons.
+		out += f.windlass("status --all")
+	}
 	for _, pattern := range patterns {
 		expression, negated := strings.CutPrefix(pattern, "!")
 		if rest, isAnchored := strings.CutPrefix(expression, "^"); isAnchored {
