@@ -567,8 +567,8 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      authorEmail, authorName, branch, clusters, onSyncTimeout, path, pushBranch,
-      reviewTimeout, secretRef, signOff, subject, syncTimeout, url"'
+      authorEmail, authorName, branch, clusterNames, clusters, onSyncTimeout, path,
+      pushBranch, reviewTimeout, secretRef, signOff, subject, syncTimeout, url"'
   - expression: variables.spec_clusters == ""
     messageExpression: '"spec.clusters: unknown field " + variables.spec_clusters
       + "; known fields: matchExpressions, matchLabels"'
@@ -580,8 +580,9 @@ spec:
       + "; known fields: name"'
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["authorEmail", "authorName", "branch",
-      "clusters", "onSyncTimeout", "path", "pushBranch", "reviewTimeout", "secretRef",
-      "signOff", "subject", "syncTimeout", "url"]), "\"" + k + "\"").join(", ")
+      "clusterNames", "clusters", "onSyncTimeout", "path", "pushBranch", "reviewTimeout",
+      "secretRef", "signOff", "subject", "syncTimeout", "url"]), "\"" + k + "\"").join(",
+      ")
     name: spec
   - expression: 'has(object.spec.clusters) ? dyn(object.spec.clusters).map(k, !(k
       in ["matchExpressions", "matchLabels"]), "\"" + k + "\"").join(", ") : ""'

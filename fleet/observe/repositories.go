@@ -94,7 +94,7 @@ func parseRepository(repo *fleetv1.ClusterRepository) repository {
 }
 
 // repositoryIndex has each repository under one label that it requires, or else under the zero key, because a fleet may have
-// a repository for each cluster.
+// a repository for each cluster. One with clusterNames is instead under each of those, as a label without a name.
 type repositoryIndex map[[2]string][]repository
 
 func indexRepositories(repos []*fleetv1.ClusterRepository) repositoryIndex {
@@ -104,6 +104,13 @@ func indexRepositories(repos []*fleetv1.ClusterRepository) repositoryIndex {
 	index := repositoryIndex{}
 	for _, repo := range repos {
 		r, key := parseRepository(repo), [2]string{}
+		if names := repo.Spec.ClusterNames; len(names) > 0 {
+			for _, path := range slices.Compact(slices.Sorted(slices.Values(names))) {
+				named := [2]string{"", path}
+				index[named] = append(index[named], r)
+			}
+			continue
+		}
 		for name, required := range value(repo.Spec.Clusters).MatchLabels {
 			if label := [2]string{name, required}; !r.selector.Empty() && (key[0] == "" || len(index[label]) < len(index[key])) {
 				key = label
@@ -119,7 +126,7 @@ func (x repositoryIndex) matching(wc *fleetv1.WorkloadCluster) []repository {
 	if len(x) == 0 {
 		return nil
 	}
-	found := slices.Clone(x[[2]string{}])
+	found := slices.Concat(x[[2]string{}], x[[2]string{"", wc.Path()}])
 	for name, has := range wc.Labels {
 		found = append(found, x[[2]string{name, has}]...)
 	}

@@ -48,10 +48,15 @@ func TestDeclarations(t *testing.T) {
 		"an absolute path":    {"/a", nil, [3]string{"not inside", "x/b"}},
 		"a second label":      {"a", func(s *repositorySpec) { s.Clusters.MatchLabels["tier"] = "prod" }, [3]string{"", "x/b"}},
 		"two repositories":    {"${cluster.name}", func(s *repositorySpec) { s.Clusters.MatchLabels = nil }, [3]string{"a", "a and b both declare", "c"}},
-		"an unknown field":    {"a", func(s *repositorySpec) { s.Unknown = []string{"spec.pth"} }, [3]string{"field spec.pth", "x/b"}},
-		"undecodable":         {"a", func(s *repositorySpec) { s.Unknown = []string{"spec: bad"} }, [3]string{"be read", "be read", "be read"}},
-		"no selector":         {"a", func(s *repositorySpec) { s.Clusters = nil }, [3]string{"is required", "is required", "is required"}},
-		"an invalid selector": {"a", func(s *repositorySpec) { s.Clusters = selector("name", "?") }, [3]string{"label selector", "label selector", "label selector"}},
+		"names": {"${cluster.name}", func(s *repositorySpec) {
+			s.Clusters.MatchLabels = nil
+			s.ClusterNames = []string{"mgmt/shop/c", "other/shop/a"}
+		}, [3]string{"", "x/b", "c"}},
+		"a name without the label": {"a", func(s *repositorySpec) { s.ClusterNames = []string{"mgmt/shop/c"} }, [3]string{"", "x/b"}},
+		"an unknown field":         {"a", func(s *repositorySpec) { s.Unknown = []string{"spec.pth"} }, [3]string{"field spec.pth", "x/b"}},
+		"undecodable":              {"a", func(s *repositorySpec) { s.Unknown = []string{"spec: bad"} }, [3]string{"be read", "be read", "be read"}},
+		"no selector":              {"a", func(s *repositorySpec) { s.Clusters = nil }, [3]string{"is required", "is required", "is required"}},
+		"an invalid selector":      {"a", func(s *repositorySpec) { s.Clusters = selector("name", "?") }, [3]string{"label selector", "label selector", "label selector"}},
 	} {
 		repos := []*fleetv1.ClusterRepository{repositoryFor("b", "x/b"), repositoryFor("a", c.path)}
 		if c.change != nil {

@@ -98,6 +98,22 @@ spec:
                   messageExpression: '''spec.branch: "'' + self + ''" must be the
                     name of a branch, for example main'''
                   rule: self.matches('^[A-Za-z0-9_]([./]?[-A-Za-z0-9_+])*$') && !self.startsWith('refs/')
+              clusterNames:
+                description: clusterNames limits the repository to these of the matched
+                  clusters, each as <management cluster>/<namespace>/<name>.
+                items:
+                  maxLength: 360
+                  type: string
+                  x-kubernetes-validations:
+                  - message: 'spec.clusterNames: each must be <management cluster>/<namespace>/<name>,
+                      for example mgmt-a/shop/eu-1'
+                    rule: self.matches('^[a-z0-9-]+(/[a-z0-9.-]+){2}$')
+                maxItems: 500
+                type: array
+                x-kubernetes-list-type: set
+                x-kubernetes-validations:
+                - message: 'spec.clusterNames: must not be empty, for example [mgmt-a/shop/eu-1]'
+                  rule: size(self) > 0
               clusters:
                 description: clusters matches the labels of the WorkloadClusters that
                   the repository declares. {} matches all.

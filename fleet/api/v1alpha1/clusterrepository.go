@@ -105,6 +105,14 @@ type ClusterRepositorySpec struct {
 	// clusters matches the labels of the WorkloadClusters that the repository declares. {} matches all.
 	// +required
 	Clusters *metav1.LabelSelector `json:"clusters"`
+	// clusterNames limits the repository to these of the matched clusters, each as <management cluster>/<namespace>/<name>.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=500
+	// +kubebuilder:validation:items:MaxLength=360
+	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.clusterNames: must not be empty, for example [mgmt-a/shop/eu-1]"
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[a-z0-9-]+(/[a-z0-9.-]+){2}$')`,message="spec.clusterNames: each must be <management cluster>/<namespace>/<name>, for example mgmt-a/shop/eu-1"
+	ClusterNames []string `json:"clusterNames,omitempty"`
 	// path is the file or directory of each cluster, relative to the root of the repository. It can contain ${cluster.name},
 	// ${cluster.namespace}, ${cluster.labels.KEY} and ${managementCluster}.
 	// +required

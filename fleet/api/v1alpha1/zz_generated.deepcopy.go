@@ -1025,6 +1025,11 @@ func (in *ClusterRepositorySpec) DeepCopyInto(out *ClusterRepositorySpec) {
 		*out = new(v1.LabelSelector)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.ClusterNames != nil {
+		in, out := &in.ClusterNames, &out.ClusterNames
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.SyncTimeout != nil {
 		in, out := &in.SyncTimeout, &out.SyncTimeout
 		*out = new(v1.Duration)
