@@ -36,6 +36,9 @@ func (c *committer) proposalMessage(ctx context.Context, cu *fleetv1.ClusterUpgr
 	h.WorkloadClusters = []*fleetv1.WorkloadCluster{wc}
 	h.Relate()
 	review := commit.Review{Rollout: ro, Edits: edits, Windows: nextWindows(h, c.Clock.Now())}
+	if e, found := hubobserve.Expedited(h.Policy, ro); found && c.Clock.Now().Before(e.Until.Time) {
+		review.Expedited = &e
+	}
 	if h.Policy != nil {
 		review.Change = h.Policy.Spec.Change
 		if follow := h.Policy.Spec.Target.Follow; follow != nil {

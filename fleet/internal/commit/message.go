@@ -54,11 +54,7 @@ func trailers(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpgrade, w
 		}
 	}
 	add("Rollout", cu.Namespace+"/"+cu.Spec.Rollout.Name)
-	from := cu.Spec.From
-	if cu.Spec.Start != nil { // The cluster may have been patched since the plan.
-		from = cu.Spec.Start.From
-	}
-	add("From", strings.Join(from, ", "))
+	add("From", strings.Join(startVersions(cu), ", "))
 	add("To", cu.Spec.Owners[0].Version)
 	for _, name := range slices.Sorted(maps.Keys(cu.Spec.Repository.Values)) {
 		add("Value", name+"="+cu.Spec.Repository.Values[name])
@@ -81,6 +77,14 @@ func trailers(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpgrade, w
 		lines = append(lines, "Signed-off-by: "+oneLine(cmp.Or(repo.AuthorName, git.DefaultAuthor)+" <"+repo.Author()+">"))
 	}
 	return strings.Join(append(lines, trailer(cu), ""), "\n")
+}
+
+// startVersions returns the kubelet versions before an upgrade. The cluster may have been patched since the plan.
+func startVersions(cu *fleetv1.ClusterUpgrade) []string {
+	if cu.Spec.Start != nil {
+		return cu.Spec.Start.From
+	}
+	return cu.Spec.From
 }
 
 // oneLine keeps a user's text from adding a trailer.

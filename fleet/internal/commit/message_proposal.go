@@ -4,6 +4,7 @@
 package commit
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -15,6 +16,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
 	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Review is what the message of a proposal tells its reviewer.
@@ -26,6 +28,8 @@ type Review struct {
 	Edits   []marker.Edit
 	// Windows are the next maintenance windows of the cluster, in its local time.
 	Windows []string
+	// Expedited is set while an Expedite action applies to the release.
+	Expedited *fleetv1.ExpeditedRelease
 }
 
 // ProposalMessage returns the commit message of a proposal, which servers show as Markdown in its pull request. Git removes lines that
@@ -34,7 +38,9 @@ func ProposalMessage(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpg
 	reference := ptr.Deref(r.Change, fleetv1.Change{}).Reference
 	own := *repo
 	own.Subject = oneLine(repo.Subject)
-	paragraphs := []string{strings.TrimSpace(subject(&own, cu, inert(reference))), r.purpose(cu), list(r.changes(cu))}
+	paragraphs := []string{strings.TrimSpace(subject(&own, cu, inert(reference))), r.purpose(cu)}
+	paragraphs = append(paragraphs, r.notices(cu)...)
+	paragraphs = append(paragraphs, list(r.changes(cu)))
 	if !r.Rollout.IsRollback() {
 		paragraphs = append(paragraphs, "Where this release has passed:", list(r.evidence(cu)))
 	}
@@ -53,6 +59,25 @@ func (r Review) purpose(cu *fleetv1.ClusterUpgrade) string {
 	return wrap("", fmt.Sprintf("Windlass proposes to upgrade cluster %s, in wave %s of policy %s.", cu.Path(), cu.Spec.Wave, r.Rollout.Spec.Policy.Name))
 }
 
+// notices returns a paragraph for each way in which the upgrade is no routine patch.
+func (r Review) notices(cu *fleetv1.ClusterUpgrade) (paragraphs []string) {
+	// Without a version marker, only the kubelets show what the cluster runs.
+	from, to := cmp.Or(r.previousVersion(), cmp.Or(startVersions(cu)...)), cu.Spec.Owners[0].Version
+	if version.LaterMinor(to, from) {
+		paragraphs = append(paragraphs, wrap("", fmt.Sprintf("This is a minor upgrade, from %s to %s. It can remove APIs that workloads use, and "+
+			"cannot be rolled back.", version.MinorOf(from), version.MinorOf(to))))
+	}
+	if e := r.Expedited; e != nil {
+		notice := wrap("", "This upgrade is expedited until "+e.Until.UTC().Format("Mon 2006-01-02 15:04 MST")+
+			", so its release may have had less time to soak. Review it promptly.")
+		if reason := inert(e.Reason); reason != "" { // It is not wrapped, so that it cannot start a line.
+			notice += "\nReason: " + reason
+		}
+		paragraphs = append(paragraphs, notice)
+	}
+	return paragraphs
+}
+
 // previousVersion is empty if the edits keep the version.
 func (r Review) previousVersion() string {
 	if i := slices.IndexFunc(r.Edits, func(e marker.Edit) bool { return e.Version() != "" }); i >= 0 {
@@ -65,10 +90,10 @@ var valueName = regexp.MustCompile(`\$\{values\.([-\w]+)\}`)
 
 // changes omits a value that only contains another one, such as the name of a machine template.
 func (r Review) changes(cu *fleetv1.ClusterUpgrade) []string {
-	version := code(cu.Spec.Owners[0].Version)
-	items := []string{"Kubernetes: " + version + ", unchanged"}
+	target := code(cu.Spec.Owners[0].Version)
+	items := []string{"Kubernetes: " + target + ", unchanged"}
 	if previous := r.previousVersion(); previous != "" {
-		items[0] = "Kubernetes: " + code(previous) + " to " + version
+		items[0] = "Kubernetes: " + code(previous) + " to " + target
 	}
 	for _, e := range r.Edits {
 		name := valueName.FindStringSubmatch(e.Template)

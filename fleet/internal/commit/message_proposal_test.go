@@ -61,6 +61,11 @@ func TestAProposalTellsItsReviewer(t *testing.T) {
 		"failures": {func(r *commit.Review) {
 			r.Rollout.Status.Waves = []fleetv1.WaveStatus{{Name: "early", Planned: 4, Succeeded: 2, Failed: 1}, {Name: "late", Planned: 9}}
 		}, "Wave early: 2 of 4 clusters upgraded, 1 failed.", "Wave late"},
+		"a patch":         {func(*commit.Review) {}, "Windlass proposes", "This is a minor upgrade"},
+		"a minor upgrade": {func(r *commit.Review) { r.Edits[0].Value = "v1.32.7" }, "This is a minor upgrade, from v1.32 to v1.33.", "expedited"},
+		"an expedited release": {func(r *commit.Review) {
+			r.Expedited = &fleetv1.ExpeditedRelease{Reason: "fixes #1 @all"}
+		}, "Review it promptly. Reason: fixes\u200b #1 @\u200ball", "minor"},
 		"a rollback": {func(r *commit.Review) {
 			r.Rollout.Spec.Rollback = &fleetv1.RolloutRollback{Rollout: "patch-0"}
 		}, "This is a repair: a rollback of cluster mgmt/shop/eu-1 after rollout patch-0.", "has passed"},
