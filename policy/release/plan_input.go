@@ -130,11 +130,24 @@ func (s *State) omitLeavingMinor(in *plan.Input, r *Record) {
 		if u.Phase == policy.Progressing && !onlyProposed && version.LaterMinor(u.Version, r.Version) {
 			leaving[u.Cluster] = true
 		}
+		if r.Behind && u.hidesImage(r.Version, &s.Status) {
+			leaving[u.Cluster] = true
+		}
 	}
 	staying := slices.DeleteFunc(slices.Clone(in.Candidates), func(c plan.Candidate) bool { return leaving[c.ID] })
 	if r.draft || len(staying) > 0 { // A rollout that exists needs a plan, with which it ends once its clusters have left.
 		in.Candidates = staying
 	}
+}
+
+// hidesImage reports whether an upgrade, which may be nil, commits a later minor version to a cluster that has lacked no release.
+// From the merge or the push, that cluster no longer shows the image of a version, although its kubelets still have that version. The
+// upgrade's status may report this only afterwards.
+func (u *Upgrade) hidesImage(v string, status *Status) bool {
+	if u == nil || !u.Declared || u.StartedAt.IsZero() || u.Phase.Ended() || !version.LaterMinor(u.Version, v) {
+		return false
+	}
+	return status.Lag != nil && status.Lag(u.Cluster).Since.IsZero()
 }
 
 func inStep(c *plan.Candidate, t plan.Target) bool {

@@ -141,9 +141,13 @@ func (s *State) Lags(now time.Time) (all []ClusterLag) {
 		for _, w := range group.clusters {
 			in := LagInput{
 				Kubelet: OldestKubelet(w.Included(s.Settings.Order)), Releases: releases, CreatedAt: w.CreatedAt,
-				Installed: func(i int) bool { return group.publications[i].isInstalled(w, timelines[w.ID], s.Settings.Order) },
-				Artifact:  func(i int) string { return group.publications[i].target.completeArtifact(w) },
-				skips:     w.SkipsRebuild,
+				Installed: func(i int) bool {
+					p, last := group.publications[i], timelines[w.ID].lastStarted()
+					hadIt := last.hidesImage(p.Version, &s.Status) && p.Since.Before(last.StartedAt)
+					return hadIt || p.isInstalled(w, timelines[w.ID], s.Settings.Order)
+				},
+				Artifact: func(i int) string { return group.publications[i].target.completeArtifact(w) },
+				skips:    w.SkipsRebuild,
 			}
 			var lag Lag
 			if s.Status.Lag != nil {
