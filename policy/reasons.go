@@ -324,6 +324,8 @@ var (
 		"the commit is pushed, and Flux or Argo CD has not applied it yet. The cluster keeps its slot and its holds, also after a cancel")
 	ReasonSyncTimedOut = declare(OfUpgrade, "SyncTimedOut", "its commit was not applied in time", ByPerson,
 		"the commit was not applied within `syncTimeout`, or Helm rolls it back: fix the GitOps tool, revert the commit, or skip the cluster")
+	ReasonCommitFailed = declare(OfUpgrade, "CommitFailed", "Flux or Argo CD fails on its commit", ByPerson,
+		"the commit does not build, or the hub is reverting one for which the GitOps tool reports an error: fix that error, revert the commit, or skip the cluster")
 	ReasonWindowUnknown = declare(OfUpgrade, "WindowUnknown", "its maintenance window is being checked", ByEvent,
 		"the hub is computing the start deadline for the next node group", event("planned"))
 	ReasonWaitingForOwner = declare(OfUpgrade, "WaitingForOwner", "waits for a machine in progress", ByEvent,
@@ -395,6 +397,9 @@ var (
 	ReasonCommitReverted = declare(OfUpgrade, "CommitReverted", "its commit timed out and was reverted", AtInstant,
 		"Deferred: the commit was not applied within `syncTimeout`, and the hub has reverted it (`onSyncTimeout: Revert`); UNTIL is the next "+
 			"attempt. The third revert requires action", event("next try"), Local, ReleasesSlot)
+	ReasonFailedCommitReverted = declare(OfUpgrade, "FailedCommitReverted", "its commit failed and was reverted", ByPerson,
+		"Deferred: the GitOps tool has failed on the commit, and the hub has reverted it (`onSyncTimeout: Revert`); fix that error, then run "+
+			"`windlass retry`", Local, ReleasesSlot)
 	ReasonRevertedTooLate = declare(OfUpgrade, "RevertedTooLate", "a reverted commit was applied anyway", ByPerson,
 		"Deferred: the GitOps tool has applied a commit that the hub has reverted, so Git may downgrade the control plane; commit the target "+
 			"again, or run `windlass retry`", Local, ReleasesSlot, ForRepository)

@@ -84,6 +84,18 @@ func fixDeclaration(s subject) []Step {
 	return append([]Step{check}, edit(s)...)
 }
 
+// fixCommit is for a commit on which the GitOps tool fails. Once the hub has reverted it, the cluster is deferred as soon as the tool follows.
+func fixCommit(s subject) []Step {
+	if len(s.clusters) == 0 {
+		return nil
+	}
+	when := "push a commit that fixes that error and keeps the marked values, and it continues. See the result"
+	if s.clusters[0].Status.Commit.RevertHash() != "" {
+		when = "fix that error in Git, and retry the cluster once it is deferred. See its state"
+	}
+	return []Step{{When: when, Verb: "explain", Args: []string{s.clusters[0].Path()}, ReadOnly: true}}
+}
+
 // unfinishedCleanup returns the items of a rollout that would have ended but for commits or cleanups that are overdue.
 func (a advisor) unfinishedCleanup(ro *fleetv1.Rollout) []Item {
 	if ro.Status.EndedAt != nil {

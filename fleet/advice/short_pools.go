@@ -30,6 +30,9 @@ func (a advisor) heldPools(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
 	if len(items) > 0 {
 		return items
 	}
+	if items = (lostTemplates{a}).items(wc); len(items) > 0 { // They would also be the cause of a shortage.
+		return items
+	}
 	for _, pool := range a.shortPools(wc) {
 		items = append(items, a.shortPool(wc, pool))
 	}

@@ -139,6 +139,9 @@ var table = byReason(
 	on(policy.ReasonSyncBlocked).offer(inManagementCluster("resume or repair Flux or Argo CD, and it continues. See which of them manages the cluster", "describe"), skip),
 	on(policy.ReasonCommitReverted).offer(
 		onClusters(math.MaxInt, "let Flux or Argo CD sync the cluster during its maintenance windows, then retry", "retry"), editRepository, skip),
+	on(policy.ReasonCommitFailed).offer(fixCommit, skipCommit),
+	on(policy.ReasonFailedCommitReverted).offer(
+		onClusters(math.MaxInt, "fix that error in Git, so that the marked values can change, then retry", "retry"), skip),
 	on(policy.ReasonRevertedTooLate).offer(
 		onClusters(math.MaxInt, "retry, which commits the target again", "retry"),
 		inManagementCluster("check whether the control plane was downgraded. See the state of the cluster", "describe"), skip),

@@ -53,8 +53,12 @@ func ToolFindings(wc *fleetv1.WorkloadCluster) (refusal, warning string) {
 		if wc.Status.ClusterClass != "" {
 			check += ", and that it uses server-side apply"
 		}
-		return "", "the hub has not read the settings with which Helm applies it. A rollback would downgrade the control plane; " +
+		warning = "the hub has not read the settings with which Helm applies it. A rollback would downgrade the control plane; " +
 			check + " (docs/platforms/gitops.md#helm-must-not-wait)"
+		if strings.HasPrefix(s.Object, "Helm release") && s.Warning != "" { // It has no object to read, but its templates were checked.
+			warning += ". " + s.Warning
+		}
+		return "", warning
 	}
 	return s.Refusal, s.Warning
 }

@@ -99,7 +99,7 @@ func inheritedFailure(cu *fleetv1.ClusterUpgrade, ro *fleetv1.Rollout, upgrades 
 }
 
 func isRevert(f cluster.LocalFailure) bool {
-	return f.Reason == policy.ReasonWriteReverted || f.Reason == policy.ReasonCommitReverted
+	return f.Reason == policy.ReasonWriteReverted || isOwnRevert(f.Reason)
 }
 
 // unlessDeferred drops the error of a read or a dry run once it defers the cluster, which would otherwise keep its slot.

@@ -187,6 +187,7 @@ func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv
 	status := report.Upgrade(cu, l, now)
 	status.UnreadyBefore = s.unreadyBefore
 	status.FailedTemplates = s.failedTemplates(l.Step)
+	status.LostTemplates = heldTemplates{s}.lost(ctx, l.Step)
 	status.WorkloadCommand = s.workloadCommand(l.Step)
 	later := known.delay(stored.Status, status, r.uncachedStore.count(), now)
 	if later == 0 {

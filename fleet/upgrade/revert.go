@@ -89,7 +89,11 @@ func checkRecordedEdits(decided, current method.Upgrade) error {
 // resetRevertedWrites makes a cluster count as unchanged once it is deferred after a revert. The commit stays in the status until the
 // next attempt, so that its late arrival is recognized.
 func resetRevertedWrites(s *fleetv1.ClusterUpgradeStatus, now time.Time) {
-	if s.Commit.RevertHash() != "" && s.Settled && s.Reason == policy.ReasonCommitReverted {
+	if s.Commit.RevertHash() != "" && s.Settled && isOwnRevert(s.Reason) {
 		writestate.Record(s, writestate.Reset, now)
 	}
+}
+
+func isOwnRevert(reason string) bool {
+	return reason == policy.ReasonCommitReverted || reason == policy.ReasonFailedCommitReverted
 }

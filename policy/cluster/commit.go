@@ -47,6 +47,10 @@ type Commit struct {
 	Own OwnRevert
 	// Tool names the object of the GitOps tool and quotes its condition; empty if the hub cannot read it.
 	Tool string
+	// Failure quotes the error of the GitOps tool for the pushed commit; empty if it reports none. Unbuildable means that it cannot end without
+	// another commit.
+	Failure     string
+	Unbuildable bool
 	// Rollback describes a HelmRelease that undoes the pushed commit, and the fix.
 	Rollback string
 	// Abandoned means that a user has skipped the cluster or deleted the ClusterRepository.
@@ -169,10 +173,18 @@ func (s *clusterSnapshot) describeCommit() Step {
 		return step
 	case c.applied(s.now):
 		return Step{Reason: policy.ReasonUpgrading, Message: c.name() + " was applied"}
+	case c.Own.Hash != "" && s.hasRecorded(policy.ReasonFailedCommitReverted): // Action stays required until the tool has the revert.
+		return Step{Phase: policy.Holding, Reason: policy.ReasonCommitFailed, Message: s.Recovery.Last.Message}
 	case c.Reverted != "":
 		step.Message = c.name() + " was reverted, but the GitOps tool may have fetched it before"
 	case c.Rollback != "":
 		return Step{Phase: policy.Holding, Reason: policy.ReasonSyncTimedOut, Message: c.name() + " is not applied: " + c.Rollback}
+	case c.Unbuildable:
+		step = Step{Phase: policy.Holding, Reason: policy.ReasonCommitFailed, Message: c.name() + " cannot be applied: " + c.Failure}
+		if overdue { // Until then, a fix lets the upgrade continue.
+			step = s.withOwnRevert(step)
+		}
+		return step
 	case overdue:
 		step = Step{Phase: policy.Holding, Reason: policy.ReasonSyncTimedOut}
 		step.Message = fmt.Sprintf("%s was not applied within %s (syncTimeout): %s. %s", c.name(), text.Duration(c.SyncTimeout), c.Missing, c.remedy())

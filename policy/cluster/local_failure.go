@@ -203,6 +203,8 @@ func (s *clusterSnapshot) awaitLocalCause() policy.Waiting {
 		w.Message = last.Message
 	case last.Reason == policy.ReasonWriteReverted, s.revertIsOver():
 		return policy.Waiting{}
+	case last.Reason == policy.ReasonFailedCommitReverted: // The same commit would stop the GitOps tool again, for all its clusters.
+		w.Message = last.Message
 	case removes && s.rules().observesDrains():
 		return s.awaitRemoval(w)
 	case s.now.Before(last.retryAt()):

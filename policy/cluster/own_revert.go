@@ -38,7 +38,7 @@ type OwnRevert struct {
 
 // RevertCause describes the state of the GitOps tool for a revert.
 func (c *Commit) RevertCause() string {
-	return cmp.Or(c.Own.LikelyCause, c.Tool, "the hub knows of no GitOps tool that applies the cluster")
+	return cmp.Or(c.Failure, c.Own.LikelyCause, c.Tool, "the hub knows of no GitOps tool that applies the cluster")
 }
 
 // mayRevert reports whether an overdue commit is safe to revert. A revert is a stop, so neither the intent nor a window matters.
@@ -103,6 +103,10 @@ func (s *clusterSnapshot) revert() Step {
 		step.Reason = policy.ReasonSyncTimedOut
 		step.Message = overdue + ", and the hub cannot revert it: " + err + ". It retries every minute; you can also revert the commit yourself"
 	}
+	if c.Failure != "" { // recordRevert reads this reason from the status, since the tool may have recovered by then.
+		step.Reason = policy.ReasonCommitFailed
+		step.Message += "; " + c.Failure
+	}
 	switch {
 	case c.Own.Pushing, c.Problem.Reason != "", s.repositoryUnread():
 	case s.now.Before(c.Own.NotBefore):
@@ -143,14 +147,17 @@ func (s *clusterSnapshot) afterOwnRevert() (Step, bool) {
 // recordRevert defers the cluster as for a local failure, which says nothing about the artifact.
 func (s *clusterSnapshot) recordRevert() {
 	c, last := s.Replacement.Commit, s.Recovery.Last
-	if s.hasRecorded(policy.ReasonCommitReverted) {
+	if s.hasRecorded(policy.ReasonCommitReverted) || s.hasRecorded(policy.ReasonFailedCommitReverted) {
 		return
 	}
 	next := LocalFailure{Reason: policy.ReasonCommitReverted, LastAt: s.now.Truncate(time.Second), Count: 1}
 	next.Since = cmp.Or(last.Since, next.LastAt)
 	next.Message = fmt.Sprintf("%s was not applied within %s (syncTimeout), and the hub has reverted it with commit %.12s",
 		c.name(), text.Duration(c.SyncTimeout), c.Own.Hash)
-	if last.Reason == policy.ReasonCommitReverted {
+	if s.Reason == policy.ReasonCommitFailed {
+		next.Reason = policy.ReasonFailedCommitReverted
+		next.Message = fmt.Sprintf("%s could not be applied, and the hub has reverted it with commit %.12s", c.name(), c.Own.Hash)
+	} else if last.Reason == policy.ReasonCommitReverted {
 		next.Count = last.Count + 1
 		next.Message += fmt.Sprintf(" (%s in a row)", text.Times(next.Count))
 	}
@@ -176,7 +183,7 @@ func (s *clusterSnapshot) revertIsOver() bool {
 	if c != nil && c.Own.Hash != "" {
 		return false
 	}
-	return reason == policy.ReasonRevertedTooLate || reason == policy.ReasonCommitReverted && !s.commitDue()
+	return reason == policy.ReasonRevertedTooLate || isOwnRevert(reason) && !s.commitDue()
 }
 
 // reportLateRevert requires action at once, and also after the tool has applied the revert.
@@ -214,6 +221,15 @@ func delayAfterReverts(count int) time.Duration {
 	return delays[min(max(count, 1), len(delays))-1]
 }
 
+// isOwnRevert reports whether a reason defers a cluster whose commit the hub has reverted.
+func isOwnRevert(reason string) bool {
+	return reason == policy.ReasonCommitReverted || reason == policy.ReasonFailedCommitReverted
+}
+
+// keepsReverting reports whether another attempt is expected to be reverted too.
 func (f LocalFailure) keepsReverting() bool {
+	if f.Reason == policy.ReasonFailedCommitReverted {
+		return true
+	}
 	return f.Reason == policy.ReasonCommitReverted && f.Count >= revertsBeforeAction
 }

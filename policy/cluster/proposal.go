@@ -261,7 +261,7 @@ func (s *clusterSnapshot) reportUnexpectedMerge(step Step) Step {
 	case step.Phase == policy.Skipped:
 		step.Message = merged + "it was withdrawn; " + step.Message
 		return step
-	case step.Phase.Ended(), step.Reason == policy.ReasonSyncTimedOut:
+	case step.Phase.Ended(), step.Reason == policy.ReasonSyncTimedOut, step.Reason == policy.ReasonCommitFailed:
 		return step
 	case s.Intent == policy.Withdraw:
 		step.Message = merged + "it was withdrawn, " + effect

@@ -126,6 +126,10 @@ func (o Owner) reportSync(artifact GitCommit) {
 				status["lastAppliedRevision"] = "main@sha1:" + artifact.Hash
 			}
 		}
+		if err := o.buildError(artifact); err != "" {
+			ready["status"], ready["reason"], ready["message"] = "False", "BuildFailed", err
+			status["lastAttemptedRevision"] = "main@sha1:" + artifact.Hash
+		}
 		if o.checksHealth() {
 			status = fields{"conditions": []any{o.condition("Ready", "Unknown", "Progressing"), o.condition("Healthy", "Unknown", "Progressing")}}
 		}

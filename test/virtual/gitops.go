@@ -179,13 +179,14 @@ func (o Owner) sync() time.Duration {
 	artifact, next := e.artifact()
 	artifact = o.retriedArtifact(artifact)
 	switch file := artifact.files[FileOf(o.cluster.name)]; {
-	case e.Git.suspended, file == "", file == e.Git.applied[o.cluster]:
+	case e.Git.suspended, file == "", file == e.Git.applied[o.cluster], o.buildError(artifact) != "":
 	case !o.receives(artifact):
 		next = time.Minute
 	case e.Git.rejects, o.isRollingBack():
 		o.failSync(artifact)
 	case o.applyValues(valuesIn(file)):
 		o.clearFailure()
+		o.prune(valuesIn(e.Git.applied[o.cluster])["image"])
 		o.awaitRelease(e.Git.applied[o.cluster])
 		e.Git.applied[o.cluster] = file
 		o.judgeSync(artifact)

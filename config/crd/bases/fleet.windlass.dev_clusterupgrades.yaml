@@ -1639,6 +1639,16 @@ spec:
                 - reason
                 - since
                 type: object
+              lostTemplates:
+                description: |-
+                  lostTemplates names the templates, as <kind>/<name>, that were deleted with the commit although a held pool still makes its machines
+                  from them.
+                items:
+                  maxLength: 1024
+                  type: string
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
               machines:
                 description: machines lists up to 50 machines, unfinished ones first.
                 items:

@@ -119,6 +119,13 @@ type ClusterUpgradeStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	FailedTemplates string `json:"failedTemplates,omitempty"`
+	// lostTemplates names the templates, as <kind>/<name>, that were deleted with the commit although a held pool still makes its machines
+	// from them.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=200
+	// +kubebuilder:validation:items:MaxLength=1024
+	LostTemplates []string `json:"lostTemplates,omitempty"`
 	// provenSince is the start of the period in which all machines have been verified. Success requires two reads.
 	// +optional
 	ProvenSince *metav1.Time `json:"provenSince,omitempty"`

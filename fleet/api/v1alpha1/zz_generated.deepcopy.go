@@ -1345,6 +1345,11 @@ func (in *ClusterUpgradeStatus) DeepCopyInto(out *ClusterUpgradeStatus) {
 		in, out := &in.DeferredSince, &out.DeferredSince
 		*out = (*in).DeepCopy()
 	}
+	if in.LostTemplates != nil {
+		in, out := &in.LostTemplates, &out.LostTemplates
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.ProvenSince != nil {
 		in, out := &in.ProvenSince, &out.ProvenSince
 		*out = (*in).DeepCopy()

@@ -81,7 +81,9 @@ type object struct {
 	Status    struct {
 		Conditions          []metav1.Condition `json:"conditions"`
 		LastAppliedRevision string             `json:"lastAppliedRevision"`
-		Sync                struct {
+		// LastAttemptedRevision is that of a Kustomization's last build, whether that has failed or not.
+		LastAttemptedRevision string `json:"lastAttemptedRevision"`
+		Sync                  struct {
 			Status    string   `json:"status"`
 			Revision  string   `json:"revision"`
 			Revisions []string `json:"revisions"`
@@ -117,6 +119,7 @@ type kustomizationSpec struct {
 	SourceRef Ref       `json:"sourceRef"`
 	Path      string    `json:"path"`
 	Wait      bool      `json:"wait"`
+	Prune     bool      `json:"prune"`
 	PostBuild *present  `json:"postBuild"`
 	Patches   []present `json:"patches"`
 }

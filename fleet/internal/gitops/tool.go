@@ -28,6 +28,8 @@ type Tool struct {
 	repository fleetv1.ClusterRepositorySpec
 	// unsigned means that the hub has no signing key, and clientSide that the tool can remove the deferrals in a Cluster.
 	unsigned, clientSide bool
+	// pruning describes the templates that a commit would delete. It is empty before WithTemplates.
+	pruning string
 }
 
 // first returns the first finding, after the name of its object.
@@ -48,6 +50,9 @@ func (t Tool) Refusal() string {
 // Warning names the other settings that are not known to work, and the end of a chain that is incomplete.
 func (t Tool) Warning() string {
 	all := t.differences(func(d difference) bool { return !d.certain })
+	if t.pruning != "" {
+		all = append(all, t.pruning)
+	}
 	if t.unread != (Ref{}) {
 		all = append(all, t.unread.String()+" was not read, so the hub cannot tell whether it gets commits to branch "+t.repository.Branch+
 			" (docs/platforms/gitops.md#prepare-the-gitops-tool)")
@@ -135,7 +140,7 @@ func (o object) condition() metav1.Condition {
 	var failure metav1.Condition
 	for _, c := range o.Status.Conditions {
 		if strings.HasSuffix(c.Type, "Error") && cmp.Or(failure.Reason, syncError) == syncError {
-			failure = metav1.Condition{Status: metav1.ConditionFalse, Reason: c.Type, Message: c.Message}
+			failure = metav1.Condition{Status: metav1.ConditionFalse, Reason: c.Type, Message: c.Message, LastTransitionTime: c.LastTransitionTime}
 		}
 	}
 	if failure.Reason != "" {

@@ -45,6 +45,7 @@ func (Method) ObserveTool(u method.Upgrade, tool gitops.Tool) {
 	}
 	if c.Phase == cluster.CommitPushed {
 		c.Rollback = tool.Rollback(c.Since)
+		c.Failure, c.Unbuildable = tool.Failure(c.Since, c.Hash, u.Repository.Head)
 		c.Synced = c.Reverted == "" && u.Repository.Head != "" && tool.HasApplied(u.Repository.Head)
 	}
 	switch c.Tool = tool.State(); {

@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// withBrokenBuild has a commit that renames the target of a patch.
+func withBrokenBuild(t *testing.T, edit func(*fleetv1.ClusterRepositorySpec)) gitFixture {
+	t.Helper()
+	f := withTool(t, virtual.Kustomization, false)
+	f.editRepository(edit)
+	f.CommitFile(virtual.PatchOf("eu"), virtual.InitialImage)
+	f.await(5*time.Minute, "eu", "^Holding CommitFailed")
+	f.wantAdvice("BuildFailed.*no matches for the target")
+	return f
+}
+
+func TestACommitThatDoesNotBuildContinuesAfterItsFix(t *testing.T) {
+	f := withBrokenBuild(t, func(*fleetv1.ClusterRepositorySpec) {})
+	f.wantAfter(time.Hour, "^Holding CommitFailed")
+	f.CommitFile(virtual.PatchOf("eu"), "new")
+	f.wantDone(1)
+	f.wantAdvice("^$")
+}
+
+func TestACommitThatDoesNotBuildRequiresActionAfterItsRevert(t *testing.T) {
+	f := withBrokenBuild(t, revertOnTimeout)
+	for range 25 {
+		f.Run(time.Minute)
+		f.wantAdvice("no matches for the target")
+	}
+	f.StartHub()
+	f.wantAfter(26*time.Hour, "^Deferred FailedCommitReverted")
+	f.wantAdvice("no matches for the target.*windlass retry")
+	f.wantRestored(2)
+	f.wantUntouched()
+	f.CommitFile(virtual.PatchOf("eu"), "")
+	f.request("again", fleetv1.VerbRetry, "eu")
+	f.await(5*time.Minute, "eu", "WaitingForSync")
+	f.wantDone(3)
+}
+
+const onlyTheFreeze = "^Frozen.*windlass thaw [^;]*$"
+
+// freezeAfterSync lets a Kustomization that prunes apply the commit, and keeps the pools held.
+func (f gitFixture) freezeAfterSync() *fleetv1.Freeze {
+	f.t.Helper()
+	f.await(5*time.Minute, "eu", "WaitingForSync")
+	freeze := f.freeze()
+	f.Run(time.Hour)
+	return freeze
+}
+
+func TestAHeldPoolWithoutItsTemplateRequiresAction(t *testing.T) {
+	f := withTool(t, virtual.Kustomization, false)
+	templates := f.eu().EnablePruning()
+	freeze := f.freezeAfterSync()
+	if what := f.wantAdvice("^Frozen.*; PoolHeld; git diff [0-9a-f]+; windlass upgrade-now")[1].What; !strings.Contains(what, templates[1]) {
+		t.Errorf("%q does not name %s", what, templates[1])
+	}
+	f.eu().RestoreTemplates(virtual.InitialImage)
+	f.Run(10 * time.Minute)
+	f.wantAdvice(onlyTheFreeze)
+	f.Delete(freeze)
+	f.wantDone(1)
+}
+
+func TestAnUpgradeFinishesWithoutTheOldTemplates(t *testing.T) {
+	f := withTool(t, virtual.Kustomization, false)
+	f.eu().EnablePruning()
+	f.wantDone(1)
+	f.wantAdvice("^$")
+}
+
+func TestAnAnnotatedTemplateOutlastsItsCommit(t *testing.T) {
+	f := withTool(t, virtual.Kustomization, false)
+	for _, name := range f.eu().EnablePruning() {
+		f.Annotate(mgmt, "DevMachineTemplate", name, map[string]string{virtual.PruneAnnotation: "disabled"})
+	}
+	f.freezeAfterSync()
+	f.wantAdvice(onlyTheFreeze)
+}
