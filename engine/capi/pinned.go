@@ -51,14 +51,18 @@ func PinnedVersion(u *unstructured.Unstructured) string {
 }
 
 func embeddedVersion(u *unstructured.Unstructured) string {
-	embedded := asoVersions[u.GetKind()]
+	return embeddedResource(u).text("spec", asoVersions[u.GetKind()].field)
+}
+
+// embeddedResource returns the cluster or the pool that a kind of AKS by Azure Service Operator embeds. It is empty for other kinds.
+func embeddedResource(u *unstructured.Unstructured) object {
 	resources, _ := sliceAt(u.Object, "spec", "resources")
 	for _, resource := range resources {
-		if fields, _ := resource.(map[string]any); fields["kind"] == embedded.kind {
-			return object{fields}.text("spec", embedded.field)
+		if fields, _ := resource.(map[string]any); fields["kind"] == asoVersions[u.GetKind()].kind {
+			return object{fields}
 		}
 	}
-	return ""
+	return object{}
 }
 
 // PinnedSnap returns the field with which a Canonical Kubernetes config at a path selects its snap regardless of the version; empty if

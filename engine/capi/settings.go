@@ -56,6 +56,12 @@ func settingsOf(u *unstructured.Unstructured) (s Settings) {
 		s.Recreates = strings.HasPrefix(o.text(k0sStrategy...), "Recreate")
 	case "AzureManagedControlPlane":
 		s.UpgradeChannel = o.text(aksChannel...)
+	case "AzureASOManagedControlPlane":
+		s.UpgradeChannel = embeddedResource(u).text(aksChannel...)
+	case "GCPManagedControlPlane":
+		s.UpgradeChannel = o.text("spec", "releaseChannel")
+	case "AWSManagedControlPlane":
+		s.UpgradeChannel = o.text("spec", "upgradePolicy")
 	}
 	return s
 }

@@ -597,8 +597,8 @@ spec:
                         description: single is true if k0s runs with --single.
                         type: boolean
                       upgradeChannel:
-                        description: upgradeChannel is the channel of the automatic
-                          upgrades of AKS.
+                        description: upgradeChannel selects the automatic upgrades
+                          of AKS, GKE or EKS.
                         maxLength: 512
                         type: string
                     type: object
@@ -1370,8 +1370,8 @@ spec:
                           description: single is true if k0s runs with --single.
                           type: boolean
                         upgradeChannel:
-                          description: upgradeChannel is the channel of the automatic
-                            upgrades of AKS.
+                          description: upgradeChannel selects the automatic upgrades
+                            of AKS, GKE or EKS.
                           maxLength: 512
                           type: string
                       type: object

@@ -80,7 +80,7 @@ type ProviderSettings struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	PinnedBy string `json:"pinnedBy,omitempty"`
-	// upgradeChannel is the channel of the automatic upgrades of AKS.
+	// upgradeChannel selects the automatic upgrades of AKS, GKE or EKS.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	UpgradeChannel string `json:"upgradeChannel,omitempty"`

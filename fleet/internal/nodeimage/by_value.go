@@ -100,7 +100,8 @@ func (g NodeGroup) inferredType(s *fleetv1.KubeletSource) fleetv1.KubeletSourceT
 	switch {
 	case s.Image() != "":
 		return g.imageType(s, capi.InfrastructureOf(s.TemplateKind))
-	case g.Kubeadm.script.mayInstall && g.commandField() != "":
+	case s.TemplateUnread && !g.Kubeadm.script.mayInstall: // Its template may still show an image.
+	case g.commandField() != "": // Any program can install a kubelet, even cp.
 		return fleetv1.KubeletScript
 	}
 	return fleetv1.KubeletUnknown

@@ -47,7 +47,8 @@ func TestTheVersionShowsTheImage(t *testing.T) {
 		"outside the reference":  {kind: "VSphereMachine", spec: "{template: noble, folder: k8s-1.33.4}", want: "Template"},
 		"in a checksum":          {kind: "Metal3Machine", spec: "{image: {url: 'http://a/b', checksum: 'http://a/1.33.4'}}", want: "Template"},
 		"a piped script":         {spec: "{image: noble}", config: `preKubeadmCommands: ["curl https://a/b | sh -s v1.33.4"]`, want: "Script inferred"},
-		"a comparison":           {spec: "{image: noble}", config: `preKubeadmCommands: ["test 1.33.4 = $V"]`, want: "Unknown"},
+		"any other program":      {spec: "{image: noble}", config: `preKubeadmCommands: ["ctr image mount bin:v1.33.4 /mnt"]`, want: "Script inferred"},
+		"another version":        {spec: "{image: noble}", config: `preKubeadmCommands: ["ctr image mount bin:v1.30.1 /mnt"]`, want: "Unknown"},
 		"a pinned client":        {spec: "{image: noble}", config: `preKubeadmCommands: ["curl -O https://a/k8s/v1.33.4/kubectl"]`, want: "Unknown"},
 		"a version in a file":    {spec: "{image: noble}", config: `files: [{path: /a, content: "curl https://a/k8s/v1.33.4/tool"}]`, want: "Unknown"},
 		"a pinned client in a file": {

@@ -25,8 +25,8 @@ type match struct {
 	fix string
 	// unknown is set if the fact could not be read, and describes how to provide it.
 	unknown string
-	// disputed means that the sources of the fact disagree. The text and the fix are then complete.
-	disputed bool
+	// complete makes this a warning with only the text and the fix of the match, for example if the sources of the fact disagree.
+	complete bool
 	// onRequest makes this a warning unless the policy has upgrade.imageCheck: Wait.
 	onRequest bool
 }

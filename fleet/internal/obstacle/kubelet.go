@@ -41,24 +41,33 @@ func fixedKubelet(s subject) []match {
 	return []match{m}
 }
 
+// unknownKubelet finds a node group whose new machines may keep the old kubelet. If they do, Cluster API replaces a whole control plane
+// in vain, so the cluster waits on request.
 func unknownKubelet(s subject) []match {
-	switch source := s.group.KubeletSource; {
-	case source == nil:
+	source := s.group.KubeletSource
+	if source == nil {
+		return nil
+	}
+	isUnknown := source.Type == fleetv1.KubeletUnknown && source.TemplateKind != "" && s.needsNewKubelet() && !s.changesSource()
+	// The inventory may merely lack the template of a provider that usually needs no image.
+	mayBeKnown := source.TemplateUnread && capi.InfrastructureOf(source.TemplateKind).Kind != ""
+	waits := isUnknown && !mayBeKnown
+	switch {
 	case source.InvalidAnnotation != "":
 		return []match{{
 			object: "the annotation " + fleetv1.KubeletSourceAnnotation, text: fmt.Sprintf("is ignored, because it is %q", source.InvalidAnnotation),
-			unknown: "set it to Download, Lookup, Variable, Template or Script",
+			unknown: "set it to Download, Lookup, Variable, Template or Script", onRequest: waits,
 		}}
-	case source.Type != fleetv1.KubeletUnknown, source.TemplateKind == "", !s.needsNewKubelet(), s.changesSource():
+	case !isUnknown:
+		return nil
 	case source.TemplateUnread:
-		return []match{{object: "its " + source.TemplateKind, text: "was not read, and may have a fixed node image", unknown: seeUnknownFacts}}
-	default:
-		return []match{{
-			object: "its " + source.TemplateKind, text: "has no known image field, so new machines may keep the old kubelet",
-			unknown: "give the policy a node image (docs/platforms/node-images.md), or " + stateSource,
-		}}
+		return []match{{object: "its " + source.TemplateKind, text: "was not read, and may have a fixed node image", unknown: seeUnknownFacts, onRequest: waits}}
 	}
-	return nil
+	return []match{{
+		object: "its " + source.TemplateKind, text: "has no known image field, so new machines may keep the old kubelet", onRequest: waits,
+		unknown: "state where they get it, with the annotation " + fleetv1.KubeletSourceAnnotation + " on the Cluster: Download or Lookup if " +
+			"that follows the version of the Machine, Template for a fixed image, or Script (docs/platforms/node-images.md#troubleshooting)",
+	}}
 }
 
 // needsNewKubelet reports whether the version is still to be written, and nothing shows that the current image has it. The

@@ -37,6 +37,12 @@ func setsInferredField(u *Upgrade) {
 	u.ClusterAPI.Images = &[]fleetv1.TemplateImage{{Field: "ami.name", Value: "node-v1.33.9"}}
 }
 
+func isUnread(u *Upgrade) { u.Groups[0].KubeletSource.TemplateUnread = true }
+
+func isMisspelled(u *Upgrade) { u.Groups[0].KubeletSource.InvalidAnnotation = "Apt" }
+
+func onUnlistedProvider(u *Upgrade) { u.Groups[0].KubeletSource.TemplateKind = "RackMachineTemplate" }
+
 func hasClass(u *Upgrade) { u.Cluster.ClusterClass = "base" }
 
 func changesVariable(name string) func(*Upgrade) {
@@ -71,6 +77,12 @@ func TestAFixedKubeletStopsOnlyWhatCannotWork(t *testing.T) {
 		"a script despite an image":    {edits{hasSource(fleetv1.KubeletScript), getsImage("ami-2")}, "certain"},
 		"a lookup":                     {edits{hasSource(fleetv1.KubeletLookup)}, ""},
 		"an unknown source":            {edits{hasSource(fleetv1.KubeletUnknown)}, "warning"},
+		"an unknown source on request": {edits{hasSource(fleetv1.KubeletUnknown), asksToWait}, "certain"},
+		"unknown, with a new image":    {edits{hasSource(fleetv1.KubeletUnknown), getsImage("ami-2"), asksToWait}, ""},
+		"an unread template":           {edits{hasSource(fleetv1.KubeletUnknown), isUnread, asksToWait}, "warning"},
+		"unread, of any provider":      {edits{hasSource(fleetv1.KubeletUnknown), isUnread, onUnlistedProvider, asksToWait}, "certain"},
+		"a misspelled source":          {edits{hasSource(fleetv1.KubeletUnknown), isMisspelled, asksToWait}, "certain"},
+		"misspelled, but known":        {edits{hasSource(fleetv1.KubeletLookup), isMisspelled, asksToWait}, "warning"},
 		"a class ignores images":       {edits{hasClass, getsImage("ami-2")}, "certain"},
 		"another class":                {edits{hasClass, func(u *Upgrade) { u.ClusterAPI.ClusterClass = "next" }}, ""},
 		"its variable":                 {edits{hasClass, changesVariable("image")}, ""},

@@ -90,8 +90,9 @@ func (u Upgrade) AddOns() string {
 // evaluate applies the rules that refuse, or the others.
 func evaluate(u Upgrade, table []rule, refusing bool) (all, unread []fleetv1.Finding) {
 	for i := range table {
+		row := &table[i]
 		for k := range u.Groups {
-			s := subject{&u, &u.Groups[k], &table[i]}
+			s := subject{&u, &u.Groups[k], row}
 			if s.rule.refuses != refusing || !s.applies() {
 				continue
 			}
@@ -101,7 +102,7 @@ func evaluate(u Upgrade, table []rule, refusing bool) (all, unread []fleetv1.Fin
 				if isWritten || slices.Contains(all, f) {
 					continue
 				}
-				if all = append(all, f); m.unknown != "" {
+				if all = append(all, f); m.unknown != "" && f.Warning {
 					unread = append(unread, f)
 				}
 			}
@@ -152,8 +153,9 @@ func has(v string, first []string) bool {
 }
 
 func (s subject) finding(m match) fleetv1.Finding {
-	if m.unknown != "" || m.disputed {
-		return fleetv1.Finding{Object: m.object, Problem: m.text, Fix: cmp.Or(m.unknown, m.fix), Warning: true}
+	if m.unknown != "" || m.complete {
+		waits := m.onRequest && s.ImageCheck == fleetv1.ImageCheckWait
+		return fleetv1.Finding{Object: m.object, Problem: m.text, Fix: cmp.Or(m.unknown, m.fix), Warning: !waits}
 	}
 	fill := strings.NewReplacer("${target}", s.Target, "${fix}", m.fix, "${releases}", strings.Join(s.rule.releases, ", ")+" or later").Replace
 	f := fleetv1.Finding{Object: m.object, Problem: strings.TrimSuffix(m.text+", "+fill(s.rule.effect), ", "), Fix: fill(s.rule.fix)}

@@ -36,8 +36,8 @@ type rule struct {
 
 var rules = [...]rule{
 	{
-		fact: is("has the rollout strategy OnDelete", replacesOnDelete), refuses: true,
-		effect: "so Cluster API would not replace its machines", fix: "set it to RollingUpdate",
+		fact: replacesOnDelete, refuses: true,
+		effect: "so Cluster API would not replace its machines", fix: "set it to RollingUpdate${fix}",
 		source: "https://cluster-api.sigs.k8s.io/tasks/upgrading-clusters",
 	},
 	{
@@ -67,6 +67,10 @@ var rules = [...]rule{
 		fact: is("has no version", upgradedByGKE), refuses: true,
 		effect: "so GKE upgrades it by itself. With one, its provider would try to undo each automatic upgrade",
 		fix:    "remove the cluster from the policy, or set the version that it runs", source: "https://github.com/kubernetes-sigs/cluster-api-provider-gcp",
+	},
+	{
+		fact:   alwaysUpgradedByCloud,
+		source: "https://cloud.google.com/kubernetes-engine/upgrades, and https://docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions.html",
 	},
 	{
 		fact: unlistedVersion, refuses: true, effect: "so Cluster API refuses ${target}", fix: "add that version to the list, or choose a listed one",

@@ -5,7 +5,6 @@ package obstacle
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -79,7 +78,16 @@ func (s subject) getsNamedTemplate() bool {
 	return name != "" && name != s.group.MachineTemplate
 }
 
-func replacesOnDelete(s subject) bool { return s.group.OnDelete }
+func replacesOnDelete(s subject) []match {
+	if !s.group.OnDelete {
+		return nil
+	}
+	m := match{object: s.id(), text: "has the rollout strategy OnDelete"}
+	if !s.isControlPlane() { // Its owners may replace these machines themselves.
+		m.fix = ", or annotate it with " + fleetv1.ExcludeAnnotation + "=true to upgrade the rest of the cluster without it"
+	}
+	return []match{m}
+}
 
 // deletesBeforeSurge applies the rule of kubeadm's webhook, which other providers lack.
 func deletesBeforeSurge(s subject) bool { return s.group.Settings.NoSurge && s.group.Replicas < 3 }
@@ -96,18 +104,6 @@ func recreatesSingleNode(s subject) bool {
 // restartsDespiteTemplate covers k0smotron up to 2.0.3, which restarts the machines for a new version even if the template changes too.
 func restartsDespiteTemplate(s subject) bool {
 	return s.group.RestartsInPlace && s.lacksVersion() && s.getsTemplate() && !s.SingleControlPlane.Allows(s.Cluster.SingleControlPlaneAllowed)
-}
-
-func upgradedByGKE(s subject) bool {
-	return s.group.Version == "" && s.Cluster.ControlPlane != nil && capi.ProviderOf(s.Cluster.ControlPlane.Kind).Name == "GKE"
-}
-
-func upgradedByAKS(s subject) []match {
-	channel := s.group.Settings.UpgradeChannel
-	if !slices.Contains([]string{"patch", "stable", "rapid"}, channel) {
-		return nil
-	}
-	return []match{{object: "spec.autoUpgradeProfile.upgradeChannel of " + s.id(), text: fmt.Sprintf("is %q", channel)}}
 }
 
 func pinnedVersion(s subject) []match {

@@ -71,6 +71,7 @@ var obstacleCases = map[string]obstacleCase{
 	"upgradedByGKE": {
 		kind: virtual.GKE, spec: "version: ''", setup: func(v *views) { v.env.NoScaling = true }, want: "GKE upgrades it by itself", waits: refused,
 	},
+	"alwaysUpgradedByCloud": {kind: virtual.GKE, spec: "releaseChannel: stable", want: `has spec.releaseChannel "stable", and is also upgraded by GKE`},
 	"unlistedVersion": {
 		cluster: func(c *virtual.Cluster) { c.Class = true }, want: "lists only v1.33.4, v1.34.2 in spec.kubernetesVersions", waits: refused,
 		setup: func(v *views) {

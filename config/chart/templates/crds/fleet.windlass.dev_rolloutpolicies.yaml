@@ -1356,7 +1356,7 @@ spec:
                   imageCheck:
                     description: |-
                       imageCheck is Warn (default) or Wait. With Wait, a cluster is not upgraded while its new node image names another version, is
-                      of another family than the policy's other clusters have, or would keep the running version.
+                      of another family than the policy's other clusters have, or would keep the running version, or its kubelet source is Unknown.
                     enum:
                     - Warn
                     - Wait
