@@ -157,18 +157,20 @@ func (c Cluster) newMachines(layout string, releaseOf func(fleetv1.OwnerStatus) 
 func controlPlaneWarning(cp fleetv1.OwnerStatus, r release) string {
 	const subject, effect = "a replacement control plane machine ", ", which replaces the machines unless you make it a paused edit"
 	problem := subject + "would install " + cp.Snap.Installs + ", although the cluster " + r.describe(cp) + ". In the CK8sControlPlane, "
-	setChannel := "set spec.spec.channel to " + r.channel()
+	set := "set spec.spec." + string(r.install().Option) + " to " + r.install().Value
 	annotated := cp.Snap.Source == fleetv1.SnapFromAnnotation
 	switch differs := r.differsFrom(cp); {
 	case differs && annotated:
 		return problem + "remove the annotation " + protocol.Provider.Release + " from spec.machineTemplate, which replaces no machine"
 	case differs && cp.Snap.Source == fleetv1.SnapFromConfig:
-		return problem + setChannel + insteadOfPin(cp) + effect
+		return problem + set + r.insteadOf(cp) + effect + r.withoutStore(cp)
+	case differs && r.file() != "":
+		return problem + set + effect
 	case differs:
-		return problem + "either raise spec.version, which replaces the machines, or " + setChannel + " in a paused edit, which does not"
+		return problem + "either raise spec.version, which replaces the machines, or " + set + " in a paused edit, which does not"
 	case annotated && version.LaterMinor(r.version, cp.Version):
 		return subject + "can miss the release annotation of its template, and then install " + version.MinorOf(cp.Version) +
-			". In the CK8sControlPlane, remove the annotation and " + setChannel + effect
+			". In the CK8sControlPlane, remove the annotation and " + set + effect
 	}
 	return ""
 }
@@ -177,13 +179,15 @@ func (c Cluster) workerWarning(pool fleetv1.OwnerStatus, r release) string {
 	if !r.differsFrom(pool) {
 		return ""
 	}
-	fix := "Set spec.template.spec.channel of their CK8sConfigTemplate to " + r.channel() + insteadOfPin(pool)
+	t := r.install()
+	fix := "Set spec.template.spec." + string(t.Option) + " of their CK8sConfigTemplate to " + t.Value + r.insteadOf(pool)
 	if pool.Snap.Source == fleetv1.SnapFromAnnotation {
-		fix = "Set the annotation " + protocol.Provider.Release + " in spec.template of their MachineDeployment to channel=" + r.channel()
+		fix = "Set the annotation " + protocol.Provider.Release + " in spec.template of their MachineDeployment to " + string(t.Option) + "=" + t.Value
 	}
 	text := "new workers would install " + pool.Snap.Installs + ", although the cluster " + r.describe(pool) +
-		". " + fix + ", which replaces no machine"
+		". " + fix + ", which replaces no machine" + r.withoutStore(pool)
 	switch {
+	case r.file() != "": // The hub sets only channels.
 	case c.templatesAreManaged():
 		text += ". The hub does not change templates that Git, Helm or a ClusterClass manages"
 	case !c.maySetRelease():
@@ -250,14 +254,6 @@ func (r release) describe(group fleetv1.OwnerStatus) string {
 		return "runs " + version.MinorOf(r.version)
 	}
 	return "is upgraded from " + r.channel()
-}
-
-// insteadOfPin names the field of a bootstrap configuration that excludes a channel.
-func insteadOfPin(group fleetv1.OwnerStatus) string {
-	if option := parse(group.Snap.Installs).Option; option != protocol.Channel {
-		return " and remove " + string(option)
-	}
-	return ""
 }
 
 func stableChannel(v string) string { return version.MinorOf(v)[len("v"):] + "-classic/stable" }

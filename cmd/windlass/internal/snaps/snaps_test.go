@@ -75,6 +75,24 @@ func TestTheFixForNewMachinesDependsOnTheSourceOfTheirSnap(t *testing.T) {
 	}
 }
 
+func TestMachinesWithoutAStoreKeepAFile(t *testing.T) {
+	const file = "/opt/k8s-v1.34.4.snap"
+	for name, tc := range map[string]struct{ installs, target, controlPlane, workers string }{
+		"a new file":            {"localPath=/opt/k8s.snap", "localPath=" + file, "set spec.spec.localPath to " + file + ", which", "localPath of their CK8sConfigTemplate to " + file + ", which"},
+		"the same file":         {"localPath=" + file, "localPath=" + file, "", ""},
+		"instead of a revision": {"revision=4000", "localPath=" + file, file + " and remove revision", file + " and remove revision"},
+		"a channel":             {"localPath=/opt/k8s.snap", "channel=1.34-classic/stable", "otherwise keep localPath", "otherwise keep localPath"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			cu := &fleetv1.ClusterUpgrade{}
+			cu.Spec.Owners = []fleetv1.UpgradeOwner{{Target: tc.target, Version: "v1.34.4"}}
+			s := fleetv1.SnapStatus{Source: fleetv1.SnapFromConfig, Installs: tc.installs}
+			wantOne(t, snaps.Cluster{WorkloadCluster: cluster(s, fleetv1.SnapStatus{})}.AfterUpgrade(cu), tc.controlPlane)
+			wantOne(t, snaps.Cluster{WorkloadCluster: cluster(fleetv1.SnapStatus{}, s)}.AfterUpgrade(cu), tc.workers)
+		})
+	}
+}
+
 func TestTheRegistrationDoesNotHelpWorkersThatGitDeclares(t *testing.T) {
 	cu := &fleetv1.ClusterUpgrade{}
 	cu.Spec.Owners = []fleetv1.UpgradeOwner{{Role: fleetv1.RoleWorkers, Target: "channel=1.35-classic/stable", Version: "v1.35"}}
