@@ -6,6 +6,7 @@ package draft_test
 import (
 	"fmt"
 	"path"
+	"strings"
 	"testing"
 	"time"
 
@@ -124,11 +125,11 @@ func TestADraftKeepsCanariesForClustersThatItCannotUpgradeYet(t *testing.T) {
 		},
 		"all but the hub are omitted": {
 			hub:  hub(replaced("a", runsHub), replaced("b", byFlux)),
-			want: forecasts{[]string{"a soaks 4h in rest"}, []string{"b soaks 4h in canaries"}},
+			want: forecasts{[]string{"RolloutPolicy patches: " + strings.Replace(onlyA, "shop/a", "shop/b", 1)}, []string{"b soaks 4h in canaries", "Succeeded without a soak"}},
 		},
 		"all but the hub are ineligible": {
 			hub:  hub(replaced("a", runsHub), replaced("b", ineligible)),
-			want: forecasts{[]string{"a soaks 4h in rest"}, []string{"b soaks 4h in rest"}},
+			want: forecasts{nil, []string{"b soaks 4h in rest", "Succeeded without a soak"}},
 		},
 		"all but the hub are ineligible for a fixed version": {
 			hub: hub(replaced("a", runsHub), replaced("b", ineligible)), version: patch,

@@ -24,6 +24,7 @@ import (
 
 // fixedPolicy drafts a policy for one version, and a catalog for its node images if it needs one.
 func fixedPolicy(objects *files.Objects, provider capi.Provider, d *draft, now time.Time, probe Probe) (string, error) {
+	d.PausedFor = d.pausedFor(objects.Clusters)
 	text, err := policyFor(objects, provider, d, now, probe)
 	exists := slices.ContainsFunc(objects.Catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Name == d.Catalog })
 	if err != nil || exists || len(d.Images.Values) == 0 {

@@ -26,7 +26,7 @@ func (d draft) canary(planned []*fleetv1.WorkloadCluster, objects *files.Objects
 	if planned = withoutHosts(planned, objects); len(planned) == 0 {
 		return fallbackCanaries(objects)
 	}
-	planned = d.preferSelected(planned, objects)
+	planned = d.preferSelected(d.preferStartable(planned), objects)
 	for _, label := range labels {
 		_, value, _ := strings.Cut(label.name, ": ")
 		if label.count == 1 && slices.Contains([]string{"canary", "test", "staging", "dev"}, value) &&

@@ -15,13 +15,15 @@ import (
 // preferSelected removes the clusters that the draft omits because a tool keeps applying them, unless that would leave none. The policy
 // selects those as soon as a ClusterRepository declares them, and must have its canary by then.
 func (d draft) preferSelected(clusters []*fleetv1.WorkloadCluster, objects *files.Objects) []*fleetv1.WorkloadCluster {
-	selected := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
-		return d.ReplacesMachines() && wc.Status.DeclaredBy.UndoesWrites() && observe.RepositoryOf(objects.Repositories, wc) == nil
-	})
+	selected := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return d.omits(wc, objects) })
 	if len(selected) == 0 {
 		return clusters
 	}
 	return selected
+}
+
+func (d draft) omits(wc *fleetv1.WorkloadCluster, objects *files.Objects) bool {
+	return d.ReplacesMachines() && wc.Status.DeclaredBy.UndoesWrites() && observe.RepositoryOf(objects.Repositories, wc) == nil
 }
 
 // otherClients returns the comment about the other clients that declare the clusters of the drafted policies.

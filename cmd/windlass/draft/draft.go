@@ -80,6 +80,15 @@ type draft struct {
 	CheckDisabled string
 	// ChecksMachines means that the check also runs between machines.
 	ChecksMachines bool
+	// PausedFor names the policy that has to succeed before a user resumes this one.
+	PausedFor string
+
+	obstacles obstacles
+	// leaders has the policy that each host follows, by the name of its WorkloadCluster. except are the hosts of another policy.
+	leaders map[string]string
+	except  []*fleetv1.WorkloadCluster
+	// group collects the policies of a group of clusters.
+	group *[]written
 }
 
 // Request selects what is drafted. Follow and Target are mutually exclusive.
@@ -129,7 +138,7 @@ type Result struct {
 	YAML string
 	// Warnings name the clusters that its policies omit or cannot upgrade.
 	Warnings []string
-	// Risks are paragraphs about the clusters that it upgrades in place.
+	// Risks are paragraphs about the clusters that need a review.
 	Risks []string
 	// ClassChanges are comments with what each ClusterClass needs before a policy can change its node image.
 	ClassChanges []string
@@ -139,6 +148,8 @@ type Result struct {
 	Steps []Step
 	// WithoutWorkloadAccess names the management clusters because of which a policy lacks the Workloads check.
 	WithoutWorkloadAccess []string
+
+	policies []written
 }
 
 // Step is a command with the reason for running it.
@@ -156,7 +167,7 @@ func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (R
 		objects.Calendars = slices.Concat(objects.Calendars, calendars)
 	}
 	checked := false // only a policy that names the check is probed
-	result, err := r.policies(objects, now, func(clusters []*fleetv1.WorkloadCluster) error {
+	result, err := r.orderedPolicies(objects, now, func(clusters []*fleetv1.WorkloadCluster) error {
 		checked = true
 		return probe(clusters)
 	})
@@ -244,6 +255,7 @@ func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now tim
 	}
 	d.Waves = wavesFor(d.rolloutSizes(objects, now))
 	d.addCheck(objects, probe)
+	d.record(objects)
 	return d.text()
 }
 

@@ -32,6 +32,8 @@ type following struct {
 	KeepsValues, LacksHistory bool
 	// Stage is the comment of the selection, if the fleet is split into staging and production.
 	Stage string
+	// Last means that the policy has only hosts, and follows their leader.
+	Last bool
 }
 
 // Minor returns the minor version that most machines run.
@@ -73,7 +75,7 @@ func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *d
 	base.KeepsValues = needsHistory || f.sharesValues(base.Source)
 	base.LacksHistory = needsHistory && slices.Contains(f.existing, catalog) && catalog.Spec.KeepValuesFor == nil
 	var texts []string
-	for _, s := range stagesOf(objects.Clusters, *d, base) {
+	for _, s := range withHostsLast(stagesOf(objects, *d, base)) {
 		some := *objects
 		some.Clusters = s.clusters
 		if err := s.waitFor(d, objects, now); err != nil {
@@ -121,6 +123,11 @@ func minorOf(wc *fleetv1.WorkloadCluster) map[string]int {
 
 // chooseCanaries picks a cluster in each minor version, among the clusters that a future patch could upgrade.
 func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, current version.Version, _ []valueCount, now time.Time) error {
+	d.Provider = provider
+	d.Following.Current = current.String()
+	if err := d.findObstacles(objects, now); err != nil {
+		return err
+	}
 	var canaries []*fleetv1.WorkloadCluster
 	var rejected error
 	eligible := false
@@ -131,7 +138,7 @@ func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, c
 		planned, err := trial.plan(objects, now)
 		eligible, rejected = eligible || len(planned) > 0, cmp.Or(rejected, err)
 		if planned = withoutHosts(planned, objects); len(planned) > 0 {
-			canaries = append(canaries, leastCritical(d.preferSelected(planned, objects)))
+			canaries = append(canaries, leastCritical(d.preferSelected(d.preferStartable(planned), objects)))
 		}
 	}
 	// plan warns of an omitted canary. A minor version without a canary gets a trial, with the same checks and soak.
@@ -139,9 +146,7 @@ func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, c
 	if len(canaries) == 0 {
 		d.Canaries = fallbackCanaries(objects)
 	}
-	d.Provider = provider
-	d.Following.Current = current.String()
-	if !eligible {
+	if !eligible && len(d.except) == 0 { // Otherwise a host waits for this policy.
 		return errors.Join(errors.New("no patch could be installed; this is the plan of an example"), rejected)
 	}
 	return nil

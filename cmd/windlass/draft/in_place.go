@@ -44,7 +44,7 @@ func inPlaceRisks(clusters []*fleetv1.WorkloadCluster) (warnings []string) {
 	if refused := refusedClasses(clusters); refused != "" {
 		warnings = append(warnings, refused)
 	}
-	return slices.Concat(warnings, snaps.Unheld(clusters), snaps.OtherChannels(clusters, "${minor}-classic/stable"))
+	return slices.Concat(warnings, snaps.Files(clusters), snaps.Unheld(clusters), snaps.OtherChannels(clusters, "${minor}-classic/stable"))
 }
 
 // hasOldAgent reports whether the engine of any cluster cannot wait for a check between machines.

@@ -35,13 +35,29 @@ func (r Request) groups(objects *files.Objects) (groups []group) {
 	return groups
 }
 
+// orderedPolicies drafts a fleet with hosts twice, since it takes all policies to tell which of them a host can follow.
+func (r Request) orderedPolicies(objects *files.Objects, now time.Time, probe Probe) (Result, error) {
+	if len(withoutHosts(objects.Clusters, objects)) == len(objects.Clusters) {
+		return r.policies(objects, nil, now, probe)
+	}
+	first, err := r.policies(objects, nil, now, noProbe)
+	if err != nil {
+		return Result{}, err
+	}
+	leaders, risks := orderHosts(first.policies, objects)
+	result, err := r.policies(objects, leaders, now, probe)
+	result.Risks = append(result.Risks, risks...)
+	return result, err
+}
+
 // policies drafts the policies of all groups. It fails if none gets one, or if the name that the user expects cannot be used.
-func (r Request) policies(objects *files.Objects, now time.Time, probe Probe) (Result, error) {
+func (r Request) policies(objects *files.Objects, leaders map[string]string, now time.Time, probe Probe) (Result, error) {
 	groups := r.groups(objects)
 	write := r.writer(objects)
 	if len(groups) <= 1 {
 		g := append(groups, group{})[0]
 		d := r.draftFor(g, "")
+		d.leaders = leaders
 		text, err := write(objects, g.provider, d, now, probe)
 		result := Result{YAML: text}
 		result.addNotes(d, g)
@@ -55,6 +71,7 @@ func (r Request) policies(objects *files.Objects, now time.Time, probe Probe) (R
 	for i, qualifier := range r.qualifiers(objects, groups, now) {
 		g := groups[i]
 		d := r.draftFor(g, qualifier)
+		d.leaders = leaders
 		text, err := write(g.only(objects), g.provider, d, now, probe)
 		switch {
 		case err == nil:
@@ -154,7 +171,7 @@ func (r Request) rankOf(objects *files.Objects, g group, now time.Time) rank {
 }
 
 func (r Request) draftFor(g group, qualifier string) *draft {
-	d := &draft{Request: r, Selection: g.selection, suffix: g.suffix}
+	d := &draft{Request: r, Selection: g.selection, suffix: g.suffix, group: new([]written)}
 	if r.setsImages(g.clusters) {
 		d.Images = imagesFor(g.clusters)
 		d.OwnImages = slices.ContainsFunc(g.clusters, awaitsOwnImage)

@@ -77,6 +77,10 @@ func commonSource(clusters []*fleetv1.WorkloadCluster) string {
 
 // addNotes adds what the user has to do before the policies of a group upgrade its clusters.
 func (r *Result) addNotes(d *draft, g group) {
+	r.policies = append(r.policies, *d.group...)
+	for _, p := range *d.group {
+		r.Risks = append(r.Risks, p.obstacles.warnings...)
+	}
 	if slices.ContainsFunc(g.clusters, observe.SupportsInPlace) {
 		r.Risks = append(r.Risks, inPlaceRisks(g.clusters)...)
 		return

@@ -29,7 +29,8 @@ type stage struct {
 
 // stagesOf returns staging and production if a label suggests them, and otherwise one stage. Production has all other clusters, so
 // that one without the label is still patched.
-func stagesOf(clusters []*fleetv1.WorkloadCluster, d draft, base following) []stage {
+func stagesOf(objects *files.Objects, d draft, base following) []stage {
+	clusters := objects.Clusters
 	key, values := stageLabel(clusters)
 	staging, production, prefix := stage{draft: d}, stage{draft: d}, d.prefix
 	for _, wc := range clusters {
@@ -39,8 +40,8 @@ func stagesOf(clusters []*fleetv1.WorkloadCluster, d draft, base following) []st
 			production.clusters = append(production.clusters, wc)
 		}
 	}
-	// Production would wait for ever for a release of a minor version that staging lacks.
-	if key == "" || len(count(slices.DeleteFunc(slices.Clone(staging.clusters), unsupported), minorOf)) < len(count(clusters, minorOf)) {
+	// Production would wait for ever for a release of a minor version that staging lacks. A host must not try one.
+	if key == "" || len(count(slices.DeleteFunc(withoutHosts(staging.clusters, objects), unsupported), minorOf)) < len(count(clusters, minorOf)) {
 		d.Name, d.Following = cmp.Or(d.Name, prefix+"patches"), &base
 		return []stage{{d, clusters}}
 	}
@@ -76,7 +77,7 @@ func stageLabel(clusters []*fleetv1.WorkloadCluster) (key string, values []strin
 
 // waitFor gives production as much time as the draft of staging can need.
 func (s *stage) waitFor(staging *draft, objects *files.Objects, now time.Time) (err error) {
-	if s.Following.After != "" {
+	if s.Following.After != "" && !s.Following.Last {
 		s.Following.AfterTimeout, err = staging.afterTimeout(objects, now)
 	}
 	return err

@@ -34,8 +34,9 @@ func (d *draft) chooseTarget(objects *files.Objects, provider capi.Provider, cur
 		d.Minor = version.LaterMinor(target, current.String())
 		planned, err := d.plan(objects, now)
 		if len(planned) > 0 {
+			err = d.findObstacles(objects, now)
 			d.Canaries = d.canary(planned, objects, labels)
-			return nil
+			return err
 		}
 		rejected = cmp.Or(rejected, err)
 	}
@@ -53,6 +54,12 @@ func (d *draft) setTarget(provider capi.Provider, target string, inPlace bool) {
 	if d.Channel, d.Next = minor(0)+"-classic/stable", minor(1)+"-classic/stable"; !inPlace {
 		d.Version, d.Provider = target, provider
 	}
+}
+
+// fixedVersion returns the version of a fixed target, or the minor version of its channel.
+func (d draft) fixedVersion() string {
+	minor, _, _ := strings.Cut(d.Channel, "-")
+	return cmp.Or(d.Version, d.Target, "v"+minor)
 }
 
 // newestPatch returns the newest release that a catalog offers or a cluster runs, of the minor version and distribution of another

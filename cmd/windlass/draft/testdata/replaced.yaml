@@ -40,7 +40,7 @@ spec:
   upgrade:
     # A cluster that fits into a window does not start in the rest of one.
     finishInWindow: true
-    # A cluster waits if its new node image names another version, or if it has
+    # A cluster waits if its new machines may get another version, or if it has
     # another kind of image than the others; Warn upgrades it anyway.
     imageCheck: Wait
   # Continue after a late machine or a lost canary; Manual waits for you.

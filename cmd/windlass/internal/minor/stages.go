@@ -32,6 +32,8 @@ type stage struct {
 	// clusters need the upgrade. So do those in staying, but --except matches them.
 	clusters, staying []*fleetv1.WorkloadCluster
 	plan              plan.Plan
+	// onlyHosts means that each cluster of the policy runs Cluster API or the hub. Such a stage goes last, but is not production.
+	onlyHosts bool
 }
 
 // active returns the stages that have a cluster to upgrade.
@@ -39,16 +41,26 @@ func (f *fleet) active() []*stage {
 	return slices.DeleteFunc(slices.Clone(f.stages), func(s *stage) bool { return s.plan.Minor+s.plan.Patch == 0 })
 }
 
-func (f *fleet) isStaging(s *stage) bool { return len(f.stages) > 1 && s == f.stages[0] }
+// main returns the first stage, and the later ones that have more than hosts.
+func (f *fleet) main() []*stage {
+	return slices.DeleteFunc(slices.Clone(f.stages), func(s *stage) bool { return s.onlyHosts && s != f.stages[0] })
+}
+
+func (f *fleet) isStaging(s *stage) bool { return len(f.main()) > 1 && s == f.stages[0] }
 
 // production returns the stage whose settings the draft has.
 func (f *fleet) production() *stage {
-	for _, s := range slices.Backward(f.stages[1:]) {
+	main := f.main()
+	for _, s := range slices.Backward(main[1:]) {
 		if len(s.clusters) > 0 {
 			return s
 		}
 	}
-	return f.stages[len(f.stages)-1]
+	first := slices.IndexFunc(f.stages, func(s *stage) bool { return len(s.clusters) > 0 })
+	if first >= 0 && f.stages[first].onlyHosts { // The other clusters are upgraded already.
+		return f.stages[first]
+	}
+	return main[len(main)-1]
 }
 
 // followers returns the policies that follow only patches, after a policy or after none.
@@ -89,10 +101,13 @@ func (d *drafter) fleetFrom(first *fleetv1.RolloutPolicy) (*fleet, error) {
 // assignClusters gives each cluster that needs the upgrade to the last stage that selects it, as the hub does.
 func (d *drafter) assignClusters(f *fleet) {
 	assigned, minor := map[string]bool{}, release.MinorNumber(d.Version)
+	hosts := observe.NewHosts(d.namespace.Inventory.Members)
 	for _, s := range slices.Backward(f.stages) {
 		series := d.namespace.Series(s.RolloutPolicy)
+		selected := series.Selected()
+		s.onlyHosts = len(selected) > 0 && !slices.ContainsFunc(selected, func(wc *fleetv1.WorkloadCluster) bool { return hosts.Role(wc) == "" })
 		withoutCalendar := series.WithoutCalendar(d.objects.Calendars)
-		for _, wc := range series.Selected() {
+		for _, wc := range selected {
 			switch next := d.nextMinor(wc); {
 			case assigned[wc.Name], next > minor:
 			case d.staysBehind(wc):

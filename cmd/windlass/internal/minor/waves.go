@@ -43,7 +43,7 @@ func (d *drafter) wavesOf(f *fleet) (all []*wave) {
 			waves, last = d.keepTester(waves, f)
 			waves[len(waves)-1].soakAtLeast(firstSoak)
 			gated = nil
-		case len(f.stages) == 1 && s.hasCanary(): // Without staging, the canaries that the user has chosen take its place.
+		case s == f.stages[0] && s.hasCanary(): // Without staging, the canaries that the user has chosen take its place.
 			gated = waves[1:]
 		}
 		// One approval would not do, since a rollout passes over a wave whose clusters are unavailable.

@@ -100,6 +100,11 @@ func (f Fleet) Upgrade(wc *fleetv1.WorkloadCluster) Upgrade {
 	return Upgrade{PlannedUpgrade: u, ineligible: whyIneligible(u)}
 }
 
+// UpgradeBy returns the upgrade of a cluster to To with the settings of a policy.
+func (f Fleet) UpgradeBy(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) Upgrade {
+	return f.upgradeBy(p, wc, f.To)
+}
+
 // upgradeBy returns the upgrade to a version with the settings of a policy. A minor version stands for its newest release in the catalog.
 func (f Fleet) upgradeBy(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, to string) Upgrade {
 	series := f.hub.Series(p)

@@ -54,7 +54,7 @@ spec:
   upgrade:
     # A cluster that fits into a window does not start in the rest of one.
     finishInWindow: true
-    # A cluster waits if its new node image names another version, or if it has
+    # A cluster waits if its new machines may get another version, or if it has
     # another kind of image than the others; Warn upgrades it anyway.
     imageCheck: Wait
   # Also upgrade clusters that are created after a rollout; Report lists them.
@@ -121,7 +121,7 @@ spec:
   upgrade:
     # A cluster that fits into a window does not start in the rest of one.
     finishInWindow: true
-    # A cluster waits if its new node image names another version, or if it has
+    # A cluster waits if its new machines may get another version, or if it has
     # another kind of image than the others; Warn upgrades it anyway.
     imageCheck: Wait
   # Also upgrade clusters that are created after a rollout; Report lists them.
