@@ -175,6 +175,28 @@ rules:
   resources: [applications]
   verbs: [get]
 ---
+# register --gitops-namespaces. It is bound in namespaces without clusters, such as flux-system, to check the GitOps tool.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: windlass-member-gitops
+rules:
+- apiGroups: [helm.toolkit.fluxcd.io]
+  resources: [helmreleases]
+  verbs: [get]
+- apiGroups: [""]
+  resources: [configmaps] # valuesFrom of a HelmRelease
+  verbs: [get]
+- apiGroups: [kustomize.toolkit.fluxcd.io]
+  resources: [kustomizations]
+  verbs: [get]
+- apiGroups: [source.toolkit.fluxcd.io]
+  resources: [gitrepositories]
+  verbs: [get]
+- apiGroups: [argoproj.io]
+  resources: [applications]
+  verbs: [get]
+---
 # access: Upgrade, clusterAPI: true, rollbackPatches: true. The custom verb rollback-patch is checked by writes.yaml: it allows
 # setting an earlier patch of the same minor version, unless a topology owns the object.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -81,6 +81,7 @@ func (g grants) missingFlags(r Registration, given Settings) (flags []string) {
 		{"--namespaces=" + cmp.Or(strings.Join(r.Spec.Namespaces, ","), "'*'"), true, len(given.Namespaces) > 0, coversKept},
 		{"--access=Upgrade", r.Spec.Access == fleetv1.AccessUpgrade, given.Access != "", has(upgradeRole)},
 		{"--cluster-api", r.replacesMachines(), given.ClusterAPI != nil, has(clusterAPIRole)},
+		{"--gitops-namespaces=" + strings.Join(r.GitOpsNamespaces, ","), len(r.GitOpsNamespaces) > 0, given.GitOpsNamespaces != nil, g.covers(gitOpsRole, r.GitOpsNamespaces)},
 		{"--rollback-patches", r.Spec.RollbackPatches, given.RollbackPatches != nil, has(rollbackRole)},
 		{"--set-worker-release", r.Spec.SetWorkerRelease, given.SetWorkerRelease != nil, has(releaseRole)},
 		{"--engine=Agent", r.hasAgent(), given.Engine != "", has(registered.AgentAccount)},

@@ -42,6 +42,11 @@ func TestARenewalGrantsNothingThatWasAddedOnTheHub(t *testing.T) {
 		"--guard-versions": {
 			register.Settings{Access: "Upgrade", ClusterAPI: new(true)}, `"spec":{"guardVersions":true}`, &register.Settings{GuardVersions: new(true)},
 		},
+		"--gitops-namespaces=argocd": {
+			register.Settings{Access: "Upgrade", ClusterAPI: new(true)},
+			`"metadata":{"annotations":{"fleet.windlass.dev/register-state":"{\"gitOpsNamespaces\":[\"argocd\"]}"}}`,
+			&register.Settings{GitOpsNamespaces: []string{"argocd"}},
+		},
 		"--refresh=K8sd": {upgrade, `"spec":{"refresh":"K8sd"}`, &register.Settings{Refresh: "K8sd"}},
 		"--engine=Agent": {upgrade, `"spec":{"engine":"Agent"}`, &register.Settings{Engine: "Agent"}},
 

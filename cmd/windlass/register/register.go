@@ -126,7 +126,7 @@ func (p *Registrar) registration(old *fleetv1.ManagementCluster, s Settings) (r 
 func (p *Registrar) applyHubObjects(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options, kubeconfig []byte, expires time.Time) error {
 	secret, mc := r.HubObjects(p.Hub.Namespace, p.Suffix, kubeconfig)
 	if o.HubOut != "" {
-		state{Account: r.Identity.account()}.writeTo(mc)
+		state{Account: r.Identity.account(), GitOpsNamespaces: r.GitOpsNamespaces}.writeTo(mc)
 		if err := write[client.Object](o.HubOut, secret, mc); err != nil {
 			return p.incompleteError(r.Name, err)
 		}
@@ -160,7 +160,7 @@ func (p *Registrar) activate(
 		return nil, err
 	}
 	replaced := ownSecrets(old, append(stateOf(old).Replaced, old.Spec.KubeconfigSecretRef.Name)...)
-	state{Endpoint: e, Agent: r.Agent, Account: r.Identity.account(), Replaced: replaced}.writeTo(mc)
+	state{Endpoint: e, Agent: r.Agent, Account: r.Identity.account(), GitOpsNamespaces: r.GitOpsNamespaces, Replaced: replaced}.writeTo(mc)
 	if err := p.Hub.write(ctx, old, secret, mc); err != nil {
 		return nil, p.incompleteError(r.Name, err)
 	}

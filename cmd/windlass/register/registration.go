@@ -36,6 +36,7 @@ const (
 	rollbackRole   = "windlass-member-rollback-patches"
 	k8sdRole       = "windlass-member-k8sd"
 	secretsRole    = "windlass-member-secrets"
+	gitOpsRole     = "windlass-member-gitops"
 	tokenRole      = "windlass-member-token"
 )
 
@@ -49,6 +50,8 @@ type Registration struct {
 	Drain bool
 	// KeepsKubeadmConfigs lets the hub read KubeadmConfigs even without workload access.
 	KeepsKubeadmConfigs bool
+	// GitOpsNamespaces are further namespaces in which the hub may get the objects of Flux and Argo CD.
+	GitOpsNamespaces []string
 	// EngineImage is the agent's image. If it is empty, the agent's Deployment is not changed.
 	EngineImage string
 	// Agent has the settings of the agent.
@@ -131,6 +134,9 @@ func (r Registration) MemberObjects() ([]*unstructured.Unstructured, error) {
 			for _, role := range r.roles() {
 				bindings = append(bindings, bind(o, role, r.Spec.Namespaces)...)
 			}
+			if len(r.GitOpsNamespaces) > 0 {
+				bindings = append(bindings, bind(o, gitOpsRole, r.GitOpsNamespaces)...)
+			}
 		case r.needs(o):
 			objects = append(objects, o)
 		}
@@ -149,6 +155,8 @@ func (r Registration) needs(o *unstructured.Unstructured) bool {
 	switch o.GetName() {
 	case copiesRole:
 		return r.copiesTemplates()
+	case gitOpsRole:
+		return len(r.GitOpsNamespaces) > 0
 	case guardPolicy:
 		return r.guardsVersions()
 	}

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -23,7 +24,9 @@ type Settings struct {
 	Namespaces []string
 	// AddNamespaces are registered in addition to the current ones.
 	AddNamespaces []string
-	Drain         *bool
+	// GitOpsNamespaces have objects of Flux or Argo CD, but no clusters. Nil keeps them, and an empty list removes them.
+	GitOpsNamespaces []string
+	Drain            *bool
 	// ClusterAPI lets the hub have Cluster API replace machines.
 	ClusterAPI *bool
 	// Variables are the strings in the variables of Clusters that the hub may change. Nil keeps them, and an empty list removes them.
@@ -90,11 +93,26 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	r.Spec.GuardVersions = ptr.Deref(s.GuardVersions, r.guardsVersions())
 	r.Spec = s.withSnapWrites(r.Spec)
 	r.Drain = ptr.Deref(s.Drain, drains && keepsSecrets(old.Spec, r.Spec))
+	if r.replacesMachines() { // They are revoked with that access.
+		r.GitOpsNamespaces = givenOr(s.GitOpsNamespaces, stateOf(old).GitOpsNamespaces)
+	}
 	if s.ClusterAPI != nil && r.Spec.ClusterAPI && r.Spec.Access != fleetv1.AccessUpgrade {
 		return r, errors.New("--cluster-api requires --access Upgrade")
 	}
 	return r, cmp.Or(s.checkCompatible(r, drains || old.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)), s.checkAgent(r), s.checkVariables(r),
-		s.checkWebhookFields(r), s.checkCopyTemplates(r), checkRollbackPatches(r), checkGuardVersions(r), checkSnapWrites(r.Spec))
+		s.checkWebhookFields(r), s.checkCopyTemplates(r), checkRollbackPatches(r), checkGuardVersions(r), s.checkGitOpsNamespaces(r), checkSnapWrites(r.Spec))
+}
+
+func (s Settings) checkGitOpsNamespaces(r Registration) error {
+	if len(s.GitOpsNamespaces) > 0 && !r.replacesMachines() {
+		return errors.New("--gitops-namespaces requires --cluster-api and --access Upgrade")
+	}
+	for _, name := range r.GitOpsNamespaces {
+		if len(validation.IsDNS1123Label(name)) > 0 {
+			return fmt.Errorf("--gitops-namespaces %q is not the name of a namespace, such as flux-system", name)
+		}
+	}
+	return nil
 }
 
 func checkRollbackPatches(r Registration) error {

@@ -116,6 +116,8 @@ func registrationFlags(flags *pflag.FlagSet, given *register.Options) {
 		"Component that refreshes machines: Provider or K8sd. Default: Provider; with --engine Agent K8sd")
 	flags.StringSliceVar(&given.Namespaces, "namespaces", nil, "All namespaces with clusters, or '*'. Default: all")
 	flags.StringSliceVar(&given.AddNamespaces, "add-namespaces", nil, "Namespaces to register in addition to the current ones")
+	flags.StringSliceVar(&given.GitOpsNamespaces, "gitops-namespaces", nil,
+		"All further namespaces in which the hub may get ConfigMaps and the objects of Flux and Argo CD, such as flux-system, or '' for none. Default: none")
 	flags.StringSliceVar(&given.WebhookFields, "webhook-fields", nil,
 		"All fields that a mutating webhook changes with a version, as label:KEY, annotation:KEY or variable:NAME, or '' for none. Default: none")
 	flags.StringSliceVar(&given.Variables, "variables", nil,
