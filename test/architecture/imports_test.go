@@ -81,6 +81,8 @@ func rules() []rule {
 		{tree: "cmd", never: []string{goGit}, but: []string{goGit + "/plumbing", goGit + "/storage/memory"}},
 		{tree: "fleet", never: ours("engine", "test", "cmd"), but: ours("engine/protocol", "engine/capi", "engine/outbound", "engine/fairqueue", "engine/watchdog")},
 		{tree: "cmd", never: ours("test")},
+		// The hub renders nothing.
+		{tree: "cmd/windlass-hub", never: append(ours("cmd/windlass/internal/render"), "sigs.k8s.io/kustomize", "helm.sh/helm")},
 		{tree: "cmd/windlass", never: ours("cmd/tools")},
 	}
 }
