@@ -112,6 +112,9 @@ func (u *Upgrade) Describe(now time.Time) string {
 	return answer + "."
 }
 
+// AwaitsApproval reports whether the upgrade needs an approval, which Expected takes for granted.
+func (u *Upgrade) AwaitsApproval() bool { return len(u.unapproved) > 0 }
+
 // Waits joins the delays. All approvals are one clause.
 func (u *Upgrade) Waits() string {
 	waits := u.Delays

@@ -36,8 +36,12 @@ func (c *Cluster) Sentence() string {
 		return now
 	}
 	gets := "Gets " + u.Release
-	if !u.Expected.IsZero() {
-		gets += " " + wording{c}.expectedOn(u.Expected)
+	if u.Expected.IsZero() {
+		return strings.TrimSuffix(gets+". "+now, ". ")
+	}
+	gets += " " + wording{c}.expectedOn(u.Expected)
+	if u.AwaitsApproval() { // The estimate takes that for granted, and a list may omit the second sentence.
+		gets += ", if approved"
 	}
 	return strings.TrimSuffix(gets+". "+now, ". ")
 }
@@ -98,7 +102,7 @@ func (c wording) whyUnknown() string {
 	case c.Release.Compared.Stale:
 		return "catalog " + c.Release.Compared.Catalog + " has had no new release for months"
 	case c.Release.Compared.Newest == "":
-		return "no catalog lists the releases of its version"
+		return "no catalog offers a release of its minor version"
 	}
 	return "its node image or snap revision is not known"
 }
@@ -358,7 +362,7 @@ func (c wording) lack() string {
 
 // withoutFix describes a cluster whose policies have given up each release that it lacks.
 func (c wording) withoutFix() string {
-	return "needs a newer release: " + versionOf(c.Release.Wants) + " has failed or is blocked"
+	return "needs a newer release: " + versionOf(c.Release.Wants) + " has failed"
 }
 
 func versionOf(artifact string) string {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -130,10 +131,13 @@ func (c *Cluster) hasHaltedItsRollout() bool {
 
 // changesMachines includes an upgrade that has been stopped, while it finishes the machine that had started.
 func (c *Cluster) changesMachines() bool {
-	if c.Progress.Activity == Holding {
-		return c.Health != Healthy && c.Progress.Current().Status.CurrentMachine != ""
+	if c.Progress.Activity != Holding {
+		return c.Progress.Activity == Upgrading
 	}
-	return c.Progress.Activity == Upgrading
+	s := &c.Progress.Current().Status
+	return slices.ContainsFunc(s.Machines, func(m fleetv1.MachineProgress) bool {
+		return m.Name == s.CurrentMachine && m.StartedAt != nil && m.EndedAt == nil
+	})
 }
 
 // awaitsRelease reports whether a rollout is going to upgrade the cluster. A minor upgrade counts only if the cluster needs it for fixes.

@@ -96,6 +96,8 @@ func (p summary) stateOf(ro Rollout) string {
 		return "; " + strings.ToLower(ro.Phase) + p.ago(fleetv1.Instant(ro.EndedAt))
 	case ro.ended():
 		return "; ended" + p.ago(fleetv1.Instant(ro.EndedAt))
+	case why.Reason == policy.ReasonPlanning:
+		return "; the hub is planning its waves"
 	case why.Reason == policy.ReasonProgressing, why.Reason == policy.ReasonCatchingUp:
 		return ""
 	case ro.Upgrades.Active > 0 && policy.ReasonIs(why.Reason, policy.Routine):

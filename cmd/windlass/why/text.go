@@ -73,7 +73,8 @@ func (p *page) head() {
 	if stop := own.Stop(); unsaid(stop) != "" {
 		p.row("exempt", format.Line(stop))
 	}
-	if fault := own.Fault; fault != nil && own.State() != status.StateUpgrading && unsaid(text.WithTimes(fault.Message, p.now.UTC())) != "" {
+	upgradeSaysWhy := own.State() == status.StateUpgrading || own.Progress.Activity == status.Failed
+	if fault := own.Fault; fault != nil && !upgradeSaysWhy && unsaid(text.WithTimes(fault.Message, p.now.UTC())) != "" {
 		p.row("fault", format.Line(fault.Message))
 	}
 	p.incident()
@@ -113,7 +114,11 @@ func (p *page) nextUpgrade() {
 	u, lines := p.summary.Next, p.policies
 	switch {
 	case u != nil && !u.Started:
-		lines = slices.Insert(slices.Clone(lines), 0, "Next upgrade: "+format.Line(u.Describe(p.now)))
+		answer := []string{"Next upgrade: " + format.Line(u.Describe(p.now))}
+		if u.Window != "" {
+			answer = append(answer, "That time is in its maintenance window.")
+		}
+		lines = slices.Concat(answer, lines)
 	case u != nil, len(lines) > 0, p.declaration.omittedBy != "":
 	case len(p.Behind) > 0:
 		lines = []string{"It lacks the target of policy " + strings.Join(p.Behind, " and ") + ", whose last rollout does not upgrade it."}

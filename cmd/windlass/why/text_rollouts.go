@@ -106,6 +106,11 @@ func (p *page) conditions(all []policy.Condition) {
 
 // waits prints each reason once. It has only the first of those that every rollout has, such as the wait for a wave.
 func (p *page) waits(all []policy.Condition) {
+	// A stop of this cluster outlasts the waits that it shares with others, so it comes first.
+	isShared := func(c policy.Condition) bool {
+		return c.Waiting == nil || !policy.ReasonIs(c.Waiting.Reason, policy.UserStop) || policy.ReasonIs(c.Waiting.Reason, policy.HoldsRollout)
+	}
+	all = slices.SortedStableFunc(slices.Values(all), func(a, b policy.Condition) int { return policy.CompareBools(isShared(a), isShared(b)) })
 	label, said := "why", map[string]bool{}
 	for _, c := range all {
 		if c.Waiting == nil || said[c.Waiting.Reason] {
