@@ -32,7 +32,7 @@ func (s *clusterSnapshot) findObstacle(ctx context.Context, hub client.Reader, n
 	err := cmp.Or(
 		client.IgnoreNotFound(hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.ManagementCluster}, mc)),
 		client.IgnoreNotFound(hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, recorded)))
-	needsTemplates := cu.Spec.Upgrade.ImageCheck == fleetv1.ImageCheckWait || state.Lacks(s.Groups[0].Version)
+	needsTemplates := cu.Spec.Upgrade.ImageCheck.Waits() || state.Lacks(s.Groups[0].Version)
 	if hubobserve.Traits(cu).WritesVersion && needsTemplates && !bypassed {
 		state.ReadUnwatched(func(namespace string, ref capi.Ref) nodeimage.Facts {
 			facts, readErr := s.Writer.Facts(ctx, namespace, ref, cu.Spec.ClusterAPI.ImageList())

@@ -1000,6 +1000,7 @@ spec:
                     enum:
                     - Warn
                     - Wait
+                    - Strict
                     type: string
                   machine:
                     description: machine configures timeouts and retries.

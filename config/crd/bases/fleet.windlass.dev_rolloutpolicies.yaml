@@ -1359,11 +1359,13 @@ spec:
                         && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
                   imageCheck:
                     description: |-
-                      imageCheck is Warn (default) or Wait. With Wait, a cluster is not upgraded while its new node image names another version, is
-                      of another family than the policy's other clusters have, or would keep the running version, or its kubelet source is Unknown.
+                      imageCheck is Warn (default), Wait or Strict. With Wait, a cluster is not upgraded while its new node image names another
+                      version, is of another family than the policy's other clusters have, or would keep the running version. With Strict, it also
+                      waits while its kubelet source is Unknown.
                     enum:
                     - Warn
                     - Wait
+                    - Strict
                     type: string
                   machine:
                     description: machine configures timeouts and retries.

@@ -12,7 +12,7 @@ import (
 // This file has what the name of a node image tells about it. Drafts, windlass catalog add, plans and the hub share these rules.
 
 // ImageCheck selects what happens if a new node image does not fit the one that it replaces.
-// +kubebuilder:validation:Enum=Warn;Wait
+// +kubebuilder:validation:Enum=Warn;Wait;Strict
 type ImageCheck string
 
 // Values of upgrade.imageCheck.
@@ -21,7 +21,12 @@ const (
 	ImageCheckWarn ImageCheck = "Warn"
 	// ImageCheckWait makes the cluster wait with the reason KnownObstacle.
 	ImageCheckWait ImageCheck = "Wait"
+	// ImageCheckStrict is Wait, and also makes a cluster wait while the source of its kubelet is unknown.
+	ImageCheckStrict ImageCheck = "Strict"
 )
+
+// Waits reports whether a cluster waits if its new node image does not fit.
+func (c ImageCheck) Waits() bool { return c == ImageCheckWait || c == ImageCheckStrict }
 
 // ReplaceImageAnnotation holds the cluster's current node image, to let a policy replace it with an image of another family.
 // +windlass:annotation=users;Cluster

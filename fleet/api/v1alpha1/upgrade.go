@@ -126,8 +126,9 @@ type PolicyUpgrade struct {
 	// any other version in its spec.topology. Default: Refuse.
 	// +optional
 	ManagedTopology ManagedTopology `json:"managedTopology,omitempty"`
-	// imageCheck is Warn (default) or Wait. With Wait, a cluster is not upgraded while its new node image names another version, is
-	// of another family than the policy's other clusters have, or would keep the running version, or its kubelet source is Unknown.
+	// imageCheck is Warn (default), Wait or Strict. With Wait, a cluster is not upgraded while its new node image names another
+	// version, is of another family than the policy's other clusters have, or would keep the running version. With Strict, it also
+	// waits while its kubelet source is Unknown.
 	// +optional
 	ImageCheck ImageCheck `json:"imageCheck,omitempty"`
 }

@@ -27,7 +27,7 @@ type match struct {
 	unknown string
 	// complete makes this a warning with only the text and the fix of the match, for example if the sources of the fact disagree.
 	complete bool
-	// onRequest makes this a warning unless the policy has upgrade.imageCheck: Wait.
+	// onRequest makes this a warning unless upgrade.imageCheck is Wait or Strict. If the fact is unknown, it must be Strict.
 	onRequest bool
 }
 

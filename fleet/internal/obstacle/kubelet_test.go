@@ -29,6 +29,8 @@ func hasInferredField(u *Upgrade) {
 	s.Images = append(s.Images, fleetv1.ImageField{Field: "ami.name", Value: "node-v1.33.4", Inferred: true})
 }
 
+func isStrict(u *Upgrade) { u.ImageCheck = fleetv1.ImageCheckStrict }
+
 func asksToWait(u *Upgrade) { u.ImageCheck = fleetv1.ImageCheckWait }
 
 func isInferredSource(u *Upgrade) { u.Groups[0].KubeletSource.Inferred = true }
@@ -77,12 +79,13 @@ func TestAFixedKubeletStopsOnlyWhatCannotWork(t *testing.T) {
 		"a script despite an image":    {edits{hasSource(fleetv1.KubeletScript), getsImage("ami-2")}, "certain"},
 		"a lookup":                     {edits{hasSource(fleetv1.KubeletLookup)}, ""},
 		"an unknown source":            {edits{hasSource(fleetv1.KubeletUnknown)}, "warning"},
-		"an unknown source on request": {edits{hasSource(fleetv1.KubeletUnknown), asksToWait}, "certain"},
-		"unknown, with a new image":    {edits{hasSource(fleetv1.KubeletUnknown), getsImage("ami-2"), asksToWait}, ""},
-		"an unread template":           {edits{hasSource(fleetv1.KubeletUnknown), isUnread, asksToWait}, "warning"},
-		"unread, of any provider":      {edits{hasSource(fleetv1.KubeletUnknown), isUnread, onUnlistedProvider, asksToWait}, "certain"},
-		"a misspelled source":          {edits{hasSource(fleetv1.KubeletUnknown), isMisspelled, asksToWait}, "certain"},
-		"misspelled, but known":        {edits{hasSource(fleetv1.KubeletLookup), isMisspelled, asksToWait}, "warning"},
+		"an unknown source with Wait":  {edits{hasSource(fleetv1.KubeletUnknown), asksToWait}, "warning"},
+		"an unknown source on request": {edits{hasSource(fleetv1.KubeletUnknown), isStrict}, "certain"},
+		"unknown, with a new image":    {edits{hasSource(fleetv1.KubeletUnknown), getsImage("ami-2"), isStrict}, ""},
+		"an unread template":           {edits{hasSource(fleetv1.KubeletUnknown), isUnread, isStrict}, "warning"},
+		"unread, of any provider":      {edits{hasSource(fleetv1.KubeletUnknown), isUnread, onUnlistedProvider, isStrict}, "certain"},
+		"a misspelled source":          {edits{hasSource(fleetv1.KubeletUnknown), isMisspelled, isStrict}, "certain"},
+		"misspelled, but known":        {edits{hasSource(fleetv1.KubeletLookup), isMisspelled, isStrict}, "warning"},
 		"a class ignores images":       {edits{hasClass, getsImage("ami-2")}, "certain"},
 		"another class":                {edits{hasClass, func(u *Upgrade) { u.ClusterAPI.ClusterClass = "next" }}, ""},
 		"its variable":                 {edits{hasClass, changesVariable("image")}, ""},

@@ -154,7 +154,7 @@ func has(v string, first []string) bool {
 
 func (s subject) finding(m match) fleetv1.Finding {
 	if m.unknown != "" || m.complete {
-		waits := m.onRequest && s.ImageCheck == fleetv1.ImageCheckWait
+		waits := m.onRequest && s.ImageCheck == fleetv1.ImageCheckStrict
 		return fleetv1.Finding{Object: m.object, Problem: m.text, Fix: cmp.Or(m.unknown, m.fix), Warning: !waits}
 	}
 	fill := strings.NewReplacer("${target}", s.Target, "${fix}", m.fix, "${releases}", strings.Join(s.rule.releases, ", ")+" or later").Replace
@@ -169,7 +169,7 @@ func (s subject) finding(m match) fleetv1.Finding {
 	if m.unless != "" && s.rule.certain {
 		f.Problem, f.Warning = f.Problem+", unless "+m.unless, true
 	}
-	if m.onRequest && s.ImageCheck != fleetv1.ImageCheckWait {
+	if m.onRequest && !s.ImageCheck.Waits() {
 		f.Warning = true
 	}
 	return f

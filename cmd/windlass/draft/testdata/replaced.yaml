@@ -42,7 +42,7 @@ spec:
     finishInWindow: true
     # A cluster waits if its new machines may get another version, or if it has
     # another kind of image than the others; Warn upgrades it anyway.
-    imageCheck: Wait
+    imageCheck: Strict
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
   # How long the owner of a cluster can defer its upgrade: two weeks.

@@ -198,7 +198,7 @@ func TestOnlyADraftWaitsForAnInferredSource(t *testing.T) {
 		q := newQuickStart(t, "--version "+quickStartPatch, c)
 		withoutImages := regexp.MustCompile(`(?s)    clusterAPI:\n.*?valuesFrom: \S+`).ReplaceAllString(q.draft, "    clusterAPI: {}")
 		q.write("wait.yaml", withoutImages)
-		q.write("warn.yaml", strings.Replace(withoutImages, "imageCheck: Wait", "imageCheck: Warn", 1))
+		q.write("warn.yaml", strings.Replace(withoutImages, "imageCheck: Strict", "imageCheck: Warn", 1))
 		q.wantText(q.windlass("plan -f ./wait.yaml"), "the upgrade waits ("+policy.Phrase(policy.ReasonKnownObstacle))
 		warned := q.windlass("plan -f ./warn.yaml")
 		q.wantText(warned, "so new machines would not run "+quickStartPatch)

@@ -996,6 +996,7 @@ spec:
                     enum:
                     - Warn
                     - Wait
+                    - Strict
                     type: string
                   machine:
                     description: machine configures timeouts and retries.

@@ -56,7 +56,7 @@ spec:
     finishInWindow: true
     # A cluster waits if its new machines may get another version, or if it has
     # another kind of image than the others; Warn upgrades it anyway.
-    imageCheck: Wait
+    imageCheck: Strict
   # Also upgrade clusters that are created after a rollout; Report lists them.
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
@@ -123,7 +123,7 @@ spec:
     finishInWindow: true
     # A cluster waits if its new machines may get another version, or if it has
     # another kind of image than the others; Warn upgrades it anyway.
-    imageCheck: Wait
+    imageCheck: Strict
   # Also upgrade clusters that are created after a rollout; Report lists them.
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
