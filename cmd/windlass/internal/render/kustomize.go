@@ -170,7 +170,8 @@ func (f *kustomizeFiles) ReadFile(requested string) ([]byte, error) {
 		}
 	}
 	var k types.Kustomization
-	if !slices.Contains(konfig.RecognizedKustomizationFileNames(), filepath.Base(requested)) || k.Unmarshal(data) != nil {
+	isKustomization := slices.Contains(konfig.RecognizedKustomizationFileNames(), filepath.Base(requested)) && k.Unmarshal(data) == nil
+	if !isKustomization { // kustomize reports an invalid one itself.
 		return data, nil
 	}
 	if err := f.check(k, path.Dir(filepath.ToSlash(requested))); err != nil {
