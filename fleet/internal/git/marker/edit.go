@@ -112,7 +112,7 @@ func (e Edit) replacement() string {
 	isString := err == nil && string(encoded) == e.To+"\n" && !typedElsewhere.MatchString(e.To)
 	isOneWord := !strings.Contains(e.To, " ") || shellQuote(e.To) != ""
 	mayBePlain := isString && isOneWord
-	if mayBePlain || e.quote != "" || e.keepsType() {
+	if mayBePlain || e.inCommand || e.quote != "" || e.keepsType() {
 		return e.To
 	}
 	quote := otherQuote(shellQuote(e.To))

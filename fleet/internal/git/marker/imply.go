@@ -37,7 +37,7 @@ func Imply(markers []Marker, releases []Release) {
 // ImplyFromMetadata lets a label or a name that is only the version stand for it. A tool such as Kustomize can copy it into the specs.
 func ImplyFromMetadata(markers []Marker) {
 	for i, m := range markers {
-		if m.isVersion() {
+		if m.isVersion() && !m.inCommand {
 			markers[i].implied = "v" + strings.TrimPrefix(m.Bare(), "v")
 		}
 	}

@@ -45,6 +45,9 @@ func (m *Marker) parse(line []byte) (bool, error) {
 	if len(line) > maxLineBytes {
 		return false, errAmbiguous
 	}
+	if isCommand, err := m.parseCommand(line); isCommand || err != nil {
+		return isCommand, err
+	}
 	at := assignment.FindSubmatchIndex(line)
 	if at == nil {
 		return false, errAmbiguous
@@ -67,10 +70,17 @@ func (m *Marker) parse(line []byte) (bool, error) {
 	return true, m.parseTemplate(comment)
 }
 
-func (m *Marker) parseTemplate(comment string) error {
-	if found := markerComment.FindStringSubmatch(comment); found != nil && len(explicit.FindAllString(comment, 2)) == 1 {
-		m.Template = strings.ReplaceAll(found[1], "$${", "${") // the escape of Flux's variable substitution
+// templateIn returns an empty string unless a comment has exactly one marker of one word.
+func templateIn(comment string) string {
+	found := markerComment.FindStringSubmatch(comment)
+	if found == nil || len(explicit.FindAllString(comment, 2)) != 1 {
+		return ""
 	}
+	return strings.ReplaceAll(found[1], "$${", "${") // the escape of Flux's variable substitution
+}
+
+func (m *Marker) parseTemplate(comment string) error {
+	m.Template = templateIn(comment)
 	if !validTemplate.MatchString(withoutShellQuotes(m.Template)) {
 		return fmt.Errorf(`the marker %.100q is not valid; write "# windlass: " and one word that contains ${version}, ${version.number}, `+
 			"${minor} or ${values.NAME}", strings.TrimSpace(comment))

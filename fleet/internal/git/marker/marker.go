@@ -36,6 +36,8 @@ type Marker struct {
 	role   role
 	// implied is the version that a catalog maps the value to. See Imply.
 	implied string
+	// inCommand means that Value is only the version within a longer command.
+	inCommand bool
 }
 
 // Version returns the Kubernetes version that the value is or implies, with a leading v, and otherwise an empty string.
@@ -45,6 +47,9 @@ func (m Marker) Version() string {
 	}
 	return "v" + strings.TrimPrefix(m.Bare(), "v")
 }
+
+// setsVersion reports whether the marker may be on the version of a node group.
+func (m Marker) setsVersion() bool { return m.Version() != "" && !m.inCommand }
 
 // isVersion reports whether the template is the version and nothing else. After a key, the value must have the same form: it may also
 // belong to a tool, as in KUBECTL=stable.
@@ -93,7 +98,8 @@ func Compare(markers []Marker, specs []string, target string) error {
 		return markers[0].locate(errNotImplied)
 	}
 	specs = slices.Compact(slices.Sorted(slices.Values(specs)))
-	hasOwnLine := slices.ContainsFunc(versions, func(m Marker) bool { return m.key() == "" })
+	setters := slices.DeleteFunc(slices.Clone(versions), func(m Marker) bool { return !m.setsVersion() })
+	hasOwnLine := slices.ContainsFunc(setters, func(m Marker) bool { return m.key() == "" })
 	for _, m := range versions {
 		if !slices.ContainsFunc(specs, m.declares) {
 			if hasOwnLine && m.key() != "" && !m.UsesValues() { // It may be the version of a tool, as in KUBECTL=v1.33.0.
@@ -110,7 +116,7 @@ func Compare(markers []Marker, specs []string, target string) error {
 		}
 	}
 	for _, spec := range specs {
-		if !version.SpecFits(spec, target) && !slices.ContainsFunc(versions, func(m Marker) bool { return m.declares(spec) }) {
+		if !version.SpecFits(spec, target) && !slices.ContainsFunc(setters, func(m Marker) bool { return m.declares(spec) }) {
 			return fmt.Errorf("a node group has version %s, but no marked line does; add %q to the line that sets it", spec, example)
 		}
 	}

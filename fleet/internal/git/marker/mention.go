@@ -64,7 +64,9 @@ func resemblesMarker(line []byte, isYAML bool) bool {
 	}
 	found := assignment.FindSubmatch(line)
 	if found == nil { // A placeholder alone means nothing in a script.
-		return named.Match(line)
+		command := commandLine.FindSubmatch(line)
+		isRead := command != nil && explicit.Match(command[2])
+		return named.Match(line) && !isRead
 	}
 	comment := found[3]
 	if at := markerComment.FindSubmatchIndex(comment); at != nil {

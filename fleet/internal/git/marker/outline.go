@@ -31,23 +31,6 @@ type level struct {
 	isItem bool
 }
 
-// addFields sets the field of each marker of a file.
-func addFields(content string, markers []Marker) {
-	var o outline
-	number := 0
-	for line := range strings.Lines(content) {
-		if len(markers) == 0 {
-			return
-		}
-		number++
-		o = o.next(strings.TrimRight(line, " \t\r\n"))
-		if markers[0].Line == number {
-			markers[0].Field = o.String()
-			markers = markers[1:]
-		}
-	}
-}
-
 // next returns the outline of the following line.
 func (o outline) next(line string) outline {
 	if strings.HasPrefix(line, "---") {

@@ -59,7 +59,7 @@ func Find(clusterPath string, files []git.File) ([]Marker, error) {
 
 // HasVersion reports whether one of the markers is or implies a version.
 func HasVersion(markers []Marker) bool {
-	return slices.ContainsFunc(markers, func(m Marker) bool { return m.Version() != "" })
+	return slices.ContainsFunc(markers, Marker.setsVersion)
 }
 
 // MissingVersion returns the error for files without a version marker.
@@ -74,17 +74,20 @@ func MissingVersion(clusterPath string, files []git.File) error {
 func isBinary(f git.File) bool { return bytes.IndexByte(f.Data, 0) >= 0 }
 
 func scanFile(f git.File) ([]Marker, error) {
-	if isBinary(f) {
+	if isBinary(f) || !explicit.Match(f.Data) {
 		return nil, nil
 	}
 	var found []Marker
+	var keys outline
 	content, isYAML := bytes.TrimPrefix(f.Data, []byte("\ufeff")), yamlName.MatchString(path.Base(f.Path))
 	next := Marker{Path: f.Path, Line: 1, offset: len(f.Data) - len(content)}
 	for line := range bytes.Lines(content) {
 		m := next
+		keys = keys.next(string(bytes.TrimRight(line, " \t\r\n")))
 		if next.Line, next.offset = m.Line+1, m.offset+len(line); !isMarked(line, isYAML) || len(found) > maxMarkers {
 			continue
 		}
+		m.Field = keys.String()
 		if marked, err := m.parse(bytes.TrimRight(line, " \t\r\n")); err != nil {
 			return nil, m.locate(err)
 		} else if marked {
@@ -99,7 +102,6 @@ func scanFile(f git.File) ([]Marker, error) {
 	case len(f.Data) > maxFileBytes:
 		return nil, found[0].locate(fmt.Errorf("the file exceeds %d MiB; move the marked values to a smaller file", maxFileBytes>>20))
 	}
-	addFields(string(content), found)
 	err := addStructure(f.Data, found)
 	if err != nil && hasLoneCR(content) { // YAML counts other lines then.
 		return nil, found[0].locate(errCR)

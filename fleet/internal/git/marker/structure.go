@@ -69,7 +69,7 @@ func addStructure(content []byte, markers []Marker) error {
 				last.role = inner.role
 				last.document.Release = cmp.Or(last.document.Release, inner.document.Release)
 			}
-		case !found, last.Line != m.Line, last.Value != m.Value:
+		case !found, last.Line != m.Line, !m.isIn(last.Value):
 			return m.locate(errAmbiguous)
 		}
 		markers[i].role = last.role
@@ -79,6 +79,14 @@ func addStructure(content []byte, markers []Marker) error {
 		markers[i].Document = *d
 	}
 	return nil
+}
+
+// isIn reports whether the marker is on a scalar that YAML has parsed.
+func (m Marker) isIn(scalar string) bool {
+	if m.inCommand {
+		return strings.Contains(scalar, m.Value)
+	}
+	return scalar == m.Value
 }
 
 // leafAt returns the last leaf that starts on a line or before it.

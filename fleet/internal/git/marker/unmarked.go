@@ -23,6 +23,10 @@ type Unmarked struct {
 	Path string
 	Line int
 	Text string
+	// Field is as in Marker.
+	Field string
+	// PinsClient means that the line names a program such as kubectl, which may stay at an older version.
+	PinsClient bool
 }
 
 // String returns the warning for the line.
@@ -55,12 +59,15 @@ func FindUnmarked(files []git.File, markers []Marker, texts []string) (all []Unm
 			continue
 		}
 		at := Unmarked{Path: f.Path}
+		var keys outline
 		for line := range strings.Lines(string(f.Data)) {
 			at.Line++
+			keys = keys.next(strings.TrimRight(line, " \t\r\n"))
 			code, _, _ := strings.Cut(" "+strings.ReplaceAll(line, "\t", " "), " #")
 			for _, text := range present {
 				if counts[text] < maxUnmarked && hasWord(cmp.Or(templates[at], code), text) {
-					all, counts[text] = append(all, Unmarked{at.Path, at.Line, text}), counts[text]+1
+					all = append(all, Unmarked{Path: at.Path, Line: at.Line, Text: text, Field: keys.String(), PinsClient: clientName.MatchString(code)})
+					counts[text]++
 				}
 			}
 		}
@@ -69,6 +76,7 @@ func FindUnmarked(files []git.File, markers []Marker, texts []string) (all []Unm
 }
 
 var (
+	clientName = regexp.MustCompile(`(?i)kubectl|crictl`)
 	// A word can follow a v, as a version does. It is not a part of a longer word or number.
 	beforeWord = regexp.MustCompile(`(?:^|[^.0-9A-Za-z]|[^0-9]\.)v?$`)
 	afterWord  = regexp.MustCompile(`^(?:$|[^.0-9A-Za-z]|\.(?:$|[^0-9]))`)

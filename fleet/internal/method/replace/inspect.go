@@ -28,6 +28,9 @@ func (Method) Inspect(ctx context.Context, u method.Upgrade) (o cluster.Observat
 	if err := inspectTemplates(ctx, u, o.Replacement.Commit); err != nil {
 		return o, err
 	}
+	if err := inspectScripts(ctx, u); err != nil {
+		return o, err
+	}
 	if err := inspectTool(ctx, u); err != nil {
 		return o, err
 	}
