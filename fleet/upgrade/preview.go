@@ -62,6 +62,9 @@ func Edits(markers []Marker, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClu
 	return edits, nil
 }
 
+// Apply returns edited copies of the files that change. The markers of the edits must have been scanned from the same content.
+func Apply(files []File, edits []Edit) []File { return marker.Apply(files, edits) }
+
 // CheckVersions compares the markers with a cluster that has a control plane, as for an upgrade to its current version.
 func CheckVersions(markers []Marker, wc *fleetv1.WorkloadCluster) error {
 	if err := marker.CheckOwners(markers); err != nil {

@@ -6,7 +6,11 @@ package forecast
 import (
 	"cmp"
 	"slices"
+	"strings"
 
+	"k8s.io/utils/ptr"
+
+	offline "github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -44,8 +48,12 @@ type Commit struct {
 	// Reason and Message are set if the hub would refuse the cluster.
 	Reason  string `json:"reason,omitempty"`
 	Message string `json:"message,omitempty"`
-	// Warnings are about its GitOps tool, and about lines that the edits leave as they are.
+	// Warnings are about its GitOps tool, about lines that the edits leave as they are, and about the rendered objects.
 	Warnings []string `json:"warnings,omitempty"`
+	// Rendered is the Kustomization, HelmRelease, Application or path with which the commit was rendered, if that has succeeded.
+	Rendered string `json:"rendered,omitempty"`
+	// Notes describe what is uncertain, or was not checked. Unlike Warnings, they never affect the exit code.
+	Notes []string `json:"notes,omitempty"`
 }
 
 // Edit is the change of a marked value.
@@ -62,6 +70,8 @@ type ReadRepository func(*fleetv1.ClusterRepository) (repositories.Content, erro
 // AddCommits adds the commits to the plans that Simulate has returned. Each step sees the commits of the earlier ones.
 func (s *Series) AddCommits(o SeriesSummary, read ReadRepository) error {
 	c := committer{read: read, declared: observe.Declarations(s.inv.Repositories, s.inv.Clusters), markers: map[string]markedFiles{}}
+	c.members = s.inv.Members
+	c.branches = branchesOf(s.inv.Clusters, c.declared)
 	if len(c.declared) > 0 {
 		c.scanner = upgrade.NewScanner(s.inv.Clusters, inNamespaces(s.objects.Catalogs, s.chosen().Namespace)).WithDeclarations(c.declared)
 	}
@@ -93,13 +103,31 @@ type committer struct {
 	scanner  upgrade.Scanner
 	declared map[string]observe.Declaration
 	markers  map[string]markedFiles
+	members  map[string]*fleetv1.ManagementCluster
+	branches map[branch][]repositories.Declared
+}
+
+type branch struct{ url, name string }
+
+func branchOf(r *fleetv1.ClusterRepository) branch { return branch{r.Spec.URL, r.Spec.Branch} }
+
+func branchesOf(clusters []*fleetv1.WorkloadCluster, declared map[string]observe.Declaration) map[branch][]repositories.Declared {
+	all := map[branch][]repositories.Declared{}
+	for _, wc := range clusters {
+		if d := declared[wc.Name]; d.Repository != nil && d.Problem == "" {
+			all[branchOf(d.Repository)] = append(all[branchOf(d.Repository)], repositories.Declared{Cluster: wc, Path: d.Path})
+		}
+	}
+	return all
 }
 
 // markedFiles are the markers of a cluster after the earlier steps, or the first refusal, which also stops the later steps.
 type markedFiles struct {
 	upgrade.Content
 
-	err error
+	// committed are the edits of the earlier steps.
+	committed []upgrade.Edit
+	err       error
 }
 
 func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) (err error) {
@@ -133,11 +161,15 @@ func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Wo
 	case content.Refused != "":
 		commit.Reason, commit.Message = policy.ReasonRepositoryRefused, content.Refused
 	case content.HasFiles():
-		if commit.Edits, commit.Warnings, err = c.edits(content, cu, wc, succeeds); err != nil {
+		if err := c.addEdits(&commit, content, cu, wc, succeeds); err != nil {
 			commit.Reason, commit.Message = policy.ReasonCommitRefused, err.Error()
 		}
 	}
-	if warning != "" {
+	switch {
+	case c.skipsApplication(wc):
+		commit.Notes = append(commit.Notes, "the settings of its Application are not checked, which the hub does once it has the ClusterRepository; "+
+			"check that it syncs the branch automatically (docs/platforms/gitops.md#argo-cd)")
+	case warning != "":
 		commit.Warnings = append(commit.Warnings, warning)
 	}
 	commit.Warnings = append(commit.Warnings, warnings.Unreviewed("its ClusterRepository", d.Repository)...)
@@ -145,23 +177,51 @@ func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Wo
 	return nil
 }
 
-func (c committer) edits(files repositories.Content, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) (all []Edit, warnings []string, err error) {
+// skipsApplication reports whether Argo CD applies a cluster, and no hub has tried to check its Application for a commit.
+func (c committer) skipsApplication(wc *fleetv1.WorkloadCluster) bool {
+	tool := ptr.Deref(wc.Status.GitOps, fleetv1.GitOpsStatus{})
+	if tool.Read || tool.ForbiddenKind != "" || !strings.HasPrefix(tool.Object, "Application ") {
+		return false
+	}
+	mc := c.members[wc.Spec.ManagementCluster]
+	withoutHub := mc != nil && offline.IsOffline(mc)
+	return withoutHub || tool.URL != ""
+}
+
+// addEdits returns why the hub would refuse the commit.
+func (c committer) addEdits(commit *Commit, files repositories.Content, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) error {
+	d := c.declared[wc.Name]
 	current, found := c.markers[wc.Name]
 	if !found {
-		current.Content, current.err = files.Scan(c.scanner, wc, c.declared[wc.Name].Path)
+		current.Content, current.err = files.Scan(c.scanner, wc, d.Path)
 	}
 	var edits []upgrade.Edit
 	if current.err == nil {
 		edits, current.err = upgrade.Edits(current.Markers, cu, wc)
 	}
+	if current.err == nil {
+		if current.err = current.CheckScripts(edits, cu, &wc.Status); current.err != nil {
+			edits = nil
+		}
+	}
+	commit.Warnings = current.Warnings(edits)
+	if files.Render != nil && len(edits) > 0 {
+		r := files.Render(repositories.Prediction{
+			Declared: repositories.Declared{Cluster: wc, Path: d.Path}, Earlier: current.committed, Edits: edits, Others: c.branches[branchOf(d.Repository)],
+		})
+		commit.Rendered = r.Source
+		commit.Warnings = append(commit.Warnings, r.Warnings...)
+		commit.Notes = r.Notes
+	}
 	for _, e := range edits {
-		all = append(all, Edit{File: e.Path, Line: e.Line, From: e.Value, To: e.To})
+		commit.Edits = append(commit.Edits, Edit{File: e.Path, Line: e.Line, From: e.Value, To: e.To})
 		if succeeds {
 			current.Markers[slices.Index(current.Markers, e.Marker)] = e.After(cu.Spec.Owners[0].Version)
+			current.committed = append(current.committed, e)
 		}
 	}
 	c.markers[wc.Name] = current
-	return all, current.Warnings(edits), current.err
+	return current.err
 }
 
 // entryOf finds or adds an entry of Repositories.

@@ -45,12 +45,16 @@ func (p *printer) repository(r Repository) {
 		p.wrapped("  ", "    ", "The files of "+policy.JoinNames(unread)+" are not checked: "+r.Unread+".")
 		p.wrapped("  ", "    ", "To see the changes, clone branch "+r.Branch+" and add --checkout "+r.Name+"=DIR.")
 	}
-	var found warnings.ByText
+	var found, notes warnings.ByText
 	for _, c := range r.Commits {
 		found.Add(c.Cluster, c.Warnings...)
+		notes.Add(c.Cluster, c.Notes...)
 	}
 	for _, line := range found.Lines() {
 		p.wrapped("  ", "    ", "Warning: "+line)
+	}
+	for _, line := range notes.Lines() {
+		p.wrapped("  ", "    ", "Note: "+line)
 	}
 	p.line("")
 }
@@ -72,6 +76,9 @@ func (p *printer) commit(c Commit) {
 	p.wrapped("  ", "    ", line)
 	for _, e := range c.Edits {
 		p.line("    %s:%d: %s -> %s", literal(e.File), e.Line, literal(e.From), literal(e.To))
+	}
+	if c.Rendered != "" {
+		p.wrapped("    ", "      ", "rendered from "+format.Line(c.Rendered))
 	}
 }
 

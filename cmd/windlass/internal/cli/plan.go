@@ -50,7 +50,8 @@ func planCommand(o *options) *cobra.Command {
 			"If the files contain several policies and none is named, it prints the plan of each.\n" +
 			"A running rollout of the policy is continued. Upgrades of other policies are not counted.\n" +
 			"For a cluster that a ClusterRepository declares, it prints the changes in Git, or why the hub would refuse them. It fetches\n" +
-			"the branch with the repository's Secret if you may read that. With --checkout it connects to no Git server.",
+			"the branch with the repository's Secret if you may read that. With --checkout it connects to no Git server,\n" +
+			"and renders each commit with Kustomize and Helm.",
 		Example: "  windlass plan production\n  windlass plan -f policy.yaml\n  windlass plan -f policy.yaml -f inventory.yaml -o json\n" +
 			"  windlass plan -f policy.yaml -f repository.yaml --member-context mgmt-eu --checkout ./clusters\n" +
 			"  windlass plan -f hub -f inventory.yaml --checkout . --fail-on refused",
@@ -83,9 +84,11 @@ func (p *planOptions) print(c *cobra.Command) error {
 	case p.failOn != "":
 		return fmt.Errorf("--fail-on: %q is not valid; use refused or warning", p.failOn)
 	}
+	renderer := newCheckoutRenderer(p)
+	defer renderer.close()
 	p.plan.Repositories = func(repo *fleetv1.ClusterRepository) (repositories.Content, error) {
 		if len(p.checkouts) > 0 {
-			return checkouts.Read(repo)
+			return renderer.read(c.Context(), checkouts, repo)
 		}
 		return p.servers.Fetch(c.Context(), repo), nil
 	}

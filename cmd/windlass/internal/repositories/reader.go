@@ -27,12 +27,14 @@ const fetchTimeout = time.Minute
 
 var serverOfURL = regexp.MustCompile(`^[^/]*//[^/]*`)
 
-// Content is the result of reading a repository. Exactly one of its exported fields is set.
+// Content is the result of reading a repository. Exactly one of its strings is set.
 type Content struct {
 	// Head is the commit that was fetched, and Checkout a local directory.
 	Head, Checkout string
 	// Refused is a problem that the hub would also have. Unread is one of this user or this machine.
 	Refused, Unread string
+	// Render is nil unless commits can be rendered, which needs a checkout.
+	Render func(Prediction) Rendering
 
 	read func(path string) ([]upgrade.File, error)
 }
