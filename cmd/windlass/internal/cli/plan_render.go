@@ -5,6 +5,7 @@ package cli
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/appliers"
@@ -38,39 +39,29 @@ func (r *checkoutRenderer) read(ctx context.Context, checkouts *repositories.Che
 			return content, err
 		}
 		checker.Now = time.Now
-		checker.Chain = func(wc *fleetv1.WorkloadCluster) []appliers.Applier { return r.chain(ctx, wc) }
+		checker.Chain = func(wc *fleetv1.WorkloadCluster) ([]appliers.Applier, error) { return r.chain(ctx, wc) }
 		r.checkers[content.Checkout] = checker
 	}
 	content.Render = checker.Check
 	return content, nil
 }
 
-// chain reads the objects of the GitOps tool through --member-context. Without them the checkout is rendered as it declares itself,
-// and the plan names that source.
-func (r *checkoutRenderer) chain(ctx context.Context, wc *fleetv1.WorkloadCluster) []appliers.Applier {
-	name := wc.Spec.ManagementCluster
-	if _, tried := r.readers[name]; !tried {
-		r.readers[name] = r.connect(name)
+// chain reads the objects of the GitOps tool through --member-context. It returns nothing without that flag.
+func (r *checkoutRenderer) chain(ctx context.Context, wc *fleetv1.WorkloadCluster) ([]appliers.Applier, error) {
+	p, name := r.plan, wc.Spec.ManagementCluster
+	sources := p.contextSources(p.contexts, p.kubeconfig, p.namespaces)
+	i := slices.Index(inventory.Names(sources), name)
+	if i < 0 {
+		return nil, nil
 	}
 	if r.readers[name] == nil {
-		return nil
-	}
-	chain, _ := r.readers[name].Chain(ctx, wc)
-	return chain
-}
-
-func (r *checkoutRenderer) connect(managementCluster string) *appliers.Reader {
-	p := r.plan
-	sources := p.contextSources(p.contexts, p.kubeconfig, p.namespaces)
-	for i, name := range inventory.Names(sources) {
-		if name != managementCluster {
-			continue
+		c, err := p.connectTo(memberFlags{context: sources[i].Name, kubeconfig: p.kubeconfig})()
+		if err != nil {
+			return nil, err
 		}
-		if c, err := p.connectTo(memberFlags{context: sources[i].Name, kubeconfig: p.kubeconfig})(); err == nil {
-			return &appliers.Reader{Client: c}
-		}
+		r.readers[name] = &appliers.Reader{Client: c}
 	}
-	return nil
+	return r.readers[name].Chain(ctx, wc)
 }
 
 func (r *checkoutRenderer) close() {

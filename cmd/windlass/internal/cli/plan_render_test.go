@@ -8,6 +8,11 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 const (
@@ -143,4 +148,35 @@ func TestPlanJudgesACheckoutWithoutAHub(t *testing.T) {
 			}
 		})
 	}
+}
+
+type servesApplications struct{ discoverable }
+
+func (s servesApplications) RESTMapper() meta.RESTMapper {
+	kind := s.env.Objects(mgmt, "Application")[0].GroupVersionKind()
+	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{kind.GroupVersion()})
+	mapper.Add(kind, meta.RESTScopeNamespace)
+	return meta.MultiRESTMapper{s.discoverable.RESTMapper(), mapper}
+}
+
+func TestPlanRendersWithTheApplicationOfAMemberContext(t *testing.T) {
+	s := newGitSession(t)
+	s.env.AddCluster(mgmt, virtual.Cluster{
+		Name: "edge", Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 3, Git: virtual.MarkVersionAndImage, Tool: virtual.Application,
+	})
+	s.env.SetField(mgmt, "Application", "edge", map[string]any{
+		"repoURL": "ssh://git@git.example.com/platform/clusters.git", "path": "chart", "helm": map[string]any{"valueFiles": []any{"/" + virtual.FileOf("edge")}},
+	}, "spec", "source")
+	tree := fstest.MapFS{
+		virtual.FileOf("edge"):     {Data: []byte(s.env.Git.File(virtual.FileOf("edge")))},
+		"chart/Chart.yaml":         {Data: []byte("{apiVersion: v2, name: chart, version: 1.0.0}")},
+		"chart/templates/all.yaml": {Data: []byte(strings.Replace(rackControlPlane, "v1.33.4", "v{{ .Values.version }}", 1))},
+	}
+	if err := os.CopyFS(s.dir, tree); err != nil {
+		t.Fatal(err)
+	}
+	s.hub = servesApplications{discoverable{s.env.Client(mgmt), s.env}}
+	s.replace("hub/policy.yaml", "mgmt/", "hub/")
+	s.expect("plan -f ./hub --member-context hub --checkout ./ --fail-on warning",
+		"rendered from Application shop/edge", "the settings of its Application are not checked", "!has a warning")
 }

@@ -19,6 +19,8 @@ type build struct {
 	sources []render.Source
 	// files is nil before filesOf.
 	files []string
+	// unread is why the sources are not those of the management cluster.
+	unread error
 }
 
 // buildOf prefers the objects in the management cluster to what the checkout tells.
@@ -26,7 +28,12 @@ func (c *Checker) buildOf(d repositories.Declared) *build {
 	if b := c.builds[d.Cluster.Name]; b != nil {
 		return b
 	}
-	b := &build{sources: c.sourcesIn(c.Chain(d.Cluster))}
+	b := &build{}
+	chain, err := c.Chain(d.Cluster)
+	if err == nil {
+		b.sources, err = c.sourcesIn(chain)
+	}
+	b.unread = err
 	if len(b.sources) == 0 {
 		b.sources = c.checkout.Infer(d.Path)
 	}
@@ -38,20 +45,20 @@ func (c *Checker) buildOf(d repositories.Declared) *build {
 }
 
 // sourcesIn takes the last object of a chain that reads the repository, since its output includes the earlier ones.
-func (c *Checker) sourcesIn(chain []appliers.Applier) []render.Source {
+func (c *Checker) sourcesIn(chain []appliers.Applier) ([]render.Source, error) {
 	for _, a := range slices.Backward(chain) {
 		if !slices.ContainsFunc(a.Origins, func(o appliers.Origin) bool { return appliers.SameRepository(o.URL, c.url) }) {
 			continue
 		}
-		sources, _ := c.checkout.SourcesOf(a.Object) // Without them, the checkout decides.
+		sources, err := c.checkout.SourcesOf(a.Object)
 		for i := range sources {
 			for _, other := range chain {
 				sources[i].Known = append(sources[i].Known, other.Known...)
 			}
 		}
-		return sources
+		return sources, err
 	}
-	return nil
+	return nil, nil
 }
 
 // filesOf returns the files that a build reads in the checkout.

@@ -26,8 +26,8 @@ const budget = 2 * time.Minute
 
 // Checker renders the commits to one checkout.
 type Checker struct {
-	// Chain returns the objects that apply a cluster, or nothing if they were not read.
-	Chain func(*fleetv1.WorkloadCluster) []appliers.Applier
+	// Chain returns the objects that apply a cluster, or nothing without access to its management cluster.
+	Chain func(*fleetv1.WorkloadCluster) ([]appliers.Applier, error)
 	Now   func() time.Time
 
 	checkout *render.Checkout
@@ -59,6 +59,14 @@ func (c *Checker) Check(commit repositories.Prediction) repositories.Rendering {
 	defer func() { c.spent += c.Now().Sub(start) }()
 
 	own := c.buildOf(commit.Declared)
+	result := c.compare(own, commit)
+	if own.unread != nil {
+		result.Notes = append(result.Notes, fmt.Sprintf("rendering has used only the checkout, and not the objects of its GitOps tool: %.400s", own.unread))
+	}
+	return result
+}
+
+func (c *Checker) compare(own *build, commit repositories.Prediction) repositories.Rendering {
 	oldFiles, newFiles := c.edited(commit.Earlier), c.edited(slices.Concat(commit.Earlier, commit.Edits))
 	before, err := c.render(own.sources, oldFiles)
 	if err != nil {

@@ -4,6 +4,7 @@
 package commitcheck_test
 
 import (
+	"errors"
 	"maps"
 	"os"
 	"strings"
@@ -93,7 +94,7 @@ func open(t *testing.T, content files, tool string) (*commitcheck.Checker, repos
 	must(t, err)
 	t.Cleanup(func() { _ = c.Close() })
 	c.Now = func() time.Time { return time.Time{} }
-	c.Chain = func(*fleetv1.WorkloadCluster) []appliers.Applier { return nil }
+	c.Chain = func(*fleetv1.WorkloadCluster) ([]appliers.Applier, error) { return nil, nil }
 	return c, commit
 }
 
@@ -219,14 +220,20 @@ func TestTheObjectInTheManagementClusterDecides(t *testing.T) {
 	c, commit := open(t, files{"eu/all.yaml": pool("eu", markVersion, markName) + template(markName)}, byFlux)
 	object := &unstructured.Unstructured{}
 	must(t, yaml.Unmarshal([]byte(kustomization("eu", "prune: true\n  postBuild: {substituteFrom: [{kind: Secret, name: site}]}")), object))
-	c.Chain = func(*fleetv1.WorkloadCluster) []appliers.Applier {
-		return []appliers.Applier{{Object: object, Origins: []appliers.Origin{{URL: "ssh://git@git.example.com/fleet"}}}}
+	c.Chain = func(*fleetv1.WorkloadCluster) ([]appliers.Applier, error) {
+		return []appliers.Applier{{Object: object, Origins: []appliers.Origin{{URL: "ssh://git@git.example.com/fleet"}}}}, nil
 	}
 	const missing = "the commit is rendered without Secret flux/site"
 	wantRendering(t, c.Check(commit), byFlux, "warning: "+byFlux+" deletes", missing)
 
 	commit.Cluster.Status.GitOps.Read = true // The hub has its own warning.
 	wantRendering(t, c.Check(commit), byFlux, missing)
+}
+
+func TestAnUnreadToolIsNoted(t *testing.T) {
+	c, commit := open(t, files{"eu/all.yaml": pool("eu", markVersion, "os")}, byFlux)
+	c.Chain = func(*fleetv1.WorkloadCluster) ([]appliers.Applier, error) { return nil, errors.New("forbidden") }
+	wantRendering(t, c.Check(commit), "eu", "rendering has used only the checkout, and not the objects of its GitOps tool: forbidden")
 }
 
 func TestAStepIsRenderedOnTopOfTheEarlierOnes(t *testing.T) {
