@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -52,7 +53,7 @@ func (f *follower) sharesValues(source fleetv1.VersionSource) bool {
 		if g.suffix != "" || sourceOf(g.provider, false) != source {
 			return false
 		}
-		n := imagesFor(g.clusters)
+		n := nodeimages.For(g.clusters)
 		return len(n.Values) > 0 && len(n.Images) == 0
 	})
 }

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -73,7 +74,7 @@ func variableFor(i int, f fleetv1.ImageField) string {
 	if i == 0 {
 		return imageVariable
 	}
-	return imageVariable + valueSuffix(strings.ToLower(strings.TrimPrefix(companionValue(f), "image")))
+	return imageVariable + nodeimages.ValueSuffix(strings.ToLower(strings.TrimPrefix(nodeimages.CompanionValue(f), "image")))
 }
 
 // classChanges returns Result.ClassChanges.

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -57,7 +58,7 @@ func byDistribution(clusters []*fleetv1.WorkloadCluster) []group {
 // setsImages reports whether the draft for some clusters sets their node images. Without flags, scripts expect one policy that can
 // be planned at once, so it does only if a variable would keep the old version.
 func (r Request) setsImages(clusters []*fleetv1.WorkloadCluster) bool {
-	return r.Follow || r.Target != "" || slices.ContainsFunc(clusters, hasVersionInVariable)
+	return r.Follow || r.Target != "" || slices.ContainsFunc(clusters, nodeimages.HasVersionInVariable)
 }
 
 // split returns the groups of a distribution.
@@ -67,7 +68,7 @@ func (r Request) split(distribution group) []group {
 	}
 	groups := distribution.bySource()
 	// An entry of images would also apply to a future cluster of another provider, so it always needs a selector.
-	needsSelector := kubeletSource(distribution.clusters[0]) == fromTemplate && len(imagesFor(distribution.clusters).Images) > 0
+	needsSelector := nodeimages.KubeletSource(distribution.clusters[0]) == nodeimages.FromTemplate && len(nodeimages.For(distribution.clusters).Images) > 0
 	if len(groups) == 1 && !needsSelector {
 		groups = []group{distribution}
 	}

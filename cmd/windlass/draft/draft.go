@@ -23,6 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -53,7 +54,7 @@ type draft struct {
 	// Aborts means that the hub can abort a patch of some control plane.
 	Aborts bool
 	// Images are set together with the version, and TargetComment explains them.
-	Images        nodeImages
+	Images        nodeimages.Target
 	TargetComment string
 	// OwnImages means that the version selects an image which the user builds, so the catalog lists each release.
 	OwnImages bool
@@ -295,6 +296,14 @@ func (d *draft) addCheck(objects *files.Objects, probe Probe) {
 
 func unsupported(wc *fleetv1.WorkloadCluster) bool { return wc.Status.Unsupported != "" }
 
+// ReplacesMachines reports whether the target has clusterAPI.
+func (d draft) ReplacesMachines() bool {
+	if d.Following != nil {
+		return !d.Following.InPlace
+	}
+	return d.Version != ""
+}
+
 func (d draft) text() (string, error) {
 	var b strings.Builder
 	err := policyTemplate.Execute(&b, d)
@@ -323,7 +332,7 @@ func (d draft) parse() (*fleetv1.RolloutPolicy, error) {
 
 // plan returns the clusters that the policy would upgrade, in order.
 func (d draft) plan(objects *files.Objects, now time.Time) ([]*fleetv1.WorkloadCluster, error) {
-	d.Images = nodeImages{} // Their values are not published yet.
+	d.Images = nodeimages.Target{} // Their values are not published yet.
 	p, err := d.parse()
 	if err != nil {
 		return nil, err

@@ -13,6 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -173,7 +174,7 @@ func (r Request) rankOf(objects *files.Objects, g group, now time.Time) rank {
 func (r Request) draftFor(g group, qualifier string) *draft {
 	d := &draft{Request: r, Selection: g.selection, suffix: g.suffix, group: new([]written)}
 	if r.setsImages(g.clusters) {
-		d.Images = imagesFor(g.clusters)
+		d.Images = nodeimages.For(g.clusters)
 		d.OwnImages = slices.ContainsFunc(g.clusters, awaitsOwnImage)
 	}
 	if qualifier == "" {

@@ -6,33 +6,26 @@ package draft
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/policy"
 )
 
-// fromUnknown is also the label of a cluster whose source is inferred.
-const fromUnknown = "unknown"
-
-func anySource(wc *fleetv1.WorkloadCluster, is func(*fleetv1.KubeletSource) bool) bool {
-	return slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool {
-		return o.KubeletSource != nil && is(o.KubeletSource)
-	})
-}
+var alphanumeric = regexp.MustCompile(`[a-z0-9]+`)
 
 // awaitsOwnImage reports whether the version of a cluster selects an image that its users build, and no value shows that it exists.
 func awaitsOwnImage(wc *fleetv1.WorkloadCluster) bool {
-	isPrivate := anySource(wc, func(s *fleetv1.KubeletSource) bool { return s.PrivateLookup })
-	return isPrivate && !hasFixedKubelet(wc) && len(imagesFor([]*fleetv1.WorkloadCluster{wc}).Values) == 0
+	isPrivate := nodeimages.AnySource(wc, func(s *fleetv1.KubeletSource) bool { return s.PrivateLookup })
+	return isPrivate && !hasFixedKubelet(wc) && len(nodeimages.For([]*fleetv1.WorkloadCluster{wc}).Values) == 0
 }
 
 // need is equal for clusters with the same label that one policy can upgrade. It is empty if the label shows all that they need.
 func need(wc *fleetv1.WorkloadCluster) string {
-	switch fields, variables := inferredFields(wc), fieldsOf(wc, imageVariables(wc)); {
-	case kubeletSource(wc) == fromUnknown && hasFixedKubelet(wc):
+	switch fields, variables := nodeimages.InferredFields(wc), fieldsOf(wc, nodeimages.Variables(wc)); {
+	case nodeimages.KubeletSource(wc) == nodeimages.FromUnknown && hasFixedKubelet(wc):
 		return "unpatched"
 	case fields != "":
 		return "fields " + fields
@@ -78,14 +71,14 @@ func (g group) partsByNeed() (parts []group) {
 	}
 	providers := groupBy(g.clusters, func(wc *fleetv1.WorkloadCluster) string { return wc.Labels[fleetv1.InfrastructureLabel] })
 	for i, part := range parts {
-		if kubeletSource(part.clusters[0]) != fromUnknown || len(imagesFor(part.clusters).Images) == 0 {
+		if nodeimages.KubeletSource(part.clusters[0]) != nodeimages.FromUnknown || len(nodeimages.For(part.clusters).Images) == 0 {
 			continue
 		}
 		s := part.selection
 		if len(providers[part.infrastructure()]) == len(part.clusters) {
 			s = g.selection // The provider tells it from the other parts.
 		}
-		parts[i].selection = part.withoutClass(s.withLabel(fleetv1.KubeletSourceLabel, fromUnknown), part.infrastructure())
+		parts[i].selection = part.withoutClass(s.withLabel(fleetv1.KubeletSourceLabel, nodeimages.FromUnknown), part.infrastructure())
 	}
 	return parts
 }

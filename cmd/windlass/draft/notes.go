@@ -12,6 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -35,7 +36,7 @@ func (d draft) CatalogAdd(hubFlags string) string {
 		words = append(words, "--check-version")
 	}
 	for _, v := range d.Images.Values {
-		words = append(words, "--value", v.name+"=…")
+		words = append(words, "--value", v.Name+"=…")
 	}
 	return strings.Join(words, " ")
 }
@@ -50,15 +51,15 @@ func (d draft) explainTarget(clusters []*fleetv1.WorkloadCluster) string {
 		text += "The hub copies the machine template of each node group, and changes only its image."
 	case len(d.Images.Variables) > 0:
 		text += "These variables change together with the version."
-	case len(imagesFor(clusters).Values) > 0:
+	case len(nodeimages.For(clusters).Values) > 0:
 		text += "They would keep their old node image. To set a new one, draft again with --version or --follow."
 	case slices.ContainsFunc(clusters, hasFixedKubelet):
 		text += "This policy cannot change the image or the script that has their kubelet (docs/platforms/node-images.md#troubleshooting)."
 	case slices.ContainsFunc(clusters, awaitsOwnImage):
 		text += "The version selects one of your own node images. If that does not exist yet, the first cluster fails."
-	case source == fromDownload:
+	case source == nodeimages.FromDownload:
 		text += "They download Kubernetes, and keep their operating system image."
-	case source == fromLookup:
+	case source == nodeimages.FromLookup:
 		text += "Their provider or ClusterClass looks up the image of the version. If there is none, the first cluster fails."
 	default:
 		text += "If Kubernetes is part of your node images, name them here first (docs/platforms/node-images.md)."
@@ -68,8 +69,8 @@ func (d draft) explainTarget(clusters []*fleetv1.WorkloadCluster) string {
 
 // commonSource is empty unless all clusters have the same kubelet source.
 func commonSource(clusters []*fleetv1.WorkloadCluster) string {
-	source := kubeletSource(clusters[0])
-	if slices.ContainsFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool { return kubeletSource(wc) != source }) {
+	source := nodeimages.KubeletSource(clusters[0])
+	if slices.ContainsFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool { return nodeimages.KubeletSource(wc) != source }) {
 		return ""
 	}
 	return source
@@ -98,9 +99,9 @@ func (r *Result) addNotes(d *draft, g group) {
 		})
 	}
 	for _, v := range d.Images.Values {
-		if len(v.current) > 1 {
+		if len(v.Current) > 1 {
 			r.Warnings = append(r.Warnings, fmt.Sprintf("the value %s of catalog %s replaces different images (%s); to keep them apart, "+
-				"run catalog add for each, with a label of its clusters such as -l region=eu", v.name, d.Catalog, policy.JoinNames(v.current)))
+				"run catalog add for each, with a label of its clusters such as -l region=eu", v.Name, d.Catalog, policy.JoinNames(v.Current)))
 		}
 	}
 	fixed := slices.DeleteFunc(slices.Clone(g.clusters), func(wc *fleetv1.WorkloadCluster) bool { return !hasFixedKubelet(wc) })
@@ -132,7 +133,7 @@ func hasFixedKubelet(wc *fleetv1.WorkloadCluster) bool { return whyFixed(wc) != 
 func whyFixed(wc *fleetv1.WorkloadCluster) string {
 	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
 		s := o.KubeletSource
-		if s == nil || s.FollowedVersion || isCopied(wc, o) {
+		if s == nil || s.FollowedVersion || nodeimages.IsCopied(wc, o) {
 			continue
 		}
 		place := strings.TrimPrefix(s.Field+" of "+cmp.Or(s.Object, o.Name), " of ")
@@ -141,7 +142,7 @@ func whyFixed(wc *fleetv1.WorkloadCluster) string {
 		case s.Type == fleetv1.KubeletScript:
 			problem = "the Kubernetes version is fixed in " + place
 			fix = scriptFix(wc.Status.ClusterClass)
-		case s.Type != fleetv1.KubeletTemplate, s.Variable != "", kubeletSource(wc) == fromScript:
+		case s.Type != fleetv1.KubeletTemplate, s.Variable != "", nodeimages.KubeletSource(wc) == nodeimages.FromScript:
 			continue
 		case listedVariable(wc) != "":
 			problem = "the node image seems to be in variable " + listedVariable(wc) + ", and the hub cannot set a value inside a list"

@@ -12,16 +12,17 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // bySource splits a distribution by where its clusters get their kubelet. A policy starts only when all its clusters have their
 // values, so this keeps a missing image from delaying clusters that do not need it.
 func (g group) bySource() []group {
-	sources := groupBy(g.clusters, kubeletSource)
+	sources := groupBy(g.clusters, nodeimages.KubeletSource)
 	var own []group
 	var taken []string
-	for _, source := range []string{fromVariable, fromTemplate, fromScript} {
+	for _, source := range []string{nodeimages.FromVariable, nodeimages.FromTemplate, nodeimages.FromScript} {
 		if len(sources[source]) == 0 {
 			continue
 		}
@@ -30,9 +31,9 @@ func (g group) bySource() []group {
 		part.clusters = sources[source]
 		part.selection = g.selection.withLabel(fleetv1.KubeletSourceLabel, source)
 		switch source {
-		case fromVariable:
+		case nodeimages.FromVariable:
 			own = append(own, part.byVariables()...)
-		case fromTemplate:
+		case nodeimages.FromTemplate:
 			own = append(own, part.byInfrastructure()...)
 		default:
 			part.suffix = "-script"
@@ -40,7 +41,7 @@ func (g group) bySource() []group {
 		}
 	}
 	rest := g
-	rest.clusters = slices.DeleteFunc(slices.Clone(g.clusters), func(wc *fleetv1.WorkloadCluster) bool { return slices.Contains(taken, kubeletSource(wc)) })
+	rest.clusters = slices.DeleteFunc(slices.Clone(g.clusters), func(wc *fleetv1.WorkloadCluster) bool { return slices.Contains(taken, nodeimages.KubeletSource(wc)) })
 	if len(taken) > 0 {
 		rest.selection = g.selection.with(fleetv1.KubeletSourceLabel, "NotIn", taken)
 	}
@@ -66,7 +67,7 @@ func (g group) byInfrastructure() (all []group) {
 	for _, name := range slices.Sorted(maps.Keys(groups)) {
 		part := g
 		part.clusters = groups[name]
-		part.suffix = "-" + cmp.Or(alphanumeric.FindString(name), fromTemplate)
+		part.suffix = "-" + cmp.Or(alphanumeric.FindString(name), nodeimages.FromTemplate)
 		part.selection = g.withoutClass(g.selection, name)
 		if name == inClass {
 			part.selection = g.selection.with(fleetv1.ClusterClassLabel, "Exists", nil)
@@ -108,7 +109,7 @@ var firstWord = regexp.MustCompile(`[a-z]{1,15}`)
 
 // imageFields lists the variables that look like an image, with the provider of the cluster, since no two providers share an image.
 func imageFields(wc *fleetv1.WorkloadCluster) string {
-	return fieldsOf(wc, changingVariables(wc, images.Candidates(wc)))
+	return fieldsOf(wc, nodeimages.ChangingVariables(wc, images.Candidates(wc)))
 }
 
 func fieldsOf(wc *fleetv1.WorkloadCluster, variables []fleetv1.ClusterVariable) string {

@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package draft
+// Package nodeimages decides which variables and image fields change with a release, and names the value that each gets. A drafted
+// policy and the markers in Git must agree on those names, or the hub refuses the commit.
+package nodeimages
 
 import (
 	"fmt"
@@ -11,6 +13,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // maxEntries is the limit of variables and of images in target.clusterAPI.
@@ -18,28 +21,37 @@ const maxEntries = 16
 
 // Values of fleetv1.KubeletSourceLabel.
 const (
-	fromDownload = "download"
-	fromLookup   = "lookup"
-	fromVariable = "variable"
-	fromTemplate = "template"
-	fromScript   = "script"
+	FromDownload = "download"
+	FromLookup   = "lookup"
+	FromVariable = "variable"
+	FromTemplate = "template"
+	FromScript   = "script"
+	// FromUnknown is also the label of a cluster whose source is inferred.
+	FromUnknown = "unknown"
 )
 
-// kubeletSource is empty in an inventory that predates the label.
-func kubeletSource(wc *fleetv1.WorkloadCluster) string { return wc.Labels[fleetv1.KubeletSourceLabel] }
+// KubeletSource is empty in an inventory that predates the label.
+func KubeletSource(wc *fleetv1.WorkloadCluster) string { return wc.Labels[fleetv1.KubeletSourceLabel] }
 
-// nodeImages is the draft of target.clusterAPI.
-type nodeImages struct {
+// AnySource reports whether the kubelet source of one of the node groups matches.
+func AnySource(wc *fleetv1.WorkloadCluster, is func(*fleetv1.KubeletSource) bool) bool {
+	return slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool {
+		return o.KubeletSource != nil && is(o.KubeletSource)
+	})
+}
+
+// Target is the draft of target.clusterAPI.
+type Target struct {
 	// Variables and Images are the entries of those fields, as YAML.
 	Variables, Images []string
 	// Values lists what each release has to provide.
-	Values []releaseValue
+	Values []Value
 }
 
-// releaseValue is the name of a value in a catalog, with the different images that it replaces.
-type releaseValue struct {
-	name    string
-	current []string
+// Value is the name of a value in a catalog, with the different images that it replaces.
+type Value struct {
+	Name    string
+	Current []string
 }
 
 // currentImage is the image with which a node group runs a version.
@@ -67,32 +79,24 @@ func isVersion(value string) bool {
 	return fleetv1.ImageVersion(value) != "" && fleetv1.ImageFamily(value) == ""
 }
 
-// ReplacesMachines reports whether the target has clusterAPI.
-func (d draft) ReplacesMachines() bool {
-	if d.Following != nil {
-		return !d.Following.InPlace
-	}
-	return d.Version != ""
-}
-
-// imagesFor drafts the node images of the clusters of one group.
-func imagesFor(clusters []*fleetv1.WorkloadCluster) (n nodeImages) {
+// For drafts the node images of the clusters of one group.
+func For(clusters []*fleetv1.WorkloadCluster) (n Target) {
 	if slices.ContainsFunc(clusters, observe.SupportsInPlace) {
 		return n
 	}
-	clusters = slices.DeleteFunc(slices.Clone(clusters), unsupported)
+	clusters = slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.Unsupported != "" })
 	n.addVariables(clusters)
 	n.addTemplates(clusters)
 	return n
 }
 
 // addValue returns the placeholder of a new value. A name that is taken gets a number.
-func (n *nodeImages) addValue(wanted string, current []currentImage) string {
+func (n *Target) addValue(wanted string, current []currentImage) string {
 	name := wanted
-	for i := 2; slices.ContainsFunc(n.Values, func(v releaseValue) bool { return v.name == name }); i++ {
+	for i := 2; slices.ContainsFunc(n.Values, func(v Value) bool { return v.Name == name }); i++ {
 		name = wanted + strconv.Itoa(i)
 	}
-	n.Values = append(n.Values, releaseValue{name, distinct(current)})
+	n.Values = append(n.Values, Value{name, distinct(current)})
 	return "${values." + name + "}"
 }
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package draft
+package nodeimages
 
 import (
 	"maps"
@@ -29,14 +29,15 @@ type copiedGroup struct {
 	ownImage bool
 }
 
-// isCopied reports whether a node group needs a copy of its template, and the hub knows the image field.
-func isCopied(wc *fleetv1.WorkloadCluster, o fleetv1.OwnerStatus) bool {
+// IsCopied reports whether a node group needs a copy of its template, and the hub knows the image field.
+func IsCopied(wc *fleetv1.WorkloadCluster, o fleetv1.OwnerStatus) bool {
 	s := o.KubeletSource
 	if s == nil || s.Type != fleetv1.KubeletTemplate || wc.Status.ClusterClass != "" || o.Kind == capi.MachinePoolKind {
 		return false
 	}
-	hasLabel := kubeletSource(wc) == fromTemplate || kubeletSource(wc) == fromUnknown
-	return hasLabel && (inferredField(s) != "" || len(capi.InfrastructureOf(s.TemplateKind).Images) > 0)
+	hasLabel := KubeletSource(wc) == FromTemplate || KubeletSource(wc) == FromUnknown
+	hasKnownField := inferredField(s) != "" || len(capi.InfrastructureOf(s.TemplateKind).Images) > 0
+	return hasLabel && hasKnownField
 }
 
 // inferredField returns the field that has the image of a source, unless that is the provider's default.
@@ -47,8 +48,8 @@ func inferredField(s *fleetv1.KubeletSource) string {
 	return ""
 }
 
-// inferredFields is empty unless the entries for a cluster have to name the field of an image. They fit the clusters with the same result.
-func inferredFields(wc *fleetv1.WorkloadCluster) string {
+// InferredFields is empty unless the entries for a cluster have to name the field of an image. They fit the clusters with the same result.
+func InferredFields(wc *fleetv1.WorkloadCluster) string {
 	groups := copiedGroups(wc)
 	if !differInFields(groups) && len(groups) > 0 {
 		return groups[0].fields()
@@ -79,7 +80,7 @@ func differInFields(groups []copiedGroup) bool {
 func copiedGroups(wc *fleetv1.WorkloadCluster) (all []copiedGroup) {
 	var earlier []string // Pools still have these during a rollout.
 	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
-		if !isCopied(wc, o) {
+		if !IsCopied(wc, o) {
 			continue
 		}
 		g := copiedGroup{
@@ -130,7 +131,7 @@ func byPool(groups []copiedGroup) map[string][]copiedGroup {
 }
 
 // addTemplates adds the entries for the image of the clusters, and for each pool with another one.
-func (n *nodeImages) addTemplates(clusters []*fleetv1.WorkloadCluster) {
+func (n *Target) addTemplates(clusters []*fleetv1.WorkloadCluster) {
 	var groups []copiedGroup
 	for _, wc := range clusters {
 		groups = append(groups, copiedGroups(wc)...)
@@ -149,29 +150,29 @@ func (n *nodeImages) addTemplates(clusters []*fleetv1.WorkloadCluster) {
 			return
 		}
 		first := pools[pool][0]
-		image := n.addValue(images.DefaultValue+valueSuffix(pool), current)
+		image := n.addValue(images.DefaultValue+ValueSuffix(pool), current)
 		n.Images = append(n.Images, entry([][2]string{{"field", first.field}, {"pool", pool}, {"value", image}}))
 		for _, f := range companions {
-			value := n.addValue(companionValue(f)+valueSuffix(pool), nil)
+			value := n.addValue(CompanionValue(f)+ValueSuffix(pool), nil)
 			n.Images = append(n.Images, entry([][2]string{{"kind", first.kind}, {"field", f.Field}, {"pool", pool}, {"value", value}}))
 		}
 	}
 }
 
-// companionValue names the value for a field that changes with an image, such as imageVersion for computeGallery.version.
-func companionValue(f fleetv1.ImageField) string {
+// CompanionValue names the value for a field that changes with an image, such as imageVersion for computeGallery.version.
+func CompanionValue(f fleetv1.ImageField) string {
 	const longest = 12 // A pool may follow.
 	if f.Role == fleetv1.ImageRoleChecksum {
 		return "checksum"
 	}
-	name := images.DefaultValue + valueSuffix(strings.ToLower(f.Field[strings.LastIndex(f.Field, ".")+1:]))
+	name := images.DefaultValue + ValueSuffix(strings.ToLower(f.Field[strings.LastIndex(f.Field, ".")+1:]))
 	return name[:min(len(name), longest)]
 }
 
 var alphanumeric = regexp.MustCompile(`[a-z0-9]+`)
 
-// valueSuffix converts a pool such as gpu-a100 to GpuA100, since the name of a value has at most 32 letters and digits.
-func valueSuffix(pool string) string {
+// ValueSuffix converts a pool such as gpu-a100 to GpuA100, since the name of a value has at most 32 letters and digits.
+func ValueSuffix(pool string) string {
 	const longest = 20
 	var suffix strings.Builder
 	for _, word := range alphanumeric.FindAllString(pool, -1) {

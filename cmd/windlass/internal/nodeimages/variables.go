@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package draft
+package nodeimages
 
 import (
 	"cmp"
@@ -22,10 +22,10 @@ var (
 	versionField = regexp.MustCompile(`(?i)^(kubernetes|kubelet|kube|k8s)[-_.]?version$`)
 )
 
-// imageVariables returns the variables of a cluster that must change with its version.
-func imageVariables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
-	all := changingVariables(wc, images.Variables(wc))
-	if len(all) == 0 || kubeletSource(wc) == fromDownload {
+// Variables returns the variables of a cluster that must change with its version.
+func Variables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
+	all := ChangingVariables(wc, images.Variables(wc))
+	if len(all) == 0 || KubeletSource(wc) == FromDownload {
 		return all
 	}
 	companions := slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool {
@@ -35,16 +35,16 @@ func imageVariables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 	return append(all, companions...)
 }
 
-// changingVariables returns the variables that a draft can set, among the given ones and the cluster's kubelet sources.
-func changingVariables(wc *fleetv1.WorkloadCluster, variables []fleetv1.ClusterVariable) (all []fleetv1.ClusterVariable) {
-	source := kubeletSource(wc)
-	hasVariable := anySource(wc, func(s *fleetv1.KubeletSource) bool { return s.Variable != "" })
-	fixedInTemplate := anySource(wc, func(s *fleetv1.KubeletSource) bool { return s.Type == fleetv1.KubeletTemplate }) && !hasVariable
-	if source == fromScript || fixedInTemplate {
+// ChangingVariables returns the variables that a draft can set, among the given ones and the cluster's kubelet sources.
+func ChangingVariables(wc *fleetv1.WorkloadCluster, variables []fleetv1.ClusterVariable) (all []fleetv1.ClusterVariable) {
+	source := KubeletSource(wc)
+	hasVariable := AnySource(wc, func(s *fleetv1.KubeletSource) bool { return s.Variable != "" })
+	fixedInTemplate := AnySource(wc, func(s *fleetv1.KubeletSource) bool { return s.Type == fleetv1.KubeletTemplate }) && !hasVariable
+	if source == FromScript || fixedInTemplate {
 		return nil
 	}
 	for _, v := range withSourceVariables(variables, wc) {
-		changes := source != fromDownload || images.HasVersion(wc, v.Value)
+		changes := source != FromDownload || images.HasVersion(wc, v.Value)
 		if changes && settable.MatchString(v.Field()) {
 			all = append(all, v)
 		}
@@ -81,19 +81,20 @@ func withSourceVariables(all []fleetv1.ClusterVariable, wc *fleetv1.WorkloadClus
 	return all
 }
 
-func hasVersionInVariable(wc *fleetv1.WorkloadCluster) bool {
-	return slices.ContainsFunc(imageVariables(wc), func(v fleetv1.ClusterVariable) bool { return images.HasVersion(wc, v.Value) })
+// HasVersionInVariable reports whether a variable that a draft sets contains the version of the cluster.
+func HasVersionInVariable(wc *fleetv1.WorkloadCluster) bool {
+	return slices.ContainsFunc(Variables(wc), func(v fleetv1.ClusterVariable) bool { return images.HasVersion(wc, v.Value) })
 }
 
 // addVariables adds an entry for each image variable, and for each override with another value.
-func (n *nodeImages) addVariables(clusters []*fleetv1.WorkloadCluster) {
+func (n *Target) addVariables(clusters []*fleetv1.WorkloadCluster) {
 	var refs []fleetv1.VariableRef
 	current := map[fleetv1.VariableRef][]currentImage{}
 	companions := map[fleetv1.VariableRef]string{} // the names of their values
 	for _, wc := range clusters {
-		for _, v := range imageVariables(wc) {
+		for _, v := range Variables(wc) {
 			if f, found := companionWith(wc, v.Value); found {
-				companions[v.VariableRef] = companionValue(f)
+				companions[v.VariableRef] = CompanionValue(f)
 			}
 			current[v.VariableRef] = append(current[v.VariableRef], currentImage{v.Value, images.Version(wc)})
 			general := v
