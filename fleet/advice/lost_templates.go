@@ -30,7 +30,7 @@ func (a lostTemplates) items(wc *fleetv1.WorkloadCluster) []Item {
 
 func restoreTemplates(s subject) []Step {
 	when := "add the old template to Git again, without its markers, and remove it after the upgrade. Keep later ones with the annotation that " +
-		"windlass repository new --checkout . adds. See the files before the commit"
+		"windlass repository new -n " + s.namespace + " --checkout . adds. See the files before the commit"
 	if c := s.clusters[0].Status.Commit; c != nil && c.Base != "" {
 		return []Step{{When: when, Tool: Git, Verb: "diff", Args: []string{c.Base}, ReadOnly: true}}
 	}

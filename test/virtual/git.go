@@ -36,6 +36,8 @@ type Git struct {
 	BeforePush func()
 	// OnProposal is called when Windlass has created a branch, if it is set. A fork does not have it.
 	OnProposal func(GitBranch)
+	// Open replaces this model with a real server, if it is set. The test must then apply the commits itself.
+	Open func(url, branch string) upgrade.Branch
 	// Requests counts the fetches and pushes of Windlass.
 	Requests int
 	// SyncDelay is how long the GitOps tool takes to apply each later commit.
@@ -149,6 +151,9 @@ type branch struct {
 
 // OpenBranch implements upgrade.Reconciler.OpenBranch.
 func (p *Process) OpenBranch(url, name string) upgrade.Branch {
+	if open := p.env.Git.Open; open != nil {
+		return open(url, name)
+	}
 	return &branch{process: p, url: url, name: name}
 }
 

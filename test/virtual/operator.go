@@ -13,6 +13,7 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	authenticationv1 "k8s.io/api/authentication/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -78,6 +79,9 @@ func (c operator) Create(ctx context.Context, o client.Object, opts ...client.Cr
 	if review, is := o.(*authenticationv1.SelfSubjectReview); is {
 		review.Status.UserInfo.Username = c.env.User
 		return nil
+	}
+	if _, isSecret := o.(*corev1.Secret); isSecret { // It has no CRD to validate it.
+		return c.Client.Create(ctx, o, opts...)
 	}
 	kind, err := c.GroupVersionKindFor(o)
 	if err != nil {

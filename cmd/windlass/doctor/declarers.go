@@ -16,7 +16,7 @@ import (
 // omittedReason explains why a policy omits some clusters.
 var omittedReason = Clusters{
 	Reason:  "Omitted",
-	Message: "a tool keeps applying their version, so they need a ClusterRepository (docs/platforms/original-files.md)",
+	Message: "a tool keeps applying their version, so they need a ClusterRepository (docs/platforms/gitops.md)",
 }
 
 // declarers warns of the tools that would undo an upgrade, and of those that the hub may not read. It returns the omitted clusters.

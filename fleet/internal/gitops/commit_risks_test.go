@@ -54,7 +54,7 @@ func TestTemplatesThatACommitWouldDelete(t *testing.T) {
 			}
 			got := strings.TrimPrefix(tool.Warning(), "a commit that renames "+c.kind+"/eu deletes the old template, so a held pool cannot replace a lost "+
 				"worker; add the annotation ")
-			if diff := cmp.Diff(c.want, strings.TrimSuffix(got, ", for example with windlass repository new --checkout .")); diff != "" {
+			if diff := cmp.Diff(c.want, strings.TrimSuffix(got, ", or let the CLI add it (docs/platforms/gitops.md)")); diff != "" {
 				t.Errorf("warning (-want +got):\n%s", diff)
 			}
 		})

@@ -55,7 +55,7 @@ func (t Tool) WithTemplates(ctx context.Context, get Getter, cluster capi.Cluste
 	if len(names) > 0 {
 		slices.Sort(annotations)
 		t.pruning = fmt.Sprintf("a commit that renames %s deletes the old template, so a held pool cannot replace a lost worker; add the annotation %s, "+
-			"for example with windlass repository new --checkout .", policy.JoinNames(names), strings.Join(slices.Compact(annotations), " or "))
+			"or let the CLI add it (docs/platforms/gitops.md)", policy.JoinNames(names), strings.Join(slices.Compact(annotations), " or "))
 	}
 	return t, nil
 }

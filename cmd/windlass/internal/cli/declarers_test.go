@@ -94,9 +94,14 @@ func TestARepositoryInAFileSelectsAnOmittedClusterWithoutAHub(t *testing.T) {
 	}
 }
 
+func TestAClusterOfAnotherToolGetsAClusterRepositoryToComplete(t *testing.T) {
+	s := newDeclaredSession(t, "kapp-controller")
+	s.expect("policy new --follow", "windlass repository new", "kind: ClusterRepository", "clusterNames: [mgmt/shop/by-kapp-controller]")
+}
+
 func TestADraftForOnlyOmittedClustersHasACanary(t *testing.T) {
 	s := newDeclaredSession(t)
-	s.expect("policy new --follow", "names: [mgmt/shop/argo]", "continuouslyApplied: Omit", "kind: ClusterRepository")
+	s.expect("policy new --follow", "names: [mgmt/shop/argo]", "continuouslyApplied: Omit", "windlass repository new")
 	s.applyDraft()
 	s.expect("plan -f ./policy.yaml", "declare mgmt/shop/argo in a ClusterRepository")
 	s.env.AddRepository()

@@ -42,6 +42,7 @@ func TestTheGitOpsGuideWorks(t *testing.T) {
 	golden.Equal(t, "testdata/gitops.txt", printed)
 
 	guide, _, _ := strings.Cut(page(t, "docs/platforms/gitops.md"), "## Limits")
+	guide += page(t, "docs/reference/markers.md")
 	sources := map[string]string{"text": diagnosis + printed, "yaml": strings.Join(slices.Collect(maps.Values(sampleFiles(t))), "")}
 	for _, block := range regexp.MustCompile("(?s)```(text|yaml)\n(.*?)```").FindAllStringSubmatch(guide, -1) {
 		if !strings.Contains(sources[block[1]], block[2]) {
@@ -51,7 +52,7 @@ func TestTheGitOpsGuideWorks(t *testing.T) {
 }
 
 func TestTheGitOpsSampleIsPlannedWithoutACluster(t *testing.T) {
-	lines := strings.Split(strings.Split(page(t, "docs/platforms/gitops.md"), "```\n")[1], "\n")
+	lines := strings.Split(strings.Split(page(t, "docs/reference/markers.md"), "```\n")[1], "\n")
 	s := newGitSession(t)
 	s.serve()
 	section := regexp.MustCompile(`(?s)IN GIT[^\n]*(.*?)\n\n`)

@@ -18,7 +18,8 @@ func TestTheRegisterPageMatchesTheCommand(t *testing.T) {
 		t.Error("docs/start/register.md does not show cmd/windlass/register/testdata/register.txt as it is")
 	}
 	text += page(t, "docs/reference/registration.md") + page(t, "docs/platforms/gitops.md") + page(t, "docs/operations/keep-windlass-in-git.md")
-	commands := regexp.MustCompile(`(?m)^(?:\$ )?windlass (.*)$`).FindAllStringSubmatch(text, -1)
+	// The shell joins continued lines, and handles a redirection.
+	commands := regexp.MustCompile(`(?m)^(?:\$ )?windlass (.*?)(?: > \S+)?$`).FindAllStringSubmatch(strings.ReplaceAll(text, "\\\n", ""), -1)
 	if len(commands) < 4 {
 		t.Fatalf("only %d commands found", len(commands))
 	}

@@ -121,7 +121,7 @@ func root(name string, w Dependencies) *cobra.Command {
 	flags.BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "Read every namespace of the hub")
 	command.SetFlagErrorFunc(explainFlag)
 	addGroup(command, "plan", "Planning Commands:", inventoryCommand(o), planCommand(o), simulateCommand(o.Now), preflightCommand(o),
-		policyCommand(o), versionCatalogCommand(o), calendarCommand(o), checkCommand(o))
+		policyCommand(o), (&repositoryOptions{options: o}).command(), versionCatalogCommand(o), calendarCommand(o), checkCommand(o))
 	addGroup(command, "inspect", "Monitoring Commands:", statusCommand(o), clustersCommand(o), boardCommand(o), watchCommand(o), explainCommand(o),
 		reportCommand(o), versionsCommand(o))
 	addGroup(command, "acts", "Rollout Control Commands:",

@@ -56,7 +56,7 @@ func addPruning(r *repositories.Rendering, wc *fleetv1.WorkloadCluster, objects,
 			condition = "with prune: true, "
 		}
 		finding := fmt.Sprintf("%s%s deletes the old %s, so a held pool that uses it cannot replace a lost worker; add the annotation %s, "+
-			"for example with windlass repository new --checkout .", condition, applier, nameOf(template), annotation)
+			"or let the CLI add it (docs/platforms/gitops.md)", condition, applier, nameOf(template), annotation)
 		isUsed := slices.ContainsFunc(objects, func(o render.Object) bool {
 			return isPool(o) && slices.Contains(referencesOf(o), referenceTo(template))
 		})
