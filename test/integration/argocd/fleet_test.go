@@ -32,6 +32,7 @@ syncPolicy: {automated: {selfHeal: true}, syncOptions: [RespectIgnoreDifferences
 var _ = Describe("A fleet", Ordered, ContinueOnFailure, func() {
 	Context("with other writers", withOtherWriters)
 	Context("with reviews and sync windows", withLateCommits)
+	Context("with an unmarked repository", withAnUnmarkedRepository)
 	Context("from its registration to the loss of its hub", withANewRegistration)
 })
 
