@@ -209,9 +209,20 @@ func (f *file) updateTopology(d *document) error {
 	}
 	for _, v := range status.Variables {
 		value := variablesOf(topology, v.Pool).named(v.Name).at("value." + v.Path)
-		errs = append(errs, d.set(value, "variable "+v.Label(), v.Value))
+		isHidden := v.Value == "" // No upgrade writes such a value.
+		isDefault := !value.exists() && !mayHaveReplaced(status.Verified, v)
+		if !isHidden && !isDefault {
+			errs = append(errs, d.set(value, "variable "+v.Label(), v.Value))
+		}
 	}
 	return cmp.Or(errs...)
+}
+
+// mayHaveReplaced reports whether an upgrade may have changed a variable. Without a record, that holds for each one.
+func mayHaveReplaced(verified *fleetv1.VerifiedUpgrade, v fleetv1.ClusterVariable) bool {
+	return verified == nil || slices.ContainsFunc(verified.Objects, func(o fleetv1.VerifiedObject) bool {
+		return slices.ContainsFunc(o.Earlier, func(earlier fleetv1.EarlierValue) bool { return earlier.Field == v.Label() })
+	})
 }
 
 func variablesOf(topology node, pool string) node {

@@ -93,6 +93,37 @@ func TestUpdateSetsTheVariablesOfATopology(t *testing.T) {
 	}
 }
 
+func TestUpdateLeavesTheVariablesThatNoUpgradeHasChanged(t *testing.T) {
+	const file = `{kind: Cluster, metadata: {name: eu}, spec: {topology: {class: basic, version: v1, variables: [{name: image, value: jan},
+  {name: imageURL, value: "https://user:secret@example.com"}, {name: imageDisks, value: {a.b: c}}]}}}`
+	for name, c := range map[string]struct{ variable, value, replaced, wantError string }{
+		"a hidden value":                  {variable: "imageURL", replaced: "image"},
+		"a value that no policy can set":  {variable: "imageDisks", replaced: "image"},
+		"a default of the ClusterClass":   {variable: "imageOS", value: "ubuntu", replaced: "image"},
+		"a default that the hub replaced": {"imageOS", "ubuntu", "imageOS", "Cluster eu has no variable imageOS; add it, with the value ubuntu"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			wc := &fleetv1.WorkloadCluster{Status: fleetv1.WorkloadClusterStatus{
+				ClusterClass: "basic", ControlPlane: &fleetv1.OwnerStatus{Version: "v1"}, Variables: []fleetv1.ClusterVariable{
+					{VariableRef: fleetv1.VariableRef{Name: "image"}, Value: "feb"}, {VariableRef: fleetv1.VariableRef{Name: c.variable}, Value: c.value},
+				},
+				Verified: &fleetv1.VerifiedUpgrade{Objects: []fleetv1.VerifiedObject{{Earlier: []fleetv1.EarlierValue{{Field: c.replaced, Value: "jan"}}}}},
+			}}
+			got, _, err := ownerfile.Update(file, wc, []advice.FileEdit{{Kind: "Cluster", Name: "eu", Fields: []advice.FileField{{Field: "spec.topology.version"}}}})
+			if err != nil {
+				got = err.Error()
+			}
+			want := c.wantError
+			if want == "" {
+				want = strings.Replace(file, "jan", "feb", 1)
+			}
+			if diff := cmp.Diff(want, got); diff != "" {
+				t.Errorf("result (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
 func TestUpdateRefusesWhatItCannotWrite(t *testing.T) {
 	for name, c := range map[string]struct{ file, image, want string }{
 		"a variable":      {pool("a", "${KUBERNETES_VERSION}", "node"), "feb", "it is a template"},
