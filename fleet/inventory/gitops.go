@@ -14,6 +14,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/internal/gitops"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -61,6 +62,9 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 		return last
 	case repo != nil:
 		tool, err := gitops.Read(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
+		if err == nil {
+			tool, err = tool.WithTemplates(ctx, d.Config, c, workload.PoolTemplates(w.Owners))
+		}
 		status := tool.Status(c.Meta)
 		return toolReading{current, status, last.poll.after(now, pollResult{urgent: err != nil || awaitsUser(status)})}
 	}

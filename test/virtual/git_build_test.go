@@ -9,6 +9,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -87,4 +88,24 @@ func TestAnAnnotatedTemplateOutlastsItsCommit(t *testing.T) {
 	}
 	f.freezeAfterSync()
 	f.wantAdvice(onlyTheFreeze)
+}
+
+func TestATemplateThatACommitWouldDeleteIsReportedBeforeIt(t *testing.T) {
+	f := withTool(t, virtual.Kustomization, false)
+	f.freeze()
+	templates := f.eu().EnablePruning()
+	for _, name := range templates {
+		f.SetField(mgmt, "DevMachineTemplate", name, virtual.InitialImage, "spec", "template", "spec", "backend", "docker", "customImage")
+	}
+	f.Run(20 * time.Minute)
+	f.wantCommits(0)
+	f.wantFinding("DevMachineTemplate/" + templates[1])
+	f.wantFinding("add the annotation " + virtual.PruneAnnotation + ": disabled")
+	for _, name := range templates[1:] { // The control plane is never held.
+		f.Annotate(mgmt, "DevMachineTemplate", name, map[string]string{virtual.PruneAnnotation: "disabled"})
+	}
+	f.Run(20 * time.Minute)
+	if refusal, warning := observe.ToolFindings(virtual.List[*fleetv1.WorkloadCluster](f.Env)[0]); refusal+warning != "" {
+		t.Errorf("got the refusal %q and the warning %q, want neither", refusal, warning)
+	}
 }
