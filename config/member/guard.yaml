@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# access: Upgrade, clusterAPI: true, guardVersions: true. The manifest, chart or code that created a cluster keeps its old version and
-# machine template. This policy keeps other clients from writing them to a node group that the hub has upgraded.
+# access: Upgrade, clusterAPI: true, guardVersions: true. The manifest, chart or code that created a cluster keeps its old version,
+# machine template and variables. This policy keeps other clients from writing them to a node group or a Cluster that the hub has upgraded.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -14,7 +14,7 @@ spec:
     - apiGroups: [cluster.x-k8s.io]
       apiVersions: ["*"]
       operations: [UPDATE]
-      resources: [machinedeployments, machinepools]
+      resources: [clusters, machinedeployments, machinepools]
     - apiGroups: [controlplane.cluster.x-k8s.io]
       apiVersions: ["*"]
       operations: [UPDATE]
@@ -25,15 +25,21 @@ spec:
       resources: [azuremanagedcontrolplanes, azureasomanagedcontrolplanes, gcpmanagedcontrolplanes]
   matchConditions:
   - name: by-another-client # The parentheses keep windlass register from adding its suffix, so every registration is exempt.
-    expression: '!request.userInfo.username.matches("^system:serviceaccount:windlass-system:windlass-(member)(-.+)?$")'
-  - name: without-topology
-    expression: '!oldObject.?metadata.?labels[?"topology.cluster.x-k8s.io/owned"].hasValue()'
+    expression: >-
+      !request.userInfo.username.matches("^system:serviceaccount:windlass-system:windlass-(member)(-.+)?$") ||
+      request.dryRun && "annotations" in object.metadata && object.metadata.annotations != null && "windlass.dev/guard-probe" in object.metadata.annotations
+  - name: not-derived-from-a-topology # Cluster API puts that label on the Cluster, too.
+    expression: 'request.resource.resource == "clusters" || !oldObject.?metadata.?labels[?"topology.cluster.x-k8s.io/owned"].hasValue()'
   - name: not-deleted
     expression: '!oldObject.?metadata.?deletionTimestamp.hasValue()'
   variables:
+  - name: isCluster
+    expression: 'request.resource.resource == "clusters"'
   # Each of these lists has the old and the new value. An absent one is empty.
-  - name: specs # of the control plane, or of the pool's machines
-    expression: '[oldObject, object].map(o, dyn((request.resource.group == "cluster.x-k8s.io" ? o.?spec.?template.?spec : o.?spec).orValue({})))'
+  - name: specs # of the topology, of the control plane, or of the pool's machines
+    expression: >-
+      [oldObject, object].map(o, dyn((variables.isCluster ? o.?spec.?topology :
+      request.resource.group == "cluster.x-k8s.io" ? o.?spec.?template.?spec : o.?spec).orValue({})))
   - name: versions
     expression: 'variables.specs.map(s, string(s.?version.orValue("")))'
   - name: templates # providers refer to a machine template in different places
@@ -99,8 +105,50 @@ spec:
   - name: cluster
     expression: >-
       string(oldObject.?spec.?clusterName.or(oldObject.?metadata.?labels[?"cluster.x-k8s.io/cluster-name"]).orValue("<cluster>"))
+  # Images have no order, so the hub records on a Cluster which values its upgrades have replaced: "node.image=jan,node.image of gpu=jan-gpu".
+  # While a commit of the hub is on its way, the GitOps tool writes in its place, and may be rolling back.
+  - name: recorded
+    expression: >-
+      oldObject.?metadata.?annotations[?"windlass.dev/pending-commit"].hasValue() ? "" :
+      string(oldObject.?metadata.?annotations[?"windlass.dev/earlier-variables"].orValue(""))
+  - name: earlier
+    expression: >-
+      variables.recorded.split(",").map(e, e.split("=")).map(e, e.size() == 2, dyn({"label": dyn(e[0]), "value": dyn(e[1]),
+      "path": dyn(e[0].split(" of ")[0].split(".")), "pool": dyn((e[0] + " of ").split(" of ")[1])}))
+  - name: groups # that can have overrides, as they were and as they are; the one without a name stands for the Cluster
+    expression: >-
+      variables.specs.map(t, dyn([dyn({"name": dyn("")}),
+      dyn({"name": dyn("control-plane"), "variables": dyn(t.?controlPlane.?variables.orValue({}))})]) +
+      dyn(t.?workers.?machineDeployments.orValue([])) + dyn(t.?workers.?machinePools.orValue([])))
+  # For each earlier value, the variables that its node group had and has. An override replaces the whole variable, and v1beta1 allows
+  # several with one name. A pool that is added or removed has only one side.
+  - name: effective
+    expression: >-
+      variables.earlier.map(e, dyn({"of": dyn(e), "sides": dyn([0, 1].map(i, variables.groups[i].filter(g, g.name == e.pool).map(g,
+      g.?variables.?overrides.orValue([]).filter(v, v.name == e.path[0])).map(own,
+      own.size() > 0 ? own : variables.specs[i].?variables.orValue([]).filter(v, v.name == e.path[0]))).map(found, found.size() > 0, found[0]))}))
+  - name: changes # the values at the path, before and after; CEL has no recursion, so there is one step for each of its six keys
+    expression: >-
+      variables.effective.map(c, c.sides.size() == 2 && c.sides[0] != c.sides[1], [c.of].map(e, dyn({"of": dyn(e), "sides": dyn(c.sides.map(side,
+      side.map(v, "value" in v, v.value)
+      .map(v, e.path.size() <= 1 || type(v) == map && e.path[1] in v, e.path.size() <= 1 ? v : v[e.path[1]])
+      .map(v, e.path.size() <= 2 || type(v) == map && e.path[2] in v, e.path.size() <= 2 ? v : v[e.path[2]])
+      .map(v, e.path.size() <= 3 || type(v) == map && e.path[3] in v, e.path.size() <= 3 ? v : v[e.path[3]])
+      .map(v, e.path.size() <= 4 || type(v) == map && e.path[4] in v, e.path.size() <= 4 ? v : v[e.path[4]])
+      .map(v, e.path.size() <= 5 || type(v) == map && e.path[5] in v, e.path.size() <= 5 ? v : v[e.path[5]])
+      .map(v, e.path.size() <= 6 || type(v) == map && e.path[6] in v, e.path.size() <= 6 ? v : v[e.path[6]])
+      .map(v, type(v) == string || type(v) == int, string(v))))}))[0])
+  - name: keepsClass # Another ClusterClass may have other variables.
+    expression: 'variables.specs[0].?classRef.?name == variables.specs[1].?classRef.?name && variables.specs[0].?class == variables.specs[1].?class'
+  # Without the variable, the templates of the ClusterClass choose the image. Cluster API has added a default before this policy runs.
+  - name: reverts
+    expression: >-
+      variables.changes.filter(c, !(c.of.value in c.sides[0]) &&
+      (c.of.value in c.sides[1] || c.sides[0].size() > 0 && c.sides[1].size() == 0 && variables.keepsClass))
   validations:
-  - expression: '!((variables.versionGoesBack || variables.templateGoesBack) && variables.upgraded || variables.undoesCommit) || variables.overruled'
+  - expression: >-
+      variables.isCluster || !((variables.versionGoesBack || variables.templateGoesBack) && variables.upgraded || variables.undoesCommit) ||
+      variables.overruled
     reason: Forbidden # After Invalid, kubectl apply --force and Flux's force delete the object to create it again.
     message: Windlass has upgraded this node group, and this change would undo that. To overrule this, set the annotation fleet.windlass.dev/allow-version
     messageExpression: >-
@@ -109,6 +157,22 @@ spec:
       ". Update the manifest, chart values or code that you apply; 'windlass explain " + variables.cluster + "' prints the lines") +
       ". To go back on purpose, which replaces machines, first run: kubectl annotate " + request.kind.kind.lowerAscii() + " " +
       request.name + " -n " + request.namespace + " --overwrite fleet.windlass.dev/allow-version=" + variables.versions[1]
+  - expression: >- # Cluster API itself refuses a lower version of a topology.
+      !variables.isCluster || variables.recorded == "" || variables.versions[1] == "" || variables.reverts.size() == 0 || variables.overruled
+    reason: Forbidden
+    message: Windlass has upgraded this Cluster, and this change would undo that. To overrule this, set the annotation fleet.windlass.dev/allow-version
+    messageExpression: >- # It shows only recorded values, since another one may be a secret.
+      "Windlass has upgraded this Cluster, and this change would undo that: variable " + string(variables.reverts[0].of.label) +
+      (variables.reverts[0].sides[1].size() == 0 ? " would be removed" : " would return to " + string(variables.reverts[0].of.value)) +
+      ". Update the manifest, chart values or code that you apply; 'windlass explain " + request.name + "' prints the lines" +
+      ". To go back on purpose, which replaces machines, first run: kubectl annotate clusters.cluster.x-k8s.io " +
+      request.name + " -n " + request.namespace + " --overwrite fleet.windlass.dev/allow-version=" + variables.versions[1]
+  # The hub may not read admission policies. It finds out in a dry run whether the installed guard has the rule above.
+  - expression: >-
+      !request.dryRun || !("annotations" in object.metadata) || object.metadata.annotations == null ||
+      !("windlass.dev/guard-probe" in object.metadata.annotations)
+    reason: Forbidden
+    message: The guard covers the variables of Clusters
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -17,9 +17,14 @@ import (
 )
 
 // rejectedSync returns the item of a cluster with a ClusterClass whose version in Git is older than the one that the hub has installed.
-// Cluster API rejects that downgrade, and with it every sync of the Cluster.
+// Cluster API rejects that downgrade, and with it every sync of the Cluster. For any cluster, the guard may do the same.
 func (a advisor) rejectedSync(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
-	if wc.Status.ClusterClass == "" || wc.Status.ControlPlane == nil {
+	switch tool := wc.Status.GitOps; {
+	case wc.Status.ControlPlane == nil:
+		return nil
+	case tool != nil && tool.RefusedByGuard:
+		return []Item{refusedSync{a.subjectOf(wc), wc}.item()}
+	case wc.Status.ClusterClass == "":
 		return nil
 	}
 	problem := a.syncProblem(wc)
@@ -39,10 +44,13 @@ func (a advisor) rejectedSync(wc *fleetv1.WorkloadCluster, listed []Item) []Item
 			When: "commit its current values: " + topologyValues(wc.Status) + ". See its whole topology", Tool: MemberKubectl, Verb: "get",
 			Args: []string{"clusters.cluster.x-k8s.io/" + wc.Spec.Cluster.Name}, Namespace: wc.Spec.Cluster.Namespace, Flags: []string{"-o", "yaml"}, ReadOnly: true,
 		}
-		draft := Step{When: "Then add a ClusterRepository, so that the hub commits its upgrades (docs/platforms/gitops.md). A draft has one", Verb: "policy new", ReadOnly: true}
-		return append([]Step{commit}, stepsIf(!declared, draft)...)
+		return append([]Step{commit}, stepsIf(!declared, addRepository)...)
 	})
 	return []Item{item}
+}
+
+var addRepository = Step{
+	When: "Then add a ClusterRepository, so that the hub commits its upgrades (docs/platforms/gitops.md). A draft has one", Verb: "policy new", ReadOnly: true,
 }
 
 // syncProblem is empty unless the hub has upgraded a cluster, and its tool reports the rejection or cannot be read.

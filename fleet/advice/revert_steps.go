@@ -26,7 +26,7 @@ func (r reverted) cures(s subject) (steps []Step) {
 		}
 		steps = append(steps, Step{When: when, Verb: "explain", Args: []string{r.name}, Flags: []string{"--all"}, ReadOnly: true})
 	}
-	if r.mayBeGuarded() && !r.isGuarded() {
+	if !r.isGuarded() {
 		steps = append(steps, register("make the management cluster refuse such writes", "--guard-versions")(s)...)
 	}
 	return steps

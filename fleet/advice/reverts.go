@@ -132,12 +132,13 @@ func (r reverted) requiresAction() bool {
 	return true
 }
 
-// mayBeGuarded is false with a ClusterClass, whose variables the guard does not cover.
-func (r reverted) mayBeGuarded() bool { return !r.declared && r.cluster.Status.ClusterClass == "" }
-
+// isGuarded reports whether the management cluster refuses the same write. The guard of an earlier release does not cover variables.
 func (r reverted) isGuarded() bool {
 	mc := r.ManagementCluster(r.namespace, r.member)
-	return r.mayBeGuarded() && mc != nil && mc.Spec.GuardVersions
+	if mc == nil || !mc.Spec.GuardVersions {
+		return false
+	}
+	return r.cluster.Status.ClusterClass == "" || !mc.Status.GuardOutdated
 }
 
 // withoutEffects removes the cluster from the items that only list it as behind, and returns the items of its holds.

@@ -30,6 +30,18 @@ func RecordVerified(ctx context.Context, m Member, o Owner, version string) erro
 	return m.patch(ctx, o.GVK, o.Meta, write)
 }
 
+// EarlierVariables are the values that the guard refuses in a Cluster, in the format of fleetv1.EarlierVariablesAnnotation.
+type EarlierVariables string
+
+// Record sets them on a Cluster, or removes the annotation if there are none. It needs no claim either.
+func (v EarlierVariables) Record(ctx context.Context, m Member, seen capi.Cluster) error {
+	write := remove(fleetv1.EarlierVariablesAnnotation)
+	if v != "" {
+		write = set(fleetv1.EarlierVariablesAnnotation, string(v))
+	}
+	return m.patch(ctx, m.Kinds.Cluster, seen.Meta, write)
+}
+
 // RecordMinorUpgrade replaces the record of a minor upgrade, which outlasts the claim that it was written with.
 func RecordMinorUpgrade(ctx context.Context, m Member, seen capi.Cluster, record fleetv1.MinorUpgradeRecord) error {
 	write := remove(fleetv1.MinorUpgradeAnnotation)

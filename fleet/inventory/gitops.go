@@ -66,6 +66,7 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 			tool, err = tool.WithTemplates(ctx, d.Config, c, workload.PoolTemplates(w.Owners))
 		}
 		status := tool.Status(c.Meta)
+		tool.AddGuardRefusal(status, c.Namespace, writtenFields(w))
 		return toolReading{current, status, last.poll.after(now, pollResult{urgent: err != nil || awaitsUser(status)})}
 	}
 	status, err := gitops.ReadUndeclared(ctx, d.Config, c.Meta, writtenFields(w))
@@ -73,13 +74,13 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 	if stored := r.stored(ctx, mc, c).GitOps; failed && stored != nil && stored.Object == status.Object {
 		status.IgnoresVersion = stored.IgnoresVersion // Policies select by it.
 	}
-	result := pollResult{urgent: failed || status.VersionRejected, missing: awaitsRejection(c, status)}
+	result := pollResult{urgent: failed || status.VersionRejected || status.RefusedByGuard, missing: awaitsRejection(c, status)}
 	return toolReading{current, status, last.poll.after(now, result)}
 }
 
 // awaitsUser reports whether a user has to change a setting, a permission or Git.
 func awaitsUser(tool *fleetv1.GitOpsStatus) bool {
-	return tool.Refusal != "" || tool.ForbiddenKind != "" || tool.VersionRejected
+	return tool.Refusal != "" || tool.ForbiddenKind != "" || tool.VersionRejected || tool.RefusedByGuard
 }
 
 // awaitsRejection reports whether the hub has changed the version of a topology, so that the next sync of the tool fails.

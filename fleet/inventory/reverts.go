@@ -62,12 +62,7 @@ func (r *Reconciler) addVerified(next, last *fleetv1.WorkloadClusterStatus, w *m
 // revertibleObjects returns the objects to which an upgrade writes.
 func revertibleObjects(w *member.World, s *fleetv1.WorkloadClusterStatus) (all []revert.Object) {
 	if c := w.Cluster; c.Class != "" {
-		o := revert.Object{Meta: c.Meta, Version: c.TopologyVersion}
-		o.Kind = revert.ClusterKind
-		for _, v := range s.Variables {
-			o.Values = append(o.Values, revert.Value{Field: v.Label(), Value: v.Value})
-		}
-		return []revert.Object{o}
+		return []revert.Object{revert.ClusterObject(c, s.Variables)}
 	}
 	for _, status := range ownersOf(*s) {
 		g, _ := w.Group(status.Kind + "/" + status.Name)

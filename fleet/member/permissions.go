@@ -104,6 +104,7 @@ type permissions struct {
 	drainCheckedAt time.Time
 
 	confinement confinement
+	guard       guardTest
 }
 
 // newPermissions returns the permissions needed in a management cluster that serves these kinds.

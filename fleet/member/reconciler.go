@@ -291,6 +291,7 @@ func (r *Reconciler) readDetails(
 	if f.confined, err = e.writeConfined(ctx, now); err != nil {
 		return err
 	}
+	f.guardOutdated = e.isGuardOutdated(ctx, f.confined, now)
 	return r.countObjects(ctx, e, mc, f)
 }
 

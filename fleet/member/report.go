@@ -44,6 +44,8 @@ type findings struct {
 	drain bool
 	// confined is the WriteConfined condition, or nil if the hub has read-only access.
 	confined *metav1.Condition
+	// guardOutdated means that the registered guard does not cover variables.
+	guardOutdated bool
 	// registeredID is the identity that was found first. The current one, in info, is empty if it was not read.
 	registeredID string
 	info
@@ -102,6 +104,7 @@ func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, no
 	s.ClusterAPIRelease, s.Fingerprints = f.installation.release, f.installation.fingerprints
 	s.ClusterAPIReleases = f.installation.conflicting
 	s.ForbiddenNamespaces = f.forbidden
+	s.GuardOutdated = f.guardOutdated
 	s.Engine = engineStatus(s.Engine, f)
 	s.Clusters, s.Machines, s.ClustersUntil = &f.clusters, &f.machines, f.clustersUntil
 	if s.LastProbeTime == nil || now.Sub(s.LastProbeTime.Time) >= probeTimeInterval {

@@ -69,6 +69,9 @@ type server struct {
 	// confined makes the server deny the same writes as config/member/writes.yaml. tried counts these writes.
 	confined atomic.Bool
 	tried    atomic.Int32
+	// class is the ClusterClass of each cluster. guarded makes the server answer the probe of config/member/guard.yaml.
+	class   string
+	guarded atomic.Bool
 	// answered counts the responses, excluding watches.
 	answered atomic.Int32
 	// kubeadm makes the server serve KubeadmControlPlanes.
@@ -181,10 +184,17 @@ type object map[string]any
 // patch handles a write, which must be a dry run.
 func (s *server) patch(w http.ResponseWriter, r *http.Request) {
 	s.tried.Add(1)
+	body, _ := io.ReadAll(r.Body)
+	probesGuard := strings.Contains(string(body), "windlass.dev/guard-probe")
 	switch {
 	case r.URL.Query().Get("dryRun") != "All":
 		http.Error(w, "no dry run", http.StatusInternalServerError)
-	case s.confined.Load():
+	case probesGuard && s.guarded.Load():
+		reply(w, http.StatusForbidden, object{
+			"kind": "Status", "status": "Failure", "code": 403, "reason": "Forbidden",
+			"message": "ValidatingAdmissionPolicy 'windlass-member-guard' denied request: The guard covers the variables of Clusters",
+		})
+	case !probesGuard && s.confined.Load():
 		reply(w, http.StatusForbidden, object{
 			"kind": "Status", "status": "Failure", "code": 403, "reason": "Forbidden",
 			"message": "ValidatingAdmissionPolicy 'windlass-member-writes' denied request: Windlass may change only annotations",
@@ -272,6 +282,9 @@ func (s *server) list(w http.ResponseWriter, resource string) {
 				"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": kind,
 				"metadata": object{"namespace": "shop", "name": name, "creationTimestamp": created},
 			})
+			if s.class != "" {
+				items[i]["spec"] = object{"topology": object{"classRef": object{"name": s.class}, "version": "v1.33.4"}}
+			}
 		}
 	}
 	reply(w, http.StatusOK, object{

@@ -30,8 +30,8 @@ import (
 // recordRetryInterval is how often a record is retried while its management cluster is unreachable or read-only, or denies it.
 const recordRetryInterval = 10 * time.Minute
 
-// FailureRecorder keeps fleetv1.FailedArtifactsAnnotation, fleetv1.MinorUpgradeAnnotation and fleetv1.VerifiedVersionAnnotation current. No upgrade or rollback waits
-// for it. Its requests name a WorkloadCluster.
+// FailureRecorder keeps fleetv1.FailedArtifactsAnnotation, fleetv1.MinorUpgradeAnnotation and the records for the guard current. No upgrade or
+// rollback waits for it. Its requests name a WorkloadCluster.
 type FailureRecorder struct {
 	// Upgrades has the clients.
 	Upgrades *Reconciler
@@ -61,13 +61,13 @@ func (f *FailureRecorder) Requests(ctx context.Context, changed client.Object) [
 	case *fleetv1.ManagementCluster:
 		return f.guardedClusters(ctx, o)
 	case *fleetv1.ClusterUpgrade:
-		return f.clusterInMinorUpgrade(ctx, o)
+		return append(f.clusterInMinorUpgrade(ctx, o), f.clusterWithNewVariables(ctx, o)...)
 	case *fleetv1.RolloutPolicy:
 		clusters, _ := objects.Shared[fleetv1.WorkloadCluster](ctx, f.Upgrades.Hub, o.Namespace) // A cached read fails only when the hub stops.
 		// Each cluster in Git has a verified commit, which no policy changes.
 		return failureRequests(o, slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return !dependsOn(o, wc) })...)
 	case *fleetv1.WorkloadCluster:
-		return failureRequests(&fleetv1.RolloutPolicy{}, o)
+		return append(failureRequests(&fleetv1.RolloutPolicy{}, o), f.variableRequests(ctx, o)...)
 	}
 	return nil
 }
@@ -141,10 +141,15 @@ func (f *FailureRecorder) record(ctx context.Context, m member.Member, mc *fleet
 	if err == nil {
 		err = updateMinorRecord(ctx, f.Upgrades.Hub, writer, wc, cluster)
 	}
-	if err != nil || !mc.Spec.GuardVersions || !hasVerifiedCommit(wc) {
+	switch {
+	case err != nil, !mc.Spec.GuardVersions:
 		return err
+	case cluster.Class != "":
+		return recordEarlierVariables(ctx, f.Upgrades.Hub, writer, wc, cluster)
+	case hasVerifiedCommit(wc):
+		return recordVerified(ctx, writer, cluster, wc.Status.Verified)
 	}
-	return recordVerified(ctx, writer, cluster, wc.Status.Verified)
+	return nil
 }
 
 // failedArtifacts returns the stored record of a cluster with what each policy has found since.

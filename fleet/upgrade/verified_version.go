@@ -23,14 +23,14 @@ func hasVerifiedCommit(wc *fleetv1.WorkloadCluster) bool {
 	return wc.Status.Verified != nil && wc.Status.Verified.Committed && wc.Status.ClusterClass == ""
 }
 
-// guardedClusters lets a new guard cover the commits that were verified before it.
+// guardedClusters lets a new guard cover the commits and variables that were verified before it.
 func (f *FailureRecorder) guardedClusters(ctx context.Context, mc *fleetv1.ManagementCluster) []mcreconcile.Request {
 	if !mc.Spec.GuardVersions {
 		return nil
 	}
 	clusters, _ := objects.Shared[fleetv1.WorkloadCluster](ctx, f.Upgrades.Hub, mc.Namespace) // A cached read fails only when the hub stops.
 	clusters = slices.DeleteFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Spec.ManagementCluster != mc.Name })
-	return failureRequests(&fleetv1.RolloutPolicy{}, clusters...)
+	return append(failureRequests(&fleetv1.RolloutPolicy{}, clusters...), f.variableRequests(ctx, clusters...)...)
 }
 
 // recordVerified annotates each verified node group. One that has gone back to an earlier version loses its record.

@@ -24,6 +24,7 @@ var messageReaders = map[string]string{
 	// Text of other programs, which has no structured form.
 	"cmd/windlass/act.denied":                     "the API server returns Forbidden for both RBAC and admission policies",
 	"fleet/member.tryWrites":                      "the API server names the denying admission policy only in its message",
+	"fleet/member.isGuardOutdated":                "the API server names the denying rule only in its message",
 	"cmd/windlass/files.hint":                     "schema validation names the expected type only in its detail",
 	"cmd/windlass/internal/manifest.explain":      "the YAML parser has no error types",
 	"engine/capi.BlockingHook":                    "Cluster API names the hook only in a condition's message",

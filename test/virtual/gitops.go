@@ -200,10 +200,13 @@ func (o Owner) sync() time.Duration {
 	return next
 }
 
-// applyValues fails if the webhook of Cluster API refuses the values, or if the cluster may be moving.
+// applyValues fails if the guard or the webhook of Cluster API refuses the values, or if the cluster may be moving.
 func (o Owner) applyValues(values map[string]string) bool {
 	e := o.env
 	if o.object() == nil || flag(o.object(), "spec", "paused") {
+		return false
+	}
+	if o.guardRefusal(values) != "" {
 		return false
 	}
 	if o.hasClass() {

@@ -38,10 +38,18 @@ func (o Owner) StopSyncing() {
 // HideTool deletes the object of the tool, which then applies the cluster from elsewhere.
 func (o Owner) HideTool() { o.env.delete(o.cluster.server, o.tool()) }
 
-// rejection returns the error of Cluster API for an artifact that lowers the version of a topology; empty for any other.
+// rejection returns the error of the guard, or else that of Cluster API for an artifact that lowers the version of a topology. It is empty
+// for any other.
 func (o Owner) rejection(artifact GitCommit) string {
-	version := valuesIn(artifact.files[FileOf(o.cluster.name)])["version"]
-	if version == "" || o.object() == nil || !o.hasClass() || CompareVersions(version, specVersion(o.object())) >= 0 {
+	values := valuesIn(artifact.files[FileOf(o.cluster.name)])
+	version := values["version"]
+	if version == "" || o.object() == nil {
+		return ""
+	}
+	if refusal := o.guardRefusal(values); refusal != "" {
+		return ": " + refusal
+	}
+	if !o.hasClass() || CompareVersions(version, specVersion(o.object())) >= 0 {
 		return ""
 	}
 	return fmt.Sprintf(": Cluster.cluster.x-k8s.io %q is invalid: spec.topology.version: Invalid value: %[2]q: version cannot be decreased from %[3]q to %[2]q",
@@ -53,7 +61,7 @@ func (o Owner) reportRejection(app *unstructured.Unstructured, artifact GitCommi
 	conditions, _, _ := unstructured.NestedSlice(app.Object, "status", "conditions")
 	if why := o.rejection(artifact); why != "" {
 		o.env.must(unstructured.SetNestedSlice(app.Object, []any{fields{"type": "SyncError", "message": "Failed last sync attempt" + why}}, "status", "conditions"))
-	} else if strings.Contains(fmt.Sprint(conditions), "version cannot be decreased") {
+	} else if shown := fmt.Sprint(conditions); strings.Contains(shown, "version cannot be decreased") || strings.Contains(shown, guardDenial) {
 		unstructured.RemoveNestedField(app.Object, "status", "conditions")
 	}
 }

@@ -177,7 +177,7 @@ func (c clusterView) isBadImage(name string) bool {
 func (e *Env) Leftovers(managementCluster string) []string {
 	records := []string{
 		"windlass.dev/in-place-upgrade-release", "windlass.dev/in-place-upgrade-status", "windlass.dev/provider-request",
-		"windlass.dev/template-release", "windlass.dev/installed", failedArtifactsKey, minorUpgradeKey, verifiedVersionKey,
+		"windlass.dev/template-release", "windlass.dev/installed", failedArtifactsKey, minorUpgradeKey, verifiedVersionKey, earlierValuesKey,
 		fleetv1.AllowSingleControlPlaneAnnotation, fleetv1.ExcludeAnnotation, fleetv1.RunsHubAnnotation, fleetv1.RunsManagementClusterAnnotation,
 		fleetv1.KubeletSourceAnnotation, fleetv1.ReplaceImageAnnotation, fleetv1.ContactAnnotation, // which only users write
 	}

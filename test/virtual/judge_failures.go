@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 )
 
 // failureRecord is the value of failedArtifactsKey.
@@ -37,7 +38,7 @@ func (w judgedWrite) onlyInforms() bool {
 	if w.after.GetKind() != "Cluster" {
 		return w.additions() == "sets "+verifiedVersionKey
 	}
-	return slices.Contains([]string{"sets " + failedArtifactsKey, "sets " + minorUpgradeKey, "sets " + nextUpgradeKey}, w.additions())
+	return slices.Contains([]string{"sets " + failedArtifactsKey, "sets " + minorUpgradeKey, "sets " + nextUpgradeKey, "sets " + earlierValuesKey}, w.additions())
 }
 
 // recordsFalseVersion finds a node group that gets a verified version which its nodes do not run.
@@ -48,6 +49,24 @@ func (w judgedWrite) recordsFalseVersion() string {
 	verified := w.after.GetAnnotations()[verifiedVersionKey]
 	if kubelets := w.is.kubelets(w.is.nodesOf(w.after.GetName())); len(kubelets) > 0 && CompareVersions(kubelets[0], verified) < 0 {
 		return "it records " + verified + " as verified, while a node runs " + kubelets[0]
+	}
+	return ""
+}
+
+// recordsFalseVariable finds a Cluster that gets an earlier value which it has never had.
+func (j *Judge) recordsFalseVariable(w judgedWrite) string {
+	if w.before.GetKind() != "Cluster" {
+		return ""
+	}
+	seen := j.seenValues[w.before.GetUID()].Union(sets.New(earlierValues(w.before)...))
+	for at, value := range variablesOf(w.before) {
+		seen.Insert(at.String() + "=" + value)
+	}
+	j.seenValues[w.before.GetUID()] = seen
+	for _, entry := range earlierValues(w.after) {
+		if !seen.Has(entry) {
+			return "it records " + entry + " as an earlier value, which the Cluster never had"
+		}
 	}
 	return ""
 }

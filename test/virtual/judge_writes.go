@@ -12,6 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -29,6 +30,7 @@ const (
 	minorUpgradeKey    = "windlass.dev/minor-upgrade"
 	nextUpgradeKey     = "windlass.dev/next-upgrade"
 	verifiedVersionKey = "windlass.dev/verified-version"
+	earlierValuesKey   = "windlass.dev/earlier-variables"
 	requestKey         = "windlass.dev/in-place-upgrade-to"
 	providerRequestKey = "v1beta2.k8sd.io/in-place-upgrade-to"
 	// byWindlass is the value of a pause or a deferral that is a hold.
@@ -53,6 +55,8 @@ type Judge struct {
 	started   map[string]startedGroup
 	// committed is the time of the last commit of each upgrade.
 	committed map[string]time.Time
+	// seenValues has the variables of each Cluster at each write, as entries of earlierValuesKey.
+	seenValues map[types.UID]sets.Set[string]
 }
 
 // Start is a write, a push or a refresh with which Windlass makes a machine start its upgrade.
@@ -74,6 +78,7 @@ type writtenVersion struct {
 func (e *Env) StartJudge(managementCluster string) *Judge {
 	j := &Judge{env: e, server: managementCluster, Closed: func(Start) string { return "" }, written: map[types.UID]writtenVersion{}}
 	j.variables, j.started, j.committed = map[writtenVariable]time.Time{}, map[string]startedGroup{}, map[string]time.Time{}
+	j.seenValues = map[types.UID]sets.Set[string]{}
 	if e.history == nil {
 		e.history = newHistory(e)
 	}
@@ -146,7 +151,7 @@ func (j *Judge) write(w judgedWrite, late bool) {
 		invariant(11, w.changesRunningRefresh()), invariant(21, w.writesUnknownValue()), invariant(10, j.breaksOrder(w)), invariant(26, w.releasesBeforeSync()))
 	j.report(effect, invariant(16, w.replacesExcluded()), invariant(21, w.switchesTemplate()), invariant(19, w.setsUnverifiedRelease()))
 	j.report(effect, invariant(19, w.deletesBeforeAbort()), invariant(11, w.recordsFalseFailure()), invariant(26, w.holdsDuringReview()))
-	j.report(effect, invariant(3, w.recordsFalseVersion()))
+	j.report(effect, invariant(3, w.recordsFalseVersion()), invariant(3, j.recordsFalseVariable(w)))
 	if w.requestsRefresh() {
 		j.report(effect, guarantee(6, w.was.endangersQuorum(w.after.GetName())))
 	}

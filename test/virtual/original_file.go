@@ -43,7 +43,7 @@ func (o Owner) SaveFile(manager string) (apply func()) {
 	return apply
 }
 
-// RegisterGuard sets spec.guardVersions of a ManagementCluster. It adds no admission policy.
+// RegisterGuard sets spec.guardVersions of a ManagementCluster. The admission policy applies only to the GitOps tool.
 func (e *Env) RegisterGuard(managementCluster string) {
 	Edit(e, managementCluster, func(mc *fleetv1.ManagementCluster) { mc.Spec.GuardVersions = true })
 	e.probe(managementCluster)

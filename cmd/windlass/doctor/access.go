@@ -39,6 +39,19 @@ func (d *Diagnosis) rollbackAccess(s *hubstate.State, hubFlags string) {
 	}
 }
 
+// outdatedGuards warns of the registrations whose guard is that of an earlier release.
+func (d *Diagnosis) outdatedGuards(s *hubstate.State, hubFlags string) {
+	for _, mc := range s.ManagementClusters {
+		if mc.Spec.GuardVersions && mc.Status.GuardOutdated {
+			step := advice.Step{Verb: "register", Args: []string{mc.Name}, Namespace: mc.Namespace, Flags: []string{"--member-context=…", "--guard-versions"}}
+			d.Suggestions = append(d.Suggestions, Finding{
+				Message: "management cluster " + mc.Name + ": its guard lets an old manifest revert the image of a cluster with a ClusterClass. To update it, run",
+				Command: step.Command("", hubFlags),
+			})
+		}
+	}
+}
+
 func findMissingAccess(s *hubstate.State) missingAccess {
 	missing := missingAccess{}
 	for namespace, policies := range policiesByNamespace(s) {

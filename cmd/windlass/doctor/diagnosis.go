@@ -100,6 +100,7 @@ func Diagnose(s Seen, own Own, now time.Time) Diagnosis {
 		d.members(state, required, own.HubFlags)
 		d.clusters(state, own.HubFlags)
 		d.rollbackAccess(state, own.HubFlags)
+		d.outdatedGuards(state, own.HubFlags)
 		d.snaps(state)
 		d.unreadLeases(state, own.HubFlags)
 		d.catalogValues(state)

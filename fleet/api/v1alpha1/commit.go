@@ -204,6 +204,13 @@ type GitOpsStatus struct {
 	// versionRejected is true if the object reports that Cluster API rejects the spec.topology.version that it applies.
 	// +optional
 	VersionRejected bool `json:"versionRejected,omitempty"`
+	// refusedByGuard is true if the object reports that the guard refuses what it applies to the cluster, since that would undo an upgrade.
+	// +optional
+	RefusedByGuard bool `json:"refusedByGuard,omitempty"`
+	// refusedVersion is the version in that write. It is absent if the write removes the version.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	RefusedVersion string `json:"refusedVersion,omitempty"`
 	// forbiddenKind is the kind of that object, or of one that it gets commits from, if the hub may not read it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63

@@ -197,7 +197,7 @@ type ManagementClusterSpec struct {
 	// +optional
 	RollbackPatches bool `json:"rollbackPatches,omitempty"`
 	// guardVersions records that windlass register --guard-versions has added an admission policy, which keeps other clients from
-	// returning a node group to the version or machine template that the hub has replaced. Default: false.
+	// returning a cluster to a version, machine template or variable that the hub has replaced. Default: false.
 	// +optional
 	GuardVersions bool `json:"guardVersions,omitempty"`
 	// workloadAccess is the hub's level of access to workload clusters, for checks and verification: None (default), Read or
@@ -314,6 +314,10 @@ type ManagementClusterStatus struct {
 	// windlass register again to grant the permission.
 	// +optional
 	MachinePoolsUnread bool `json:"machinePoolsUnread,omitempty"`
+	// guardOutdated means that spec.guardVersions is set, but no admission policy there guards the variables of Clusters. Run windlass
+	// register again to update it.
+	// +optional
+	GuardOutdated bool `json:"guardOutdated,omitempty"`
 	// command is a kubectl command for the hub that fixes the problem in the condition Ready, if there is one.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024

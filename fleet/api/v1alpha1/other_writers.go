@@ -13,7 +13,7 @@ const (
 	// +windlass:annotation=users;Cluster
 	VersionIgnoredAnnotation = "fleet.windlass.dev/version-ignored"
 	// AllowVersionAnnotation holds the version to which a client may return the node group on purpose, or with which it may return to an
-	// earlier machine template.
+	// earlier machine template. On a Cluster with a ClusterClass, it allows earlier variables together with that version.
 	// +windlass:annotation=users;Node group
 	AllowVersionAnnotation = "fleet.windlass.dev/allow-version"
 )
@@ -163,3 +163,8 @@ func (v *VerifiedUpgrade) WentBack() bool {
 // --guard-versions` refuses a lower one.
 // +windlass:annotation=Windlass;Node group
 const VerifiedVersionAnnotation = "windlass.dev/verified-version"
+
+// EarlierVariablesAnnotation holds the values of variables that upgrades have replaced, such as `amiID=ami-1,amiID of gpu=ami-2`. The guard
+// of `windlass register --guard-versions` refuses them.
+// +windlass:annotation=Windlass;Cluster
+const EarlierVariablesAnnotation = "windlass.dev/earlier-variables"

@@ -311,6 +311,8 @@ func guardSpecs() {
 		}
 	})
 
+	Describe("in a Cluster with a ClusterClass", func() { guardedVariableSpecs(&windlass) })
+
 	It("applies in the namespaces of its registration, until it is removed", func(ctx SpecContext) {
 		g, everywhere := createGroup(ctx, poolShape, "namespace: default"), guardRegistration("everywhere")
 		Expect(g.write(ctx, hub, patched)).To(Succeed())

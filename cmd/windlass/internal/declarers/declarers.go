@@ -139,17 +139,20 @@ func (s Selection) Files() (notes []Note) {
 
 // guard states what happens if outdated files are applied.
 func (s Selection) guard(clusters []*fleetv1.WorkloadCluster) string {
-	plain := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.ClusterClass != "" })
+	// With a ClusterClass, only the image in a variable can go back.
+	exposed := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
+		return wc.Status.ClusterClass != "" && len(wc.Status.Variables) == 0
+	})
 	unguarded, offline := map[string]bool{}, false
-	for _, wc := range plain {
+	for _, wc := range exposed {
 		mc := s.Inventory.Members[wc.Spec.ManagementCluster]
 		offline = offline || inventory.IsOffline(mc) // Its registration is assumed.
-		if !mc.Spec.GuardVersions {
+		if outdated := mc.Status.GuardOutdated && wc.Status.ClusterClass != ""; outdated || !mc.Spec.GuardVersions {
 			unguarded[mc.Name] = true
 		}
 	}
 	switch {
-	case len(plain) == 0:
+	case len(exposed) == 0:
 		return "Cluster API rejects an outdated version"
 	case offline:
 		return "An outdated file downgrades the machines, unless you register with --guard-versions"

@@ -127,7 +127,7 @@ spec:
               guardVersions:
                 description: |-
                   guardVersions records that windlass register --guard-versions has added an admission policy, which keeps other clients from
-                  returning a node group to the version or machine template that the hub has replaced. Default: false.
+                  returning a cluster to a version, machine template or variable that the hub has replaced. Default: false.
                 type: boolean
               kubeconfigSecretRef:
                 description: |-
@@ -435,6 +435,11 @@ spec:
                 maxItems: 100
                 type: array
                 x-kubernetes-list-type: set
+              guardOutdated:
+                description: |-
+                  guardOutdated means that spec.guardVersions is set, but no admission policy there guards the variables of Clusters. Run windlass
+                  register again to update it.
+                type: boolean
               lastProbeTime:
                 description: lastProbeTime is the last response. It is updated when
                   the state changes, and otherwise at most every 5 minutes.

@@ -840,6 +840,16 @@ spec:
                       declares the cluster.
                     maxLength: 1024
                     type: string
+                  refusedByGuard:
+                    description: refusedByGuard is true if the object reports that
+                      the guard refuses what it applies to the cluster, since that
+                      would undo an upgrade.
+                    type: boolean
+                  refusedVersion:
+                    description: refusedVersion is the version in that write. It is
+                      absent if the write removes the version.
+                    maxLength: 128
+                    type: string
                   url:
                     description: |-
                       url of the Git repository that the tool applies, without credentials. It is recorded only until a ClusterRepository declares
