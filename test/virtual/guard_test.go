@@ -78,6 +78,17 @@ func TestTheGuardAdmitsARollbackThroughGit(t *testing.T) {
 	f.wantActions("")
 }
 
+func TestTheGuardAdmitsARollbackByPullRequest(t *testing.T) {
+	f := guardedInGit(t, "class image", virtual.Kustomization)
+	f.requireReviews()
+	f.request("back", fleetv1.VerbRollback, "eu")
+	f.awaitBranch()
+	f.wantGuarded("amiID") // The merge can come at any time, also while the hub is down.
+	f.mergeOpen(virtual.Squash)
+	f.wantFleet(2*time.Hour, 2, virtual.InitialImage)
+	f.wantActions("")
+}
+
 func TestTheGuardAdmitsTheHubsRevertOfACommitThatArrivesLate(t *testing.T) {
 	t.Parallel()
 	f := behindSyncWindow(t, "class image")

@@ -34,7 +34,7 @@ func (t Tool) rejectsVersion(cluster string) bool {
 
 // guardRefusal matches the command that ends each message of config/member/guard.yaml, also in earlier releases. Its groups are the kind,
 // the name and the namespace of the refused object, and the version in the write.
-var guardRefusal = regexp.MustCompile(`kubectl annotate ([a-z0-9.-]+) (\S+) -n (\S+) --overwrite ` +
+var guardRefusal = regexp.MustCompile(` annotate ([a-z0-9.-]+) (\S+) -n (\S+) --overwrite ` +
 	regexp.QuoteMeta(fleetv1.AllowVersionAnnotation) + `=([-+.\w]{0,127}\w)?`)
 
 // AddGuardRefusal records in a status whether the sync fails because the guard refuses an object with one of the written fields.
