@@ -195,6 +195,7 @@ func checkExpeditedFleet(t *testCase) {
 		switch oneOf(draws, "event", "crash", "crash", "outage", "deletion", "restore") {
 		case "crash":
 			draws.crashSoon()
+			f.noteLostRefreshes()
 		case "deletion":
 			f.StopHub()
 			lose[*fleetv1.RolloutAction](f.Env)
@@ -211,6 +212,20 @@ func checkExpeditedFleet(t *testCase) {
 	}
 	f.Run(2 * time.Hour)
 	f.checkExpedite(end, restored)
+}
+
+// noteLostRefreshes starts a cluster when the hub sends its first refresh, even if a crash loses that request. The next hub cannot tell
+// it from one that k8sd has received, so it must finish the cluster.
+func (f *stagedFleet) noteLostRefreshes() {
+	crash := f.AtPoint
+	f.AtPoint = func(p virtual.Point) {
+		machine, isRefresh := strings.CutPrefix(p.Text, "before it refreshes ")
+		cluster, _, _ := strings.Cut(machine, "-")
+		if isRefresh && f.started[[2]string{cluster, olderPatch}].IsZero() {
+			f.noteStart(virtual.Start{Cluster: cluster, Version: urgentPatch})
+		}
+		crash(p)
+	}
 }
 
 func (f *stagedFleet) checkExpedite(end time.Time, restored bool) {
