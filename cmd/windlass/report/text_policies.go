@@ -100,6 +100,7 @@ func (p summary) stateOf(ro Rollout) string {
 		return "; the hub is planning its waves"
 	case why.Reason == policy.ReasonProgressing, why.Reason == policy.ReasonCatchingUp:
 		return ""
+	case why.Reason == policy.ReasonWindowClosed: // It also stops the clusters in progress.
 	case ro.Upgrades.Active > 0 && policy.ReasonIs(why.Reason, policy.Routine):
 		return "" // The other clusters wait for those in progress.
 	case phase == fleetv1.RolloutHalted:
