@@ -235,8 +235,10 @@ func TestClustersHasSelectorsAndFormats(t *testing.T) {
 	v.addPolicy("prod", followsReleases, canaryAndRest, unattended)
 	v.publish("v1.33.5")
 	v.env.Run(time.Hour)
-	for _, flags := range []string{"-l tier=test", "-l tier!=test -o yaml", "-o csv", "-A", "-l tier=none", "-l tier==,",
-		"-L tier -o wide", "-L tier -o csv", "--sort-by {.metadata.labels.tier}", "--sort-by age"} {
+	for _, flags := range []string{
+		"-l tier=test", "-l tier!=test -o yaml", "-o csv", "-A", "-l tier=none", "-l tier==,",
+		"-L tier -o wide", "-L tier -o csv", "--sort-by {.metadata.labels.tier}", "--sort-by age",
+	} {
 		v.windlass("clusters " + flags)
 	}
 	golden.Equal(t, "testdata/views/formats.txt", v.transcript.String())
@@ -264,11 +266,11 @@ func TestClustersAreSortedByAColumnOrALabel(t *testing.T) {
 	for sortBy, want := range map[string]string{
 		"cluster": "abc", "version": "bca", "STATE": "cba", "lag": "bca", "{.behindSince}": "bca", "next": "bca", ".labels.tier": "acb",
 	} {
-		got := ""
+		var names []string
 		for _, line := range strings.Split(strings.TrimSpace(v.silently("clusters --sort-by "+sortBy)), "\n")[1:] {
-			got += line[:1]
+			names = append(names, line[:1])
 		}
-		if got != want {
+		if got := strings.Join(names, ""); got != want {
 			t.Errorf("--sort-by %s lists %q, want %q", sortBy, got, want)
 		}
 	}
