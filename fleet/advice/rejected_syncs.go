@@ -50,7 +50,8 @@ func (a advisor) rejectedSync(wc *fleetv1.WorkloadCluster, listed []Item) []Item
 }
 
 var addRepository = Step{
-	When: "Then add a ClusterRepository, so that the hub commits its upgrades (docs/platforms/gitops.md). A draft has one", Verb: "policy new", ReadOnly: true,
+	When: "Then add a ClusterRepository, so that the hub commits its upgrades (docs/platforms/gitops.md). In a clone, run",
+	Verb: "repository new", Flags: []string{"--checkout=."}, ReadOnly: true, // It changes nothing on the hub.
 }
 
 // syncProblem is empty unless the hub has upgraded a cluster, and its tool reports the rejection or cannot be read.

@@ -53,7 +53,7 @@ func TestARejectedSyncNamesItsCure(t *testing.T) {
 			f.wantSuccess()
 			sync()
 			f.Run(20 * time.Minute)
-			item := f.wantAdvice(`^SyncBlocked; kubectl [^;]* get clusters.cluster.x-k8s.io/eu [^;]*; windlass policy new[^;]*$`)[0]
+			item := f.wantAdvice(`^SyncBlocked; kubectl [^;]* get clusters.cluster.x-k8s.io/eu [^;]*; windlass repository new[^;]*$`)[0]
 			want := `rejects every sync of (Application|Kustomization) shop/eu\. Commit .*version v1.33.9, ClusterClass by-amiid, amiID=new, `
 			if got := item.What + ". " + item.Steps[0].When; !regexp.MustCompile(want).MatchString(got) {
 				t.Errorf("got %q, want %q", got, want)

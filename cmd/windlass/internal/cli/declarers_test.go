@@ -95,8 +95,11 @@ func TestARepositoryInAFileSelectsAnOmittedClusterWithoutAHub(t *testing.T) {
 }
 
 func TestAClusterOfAnotherToolGetsAClusterRepositoryToComplete(t *testing.T) {
-	s := newDeclaredSession(t, "kapp-controller")
-	s.expect("policy new --follow", "windlass repository new", "kind: ClusterRepository", "clusterNames: [mgmt/shop/by-kapp-controller]")
+	s := newDeclaredSession(t, "portal")
+	owner := map[string]any{"apiVersion": "example.com/v1", "kind": "Tenant", "name": "a", "uid": "a", "controller": true}
+	s.env.SetField(mgmt, "Cluster", "by-portal", []any{owner}, "metadata", "ownerReferences")
+	s.env.Run(15 * time.Minute)
+	s.expect("policy new --follow", "windlass repository new", "kind: ClusterRepository", "clusterNames: [mgmt/shop/by-portal]")
 }
 
 func TestADraftForOnlyOmittedClustersHasACanary(t *testing.T) {

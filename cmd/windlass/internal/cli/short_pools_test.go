@@ -56,7 +56,7 @@ func TestStatusNamesTheCureForARejectedSync(t *testing.T) {
 			e.Run(time.Hour)
 			c.Git, c.Tool = virtual.MarkVersion, virtual.Application
 			e.Owner(mgmt, "eu-1").StartSyncing(c)
-			s.expect(20*time.Minute, "SyncBlocked: get policy new")
+			s.expect(20*time.Minute, "SyncBlocked: get repository new")
 			e.Owner(mgmt, "eu-1").Commit("version", "v1.33.9")
 			s.expect(2 * time.Minute)
 		},
