@@ -6,6 +6,7 @@ package status
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -143,13 +144,13 @@ func (c wording) fault() string {
 func (c wording) damage() string {
 	// The upgrade names the machine that it has waited for in vain, while the health of the cluster may only count replicas.
 	if cu := c.Progress.Current(); c.Progress.Activity == Failed && cu.Status.Reason == policy.ReasonProgressDeadlineExceeded {
-		return "since " + c.rolloutOf(cu).Spec.Target.Version + ", " + cmp.Or(cluster.Fault(cu.Status.Message), c.Fault.Message)
+		return "since " + c.change(c.rolloutOf(cu).Spec.Target.Version, cu.Spec.From) + ", " + cmp.Or(cluster.Fault(cu.Status.Message), c.Fault.Message)
 	}
 	if c.Incident != nil && c.Incident.Broken {
 		return "since " + versionOf(c.Incident.Artifact) + ", " + c.Fault.Message
 	}
 	if last := c.lastAttempt(); last != nil && last.Status.Phase == fleetv1.UpgradeFailed {
-		return "since " + c.rolloutOf(last).Spec.Target.Version + ", " + c.Fault.Message
+		return "since " + c.change(c.rolloutOf(last).Spec.Target.Version, last.Spec.From) + ", " + c.Fault.Message
 	}
 	return "since its upgrade, " + c.Fault.Message
 }
@@ -207,7 +208,7 @@ func (c wording) requiredFor() string {
 func (c wording) machinesUpgraded() string {
 	cu := c.Progress.Current()
 	ro := c.rolloutOf(cu)
-	progress := machinesDone(cu) + " upgraded to " + ro.Spec.Target.Version
+	progress := machinesDone(cu) + " upgraded to " + c.change(ro.Spec.Target.Version, cu.Spec.From)
 	if ro.IsRollback() {
 		progress = ro.Spec.Rollback.Noun() + ", " + machinesDone(cu) + " done"
 	}
@@ -362,7 +363,19 @@ func (c wording) lack() string {
 
 // withoutFix describes a cluster whose policies have given up each release that it lacks.
 func (c wording) withoutFix() string {
-	return "needs a newer release: " + versionOf(c.Release.Wants) + " has failed"
+	return "needs a newer release: " + c.change(versionOf(c.Release.Wants), []string{c.Release.Compared.Version}) + " has failed"
+}
+
+// change names what a release changes in a cluster with some kubelet versions. If they stay, the version alone would be no news.
+func (c wording) change(target string, kubelets []string) string {
+	differs := func(kubelet string) bool { return !version.Same(kubelet, target) }
+	switch {
+	case len(kubelets) == 0, slices.ContainsFunc(kubelets, differs):
+		return target
+	case observe.SupportsInPlace(c.Object):
+		return "a new build of " + target
+	}
+	return "a new image of " + target
 }
 
 func versionOf(artifact string) string {
