@@ -170,15 +170,15 @@ func TestAWatchPrintsEachChangeAndEndsWithTheReport(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{
-		"02:30:00Z  rollout k8s-1-33-7xk2p: Progressing, 0 of 1 cluster done, 1 in",
+		"02:30 UTC  rollout k8s-1-33-7xk2p: Progressing, 0 of 1 cluster done, 1 in",
 		"           progress",
-		"02:30:00Z  wave canaries of k8s-1-33-7xk2p: Progressing, 0 of 1 cluster done, 1",
+		"02:30 UTC  wave canaries of k8s-1-33-7xk2p: Progressing, 0 of 1 cluster done, 1",
 		"           in progress",
-		"02:30:00Z  mgmt-a/shop/eu-1: Progressing, 0/1 machines, Upgrading, eu-1-cp-1",
+		"02:30 UTC  mgmt-a/shop/eu-1: Progressing, 0/1 machines, Upgrading, eu-1-cp-1",
 		"           InProgress",
-		"02:30:00Z  rollout k8s-1-33-7xk2p: Succeeded, 1 of 1 cluster done",
-		"02:30:00Z  wave canaries of k8s-1-33-7xk2p: Succeeded, 1 of 1 cluster done",
-		"No action required.",
+		"02:30 UTC  rollout k8s-1-33-7xk2p: Succeeded, 1 of 1 cluster done",
+		"02:30 UTC  wave canaries of k8s-1-33-7xk2p: Succeeded, 1 of 1 cluster done",
+		"No action required. 1 of 1 cluster done.",
 	}
 	if diff := cmp.Diff(want, all[:min(len(all), len(want))]); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -209,7 +209,7 @@ func TestTheEndOfAnOlderTargetDoesNotEndTheWatch(t *testing.T) {
 	c := hub(t, p, old)
 	all, err := watching(t, c, live.Options{Policy: "k8s-1-33", UntilDone: true}, func(line string) {
 		// The hub sees the new target only now, and makes the next rollout.
-		if strings.Contains(line, "rollout k8s-1-33-7xk2p") && strings.HasPrefix(line, "02:30:00Z") {
+		if strings.Contains(line, "rollout k8s-1-33-7xk2p") && strings.HasPrefix(line, "02:30 UTC") {
 			<-c.all
 			next := rollout()
 			next.Name, next.Spec.Number, next.ResourceVersion = "k8s-1-33-next0", 2, ""
@@ -260,8 +260,8 @@ func TestABrokenConnectionIsReportedAndRestored(t *testing.T) {
 		}
 	}
 	want := []string{
-		"02:30:00Z  hub: Unreachable, retrying: connection refused",
-		"02:30:00Z  hub: Reachable, the hub is reachable again",
+		"02:30 UTC  hub: Unreachable, retrying: connection refused",
+		"02:30 UTC  hub: Reachable, the hub is reachable again",
 	}
 	if diff := cmp.Diff(want, told); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -296,7 +296,7 @@ func TestOnATerminalWavesAndClustersAreBars(t *testing.T) {
 	}
 	for _, want := range []string{
 		"rollout k8s-1-33-7xk2p is in progress, target channel=1.33-classic/stable", "100%", "wave canaries has succeeded: 1/1 clusters",
-		"No action required.",
+		"No action required. 1 of 1 cluster done.",
 	} {
 		if !strings.Contains(out.text.String(), want) {
 			t.Errorf("the screen never said %q", want)
