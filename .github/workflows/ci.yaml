@@ -6,6 +6,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call: # for a release
 permissions:
   contents: read
 jobs:
@@ -23,7 +24,8 @@ jobs:
         persist-credentials: false
     - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
       with:
-        go-version-file: go.mod
+        go-version: 1.26.x # go.mod names the oldest patch that works
+        check-latest: true
     - name: Install micromamba, with which the tests get Gitea and oauth2-proxy
       run: |
         "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba

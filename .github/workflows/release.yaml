@@ -9,12 +9,21 @@ on:
     tags: ['v*']
 permissions: {}
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yaml
+    permissions:
+      contents: read
   release:
+    needs: test
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
       contents: write # for the release and its files
       id-token: write # cosign signs as this workflow, without a key
+      attestations: write # for the provenance
+    defaults:
+      run:
+        shell: bash # with pipefail
     env:
       VERSION: ${{ github.ref_name }}
       IMAGES: ${{ vars.IMAGES }}
@@ -24,9 +33,12 @@ jobs:
         persist-credentials: false
     - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
       with:
-        go-version-file: go.mod
+        go-version: 1.26.x # go.mod names the oldest patch that works
+        check-latest: true
         cache: false # other workflows can write to it
     - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
+    - name: Look for known vulnerabilities
+      run: make verify-vulnerabilities REQUIRE_SCAN=true
     - name: Build
       env:
         URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/${{ github.ref_name }}
@@ -37,15 +49,28 @@ jobs:
         REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
       run: |
         docker login "${IMAGES%%/*}" --username "$REGISTRY_USER" --password-stdin <<< "$REGISTRY_PASSWORD"
-        for image in $(dist/bin/linux_amd64/windlass version -o json | jq -r '.hubImage, .engineImage, .dashboardImage'); do
+        images=$(dist/bin/linux_amd64/windlass version -o json | jq -r '.hubImage, .engineImage, .dashboardImage')
+        for image in $images; do
           name=$(basename "${image%@*}")
           skopeo copy --all --preserve-digests "oci:dist/images:$name" "docker://$IMAGES/$name:$VERSION"
-          cosign sign --yes "$image"
         done
-        helm push dist/windlass-*.tgz "oci://$IMAGES"
+        helm push dist/windlass-*.tgz "oci://$IMAGES" 2>&1 | tee "$RUNNER_TEMP/pushed.txt"
+        chart=$IMAGES/windlass@$(grep '^Digest: ' "$RUNNER_TEMP/pushed.txt" | grep -oE 'sha256:[0-9a-f]{64}')
+        cp dist/checksums.txt "$RUNNER_TEMP/subjects.txt"
+        for artifact in $images "$chart"; do
+          cosign sign --yes "$artifact"
+          echo "${artifact#*@sha256:}  ${artifact%@*}" >> "$RUNNER_TEMP/subjects.txt"
+        done
+    - name: Attest the provenance of the files, the images and the chart
+      id: provenance
+      uses: actions/attest@59d89421af93a897026c735860bf21b6eb4f7b26 # v4.1.0
+      with:
+        subject-checksums: ${{ runner.temp }}/subjects.txt
     - name: Publish
       env:
         GH_TOKEN: ${{ github.token }}
+        PROVENANCE: ${{ steps.provenance.outputs.bundle-path }}
       run: |
+        cp "$PROVENANCE" dist/provenance.sigstore.json
         cosign sign-blob --yes --bundle dist/checksums.txt.sigstore.json dist/checksums.txt
         gh release create "$VERSION" --verify-tag --generate-notes dist/*.*

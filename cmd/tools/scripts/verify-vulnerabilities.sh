@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Usage: verify-vulnerabilities.sh GOVULNCHECK PROGRAM...
-# Looks for known vulnerabilities in the code that the programs call. Without a network, it only warns.
+# Looks for known vulnerabilities in the code that the programs call. Without a network, it only warns, unless REQUIRE_SCAN=true.
 set -euo pipefail
 
 govulncheck=$1
@@ -19,6 +19,7 @@ for program in "$@"; do
     ;;
   *)
     printf 'known vulnerabilities were NOT looked for, since the database cannot be read:\n%s\n' "$output"
+    [ "${REQUIRE_SCAN:-}" != true ] || exit 1
     break
     ;;
   esac
