@@ -7,8 +7,6 @@ package release
 import (
 	"cmp"
 	"runtime/debug"
-
-	_ "golang.org/x/crypto/x509roots/fallback" // the images have no CA certificates
 )
 
 // make release sets these with -ldflags -X. They are empty in other builds.

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 
+	_ "golang.org/x/crypto/x509roots/fallback" // the images have no CA certificates
 	ctrl "sigs.k8s.io/controller-runtime"
 )
 

@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
+// With this setting, the roots of package roots also apply on a system that has its own.
+//go:debug x509usefallbackroots=1
+
 // Command windlass-hub upgrades a fleet: it watches management clusters, applies rollout policies and reports the fleet's
 // state on the hub.
 package main

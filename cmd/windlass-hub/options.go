@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
 	"github.com/windlass-dev/windlass/cmd/internal/days"
+	"github.com/windlass-dev/windlass/cmd/internal/roots"
 	"github.com/windlass-dev/windlass/cmd/release"
 	"github.com/windlass-dev/windlass/engine/outbound"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -60,6 +61,9 @@ func command() *cobra.Command {
 				return err
 			}
 			ctrl.SetLogger(newLogger(&o.log))
+			if err := roots.Install(ctrl.Log); err != nil {
+				return err
+			}
 			return run(c.Context(), o)
 		},
 	}

@@ -12,6 +12,8 @@ import (
 	"os/signal"
 	"syscall"
 
+	_ "golang.org/x/crypto/x509roots/fallback" // the images have no CA certificates
+
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/cli"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
 )

@@ -17,6 +17,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/windlass-dev/windlass/cmd/internal/days"
+	"github.com/windlass-dev/windlass/cmd/internal/roots"
 	"github.com/windlass-dev/windlass/cmd/release"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/install"
@@ -102,6 +103,12 @@ func chartValues(file string, set []string) (map[string]any, error) {
 		}
 		if err := parse(text, values); err != nil {
 			return nil, fmt.Errorf("--set %q: %w; write name=value, for example replicas=3", text, err)
+		}
+	}
+	// The chart cannot parse certificates, and the hub would not start with a damaged one.
+	if text, _ := values["extraCACertificates"].(string); text != "" {
+		if _, err := roots.Parse([]byte(text)); err != nil {
+			return nil, fmt.Errorf("extraCACertificates %w", err)
 		}
 	}
 	return values, nil
