@@ -71,6 +71,13 @@ func serve(ctx context.Context, o Options, start func(*board)) error {
 	}
 	port := strconv.Itoa(listener.Addr().(*net.TCPAddr).Port)
 	b := newBoard(o, port)
+	if o.sharing != nil && o.sharing.ProbeAddress != "" {
+		stop, err := startProbe(ctx, o.sharing.ProbeAddress, b)
+		if err != nil {
+			return errors.Join(err, listener.Close())
+		}
+		defer stop()
+	}
 	start(b)
 	server := &http.Server{
 		Handler: b, ReadHeaderTimeout: 10 * time.Second, BaseContext: func(net.Listener) context.Context { return ctx },

@@ -22,6 +22,8 @@ type Sharing struct {
 	Address string
 	// Hosts are the accepted names besides those of loopback. Any other could belong to a web site that resolves it to this server.
 	Hosts []string
+	// ProbeAddress is the host and port of /healthz, which serves no data. Empty disables it.
+	ProbeAddress string
 }
 
 // ServeShared serves one namespace read-only until the context ends. It has no login: a proxy or a port-forward decides who reaches it.

@@ -92,7 +92,8 @@ func startShared(ctx context.Context, f *fleet.Fleet) gitea.Login {
 		session := must(gexec.Start(cmd, GinkgoWriter, GinkgoWriter))
 		DeferCleanup(func() { Eventually(session.Kill()).Should(gexec.Exit()) })
 	}
-	run(windlass, containers[0], fmt.Sprint("--port=", ports[1]), "--kubeconfig="+filepath.Join(f.World.Dir(), "user"), "--as=system:serviceaccount:fleet:windlass-dashboard")
+	run(windlass, containers[0], fmt.Sprint("--port=", ports[1]), "--health-probe-bind-address=127.0.0.1:0",
+		"--kubeconfig="+filepath.Join(f.World.Dir(), "user"), "--as=system:serviceaccount:fleet:windlass-dashboard")
 	run(proxy, containers[1], "--cookie-secure=false", "--provider-ca-file="+login.CAFile)
 	for _, address := range []string{origin + "/ping", fmt.Sprint("http://127.0.0.1:", ports[1])} {
 		Eventually(http.Head).WithArguments(address).Should(HaveHTTPStatus(http.StatusOK))

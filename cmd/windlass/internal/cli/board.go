@@ -53,6 +53,8 @@ func boardCommand(o *options) *cobra.Command {
 				return withAdvice(board.ServeShared(c.Context(), options, sharing))
 			case c.Flags().Changed("address"), c.Flags().Changed("hosts"):
 				return errors.New("--address and --hosts require --shared, since this dashboard acts with your permissions")
+			case sharing.ProbeAddress != "":
+				return errors.New("--health-probe-bind-address requires --shared")
 			}
 			return withAdvice(board.Serve(c.Context(), options))
 		},
@@ -61,6 +63,7 @@ func boardCommand(o *options) *cobra.Command {
 	command.Flags().BoolVar(&shared, "shared", false, "Serve one namespace read-only, without a secret URL")
 	command.Flags().StringVar(&sharing.Address, "address", "127.0.0.1", "IP address to listen on, with --shared. Whoever reaches it sees the namespace")
 	command.Flags().StringSliceVar(&sharing.Hosts, "hosts", nil, "Host names to accept besides localhost, with --shared")
+	command.Flags().StringVar(&sharing.ProbeAddress, "health-probe-bind-address", "", "Address of /healthz, such as :8766, with --shared. It serves no data")
 	hubNamespaceFlag(command.Flags(), &hubNamespace)
 	return command
 }
