@@ -42,8 +42,10 @@ func ChartWithDashboard(version, image, dashboardImage string) (*chart.Chart, er
 		return nil, err
 	}
 	repository, digest, _ := strings.Cut(image, "@")
+	_, dashboardDigest, _ := strings.Cut(dashboardImage, "@")
 	released := map[string]*strings.Replacer{
-		"Chart.yaml": strings.NewReplacer("ersion: 0.0.0", "ersion: "+cmp.Or(strings.TrimPrefix(version, "v"), "0.0.0")),
+		"Chart.yaml": strings.NewReplacer("ersion: 0.0.0", "ersion: "+cmp.Or(strings.TrimPrefix(version, "v"), "0.0.0"),
+			`dashboard-digest: ""`, "dashboard-digest: "+strconv.Quote(dashboardDigest)),
 		"values.yaml": strings.NewReplacer(`repository: ""`, "repository: "+strconv.Quote(repository), `digest: ""`, "digest: "+strconv.Quote(digest),
 			`image: ""`, "image: "+strconv.Quote(dashboardImage)),
 	}

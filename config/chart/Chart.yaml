@@ -8,3 +8,5 @@ type: application
 version: 0.0.0 # a release sets both
 appVersion: 0.0.0
 kubeVersion: ">=1.30.0-0" # ValidatingAdmissionPolicy v1
+annotations:
+  fleet.windlass.dev/dashboard-digest: "" # a release sets it

@@ -18,6 +18,14 @@ spec:
     spec:
       serviceAccountName: windlass-engine
       terminationGracePeriodSeconds: 30 # a refresh that is being sent is recorded before the end
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/name: windlass-engine
+        matchLabelKeys: [pod-template-hash] # the Pods that an update replaces do not count
       securityContext:
         runAsNonRoot: true
         seccompProfile:

@@ -205,3 +205,12 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: windlass-hub
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/name: windlass-hub
+        matchLabelKeys:
+        - pod-template-hash
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway

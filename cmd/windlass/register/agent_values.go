@@ -98,7 +98,10 @@ func (v AgentValues) applyTo(pod *corev1.PodTemplateSpec) {
 	pod.Labels, pod.Annotations = labels.Merge(v.PodLabels, pod.Labels), v.PodAnnotations
 	spec, container := &pod.Spec, &pod.Spec.Containers[0]
 	spec.Tolerations, spec.NodeSelector, spec.Affinity = v.Tolerations, v.NodeSelector, v.Affinity
-	spec.TopologySpreadConstraints, spec.PriorityClassName = v.TopologySpreadConstraints, v.PriorityClassName
+	spec.PriorityClassName = v.PriorityClassName
+	if len(v.TopologySpreadConstraints) > 0 { // by default, the replicas prefer different nodes
+		spec.TopologySpreadConstraints = v.TopologySpreadConstraints
+	}
 	spec.Volumes, container.VolumeMounts = v.ExtraVolumes, v.ExtraVolumeMounts
 	for _, e := range v.ExtraEnv { // server-side apply rejects duplicate names
 		container.Env = append(slices.DeleteFunc(container.Env, func(other corev1.EnvVar) bool { return other.Name == e.Name }), e)

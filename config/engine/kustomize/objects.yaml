@@ -84,6 +84,15 @@ spec:
           type: RuntimeDefault
       serviceAccountName: windlass-engine
       terminationGracePeriodSeconds: 30
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/name: windlass-engine
+        matchLabelKeys:
+        - pod-template-hash
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

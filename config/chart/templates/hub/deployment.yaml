@@ -12,6 +12,17 @@
 {{- if hasKey (.Values.podLabels | default dict) "app.kubernetes.io/name" }}
 {{- fail "podLabels sets app.kubernetes.io/name, but the Deployment selects its Pods by this label; use another key" }}
 {{- end }}
+{{- $annotations := .Values.podAnnotations | default dict }}
+{{- $env := .Values.extraEnv | default list }}
+{{- $volumes := .Values.extraVolumes | default list }}
+{{- $mounts := .Values.extraVolumeMounts | default list }}
+{{- with .Values.extraCACertificates }}
+{{- /* The hub reads the certificates once, so a change must replace its Pods. */}}
+{{- $annotations = merge (dict "checksum/extra-ca" (sha256sum .)) $annotations }}
+{{- $env = append $env (dict "name" "WINDLASS_EXTRA_CA_FILE" "value" "/etc/windlass-extra-ca/ca.crt") }}
+{{- $volumes = append $volumes (dict "name" "windlass-extra-ca" "configMap" (dict "name" "windlass-extra-ca")) }}
+{{- $mounts = append $mounts (dict "name" "windlass-extra-ca" "mountPath" "/etc/windlass-extra-ca" "readOnly" true) }}
+{{- end }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -32,7 +43,7 @@ spec:
         {{- with .Values.podLabels }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
-      {{- with .Values.podAnnotations }}
+      {{- with $annotations }}
       annotations:
         {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -43,7 +54,17 @@ spec:
       {{- dict $field . | toYaml | nindent 6 }}
       {{- end }}
       {{- end }}
-      {{- with .Values.extraVolumes }}
+      {{- if not .Values.topologySpreadConstraints }}
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/name: windlass-hub
+        matchLabelKeys: [pod-template-hash] # the Pods that an update replaces do not count
+      {{- end }}
+      {{- with $volumes }}
       volumes:
       {{- toYaml . | nindent 6 }}
       {{- end }}
@@ -76,10 +97,10 @@ spec:
             resourceFieldRef:
               resource: limits.memory
         {{- end }}
-        {{- with .Values.extraEnv }}
+        {{- with $env }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
-        {{- with .Values.extraVolumeMounts }}
+        {{- with $mounts }}
         volumeMounts:
         {{- toYaml . | nindent 8 }}
         {{- end }}

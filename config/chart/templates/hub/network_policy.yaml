@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
+{{- if and .Values.networkPolicyEgress (not .Values.networkPolicy) }}
+{{- fail "networkPolicyEgress has no effect while networkPolicy is false; set networkPolicy to true, or remove networkPolicyEgress" }}
+{{- end }}
 {{- if .Values.networkPolicy }}
 # Ingress is limited to metrics and kubelet probes. Egress to cloud metadata services, which issue credentials, is denied.
 apiVersion: networking.k8s.io/v1
@@ -17,6 +20,9 @@ spec:
   - ports:
     - port: metrics
   egress:
+  {{- with .Values.networkPolicyEgress }}
+  {{- toYaml . | nindent 2 }}
+  {{- else }}
   - to:
     - ipBlock:
         cidr: 0.0.0.0/0
@@ -39,7 +45,17 @@ spec:
     - {protocol: TCP, port: {{ . }}}
     {{- end }}
   {{- end }}
+  {{- end }}
   - ports: # DNS, which some clusters serve at a link-local address
     - {protocol: UDP, port: 53}
     - {protocol: TCP, port: 53}
+  {{- if or .Values.openShift (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
+  - to: # OpenShift's DNS Pods listen on another port than their Service
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: openshift-dns
+    ports:
+    - {protocol: UDP, port: 5353}
+    - {protocol: TCP, port: 5353}
+  {{- end }}
 {{- end }}
