@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package release makes the files of a release: programs, archives and images. The same commit gives the same bytes,
-// wherever they are made: docs/development/publishing-a-release.md.
+// Package release makes the files of a release: programs, archives and images. The same commit and time zone data give the
+// same bytes, wherever they are made: docs/development/publishing-a-release.md.
 package release
 
 import (
@@ -81,13 +81,17 @@ func (r Release) MakeImages(ctx context.Context, platforms []v1.Platform) (all R
 	if err != nil {
 		return all, err
 	}
-	if all.Hub, err = r.images(ctx, images, "windlass-hub", platforms); err != nil {
+	zones, err := r.packZones(ctx)
+	if err != nil {
 		return all, err
 	}
-	if all.Engine, err = r.images(ctx, images, "windlass-engine", platforms); err != nil {
+	if all.Hub, err = r.images(ctx, images, "windlass-hub", zones, platforms); err != nil {
 		return all, err
 	}
-	all.Dashboard, err = r.images(ctx, images, "windlass-dashboard", platforms)
+	if all.Engine, err = r.images(ctx, images, "windlass-engine", zones, platforms); err != nil {
+		return all, err
+	}
+	all.Dashboard, err = r.images(ctx, images, "windlass-dashboard", zones, platforms)
 	return all, err
 }
 
@@ -122,14 +126,14 @@ func (r Release) program(ctx context.Context, name string, p v1.Platform, variab
 
 // images makes the images of a program for platforms, adds them to a layout under the program's name, and returns the name
 // under which a cluster finds them after they were pushed.
-func (r Release) images(ctx context.Context, to layout.Path, name string, platforms []v1.Platform) (string, error) {
+func (r Release) images(ctx context.Context, to layout.Path, name, zones string, platforms []v1.Platform) (string, error) {
 	index := v1.ImageIndex(empty.Index)
 	for _, p := range platforms {
 		archive, err := r.program(ctx, name, p)
 		if err != nil {
 			return "", err
 		}
-		image, err := r.image(name, archive, p)
+		image, err := r.image(name, p, zones, archive)
 		if err != nil {
 			return "", err
 		}
@@ -143,15 +147,17 @@ func (r Release) images(ctx context.Context, to layout.Path, name string, platfo
 	return fmt.Sprintf("%s/%s@%s", r.Images, name, digest), to.AppendIndex(index, named)
 }
 
-// image has the files of a program's archive, and no others.
-func (r Release) image(name, archive string, p v1.Platform) (v1.Image, error) {
-	layer, err := tarball.LayerFromFile(archive, tarball.WithMediaType(types.OCILayer))
-	if err != nil {
-		return nil, err
-	}
+// image has the files of some archives, and no others.
+func (r Release) image(name string, p v1.Platform, archives ...string) (v1.Image, error) {
 	image := mutate.ConfigMediaType(mutate.MediaType(empty.Image, types.OCIManifestSchema1), types.OCIConfigJSON)
-	if image, err = mutate.AppendLayers(image, layer); err != nil {
-		return nil, err
+	for _, archive := range archives {
+		layer, err := tarball.LayerFromFile(archive, tarball.WithMediaType(types.OCILayer))
+		if err != nil {
+			return nil, err
+		}
+		if image, err = mutate.AppendLayers(image, layer); err != nil {
+			return nil, err
+		}
 	}
 	config, err := image.ConfigFile()
 	if err != nil {
