@@ -108,6 +108,7 @@ func Diagnose(s Seen, own Own, now time.Time) Diagnosis {
 		d.nextReleases(state, cmp.Or(s.Clock, now))
 		d.repositories(state, s.fetched, own.HubFlags)
 		d.endOfLifeDates(state)
+		d.timeZones(state)
 	}
 	return *d
 }
