@@ -17,6 +17,8 @@ type MachinePool struct {
 	Replicas *int32
 	// StatusReplicas is the number of its instances, and ReadyNodes that of their Nodes that were ready when the pool last changed.
 	StatusReplicas, ReadyNodes int32
+	// ReadyUnknown means that it has instances, but no count of ready Nodes. ReadyNodes is then 0.
+	ReadyUnknown bool
 	// Kubelets counts its Nodes by version. Cluster API reports that from 1.14 on.
 	Kubelets map[string]int32
 	// Running means that all desired Nodes have joined.
@@ -32,15 +34,16 @@ type MachinePool struct {
 	GitOpsManager   string
 }
 
-// readyNodesField is where v1beta2 counts ready Nodes. Its status.readyReplicas is only a copy of status.replicas.
+// readyNodesField is where v1beta2 counts ready Nodes. Without Machines, its status.readyReplicas is only a copy of status.replicas.
 var readyNodesField = []string{"status", "deprecated", "v1beta1", "readyReplicas"}
 
 // ParseMachinePool reads a MachinePool.
 func ParseMachinePool(u *unstructured.Unstructured) MachinePool {
 	o := object{u.Object}
+	ready, counted := o.readyNodes()
 	p := MachinePool{
 		Meta: metaOf(u), Version: o.text("spec", "template", "spec", "version"), Replicas: o.count("spec", "replicas"),
-		StatusReplicas: orZero(o.count("status", "replicas")), ReadyNodes: o.readyNodes(), Kubelets: map[string]int32{},
+		StatusReplicas: orZero(o.count("status", "replicas")), ReadyNodes: ready, ReadyUnknown: !counted, Kubelets: map[string]int32{},
 		Running: o.text("status", "phase") == "Running", SpecNotObserved: o.specNotObserved(u.GetGeneration()), GitOpsManager: gitOpsManager(u),
 	}
 	p.Bootstrap, p.Infrastructure = o.ref(bootstrapRef...), o.ref("spec", "template", "spec", "infrastructureRef")
@@ -60,9 +63,16 @@ func ParseMachinePool(u *unstructured.Unstructured) MachinePool {
 	return p
 }
 
-func (o object) readyNodes() int32 {
+// readyNodes counts the ready Nodes of a MachinePool. Cluster API plans to remove status.deprecated. Without that, status.readyReplicas of
+// v1beta2 counts only if it cannot be a copy. The phase and the conditions are no substitute, since they would derive from that copy.
+func (o object) readyNodes() (ready int32, counted bool) {
 	if o.has(readyNodesField[:3]...) {
-		return orZero(o.count(readyNodesField...))
+		return orZero(o.count(readyNodesField...)), true
 	}
-	return orZero(o.count("status", "readyReplicas"))
+	ready = orZero(o.count("status", "readyReplicas"))
+	mayBeCopy := ready > 0 && ready >= orZero(o.count("status", "replicas"))
+	if mayBeCopy && o.text("apiVersion") != Group+"/v1beta1" {
+		return 0, false
+	}
+	return ready, true
 }

@@ -141,7 +141,9 @@ func keepSummaries(trimmed map[string]any, u *unstructured.Unstructured) {
 		object{u.Object}.keepUpdate(object{trimmed})
 	}
 	if u.GetKind() == MachinePoolKind {
-		setField(trimmed, int64(object{u.Object}.readyNodes()), readyNodesField...)
+		if ready, counted := (object{u.Object}).readyNodes(); counted {
+			setField(trimmed, int64(ready), readyNodesField...)
+		}
 		var refs []any
 		for _, name := range ParseMachinePool(u).Nodes {
 			refs = append(refs, map[string]any{"name": name})

@@ -81,6 +81,7 @@ func (w *ClusterState) addMachinePool(o *unstructured.Unstructured) {
 	}
 	if machines := w.MachinesOf(g); len(machines) > 0 {
 		g.Summary.Versions, g.ReadyReplicas = map[string]int32{}, 0
+		pool.ReadyUnknown = false
 		for _, m := range machines {
 			if g.Summary.Versions[m.KubeletVersion]++; m.Health().Good() {
 				g.ReadyReplicas++
@@ -90,7 +91,7 @@ func (w *ClusterState) addMachinePool(o *unstructured.Unstructured) {
 		// Cluster API reports none before 1.14, or if the provider announces Machines and creates none, as that of GKE does.
 		g.Summary.FromNodes, g.Summary.Versions = true, map[string]int32{"": pool.StatusReplicas}
 	}
-	g.Health = w.poolHealth(g, pool.StatusReplicas)
+	g.Health = w.poolHealth(g, pool)
 	if g.NeedsNodes() && (g.Health.Good() || pool.Running && w.Cluster.Connected != capi.False) {
 		g.Summary.Unverifiable = fmt.Sprintf("MachinePool %s has no Machines and reports no kubelet versions, so only its Nodes can verify "+
 			"an upgrade: to read them, register the management cluster with --workload-access Read --namespaces <all namespaces with clusters>", pool.Name)
@@ -98,12 +99,16 @@ func (w *ClusterState) addMachinePool(o *unstructured.Unstructured) {
 	w.Owners = append(w.Owners, g)
 }
 
-func (w *ClusterState) poolHealth(g NodeGroup, instances int32) capi.Verdict {
+func (w *ClusterState) poolHealth(g NodeGroup, pool capi.MachinePool) capi.Verdict {
+	instances := pool.StatusReplicas
 	var nodes int32
 	for _, n := range g.Summary.Versions {
 		nodes += n
 	}
 	switch want := max(instances, ptr.Deref(g.Replicas, 1)); {
+	case pool.ReadyUnknown:
+		return capi.Verdict{Message: fmt.Sprintf("MachinePool %s has no Machines, and Cluster API does not report how many of its Nodes are ready; "+
+			"to upgrade the cluster without this pool, annotate it with fleet.windlass.dev/exclude=true", g.Name)}
 	case g.ReadyReplicas < want:
 		return capi.Verdict{Status: capi.False, Message: fmt.Sprintf("MachinePool %s has %d of %d nodes ready", g.Name, g.ReadyReplicas, want)}
 	case nodes != instances:
