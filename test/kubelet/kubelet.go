@@ -206,6 +206,12 @@ func extract(image v1.Image, root string) error {
 		if err != nil {
 			return err
 		}
+		if header.FileInfo().IsDir() {
+			if err := os.MkdirAll(filepath.Join(root, header.Name), header.FileInfo().Mode().Perm()); err != nil {
+				return err
+			}
+			continue
+		}
 		file, err := os.OpenFile(filepath.Join(root, header.Name), os.O_CREATE|os.O_EXCL|os.O_WRONLY, header.FileInfo().Mode())
 		if err != nil {
 			return err
