@@ -31,12 +31,15 @@ const (
 	controllerManager = "kube-controller-manager"
 	scheduler         = "kube-scheduler"
 	kubeadm           = "kubeadm"
+	etcd              = "etcd"
 
 	joinArguments = "joinConfiguration.nodeRegistration.kubeletExtraArgs"
 	// kamajiPlugins lists admission plugins instead of arguments.
 	kamajiPlugins = "spec.admissionControllers"
 	// kubeadmGates maps the feature gates of kubeadm itself to booleans.
 	kubeadmGates = "spec.kubeadmConfigSpec.clusterConfiguration.featureGates"
+	// kubeadmEtcd has either the settings of a local etcd, or the endpoints of an external one, which kubeadm does not run.
+	kubeadmEtcd = "spec.kubeadmConfigSpec.clusterConfiguration.etcd"
 )
 
 // argumentFields has the arguments of a machine that joins a cluster, or of a hosted control plane, by kind.
@@ -49,6 +52,7 @@ var argumentFields = map[string][]struct{ component, path string }{
 		{controllerManager, "spec.kubeadmConfigSpec.clusterConfiguration.controllerManager.extraArgs"},
 		{scheduler, "spec.kubeadmConfigSpec.clusterConfiguration.scheduler.extraArgs"},
 		{kubeadm, kubeadmGates},
+		{etcd, kubeadmEtcd + ".local.extraArgs"},
 	},
 	"RKE2ControlPlane": {
 		{kubelet, "spec.agentConfig.kubelet.extraArgs"},
@@ -71,6 +75,7 @@ var argumentFields = map[string][]struct{ component, path string }{
 	talosKind: {
 		{kubelet, "machine.kubelet.extraArgs" + inTalosConfig},
 		{kubelet, "machine.kubelet.extraConfig.featureGates" + inTalosConfig},
+		{kubelet, "KubeletConfig.config.featureGates" + inTalosConfig},
 		{apiServer, "cluster.apiServer.extraArgs" + inTalosConfig},
 		{controllerManager, "cluster.controllerManager.extraArgs" + inTalosConfig},
 		{scheduler, "cluster.scheduler.extraArgs" + inTalosConfig},
@@ -93,6 +98,9 @@ func Flags(u *unstructured.Unstructured) (all []Flag) {
 		talos = o.talosConfig()
 	}
 	for _, field := range argumentFields[u.GetKind()] {
+		if field.component == etcd && o.has(strings.Split(kubeadmEtcd+".external.endpoints", ".")...) {
+			continue
+		}
 		values := o.flagValues(field.path)
 		if path, found := strings.CutSuffix(field.path, inTalosConfig); found {
 			talos.addFlags(values, path)

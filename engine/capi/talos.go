@@ -4,6 +4,7 @@
 package capi
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"regexp"
@@ -88,9 +89,11 @@ func (c talosConfig) remove(pointer string) {
 	maps.DeleteFunc(c, func(key, _ string) bool { return strings.HasPrefix(key+"/", pointer+"/") })
 }
 
-// addFlags adds the arguments or the feature gates at a path such as cluster.apiServer.extraArgs.
+// addFlags adds the arguments or the feature gates at a path such as cluster.apiServer.extraArgs. The path of a field that only one of
+// the talosDocuments has starts with its kind.
 func (c talosConfig) addFlags(values flagValues, path string) {
-	prefix := "/" + strings.ReplaceAll(path, ".", "/") + "/"
+	root, rest, _ := strings.Cut(path, ".")
+	prefix := cmp.Or(talosDocuments[root], "/"+root) + "/" + strings.ReplaceAll(rest, ".", "/") + "/"
 	for pointer, value := range c {
 		switch name, found := strings.CutPrefix(pointer, prefix); {
 		case !found:

@@ -4,52 +4,62 @@
 package main
 
 import (
-	"cmp"
+	"errors"
 	"fmt"
 	"go/ast"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/util/version"
+	"sigs.k8s.io/yaml"
 )
 
-// addGate reads an entry of a map of feature gates, whose value is a FeatureSpec or a list of them by version. It ignores other entries.
-func (n names) addGate(entry *ast.KeyValueExpr) {
-	var accepted []string
-	for _, candidate := range append([]ast.Expr{entry.Value}, elements(entry.Value)...) {
-		switch spec := fields(candidate); {
-		case spec["PreRelease"] == nil, spec["Default"] == nil, minorIn(spec["Version"]) > n.minor:
-		case identifier(spec["LockToDefault"]) == "true":
-			accepted = []string{identifier(spec["Default"])}
-		default:
-			accepted = []string{"false", "true"}
+// featureList is the file in which Kubernetes records the stages of each feature gate, from 1.33 on.
+const featureList = "test/compatibility_lifecycle/reference/versioned_feature_list.yaml"
+
+// gateSettings returns each "<gate>" and "<gate>=<value>" that a minor version accepts, from its featureList.
+func gateSettings(list []byte, minor uint) (map[string]bool, error) {
+	var gates []struct {
+		Name           string
+		VersionedSpecs []struct {
+			Default, LockToDefault bool
+			Version                string
 		}
 	}
-	if constant := identifier(entry.Key); accepted != nil {
-		n.gates[constant] = append(n.gates[constant], accepted...)
+	if err := yaml.Unmarshal(list, &gates); err != nil {
+		return nil, err
 	}
+	all := map[string]bool{}
+	for _, gate := range gates {
+		for _, stage := range gate.VersionedSpecs { // They are sorted by version, so the last one that has begun applies.
+			since, err := version.ParseGeneric(stage.Version)
+			if err != nil {
+				return nil, fmt.Errorf("feature gate %s: %w", gate.Name, err)
+			}
+			if since.Minor() > minor {
+				break
+			}
+			all[gate.Name] = true
+			all[gate.Name+"="+strconv.FormatBool(stage.Default)] = true
+			all[gate.Name+"="+strconv.FormatBool(!stage.Default)] = !stage.LockToDefault
+		}
+	}
+	if len(all) == 0 { // A new format would otherwise remove every gate.
+		return nil, errors.New("it lists no feature gate")
+	}
+	maps.DeleteFunc(all, func(_ string, accepted bool) bool { return !accepted })
+	return all, nil
 }
 
-// kubeadmGates returns the keys of kubeadm's list of features, each of which embeds a FeatureSpec. kubeadm enforces no locks.
+// kubeadmGates returns the keys of kubeadm's list of features, each of which embeds a FeatureSpec. featureList omits them, and kubeadm
+// enforces no locks.
 func kubeadmGates(file *ast.File) map[string]bool {
 	all := map[string]bool{}
 	for node := range ast.Preorder(file) {
-		if entry, is := node.(*ast.KeyValueExpr); is && fields(entry.Value)["FeatureSpec"] != nil {
+		if entry, is := node.(*ast.KeyValueExpr); is && hasField(entry.Value, "FeatureSpec") {
 			all[identifier(entry.Key)] = true
-		}
-	}
-	return all
-}
-
-// gateSettings returns each "<gate>" and "<gate>=<value>" that any component accepts.
-func gateSettings(release map[string]names) map[string]bool {
-	all := map[string]bool{}
-	for _, n := range release {
-		for constant, values := range n.gates {
-			gate := cmp.Or(n.gateNames[constant], constant)
-			all[gate] = true
-			for _, value := range values {
-				all[gate+"="+value] = true
-			}
 		}
 	}
 	return all
@@ -64,38 +74,18 @@ func removedGates(before, after map[string]bool) []string {
 	})
 }
 
-// minorIn returns 33 for version.MustParse("1.33"), and 0 for any other form.
-func minorIn(e ast.Expr) (minor int) {
-	if call, is := e.(*ast.CallExpr); is && len(call.Args) == 1 {
-		_, _ = fmt.Sscanf(literal(call.Args[0]), "1.%d", &minor)
-	}
-	return minor
+func hasField(e ast.Expr, name string) bool {
+	composite, is := e.(*ast.CompositeLit)
+	return is && slices.ContainsFunc(composite.Elts, func(element ast.Expr) bool {
+		field, is := element.(*ast.KeyValueExpr)
+		return is && identifier(field.Key) == name
+	})
 }
 
-func elements(e ast.Expr) []ast.Expr {
-	if composite, is := e.(*ast.CompositeLit); is {
-		return composite.Elts
-	}
-	return nil
-}
-
-func fields(e ast.Expr) map[string]ast.Expr {
-	all := map[string]ast.Expr{}
-	for _, element := range elements(e) {
-		if field, is := element.(*ast.KeyValueExpr); is {
-			all[identifier(field.Key)] = field.Value
-		}
-	}
-	return all
-}
-
-// identifier returns a name without its package; empty for any other expression.
+// identifier returns a name; empty for any other expression.
 func identifier(e ast.Expr) string {
-	switch e := e.(type) {
-	case *ast.Ident:
-		return e.Name
-	case *ast.SelectorExpr:
-		return e.Sel.Name
+	if name, is := e.(*ast.Ident); is {
+		return name.Name
 	}
 	return ""
 }

@@ -4,104 +4,134 @@
 package main
 
 import (
+	"archive/zip"
+	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"io/fs"
 	"os"
 	"os/exec"
-	"path/filepath"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/util/version"
 )
 
-// modules below k8s.io define the flags and feature gates of the components.
+// modules below k8s.io define the flags of the components.
 var modules = []string{
 	"kubernetes", "apiextensions-apiserver", "apiserver", "client-go", "cloud-provider", "component-base", "controller-manager", "kube-aggregator",
 }
 
 const kubeadmFeatures = "cmd/kubeadm/app/features/features.go"
 
-// source has the directory of each of the modules of one release.
-type source map[string]string
+// source has the files of each of the modules of one release.
+type source map[string]fs.FS
 
-func download(minor int) (source, error) {
+func readRelease(release *version.Version) (settings, error) {
 	src := source{}
 	for _, name := range modules {
-		module := fmt.Sprintf("k8s.io/%s@v0.%d.0", name, minor)
-		if name == "kubernetes" {
-			module = strings.Replace(module, "@v0", "@v1", 1)
+		module := "k8s.io/" + name + "@v" + release.String()
+		if name != "kubernetes" {
+			module = strings.Replace(module, "@v1", "@v0", 1)
 		}
-		command := exec.CommandContext(context.Background(), "go", "mod", "download", "-json", module)
-		command.Dir = os.TempDir()
-		out, err := command.Output()
+		files, err := download(module)
 		if err != nil {
-			return nil, fmt.Errorf("downloading %s: %w: %s", module, err, out)
+			return settings{}, fmt.Errorf("downloading %s: %w", module, err)
 		}
-		var downloaded struct {
-			Dir string `json:"dir"`
-		}
-		if err := json.Unmarshal(out, &downloaded); err != nil {
-			return nil, err
-		}
-		src[name] = downloaded.Dir
+		src[name] = files
 	}
-	return src, nil
+	return src.settings(release.Minor())
 }
 
-// names are the settings that some code defines.
-type names struct {
-	// minor is the version of that code.
-	minor int
-	// nearFlags are the string literals in the files that handle flags.
-	flags, nearFlags, plugins map[string]bool
-	// gates has the accepted values of each registered feature gate, and gateNames its name, by the name of its constant.
-	gates     map[string][]string
-	gateNames map[string]string
-	// kubeadmGates is set only for kubeadm.
-	kubeadmGates map[string]bool
-}
-
-func newNames(minor int) names {
-	return names{minor, map[string]bool{}, map[string]bool{}, map[string]bool{}, map[string][]string{}, map[string]string{}, nil}
-}
-
-// components returns the names in each component, including the packages that it imports.
-func (s source) components(minor int) (map[string]names, error) {
-	all := map[string]names{}
-	for _, component := range components {
-		all[component] = newNames(minor)
-		if err := s.read(component, "k8s.io/kubernetes/cmd/"+component, all[component], map[string]bool{}); err != nil {
-			return nil, err
-		}
+// download returns the files of a module. If that requires a newer Go, the go command fails, but still reports the verified archive.
+func download(module string) (fs.FS, error) {
+	command := exec.CommandContext(context.Background(), "go", "mod", "download", "-json", module) //nolint:gosec // The version was parsed.
+	command.Dir = os.TempDir()
+	command.Env = append(os.Environ(), "GOTOOLCHAIN=local")
+	out, err := command.Output()
+	var downloaded struct{ Zip, Sum string }
+	if json.Unmarshal(out, &downloaded) != nil || downloaded.Sum == "" {
+		return nil, fmt.Errorf("%w: %s", err, out)
 	}
-	features, err := parser.ParseFile(token.NewFileSet(), filepath.Join(s["kubernetes"], kubeadmFeatures), nil, parser.SkipObjectResolution)
+	data, err := os.ReadFile(downloaded.Zip)
 	if err != nil {
 		return nil, err
 	}
-	all[kubeadm] = names{kubeadmGates: kubeadmGates(features)}
+	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
+	if err != nil {
+		return nil, err
+	}
+	return fs.Sub(archive, module)
+}
+
+// settings are those that one release accepts.
+type settings struct {
+	// components has the names in each component, including the packages that it imports.
+	components          map[string]names
+	gates, kubeadmGates map[string]bool
+}
+
+// names are the flags and admission plugins that some code defines.
+type names struct {
+	// nearFlags are the string literals in the files that handle flags.
+	flags, nearFlags, plugins map[string]bool
+}
+
+func newNames() names { return names{map[string]bool{}, map[string]bool{}, map[string]bool{}} }
+
+func (s source) settings(minor uint) (settings, error) {
+	all := settings{components: map[string]names{}}
+	for _, component := range components {
+		all.components[component] = newNames()
+		if err := s.read(component, "k8s.io/kubernetes/cmd/"+component, all.components[component], map[string]bool{}); err != nil {
+			return all, err
+		}
+	}
+	features, err := s.parse("kubernetes", kubeadmFeatures)
+	if err != nil {
+		return all, err
+	}
+	all.kubeadmGates = kubeadmGates(features)
+	list, err := fs.ReadFile(s["kubernetes"], featureList)
+	if err != nil {
+		return all, err
+	}
+	if all.gates, err = gateSettings(list, minor); err != nil {
+		return all, fmt.Errorf("reading %s: %w", featureList, err)
+	}
 	return all, nil
+}
+
+func (s source) parse(module, name string) (*ast.File, error) {
+	text, err := fs.ReadFile(s[module], name)
+	if err != nil {
+		return nil, err
+	}
+	return parser.ParseFile(token.NewFileSet(), path.Join(module, name), text, parser.SkipObjectResolution)
 }
 
 func (s source) read(component, pkg string, into names, seen map[string]bool) error {
 	module, dir, _ := strings.Cut(strings.TrimPrefix(pkg, "k8s.io/"), "/")
-	if seen[pkg] || s[module] == "" {
+	if seen[pkg] || s[module] == nil {
 		return nil
 	}
 	seen[pkg] = true
-	entries, err := os.ReadDir(filepath.Join(s[module], dir))
+	entries, err := fs.ReadDir(s[module], path.Clean(dir))
 	if err != nil {
 		return err
 	}
 	for _, entry := range entries {
-		if filepath.Ext(entry.Name()) != ".go" || unusedFile.MatchString(entry.Name()) {
+		if path.Ext(entry.Name()) != ".go" || unusedFile.MatchString(entry.Name()) {
 			continue
 		}
-		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(s[module], dir, entry.Name()), nil, parser.SkipObjectResolution)
+		file, err := s.parse(module, path.Join(dir, entry.Name()))
 		if err != nil {
 			return err
 		}
@@ -124,6 +154,12 @@ func isForeign(component, pkg string) bool {
 	}
 	if strings.HasPrefix(pkg, "k8s.io/kubernetes/pkg/kubelet/") {
 		return component != "kubelet"
+	}
+	switch pkg {
+	case "k8s.io/apiserver/pkg/server/options":
+		return component == "kubelet"
+	case "k8s.io/component-base/config/options": // leader election
+		return component == "kubelet" || component == apiServer
 	}
 	ofControllers := strings.HasPrefix(pkg, "k8s.io/cloud-provider/") || strings.HasPrefix(pkg, "k8s.io/controller-manager/")
 	return ofControllers && strings.HasSuffix(pkg, "/options") && component != "kube-controller-manager"
@@ -150,9 +186,9 @@ func (n names) add(file *ast.File) {
 				n.addFlag(node)
 			}
 		case *ast.ValueSpec:
-			n.addConstant(file, node)
-		case *ast.KeyValueExpr:
-			n.addGate(node)
+			if node.Names[0].Name == "PluginName" {
+				addFirst(n.plugins, pluginName, node.Values)
+			}
 		}
 	}
 }
@@ -163,16 +199,6 @@ func (n names) addFlag(call *ast.CallExpr) {
 		addFirst(n.flags, flagName, call.Args[:2])
 	case identifier(call.Fun) == "registerDeprecated" && len(call.Args) > 2: // The kubelet adopts the flags of cAdvisor in this way.
 		n.flags[strings.ReplaceAll(literal(call.Args[2]), "_", "-")] = true
-	}
-}
-
-func (n names) addConstant(file *ast.File, constant *ast.ValueSpec) {
-	switch name := constant.Names[0].Name; {
-	case len(constant.Values) == 0:
-	case name == "PluginName":
-		addFirst(n.plugins, pluginName, constant.Values)
-	case file.Name.Name == "features", identifier(constant.Type) == "Feature":
-		n.gateNames[name] = literal(constant.Values[0])
 	}
 }
 

@@ -32,6 +32,10 @@ var removedIn = sync.OnceValue(func() map[string]string {
 // rejected returns the flags of an object that any version rejects, the earliest first.
 func rejected(object string, flags []capi.Flag) (all []fleetv1.RemovedFlag) {
 	for _, f := range flags {
+		if f.Component == "etcd" { // Its feature gates are not those of Kubernetes.
+			all = append(all, rejectedByEtcd(object, f, flags)...)
+			continue
+		}
 		name := f.Name
 		if setting := f.Name + "=" + f.Value; removedIn()[setting] != "" && !emulates(flags, f.Component) {
 			name = setting
@@ -60,10 +64,15 @@ func Removed(object string, flags []capi.Flag, current string) (all []fleetv1.Re
 }
 
 // RejectedBy describes a flag of an object that the minor version of a target is the first to reject; empty if there is none.
-func RejectedBy(target, object string, flags []capi.Flag) string {
+// pinnedEtcd is the imageTag of its etcd, if it has one.
+func RejectedBy(target, object string, flags []capi.Flag, pinnedEtcd string) string {
 	for _, f := range rejected(object, flags) {
-		if version.Fits(target, f.RemovedIn) && !isGateOfKubeadm(f) {
+		switch {
+		case !version.Fits(target, f.RemovedIn), isGateOfKubeadm(f):
+		case !isOfEtcd(f):
 			return object + " " + describeFlag(f)
+		case !pinAvoids(pinnedEtcd, f):
+			return object + " " + describeEtcdFlag(f)
 		}
 	}
 	return ""
@@ -87,26 +96,41 @@ func removedFlags(s subject) []match {
 	if s.group.FlagsUnread && !s.InPlace && s.changesMinor() {
 		return []match{{object: "the kubeadm configuration of workers", text: "is unknown, and may have removed flags", unknown: seeUnknownFacts}}
 	}
-	return s.removedByTarget(func(f fleetv1.RemovedFlag) bool { return !isGateOfKubeadm(f) })
+	return s.matchRemoved(func(f fleetv1.RemovedFlag) bool { return !isGateOfKubeadm(f) && !isOfEtcd(f) })
 }
 
-func removedGatesOfKubeadm(s subject) []match { return s.removedByTarget(isGateOfKubeadm) }
+func removedGatesOfKubeadm(s subject) []match { return s.matchRemoved(isGateOfKubeadm) }
 
-// removedByTarget finds the selected settings that the group's version accepts, and the target does not.
-func (s subject) removedByTarget(selected func(fleetv1.RemovedFlag) bool) (all []match) {
+func (s subject) matchRemoved(selected func(fleetv1.RemovedFlag) bool) (all []match) {
+	for _, f := range s.removedByTarget(selected) {
+		m := match{object: f.Object, text: describeFlag(f), unless: s.mayLoseFlags(), fix: s.placeOfFlags()}
+		if version.LaterMinor(f.RemovedIn, newestKnown) {
+			m.unless = "that has changed since the pre-release of " + f.RemovedIn + " that Windlass knows"
+		}
+		all = append(all, m)
+	}
+	return all
+}
+
+// removedByTarget returns the selected settings that the group's version accepts, and the target does not.
+func (s subject) removedByTarget(selected func(fleetv1.RemovedFlag) bool) (all []fleetv1.RemovedFlag) {
 	if s.InPlace || !s.changesMinor() {
 		return nil
 	}
-	place := "that field"
-	if s.Cluster.ClusterClass != "" {
-		place = "the template, patch or variable of ClusterClass " + s.Cluster.ClusterClass + " that sets it"
-	}
 	for _, f := range s.group.RemovedFlags {
 		if selected(f) && version.LaterMinor(f.RemovedIn, s.group.Version) && !version.LaterMinor(f.RemovedIn, s.Target) {
-			all = append(all, match{object: f.Object, text: describeFlag(f), unless: s.mayLoseFlags(), fix: place})
+			all = append(all, f)
 		}
 	}
 	return all
+}
+
+// placeOfFlags describes where a user edits the flags of the group.
+func (s subject) placeOfFlags() string {
+	if s.Cluster.ClusterClass != "" {
+		return "the template, patch or variable of ClusterClass " + s.Cluster.ClusterClass + " that sets it"
+	}
+	return "that field"
 }
 
 // uncheckedFlags finds the configurations that removedFlags never covers.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 type edits = []func(*Upgrade)
@@ -153,6 +154,9 @@ var upgrades = map[string]struct {
 	"that plugin":                {"v1.31.8", "v1.32.4", edits{sets("kube-apiserver", "plugin:ValidatingAdmissionPolicy")}, ""},
 	"a removed plugin":           {"v1.30.8", "v1.31.4", edits{sets("kube-apiserver", "plugin:PersistentVolumeLabel")}, "certain"},
 
+	"a gate that a pre-release lacks": {"v1.37.2", "v1.38.1", edits{sets("kubelet", "NodeSwap=true")}, "warning unknown"},
+	"that gate before then":           {"v1.36.2", "v1.37.1", edits{sets("kubelet", "NodeSwap=true")}, ""},
+
 	"a removed gate of kubeadm": {"v1.32.8", "v1.33.4", edits{kubeadmSets("EtcdLearnerMode", "PublicKeysECDSA")}, "warning"},
 	"two of them":               {"v1.36.2", "v1.37.1", edits{kubeadmSets("NodeLocalCRISocket", "PublicKeysECDSA")}, twoWarnings},
 	"one that is only locked":   {"v1.31.8", "v1.32.4", edits{kubeadmSets("EtcdLearnerMode")}, ""},
@@ -230,7 +234,7 @@ func TestFind(t *testing.T) {
 }
 
 func TestAGateOfKubeadmDoesNotExplainAMachineWithoutANode(t *testing.T) {
-	if got := RejectedBy("v1.33.4", "config", gatesOfKubeadm("EtcdLearnerMode")); got != "" {
+	if got := RejectedBy("v1.33.4", "config", gatesOfKubeadm("EtcdLearnerMode"), ""); got != "" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -243,10 +247,20 @@ func TestEachObstacleHasAFixAndASource(t *testing.T) {
 	}
 }
 
-func TestTheRemovedFlagsEndWithTheNewestKnownVersion(t *testing.T) {
-	lines := strings.Split(strings.TrimSpace(removedList), "\n")
-	if last := lines[len(lines)-1]; !strings.HasPrefix(last, newestKnown+" ") {
-		t.Errorf("the last line is %q: go run ./cmd/tools/removedflags", last)
+func TestTheRemovedFlagsAreFromReleasesUpToTheNewestKnownVersion(t *testing.T) {
+	_, rest, _ := strings.Cut(removedList, "# Newest release: ")
+	lines := strings.Split(strings.TrimSpace(rest), "\n")
+	newest, _, isPreRelease := strings.Cut(lines[0], "-")
+	v, err := version.Parse(newest)
+	if err != nil {
+		t.Fatal(err)
+	}
+	released := v.Minor(0)
+	if isPreRelease {
+		released = v.Minor(-1)
+	}
+	if last := lines[len(lines)-1]; released != newestKnown || !strings.HasPrefix(last, v.Minor(0)+" ") {
+		t.Errorf("the list is from %s and ends with %q, but newestKnown is %s: go run ./cmd/tools/removedflags <release>", lines[0], last, newestKnown)
 	}
 }
 

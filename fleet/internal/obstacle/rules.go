@@ -3,7 +3,8 @@
 
 package obstacle
 
-// newestKnown is the newest minor version whose obstacles are in the table.
+// newestKnown is the newest minor version whose obstacles are in the table. removed.txt may also have the next one, from a
+// pre-release. Those lines only give warnings.
 const newestKnown = "v1.37"
 
 const (
@@ -83,7 +84,11 @@ var rules = [...]rule{
 	},
 	{
 		from: []string{"v1.36.0"}, fact: oldEtcd, certain: true, effect: "which does not start with the flags that kubeadm ${target} gives it",
-		fix: "remove that tag, or set one of etcd 3.6", fixReplaces: true, source: "https://github.com/kubernetes/kubernetes/pull/135701",
+		fix: "${fix}", fixReplaces: true, source: "https://github.com/kubernetes/kubernetes/pull/135701, and https://etcd.io/docs/latest/upgrades/upgrade_3_6",
+	},
+	{
+		fact: removedEtcdFlags, certain: true, effect: "so etcd does not start with ${target}", fix: "${fix}", fixReplaces: true,
+		source: "https://etcd.io/docs/v3.7/upgrades/upgrade_3_7, and DefaultEtcdVersion in kubeadm",
 	},
 	{
 		from: []string{"v1.33.12", "v1.34.8", "v1.35.5", "v1.36.1"}, fact: withKubeadm(oldClusterAPI), releases: []string{"v1.11.11", "v1.12.8", "v1.13.2"},

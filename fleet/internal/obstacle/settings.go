@@ -5,7 +5,6 @@ package obstacle
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -156,14 +155,4 @@ func dqlite(s subject) []match {
 		}}
 	}
 	return nil
-}
-
-var etcdBefore36 = regexp.MustCompile(`^v?3\.[0-5]\.`)
-
-func oldEtcd(s subject) []match {
-	tag := s.group.Settings.EtcdTag
-	if s.InPlace || !etcdBefore36.MatchString(tag) {
-		return nil
-	}
-	return []match{{object: s.id(), text: "pins etcd " + tag + " in clusterConfiguration.etcd.local.imageTag", unless: s.mayLoseFlags()}}
 }

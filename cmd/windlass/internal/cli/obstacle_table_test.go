@@ -86,6 +86,10 @@ var obstacleCases = map[string]obstacleCase{
 		from: "v1.35.3", to: "v1.36.3", spec: fmt.Sprintf(kubeadmConfig, "etcd: {local: {imageTag: 3.5.21-0}}"),
 		want: "etcd 3.6; that edit can replace machines at once, outside any window", waits: obstructed,
 	},
+	"removedEtcdFlags": {
+		from: "v1.36.3", to: "v1.37.1", spec: fmt.Sprintf(kubeadmConfig, "etcd: {local: {extraArgs: [{name: experimental-initial-corrupt-check, value: 'true'}]}}"),
+		want: "--feature-gates=InitialCorruptCheck=true", waits: obstructed,
+	},
 	"withKubeadm(oldClusterAPI) v1.33.12": {to: "v1.33.12", clusterAPI: "v1.12.7", want: "gets stuck at v1.33.12", waits: obstructed},
 	"withKubeadm(oldClusterAPI) v1.36.0":  {from: "v1.35.3", to: "v1.36.3", clusterAPI: "v1.11.11", want: "ControlPlaneKubeletLocalMode"},
 	"oldClusterAPI v1.30.0":               untestedWith(30),

@@ -224,7 +224,7 @@ func missingNode(g group, m capi.Machine) cluster.Blocker {
 
 // missingNodeAdvice suspects the flags before the image during a minor upgrade. Only those of a control plane are in the cache.
 func missingNodeAdvice(g group) string {
-	if flag := obstacle.RejectedBy(g.Version, g.ID(), g.Flags); flag != "" {
+	if flag := obstacle.RejectedBy(g.Version, g.ID(), g.Flags, g.Settings.EtcdTag); flag != "" {
 		return flag + ": remove it there, or from the ClusterClass or the file that sets it"
 	}
 	check := "Check its infrastructure machine and bootstrap log"
