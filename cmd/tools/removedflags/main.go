@@ -61,7 +61,7 @@ func run() error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(output, []byte(updated), 0o600) //nolint:gosec // The path is a constant.
+	return os.WriteFile(output, []byte(updated), 0o600)
 }
 
 // update replaces the lines of the newest minor version in a table, or adds those of the next. It keeps the earlier ones, since releases

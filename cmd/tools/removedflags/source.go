@@ -52,7 +52,7 @@ func readRelease(release *version.Version) (settings, error) {
 
 // download returns the files of a module. If that requires a newer Go, the go command fails, but still reports the verified archive.
 func download(module string) (fs.FS, error) {
-	command := exec.CommandContext(context.Background(), "go", "mod", "download", "-json", module) //nolint:gosec // The version was parsed.
+	command := exec.CommandContext(context.Background(), "go", "mod", "download", "-json", module)
 	command.Dir = os.TempDir()
 	command.Env = append(os.Environ(), "GOTOOLCHAIN=local")
 	out, err := command.Output()

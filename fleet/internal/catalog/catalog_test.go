@@ -134,7 +134,7 @@ func TestEachSourceFormatIsParsed(t *testing.T) {
 }
 
 func TestAFailingEndOfLifeURLDelaysNoRelease(t *testing.T) {
-	for response, want := range map[string]string{"abort": "the server is unreachable", "429": "the server returned status 429"} {
+	for response, want := range map[string]string{"abort": "the server is unreachable", "429": "the server returned status 429" + limited} {
 		t.Run(response, func(t *testing.T) {
 			s := newSource(t, fleetv1.VersionCatalogSpec{Source: fleetv1.SourceK3s, URL: "$/channels", EndOfLifeURL: "$/eol"})
 			responses := channels("v1.34.1+k3s1")
@@ -162,9 +162,9 @@ func TestFailingSourceChangesNothing(t *testing.T) {
 	} {
 		s.want(pages{"/channels": body}, unavailable+want)
 	}
-	s.want(pages{"/channels": "429"}, unavailable+"the server returned status 429")
+	s.want(pages{"/channels": "429"}, unavailable+"the server returned status 429"+limited)
 	before := s.requests.Load()
-	if s.want(channels("v1.34.3+k3s1"), unavailable+"the server returned status 429"); s.requests.Load() != before {
+	if s.want(channels("v1.34.3+k3s1"), unavailable+"the server returned status 429"+limited); s.requests.Load() != before {
 		t.Error("it was asked before its Retry-After")
 	}
 	s.want(channels("v1.34.1+k3s1"), known+"SourceWentBackwards source K3s has withdrawn v1.34.2+k3s1; "+
@@ -194,6 +194,29 @@ func TestAMirrorMayForbidOnlyOldMarkers(t *testing.T) {
 	s := newSource(t, fleetv1.VersionCatalogSpec{Source: fleetv1.SourceKubernetes, URL: "$"})
 	s.want(pages{"/stable.txt": "403"}, "SourceUnavailable reading source Kubernetes: stable.txt: the server returned status 403")
 	s.want(pages{"/stable.txt": "v1.34.2", "/stable-1.33.txt": "403", "/stable-1.32.txt": "v1.32.11"}, "v1.34.2@2 v1.32.11@2 Available")
+}
+
+const limited = " because of a rate limit; the hub waits for its reset"
+
+func TestARateLimitOfGitHubIsNotAMissingMarker(t *testing.T) {
+	s := newSource(t, fleetv1.VersionCatalogSpec{Source: fleetv1.SourceKubernetes, URL: "$"})
+	got := s.read(t.Context(), func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/stable.txt" {
+			_, _ = io.WriteString(w, "v1.34.2")
+			return
+		}
+		w.Header().Set("Date", "Thu, 01 Jan 1970 00:00:00 GMT")
+		w.Header().Set("X-Ratelimit-Remaining", "0")
+		w.Header().Set("X-Ratelimit-Reset", "1199")
+		w.WriteHeader(http.StatusForbidden)
+	})
+	if diff := cmp.Diff("SourceUnavailable reading source Kubernetes: stable-1.33.txt: the server returned status 403"+limited, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+	result, err := s.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s.object)})
+	if err != nil || result.RequeueAfter != 20*time.Minute {
+		t.Errorf("the next read is after %s: %v", result.RequeueAfter, err)
+	}
 }
 
 func TestAMissingMarkerWithdrawsNothing(t *testing.T) {

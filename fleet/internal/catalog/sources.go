@@ -10,11 +10,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"net/http"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -25,7 +25,8 @@ import (
 )
 
 const (
-	maxResponse = 2 << 20
+	maxResponse  = 2 << 20
+	maxErrorBody = 4 << 10
 	// olderMinors is how many minor versions before the newest one are read from the source Kubernetes.
 	olderMinors = 7
 )
@@ -39,11 +40,26 @@ var (
 
 // statusError is a response other than 200.
 type statusError struct {
-	code       int
-	retryAfter time.Duration
+	code        int
+	retryAfter  time.Duration
+	isRateLimit bool
 }
 
-func (e *statusError) Error() string { return fmt.Sprintf("the server returned status %d", e.code) }
+func newStatusError(res *http.Response) *statusError {
+	body, _ := io.ReadAll(io.LimitReader(res.Body, maxErrorBody)) // Without it, the headers decide.
+	e := &statusError{code: res.StatusCode, retryAfter: outbound.RetryAfter(res.Header), isRateLimit: outbound.RateLimited(res, body)}
+	if e.isRateLimit {
+		e.retryAfter = cmp.Or(e.retryAfter, outbound.DefaultRetryAfter)
+	}
+	return e
+}
+
+func (e *statusError) Error() string {
+	if e.isRateLimit {
+		return fmt.Sprintf("the server returned status %d because of a rate limit; the hub waits for its reset", e.code)
+	}
+	return fmt.Sprintf("the server returned status %d", e.code)
+}
 
 // offers are the newest releases by minor version. A snap channel has one for each architecture. An empty entry means that
 // the release is unknown.
@@ -58,7 +74,10 @@ var nodeArchitectures = map[string]string{"armhf": "arm", "ppc64el": "ppc64le"}
 // isMissing reports whether a file does not exist. Object stores answer 403 for that to clients that may not list the bucket.
 func isMissing(err error) bool {
 	status, is := errors.AsType[*statusError](err)
-	return is && (status.code == http.StatusNotFound || status.code == http.StatusForbidden)
+	if !is || status.isRateLimit {
+		return false
+	}
+	return status.code == http.StatusNotFound || status.code == http.StatusForbidden
 }
 
 // fetcher reads sources. Its errors never quote a response.
@@ -105,8 +124,7 @@ func (f fetcher) get(ctx context.Context, url string) ([]byte, error) {
 	}
 	defer func() { _ = res.Body.Close() }()
 	if res.StatusCode != http.StatusOK {
-		seconds, _ := strconv.ParseInt(res.Header.Get("Retry-After"), 10, 32)
-		return nil, &statusError{res.StatusCode, time.Duration(seconds) * time.Second}
+		return nil, newStatusError(res)
 	}
 	return outbound.ReadBody(res, maxResponse)
 }

@@ -181,7 +181,11 @@ func (q *Queue) finish(r *repository, state State) (more bool) {
 func (q *Queue) dropIfIdle(r *repository) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if len(r.jobs) == 0 && q.repositories[r.key] == r {
+	switch {
+	case len(r.jobs) > 0, q.repositories[r.key] != r:
+	case r.isLimited(): // A new copy would not know of the wait.
+		r.expiry.Reset(keepCopyFor)
+	default:
 		delete(q.repositories, r.key)
 	}
 }

@@ -39,15 +39,13 @@ type repository struct {
 	jobs   []queuedJob
 	expiry *time.Timer
 
-	object  *fleetv1.ClusterRepository
-	spec    fleetv1.ClusterRepositorySpec
-	scanner Scanner
-	byName  map[string]*fleetv1.WorkloadCluster
-	// limited is the answer of a server that wants no request before limitedUntil.
-	limited      error
-	limitedUntil time.Time
-	branch       git.Branch
-	clusters     map[string]observe.Declaration
+	object   *fleetv1.ClusterRepository
+	spec     fleetv1.ClusterRepositorySpec
+	scanner  Scanner
+	byName   map[string]*fleetv1.WorkloadCluster
+	limit    rateLimit
+	branch   git.Branch
+	clusters map[string]observe.Declaration
 	// fetched is the result of the last fetch, without markers. It is zero after a push that has failed.
 	fetched Reading
 }
@@ -83,7 +81,7 @@ func (r *repository) run(ctx context.Context, job queuedJob, s *State) {
 		if err == nil {
 			return
 		}
-		r.noteLimit(err)
+		err = r.noteLimit(err)
 		if r.fetched = (Reading{}); !errors.Is(err, git.ErrMoved) || races == maxRaces {
 			s.pushFailed(r.key.Name, err, r.queue.Clock.Now())
 			return
@@ -106,24 +104,18 @@ func (r *repository) fetch(ctx context.Context) {
 	r.fetches.Add(1)
 	r.fetched = Reading{At: r.queue.Clock.Now()}
 	secret, err := r.configure(ctx)
-	if err == nil && r.fetched.At.Before(r.limitedUntil) {
-		err = r.limited
+	if err == nil && r.isLimited() {
+		err = r.limit.err
 	}
 	if err == nil {
 		r.fetched.Head, err = r.branch.Fetch(ctx, secret)
 	}
 	if err != nil {
-		r.fetched = r.failed(err)
-	} else if err = git.CheckPush(ctx, r.branch); err != nil {
-		r.fetched.ReadOnly = r.failed(err).Problem
+		r.fetched = r.failed(r.noteLimit(err))
+		return
 	}
-	r.noteLimit(err)
-}
-
-// noteLimit suspends all requests for as long as an error asks for.
-func (r *repository) noteLimit(err error) {
-	if limit, is := errors.AsType[*git.UnavailableError](err); is && !r.queue.Clock.Now().Before(r.limitedUntil) {
-		r.limited, r.limitedUntil = err, r.queue.Clock.Now().Add(limit.RetryAfter)
+	if err := r.noteLimit(git.CheckPush(ctx, r.branch)); err != nil {
+		r.fetched.ReadOnly = r.failed(err).Problem
 	}
 }
 
@@ -165,6 +157,9 @@ func (r *repository) configure(ctx context.Context) (map[string][]byte, error) {
 	catalogs, err := objects.Shared[fleetv1.VersionCatalog](ctx, r.queue.Hub, r.key.Namespace)
 	if err != nil {
 		return nil, err
+	}
+	if spec.URL != r.spec.URL {
+		r.limit = rateLimit{}
 	}
 	if r.branch == nil || spec.URL != r.spec.URL || spec.Branch != r.spec.Branch {
 		r.branch = r.queue.Open(spec.URL, spec.Branch)
@@ -230,7 +225,7 @@ func (r *repository) search(ctx context.Context, cu *fleetv1.ClusterUpgrade, s *
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if hash, err := r.branch.Find(ctx, cu.Status.Commit.Base, trailer(cu)); err != nil {
-		s.Markers, s.Problem = nil, r.failed(err).Problem
+		s.Markers, s.Problem = nil, r.failed(r.noteLimit(err)).Problem
 	} else {
 		s.searched(hash)
 	}

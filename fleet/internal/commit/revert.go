@@ -72,7 +72,7 @@ func (r *repository) runRevert(ctx context.Context, job queuedJob, s *State) {
 			return
 		}
 		if err != nil {
-			r.noteLimit(err)
+			err = r.noteLimit(err)
 			r.fetched = Reading{}
 		}
 		if !errors.Is(err, git.ErrMoved) || races == maxRaces {
@@ -92,7 +92,7 @@ func (r *repository) searchRevert(ctx context.Context, cu *fleetv1.ClusterUpgrad
 	hash, err := r.branch.Find(ctx, cu.Status.Commit.Hash, revertTrailer(cu))
 	if err != nil {
 		s.Markers = nil
-		s.Problem = r.failed(err).Problem
+		s.Problem = r.failed(r.noteLimit(err)).Problem
 		return
 	}
 	s.Revert.Hash = hash

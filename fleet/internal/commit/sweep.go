@@ -64,7 +64,7 @@ func (r *repository) sweep(ctx context.Context, job queuedJob, s *State) {
 		if err == nil {
 			return
 		}
-		if r.noteLimit(err); !errors.Is(err, git.ErrMoved) || races == maxRaces {
+		if err = r.noteLimit(err); !errors.Is(err, git.ErrMoved) || races == maxRaces {
 			s.Problem = r.failed(err).Problem
 			return
 		}

@@ -79,7 +79,7 @@ func publicError(ctx context.Context, err error, secret map[string][]byte) error
 	case err == nil, errors.Is(err, ErrMoved):
 		return err
 	case is:
-		return &UnavailableError{sanitize(err.Error(), secret), unavailable.RetryAfter}
+		return &UnavailableError{Message: sanitize(err.Error(), secret), RetryAfter: unavailable.RetryAfter, Guessed: unavailable.Guessed}
 	case isRefused(err):
 		return refused(sanitize(err.Error(), secret))
 	case ctx.Err() != nil:

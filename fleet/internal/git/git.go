@@ -85,8 +85,10 @@ func (e *RefusedError) Error() string { return e.Message }
 // UnavailableError is a temporary failure of a request that has had no effect.
 type UnavailableError struct {
 	Message string
-	// RetryAfter is how long the server wants no further request; 0 if it did not say so.
+	// RetryAfter is how long the server wants no further request; 0 unless it has reported a rate limit.
 	RetryAfter time.Duration
+	// Guessed means that the server has named no time, so that the wait should grow if the limit persists.
+	Guessed bool
 }
 
 func (e *UnavailableError) Error() string { return e.Message }

@@ -130,7 +130,7 @@ func (a app) call(ctx context.Context, method, route string, body []byte) (resul
 	switch err := json.NewDecoder(io.LimitReader(response.Body, maxReportBytes)).Decode(&result); {
 	case response.StatusCode >= http.StatusMultipleChoices:
 		const advice = "; check the githubApp keys of the Secret, and that the App is installed for the repository with write access to its contents"
-		return appResponse{}, classify(response, advice, &output{[]byte(strings.ReplaceAll(result.Message, a.jwt, "***"))})
+		return appResponse{}, classify(response, []byte(result.Message), advice, &output{[]byte(strings.ReplaceAll(result.Message, a.jwt, "***"))})
 	case err != nil:
 		return appResponse{}, refused("the response is not from GitHub's API; check the key githubAppBaseURL of the Secret")
 	}

@@ -4,19 +4,26 @@
 package git
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
-	"strconv"
 	"strings"
 	"time"
+
+	"github.com/windlass-dev/windlass/engine/outbound"
 )
+
+// maxWait is the period of GitHub's primary rate limit.
+const maxWait = time.Hour
 
 func statusError(response *http.Response) error {
 	var body output
+	_, _ = io.CopyN(&body, response.Body, maxOutputBytes)
+	var shown output
 	if strings.HasPrefix(response.Header.Get("Content-Type"), "text/plain") { // Git shows only this type too.
-		_, _ = io.CopyN(&body, response.Body, maxOutputBytes)
+		shown = body
 	}
 	var advice string
 	switch code := response.StatusCode; {
@@ -27,31 +34,21 @@ func statusError(response *http.Response) error {
 	case code == http.StatusForbidden, code == http.StatusNotFound:
 		advice = "; check spec.url, and that the credentials have write access"
 	}
-	return classify(response, advice, &body)
+	return classify(response, body.data, advice, &shown)
 }
 
-// classify returns the error for a status. The advice is for one that a retry does not fix.
-func classify(response *http.Response, advice string, body *output) error {
+// classify returns the error for a status. The advice is for one that a retry does not fix, and shown is the part of the body for users.
+func classify(response *http.Response, body []byte, advice string, shown *output) error {
 	code := response.StatusCode
 	status := fmt.Sprintf("the server returned %d %s", code, http.StatusText(code))
 	switch {
-	case code == http.StatusTooManyRequests, code == http.StatusForbidden && response.Header.Get("Retry-After") != "":
-		return &UnavailableError{status + " because of a rate limit" + body.suffix(), retryAfter(response.Header)}
+	case outbound.RateLimited(response, body):
+		wait := min(outbound.RetryAfter(response.Header), maxWait)
+		return &UnavailableError{
+			Message: status + " because of a rate limit" + shown.suffix(), RetryAfter: cmp.Or(wait, outbound.DefaultRetryAfter), Guessed: wait == 0,
+		}
 	case code >= http.StatusInternalServerError, code == http.StatusRequestTimeout:
-		return errors.New(status + body.suffix())
+		return errors.New(status + shown.suffix())
 	}
-	return refused(status + advice + body.suffix())
-}
-
-// retryAfter reads seconds or a date, which it compares with the clock of the server.
-func retryAfter(h http.Header) time.Duration {
-	wait := time.Minute
-	until, errUntil := http.ParseTime(h.Get("Retry-After"))
-	now, errNow := http.ParseTime(h.Get("Date"))
-	if seconds, err := strconv.ParseUint(h.Get("Retry-After"), 10, 32); err == nil {
-		wait = time.Duration(seconds) * time.Second
-	} else if errUntil == nil && errNow == nil {
-		wait = until.Sub(now)
-	}
-	return min(max(wait, time.Second), time.Hour)
+	return refused(status + advice + shown.suffix())
 }

@@ -86,8 +86,11 @@ func (b *remoteBranch) CheckPush(ctx context.Context) error {
 		return err
 	}
 	s, err := b.connect(ctx, receivePack)
-	if err != nil {
+	if isRefused(err) {
 		return publicError(ctx, fmt.Errorf("the credentials can fetch, but not push: %w", err), b.credentials())
+	}
+	if err != nil {
+		return publicError(ctx, fmt.Errorf("checking write access: %w", err), b.credentials())
 	}
 	s.close()
 	b.mayPush = true
