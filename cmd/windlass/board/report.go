@@ -25,9 +25,9 @@ type reportView struct {
 	patchreport.Request
 	Fields []field
 	// Problem replaces Report if a parameter is invalid, so that the form stays.
-	Problem           string
-	Report            template.HTML
-	HTMLLink, CSVLink string
+	Problem                         string
+	Report                          template.HTML
+	HTMLLink, WorkbookLink, CSVLink string
 }
 
 func reportRequest(r *http.Request) patchreport.Request {
@@ -88,7 +88,10 @@ func (o Options) buildReport(r *http.Request, s *hubView) (result patchreport.Re
 
 func (b *board) reportPage(r *http.Request, s *hubView) (string, any, error) {
 	const title = "Patch report"
-	page := reportView{Request: reportRequest(r), HTMLLink: link("/report.html", r.URL.Query()), CSVLink: link("/report-excel.csv", r.URL.Query())}
+	page := reportView{
+		Request: reportRequest(r), HTMLLink: link("/report.html", r.URL.Query()),
+		WorkbookLink: link("/report.xlsx", r.URL.Query()), CSVLink: link("/report-excel.csv", r.URL.Query()),
+	}
 	policies, keys := sets.New[string](), sets.New[string]()
 	for _, p := range s.Policies {
 		policies.Insert(p.Name)
@@ -138,7 +141,11 @@ func (b *board) reportFile(output, extension string) http.HandlerFunc {
 			http.Error(w, err.Error(), status)
 			return
 		}
-		w.Header().Set("Content-Type", "text/"+extension+"; charset=utf-8")
+		contentType := "text/" + extension + "; charset=utf-8"
+		if extension == "xlsx" {
+			contentType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+		}
+		w.Header().Set("Content-Type", contentType)
 		w.Header().Set("Content-Disposition", "attachment; filename=patch-report-"+result.To.Format("2006-01-02")+"."+extension)
 		_ = result.Print(w, output) // It fails only if the client has gone.
 	}

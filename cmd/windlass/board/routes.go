@@ -43,6 +43,7 @@ func (b *board) newRoutes() http.Handler {
 	routes.HandleFunc("GET /report.html", b.reportFile("html", "html"))
 	routes.HandleFunc("GET /report.csv", b.reportFile("csv", "csv"))
 	routes.HandleFunc("GET /report-excel.csv", b.reportFile("excel", "csv"))
+	routes.HandleFunc("GET /report.xlsx", b.reportFile("xlsx", "xlsx"))
 	routes.Handle("GET /report.css", http.FileServerFS(patchreport.Assets))
 	routes.HandleFunc("GET /fleet", b.page("fleet.html", b.fleetPage))
 	routes.HandleFunc("GET /rollout/{namespace}/{name}", b.page("rollout.html", b.rolloutPage))

@@ -6,6 +6,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -41,6 +42,7 @@ func reportCommand(o *options) *cobra.Command {
 			"With a rollout, it prints its audit record: its approvals and actions, when each cluster was upgraded, and\n" +
 			"any upgrade outside a maintenance window. That also works after the rollout and its policy were deleted.",
 		Example: "  windlass report --since 30d --objective 14d\n  windlass report --period 2026-Q4 --group-by region -o html > report.html\n" +
+			"  windlass report --period 2026-12 -o xlsx > report.xlsx\n" +
 			"  windlass report --cluster eu-1\n  windlass report --fix v1.35.9,v1.36.5\n  windlass report production-7c2f1 -o csv > clusters.csv",
 		Args:              checkReportArgs,
 		ValidArgsFunction: o.completeRecords,
@@ -66,7 +68,8 @@ func reportCommand(o *options) *cobra.Command {
 	flags.StringVar(&r.Policy, "policy", "", "Include only the clusters of this policy")
 	flags.StringVarP(&r.Selector, "selector", "l", "", "Include only the clusters with these labels")
 	flags.StringVar(&r.GroupBy, "group-by", "", "Add the figures for each value of this label")
-	flags.StringVarP(&r.output, "output", "o", "text", "Output format: text, json, yaml or csv, and for a period html or excel")
+	flags.StringVarP(&r.output, "output", "o", "text", "Output format: text, json, yaml or csv, "+
+		"for a period also html, and for a period or --fix xlsx (a workbook) or excel (CSV with a byte order mark)")
 	hubNamespaceFlag(flags, &r.hubNamespace)
 	r.addFixFlag(command)
 	return command
@@ -119,8 +122,22 @@ func checkReportArgs(c *cobra.Command, args []string) error {
 	return nil
 }
 
+// destination returns the writer for the output, which must be text, json, yaml or one of formats. A workbook is binary: it bypasses
+// the escaping of control characters, and therefore never goes to a terminal.
+func (r *reportOptions) destination(c *cobra.Command, formats ...string) (io.Writer, error) {
+	if r.output != "xlsx" {
+		return c.OutOrStdout(), format.Check(r.output, "text", formats...)
+	}
+	out, isTerminal := terminal(c.OutOrStdout())
+	if isTerminal {
+		return nil, errors.New("--output xlsx is a binary file; redirect it, as in -o xlsx > report.xlsx")
+	}
+	return out, nil
+}
+
 func (r *reportOptions) printPeriod(c *cobra.Command) error {
-	if err := format.Check(r.output, "text", "csv", "excel", "html"); err != nil {
+	out, err := r.destination(c, "csv", "excel", "xlsx", "html")
+	if err != nil {
 		return err
 	}
 	request, err := r.Parse(r.Now())
@@ -142,7 +159,7 @@ func (r *reportOptions) printPeriod(c *cobra.Command) error {
 	if err != nil {
 		return fmt.Errorf("--%w", err)
 	}
-	return result.Print(c.OutOrStdout(), r.output)
+	return result.Print(out, r.output)
 }
 
 func (r *reportOptions) printHistory(c *cobra.Command) error {

@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
 	"github.com/windlass-dev/windlass/fleet/status"
 )
@@ -37,7 +36,8 @@ func (r *reportOptions) addFixFlag(command *cobra.Command) {
 }
 
 func (r *reportOptions) printFix(c *cobra.Command, versions []string) error {
-	if err := format.Check(r.output, "text", "csv", "excel"); err != nil {
+	out, err := r.destination(c, "csv", "excel", "xlsx")
+	if err != nil {
 		return err
 	}
 	fix, err := patchreport.ParseFix(versions)
@@ -57,5 +57,5 @@ func (r *reportOptions) printFix(c *cobra.Command, versions []string) error {
 	if err != nil {
 		return fmt.Errorf("--%w", err)
 	}
-	return result.Print(c.OutOrStdout(), r.output)
+	return result.Print(out, r.output)
 }

@@ -311,6 +311,7 @@ func TestOneCommandSaysWhenEachClusterGotAFix(t *testing.T) {
 		f.await(6*time.Hour, laterPatch, "p1", "p2")
 		f.Run(time.Minute)
 		f.want("report --fix v1.33.9 --policy production -o csv", "shop/p2,Fixed,v1.33.10,[^,]+,"+first+",", "!shop/s1")
+		f.wantWorkbook("report --fix v1.33.9 --policy production", "v1.33.10")
 		var report patchreport.FixReport
 		f.require(json.Unmarshal([]byte(f.windlass("report --fix v1.33.9 -l team=p2 -o json")), &report) == nil, "that is no report")
 		f.require(report.Clusters[0].FixedAt.Sub(fixedAt).Abs() < 3*time.Minute, "its nodes got the fix at "+fixedAt.String())
