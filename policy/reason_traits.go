@@ -122,6 +122,9 @@ const (
 	SharedCause
 	// NamesEffect means that an earlier stop or failure of the cluster is the cause.
 	NamesEffect
+
+	// Pacing means that a rollout only waits for its own work. Such a wait can return with each cluster, so it is logged at the debug level.
+	Pacing
 )
 
 // attribute is an optional part of a declaration.

@@ -7,7 +7,7 @@ import "github.com/windlass-dev/windlass/policy/version"
 
 // These reasons explain why planning is blocked. No cluster starts until they are resolved.
 var (
-	ReasonPlanning            = declare(OfPlanning, "Planning", "is being planned", ByEvent, "the plan is not committed yet", event("planned"))
+	ReasonPlanning            = declare(OfPlanning, "Planning", "is being planned", ByEvent, "the plan is not committed yet", event("planned"), Pacing)
 	ReasonInventoryIncomplete = declare(OfPlanning, "InventoryIncomplete", "waits for the hub to read all clusters", ByEvent,
 		"the hub has not read all clusters yet", event("planned"))
 	ReasonInvalid = declare(OfPlanning, "Invalid", "a setting is invalid", ByPerson,
@@ -73,11 +73,11 @@ var (
 		"another cluster [tries the version or image first](reference/rollout-rules.md#whoever-goes-first-is-a-canary), or soaks again after a fault; the message names it",
 		event("trial"), Routine, Covered)
 	ReasonMaxConcurrency = declare(OfRollout, "MaxConcurrency", "waits for other upgrades to finish", ByEvent,
-		"a limit is reached: `maxConcurrency`, `maxConcurrentClusters` or one of `limits`", event("free slot"), Routine, Covered)
+		"a limit is reached: `maxConcurrency`, `maxConcurrentClusters` or one of `limits`", event("free slot"), Routine, Covered, Pacing)
 	ReasonBudgetReserved = declare(OfRollout, "BudgetReserved", "waits for the results of other upgrades", ByEvent,
-		"with `failureBudget: Reserved`, another cluster in progress could exceed `maxFailures`", event("free slot"), Covered)
+		"with `failureBudget: Reserved`, another cluster in progress could exceed `maxFailures`", event("free slot"), Covered, Pacing)
 	ReasonReleasingSlot = declare(OfRollout, "ReleasingSlot", "an earlier attempt is being cleaned up", ByEvent,
-		"an earlier start of the cluster is being cleaned up", event("cleanup"), Routine, Covered)
+		"an earlier start of the cluster is being cleaned up", event("cleanup"), Routine, Covered, Pacing)
 	ReasonHigherPriorityRollout = declare(OfRollout, "HigherPriorityRollout", "waits for another policy's rollout", ByEvent,
 		"the rollout of a policy with higher priority, or of an older one with the same, upgrades the cluster first", event("its turn"), Covered)
 	ReasonNoSuccessYet = declare(OfRollout, "NoSuccessYet", "waits for a first successful upgrade", ByEvent,

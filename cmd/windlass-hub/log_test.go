@@ -30,3 +30,14 @@ func TestTheValuesOfALoggerAreEncodedOnlyForALineThatIsWritten(t *testing.T) {
 		t.Errorf("the log is %s, want it to end with %s", &out, want)
 	}
 }
+
+func TestTextCannotForgeALine(t *testing.T) {
+	const forged = "failed\r\nINFO wave approved"
+	for name, console := range map[string]bool{"json": false, "console": true} {
+		var out strings.Builder
+		newLogger(&zap.Options{DestWriter: &out, Development: console}).WithValues("by", forged).Info(forged, "reason", forged)
+		if line := strings.TrimSuffix(out.String(), "\n"); strings.ContainsAny(line, "\r\n") || strings.Count(line, "wave approved") != 3 {
+			t.Errorf("%s: the log is %q, want one line with all three texts", name, &out)
+		}
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
@@ -64,12 +65,18 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	}
 	now := r.Clock.Now()
 	status, next := report.Approval(a, g, now)
-	wrote, err := objects.WriteStatus(ctx, r.Hub, a, &a.Status, status)
+	before := validCondition(a)
+	// The lock keeps a stale cache from logging a decision twice.
+	wrote, err := objects.WriteStatus(ctx, r.Hub, a, &a.Status, status, client.MergeFromWithOptimisticLock{})
+	if apierrors.IsConflict(err) {
+		return reconcile.Result{RequeueAfter: time.Second}, nil // No watch reports a change of the status.
+	}
 	if err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	if wrote {
 		r.RateLimit.Wrote(a.UID)
+		logResult(ctx, before, a)
 	}
 	return reconcile.Result{RequeueAfter: ratelimit.RequeueAt(next, now)}, nil
 }

@@ -29,6 +29,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/fairqueue"
 	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/clusterlog"
 )
 
 // workers is the number of workers of each multicluster controller. It is high because most of them wait for
@@ -114,7 +115,7 @@ func NewController(
 			if req == nil {
 				return named.V(1) // it would log "Starting EventSource" for each management cluster
 			}
-			return named.WithValues("member", req.ClusterName, key, req.NamespacedName.String())
+			return requestLogger(named, mgr.GetLocalManager().GetClient(), key, *req)
 		},
 	})
 	if err != nil {
@@ -122,6 +123,22 @@ func NewController(
 	}
 	watching := &Controller{TypedController: c}
 	return watching, mgr.Add(watching)
+}
+
+// requestLogger names the management cluster, the object and the workload cluster of a request. key implies the kind of the object.
+func requestLogger(logger logr.Logger, hub client.Reader, key string, req mcreconcile.Request) logr.Logger {
+	logger = logger.WithValues("member", req.ClusterName)
+	if key == clusterlog.Key {
+		return logger.WithValues(key, fleetv1.ClusterPath(Key(req.ClusterName).Name, fleetv1.ObjectRef{Namespace: req.Namespace, Name: req.Name}))
+	}
+	logger = logger.WithValues(key, req.NamespacedName.String())
+	switch key {
+	case "upgrade":
+		return clusterlog.With(logger, hub, req.NamespacedName, &fleetv1.ClusterUpgrade{})
+	case "workloadCluster":
+		return clusterlog.With(logger, hub, req.NamespacedName, &fleetv1.WorkloadCluster{})
+	}
+	return logger
 }
 
 // Local is a source for a kind on the hub, for controllers whose requests name a management cluster.

@@ -16,7 +16,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -96,8 +95,6 @@ func (r actionRunner) applyOrRefuse(ctx context.Context, h observe.Hub, a *fleet
 	if o.Refused {
 		return nil, r.writeResult(ctx, a, fleetv1.ActionRefused, o.Message, now)
 	}
-	log.FromContext(ctx).Info("applying an action", "action", a.Name, "verb", a.Spec.Verb, "by", a.Spec.By,
-		"reason", a.Spec.Reason, "message", o.Message)
 	if a.Spec.Verb == fleetv1.VerbRestart {
 		o.Message, err = r.restart(ctx, h, a)
 	} else if err = r.actOnClusters(ctx, h, a, o.Clusters, true); err == nil && h.Rollout.Status.EndedAt == nil {
@@ -232,7 +229,10 @@ func (r actionRunner) writeResult(
 	s := fleetv1.RolloutActionStatus{
 		Result: result, Message: fleetv1.Bound(message), At: new(metav1.NewTime(at.Truncate(time.Second))),
 	}
-	_, err := objects.WriteStatus(ctx, r.hub, a, &a.Status, s, client.MergeFromWithOptimisticLock{})
+	wrote, err := objects.WriteStatus(ctx, r.hub, a, &a.Status, s, client.MergeFromWithOptimisticLock{})
+	if wrote {
+		logAction(ctx, a)
+	}
 	if apierrors.IsConflict(err) {
 		return nil // The action already has a result that is not in the cache yet.
 	}

@@ -93,6 +93,7 @@ func (r *PolicyReconciler) answerExpedites(
 		if _, err := objects.WriteStatus(ctx, r.Hub, a, &a.Status, result, client.MergeFromWithOptimisticLock{}); err != nil {
 			return nil, err
 		}
+		logAction(ctx, a)
 	}
 	return actions, nil
 }

@@ -169,7 +169,7 @@ func (r *PolicyReconciler) report(ctx context.Context, s observe.Series, d obser
 	if message := r.compiled.WrongCalendar(&p.Spec, p.Namespace, calendars); message != "" && !lacksRollout(p, d) {
 		d.Next.Problem = cmp.Or(d.Next.Problem, policy.Waiting{Reason: policy.ReasonCalendarInvalid, Message: message})
 	}
-	_, err = objects.WriteStatus(ctx, r.Hub, p, &p.Status, report.Policy(s, d, now))
+	err = r.writeStatus(ctx, p, d.Current, report.Policy(s, d, now))
 	if lacksRollout(p, d) && d.Withheld.Reason == "" { // It was deleted, and waits for a restart.
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
@@ -179,6 +179,14 @@ func (r *PolicyReconciler) report(ctx context.Context, s observe.Series, d obser
 
 // reportProblem reports a policy about which nothing can be decided.
 func (r *PolicyReconciler) reportProblem(ctx context.Context, p *fleetv1.RolloutPolicy, why policy.Waiting) error {
-	_, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status, report.NotReady(observe.Namespace{}.Series(p), why, r.Clock.Now()))
-	return client.IgnoreNotFound(err)
+	return client.IgnoreNotFound(r.writeStatus(ctx, p, nil, report.NotReady(observe.Namespace{}.Series(p), why, r.Clock.Now())))
+}
+
+func (r *PolicyReconciler) writeStatus(ctx context.Context, p *fleetv1.RolloutPolicy, current *fleetv1.Rollout, s fleetv1.RolloutPolicyStatus) error {
+	before := readyCondition(p.Status.Conditions)
+	wrote, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status, s)
+	if wrote {
+		logPolicyWait(ctx, before, p, current)
+	}
+	return err
 }

@@ -20,7 +20,6 @@ import (
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -199,9 +198,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	r.startedAt = cmp.Or(r.startedAt, now)
 	d := policy.Decide(f, now)
 	stops, others := intents(h, f, d, now)
-	if len(d.Intents) > 0 {
-		log.FromContext(ctx).Info("deciding", "reason", d.Reason, "decision", d.String())
-	}
+	stopped, changed := changedIntents(stops), changedIntents(firstBatch(others))
 	if key := client.ObjectKeyFromObject(ro); len(stops) == 0 {
 		if r.applied.Store(key, controlsFingerprint(h)); len(others) == 0 {
 			r.decided.Store(key, nil)
@@ -210,6 +207,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	if err := r.writer().writeStops(ctx, h, stops); err != nil {
 		return reconcile.Result{}, r.reportDenial(ctx, ro, policy.ReasonStopFailed, err)
 	}
+	logIntents(ctx, d, stopped)
 	d, clocks := policy.TimeWaits(f, d, observedClocks(&ro.Status, r.startedAt), coveredWaits(h), now)
 	d = withRecovery(h, f, d, now)
 	status := r.status(h, f, d, now)
@@ -231,6 +229,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	if err := cmp.Or(r.writer().writeSpecs(ctx, firstBatch(others)), r.writer().requestChecks(ctx, h, d)); err != nil {
 		return reconcile.Result{}, r.reportDenial(ctx, ro, policy.ReasonRequestFailed, err)
 	}
+	logIntents(ctx, d, changed)
 	r.reportOverruledDeferrals(h, firstBatch(others), now)
 	if wait := r.RateLimit.Wait(ro.UID); wait > 0 && onlyDetailsChanged(&ro.Status, &status) {
 		return reconcile.Result{RequeueAfter: wait}, nil // The intents are written, and status details can wait.

@@ -121,6 +121,7 @@ func (w writer) patchUpgrade(ctx context.Context, cu, next *fleetv1.ClusterUpgra
 
 // writeStatus writes the status if it has changed, and records the write, so that the next decision sees it.
 func (w writer) writeStatus(ctx context.Context, ro *fleetv1.Rollout, s fleetv1.RolloutStatus) error {
+	before := ro.Status
 	wrote, err := objects.WriteStatus(ctx, w.hub, ro, &ro.Status, s)
 	if client.IgnoreNotFound(err) != nil {
 		w.fresh.invalidate(ro.Namespace)
@@ -129,6 +130,7 @@ func (w writer) writeStatus(ctx context.Context, ro *fleetv1.Rollout, s fleetv1.
 	if wrote {
 		w.fresh.note(ro.Namespace, ro.UID, ro.ResourceVersion)
 		w.rateLimit.Wrote(ro.UID)
+		logStatusChange(ctx, &before, ro)
 	}
 	return nil
 }

@@ -101,9 +101,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	if !known.catchUp(cu) {
 		return reconcile.Result{}, nil // the event of our own last write is still to come
 	}
-	ctx = log.IntoContext(ctx, log.FromContext(ctx).WithValues(
-		"cluster", cu.Spec.Cluster.Key().String(),
-		"rollout", cu.Namespace+"/"+cu.Spec.Rollout.Name))
+	ctx = log.IntoContext(ctx, log.FromContext(ctx).WithValues("rollout", cu.Namespace+"/"+cu.Spec.Rollout.Name))
 	switch wait := firstStatusAt(cu).Sub(r.Clock.Now()); {
 	case wait > 0:
 		return reconcile.Result{RequeueAfter: wait}, nil
@@ -256,7 +254,11 @@ func applyRetryOrSkip(ctx context.Context, hub client.Client, cu *fleetv1.Cluste
 	if cu.TriedAgain() {
 		status = afterRetry(report.AfterRetry(cu, now))
 	}
-	_, err := objects.WriteStatus(ctx, hub, cu, &cu.Status, status, client.MergeFromWithOptimisticLock{})
+	before := cu.Status
+	wrote, err := objects.WriteStatus(ctx, hub, cu, &cu.Status, status, client.MergeFromWithOptimisticLock{})
+	if wrote {
+		logStatusChange(ctx, &before, &cu.Status)
+	}
 	if apierrors.IsConflict(err) {
 		return nil // the cache has not seen our own last write
 	}
@@ -316,8 +318,7 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSna
 	case step.Action == cluster.None:
 		return reconcile.Result{RequeueAfter: resync.Until(r.Clock, step.Recheck, now)}, false, nil
 	}
-	log.FromContext(ctx).Info("acting", "action", step.Action, "reason", step.Reason, "message", step.Message,
-		"phase", step.Phase, "owner", step.Owner, "machine", step.CurrentMachine)
+	logStep(ctx, step)
 	switch step.Action { //nolint:exhaustive // the others write to the management cluster
 	case cluster.PushCommit, cluster.ProposeCommit:
 		r.commits().queuePush(ctx, *s, step.Action)

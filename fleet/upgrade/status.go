@@ -121,7 +121,7 @@ func (r *Reconciler) statusWriter(known *uncached) statusWriter {
 
 // write writes the status if it has changed.
 func (w statusWriter) write(ctx context.Context, cu *fleetv1.ClusterUpgrade, status fleetv1.ClusterUpgradeStatus) error {
-	known := w.known
+	known, before := w.known, cu.Status
 	wrote, err := objects.WriteStatus(ctx, w.hub, cu, &cu.Status, status, client.MergeFromWithOptimisticLock{})
 	if err == nil {
 		*known = uncached{uid: cu.UID, failures: known.failures}
@@ -129,6 +129,7 @@ func (w statusWriter) write(ctx context.Context, cu *fleetv1.ClusterUpgrade, sta
 	if wrote {
 		known.written = cu.ResourceVersion
 		w.limit.Wrote(cu.UID)
+		logStatusChange(ctx, &before, &cu.Status)
 	}
 	return err
 }

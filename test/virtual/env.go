@@ -74,6 +74,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/tools/events"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -166,6 +167,8 @@ type Env struct {
 	Progress map[string][]string
 	// Recorder, if set, gets the events of the hub too.
 	Recorder events.EventRecorder
+	// Log, if set, gets the log of the controllers of kinds on the hub.
+	Log logr.Logger
 
 	t T
 	// objects is the storage of the API servers, and cached has the trimmed copies of Cluster API objects that the hub reads.

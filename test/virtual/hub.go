@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
@@ -111,7 +112,7 @@ func (h *Hub) trigger(k key, o client.Object) {
 	if r := h.local[k.kind]; r != nil {
 		h.env.tasks.add(taskID{k.kind, k}, func() (reconcile.Result, error) {
 			defer h.dropUnwatched(k)
-			result, err := r.Reconcile(context.Background(), reconcile.Request{NamespacedName: name})
+			result, err := r.Reconcile(h.logContext(k), reconcile.Request{NamespacedName: name})
 			h.notePolls(result.RequeueAfter)
 			return result, err
 		})
@@ -129,6 +130,18 @@ func (h *Hub) trigger(k key, o client.Object) {
 			return result, err
 		})
 	}
+}
+
+// logContext returns the context of a reconcile. Like the hub's own loggers, it names the cluster of a ClusterUpgrade.
+func (h *Hub) logContext(k key) context.Context {
+	logger := h.env.Log
+	if logger.IsZero() {
+		return context.Background()
+	}
+	if cu, is := h.env.objects.get(k).(*fleetv1.ClusterUpgrade); is {
+		logger = logger.WithValues("cluster", cu.Path())
+	}
+	return log.IntoContext(context.Background(), logger)
 }
 
 // triggerRecorder keeps a changed object for the watches of the FailureRecorder. Those read the hub, which no write may do.

@@ -128,7 +128,7 @@ func (r *Reconciler) tryDeleteJob(ctx context.Context, run *fleetv1.CheckRun, no
 	case err != nil && age < jobTTL:
 		return min(max(age/4, maxInterval), ratelimit.MaxRequeue), nil
 	case err != nil:
-		log.FromContext(ctx).Error(err, "the Job of a check could not be deleted", "job", jobKey(run, run.Status.Job.CronJob), "cluster", s.path())
+		log.FromContext(ctx).Error(err, "the Job of a check could not be deleted", "job", jobKey(run, run.Status.Job.CronJob))
 	}
 	r.jobs.forget(run)
 	return 0, nil

@@ -17,6 +17,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/tools/events"
@@ -33,6 +34,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
 	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
+	"github.com/windlass-dev/windlass/fleet/internal/clusterlog"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -92,8 +94,15 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 	ofPolicy := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, p client.Object) []reconcile.Request {
 		return objects.Requests(ctx, r.Hub, p.GetNamespace(), func(run *fleetv1.CheckRun) bool { return run.Labels[observe.PolicyLabel] == p.GetName() })
 	})
+	logger := mgr.GetLogger().WithValues("controller", "checkrun")
 	return objects.NewController(mgr, "checkrun", "checkRun", workers).
 		WithOptions(r.controllerOptions()).
+		WithLogConstructor(func(req *reconcile.Request) logr.Logger {
+			if req == nil {
+				return logger
+			}
+			return clusterlog.With(logger.WithValues("checkRun", req.String()), r.Hub, req.NamespacedName, &fleetv1.CheckRun{})
+		}).
 		For(&fleetv1.CheckRun{}).
 		Watches(&fleetv1.Rollout{}, ofRollout, builder.WithPredicates(changed)).
 		Watches(&fleetv1.RolloutPolicy{}, ofPolicy, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
