@@ -39,6 +39,8 @@ jobs:
     - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
     - name: Look for known vulnerabilities
       run: make verify-vulnerabilities REQUIRE_SCAN=true
+    - name: Update the time zone data, which the images include
+      run: sudo apt-get update && sudo apt-get install --yes tzdata
     - name: Build
       env:
         URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/${{ github.ref_name }}
