@@ -82,11 +82,11 @@ func reportTrust(t *testing.T) {
 		_, _ = fmt.Fprintln(os.Stdout, err)
 		return
 	}
-	trusted := "trusted:"
+	trusted := []string{"trusted:"}
 	for root := range bundle.Roots() {
 		public, _ := x509.ParseCertificate(root.Certificate)
 		if _, err := public.Verify(x509.VerifyOptions{CurrentTime: public.NotBefore}); err == nil {
-			trusted += " public"
+			trusted = append(trusted, "public")
 			break
 		}
 	}
@@ -98,10 +98,10 @@ func reportTrust(t *testing.T) {
 		request, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, route.url, nil)
 		if response, err := (&http.Transport{Proxy: http.ProxyURL(route.proxy)}).RoundTrip(request); err == nil {
 			_ = response.Body.Close()
-			trusted += " " + route.name
+			trusted = append(trusted, route.name)
 		}
 	}
-	_, _ = fmt.Fprintln(os.Stdout, trusted)
+	_, _ = fmt.Fprintln(os.Stdout, strings.Join(trusted, " "))
 }
 
 // serveTLS starts a server with a CA of its own, and returns its URL and its certificates.

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 
 	"github.com/go-logr/logr"
 	"golang.org/x/crypto/x509roots/fallback/bundle"
@@ -53,7 +54,7 @@ func readExtra() ([]*x509.Certificate, error) {
 	if file == "" {
 		return nil, nil
 	}
-	text, err := os.ReadFile(file)
+	text, err := os.ReadFile(filepath.Clean(file))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", extraFileVariable, err)
 	}
