@@ -67,6 +67,7 @@ var otherPhrases = map[string]string{
 	"Confined":              "limits what the hub may write",
 	"NotConfined":           "does not limit what the hub may write",
 	"ExpiresSoon":           "the hub's credential expires soon",
+	"NotRenewable":          "its kubeconfig must be replaced soon",
 	"RenewalFailed":         "the hub cannot renew its credential",
 	"MigrationRequired":     "must be migrated from an earlier release",
 	"NotAManagementCluster": "Cluster API is not installed",

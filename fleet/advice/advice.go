@@ -109,7 +109,7 @@ func (a advisor) problems() []Item {
 	listed = halfway{a}.withSharedActions(listed)
 	listed = a.withoutRepeats(slices.Concat(listed, each(s.WorkloadClusters, a.stoppedK8sd), names, overdue))
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.stalledMinorUpgrade(p, listed) })...)
-	return slices.Concat(listed, each(s.Catalogs, a.staleCatalog), a.endsOfLife(listed))
+	return slices.Concat(listed, each(s.Catalogs, a.staleCatalog), a.endsOfLife(listed), expiringKubeconfigs(s))
 }
 
 type advisor struct {

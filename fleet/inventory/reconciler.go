@@ -51,11 +51,12 @@ type Reconciler struct {
 	Workloads *Workloads
 
 	// writing is a semaphore that limits concurrent writes.
-	writing     chan struct{}
-	once        sync.Once
-	unwatched   *readings
-	hubIdentity *hubIdentity
-	snaps       *snapReader
+	writing      chan struct{}
+	once         sync.Once
+	unwatched    *readings
+	hubIdentity  *hubIdentity
+	snaps        *snapReader
+	certificates *certificates
 }
 
 func (r *Reconciler) init() {
@@ -63,6 +64,7 @@ func (r *Reconciler) init() {
 	r.unwatched = &readings{last: map[mcreconcile.Request]reading{}}
 	r.hubIdentity = &hubIdentity{}
 	r.snaps = newSnapReader()
+	r.certificates = &certificates{last: map[mcreconcile.Request]certificateReading{}}
 }
 
 // maxConcurrentWrites is how many clusters are recorded at a time. When many management clusters are registered, all
@@ -79,6 +81,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	m, engaged := r.Members.Member(req.ClusterName)
 	if !engaged {
 		r.snaps.forget(req)
+		r.certificates.take(req)
 		return reconcile.Result{}, nil
 	}
 	if r.Members.Health(req.ClusterName).State != member.Ready {
@@ -110,12 +113,14 @@ func (r *Reconciler) update(ctx context.Context, req mcreconcile.Request, m memb
 	w.WorkloadAccess = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
 	w.RegisteredVariables = mc.Spec.Variables
 	snaps, rereadNodes := r.readSnaps(ctx, req, m, &w)
+	kubeconfig, rereadKubeconfig := r.pollCertificate(ctx, req, m, mc, &w)
+	reread = ratelimit.Soonest(reread, rereadKubeconfig)
 	r.writing <- struct{}{} // Acquire after the read, so that an unreachable management cluster holds no slot.
 	defer func() { <-r.writing }()
 	if err := r.deleteReplaced(ctx, mc, req.NamespacedName, w.Cluster.UID); err != nil || !w.Present {
 		return reconcile.Result{}, err
 	}
-	wrote, later, err := r.record(ctx, mc, w, tool, snaps, newLiveReader(ctx, m, &w))
+	wrote, later, err := r.record(ctx, mc, w, tool, snaps, kubeconfig, newLiveReader(ctx, m, &w))
 	if wrote {
 		r.RateLimit.Wrote(req)
 	}
@@ -142,7 +147,8 @@ func (r *Reconciler) isOverLimit(
 
 // record creates the WorkloadCluster or updates it if it has changed.
 func (r *Reconciler) record(
-	ctx context.Context, mc *fleetv1.ManagementCluster, w member.World, tool *fleetv1.GitOpsStatus, snaps *snapHistory, read liveReader,
+	ctx context.Context, mc *fleetv1.ManagementCluster, w member.World, tool *fleetv1.GitOpsStatus, snaps *snapHistory, kubeconfig certificate,
+	read liveReader,
 ) (wrote bool, later time.Duration, err error) {
 	want, status := newWorkloadCluster(mc, w.Cluster), Status(mc.Name, w)
 	addSourceLabels(want.Labels, &status)
@@ -186,6 +192,7 @@ func (r *Reconciler) record(
 	r.addVerified(&status, &wc.Status, &w, upgrades, read)
 	now := r.Clock.Now()
 	status.ShortPools = shortPools(&w, wc.Status.ShortPools, now)
+	kubeconfig.addTo(&status, &wc.Status, ref.Key(), now)
 	expires := addStability(&status, &wc.Status, w, now)
 	wrote, later, err = r.writeStatus(ctx, wc, status)
 	if !expires.IsZero() {
@@ -236,6 +243,9 @@ func (r *Reconciler) writeStatus(ctx context.Context, wc *fleetv1.WorkloadCluste
 			meta.RemoveStatusCondition(&next.Conditions, c.Type) // so that each change has its own time
 		}
 		meta.SetStatusCondition(&next.Conditions, c)
+	}
+	if meta.FindStatusCondition(conditions, fleetv1.CredentialExpiresCondition) == nil {
+		meta.RemoveStatusCondition(&next.Conditions, fleetv1.CredentialExpiresCondition)
 	}
 	if next.ClaimedBy != "" {
 		meta.RemoveStatusCondition(&next.Conditions, fleetv1.ExternalChangeCondition)

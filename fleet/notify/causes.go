@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -30,6 +31,10 @@ const (
 
 // causesOf returns a cause for each cluster of an item that has one of its own, or else that of the item.
 func causesOf(item advice.Item) (all []cause) {
+	expires := item.Reason == fleetv1.ExpiresSoonReason || item.Reason == fleetv1.NotRenewableReason
+	if expires && item.Kind == clusterKind { // A subject of its own, so that it neither hides a fault of the cluster nor is hidden by one.
+		return []cause{{subject{item.Namespace, "Secret", item.Name}, item.Reason}}
+	}
 	for _, c := range item.Causes {
 		reason := item.Reason
 		if c.Why != nil {

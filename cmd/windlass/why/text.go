@@ -175,7 +175,9 @@ func (p *page) items(title string, items []advice.Item) {
 		p.printf("")
 		p.printf("%s: %s.", title, item.What)
 		isRevert := item.Reason == policy.ReasonWriteReverted && item.Kind != "Rollout"
-		isNotShownAbove := isRevert || item.Reason == advice.K8sdStopped || item.Kind == "Hub"
+		expires := item.Reason == fleetv1.ExpiresSoonReason || item.Reason == fleetv1.NotRenewableReason
+		isKubeconfig := expires && item.Kind == "WorkloadCluster"
+		isNotShownAbove := isRevert || isKubeconfig || item.Reason == advice.K8sdStopped || item.Kind == "Hub"
 		if isNotShownAbove && len(item.Causes) > 0 {
 			p.row("why", p.reason(item.Reason, format.Line(item.Causes[0].Why.Message)))
 		}

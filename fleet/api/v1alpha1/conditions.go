@@ -24,7 +24,8 @@ const (
 	// absent with access: ReadOnly.
 	WriteConfinedCondition = "WriteConfined"
 	// CredentialExpiresCondition is True from 14 days before the hub's credential for a management cluster expires, or, with
-	// spec.renewToken, while renewals keep failing or the token is about to expire; else it is absent.
+	// spec.renewToken, while renewals keep failing or the token is about to expire; else it is absent. On a WorkloadCluster, it is True
+	// from 30 days before the certificate in its kubeconfig expires.
 	CredentialExpiresCondition = "CredentialExpires" //nolint:gosec // it holds no credential
 
 	// HealthyCondition reports whether a workload cluster is healthy as Cluster API sees it.
@@ -89,7 +90,8 @@ const (
 	// NotConfinedReason means that no admission policy restricts the hub's writes; run `windlass register`.
 	// +windlass:reason=ManagementCluster;act
 	NotConfinedReason = "NotConfined"
-	// ExpiresSoonReason means that the credential expires within 14 days; run `windlass register --renew-token`.
+	// ExpiresSoonReason means that the credential expires within 14 days; run `windlass register --renew-token`. On a WorkloadCluster,
+	// its kubeconfig expires within 30 days; delete that Secret.
 	// +windlass:reason=ManagementCluster;act
 	ExpiresSoonReason = "ExpiresSoon"
 	// RenewalFailedReason means that the hub cannot renew its token; run `windlass register --renew-token`.
@@ -140,6 +142,9 @@ const (
 	// NotPausedReason means that the Cluster is not paused.
 	// +windlass:reason=WorkloadCluster
 	NotPausedReason = "NotPaused"
+	// NotRenewableReason means that its kubeconfig expires within 30 days, and its provider does not own that Secret; replace the kubeconfig.
+	// +windlass:reason=WorkloadCluster;act
+	NotRenewableReason = "NotRenewable"
 	// ExternalChangeReason means that kubelet versions changed outside a rollout; the next rollout clears this.
 	// +windlass:reason=WorkloadCluster;event
 	ExternalChangeReason = "ExternalChange"
