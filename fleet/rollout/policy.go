@@ -68,6 +68,9 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 	case err != nil, !p.DeletionTimestamp.IsZero():
 		return reconcile.Result{}, err
 	}
+	if _, restoring := p.Annotations[fleetv1.RestoringAnnotation]; restoring {
+		return r.awaitRestore(ctx, p)
+	}
 	if why := p.Spec.WhyUnknown(); why != "" {
 		return reconcile.Result{}, cmp.Or(r.reportProblem(ctx, p, policy.Waiting{Reason: fleetv1.UnknownFieldReason, Message: why}),
 			r.refuseExpedites(ctx, req.NamespacedName, "is invalid: "+why))

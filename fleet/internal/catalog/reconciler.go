@@ -48,6 +48,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if err := r.Hub.Get(ctx, req.NamespacedName, c); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
+	if _, restoring := c.Annotations[fleetv1.RestoringAnnotation]; restoring {
+		return reconcile.Result{}, nil // Its releases would look new.
+	}
 	policies, err := objects.List[fleetv1.RolloutPolicy](ctx, r.Hub, client.InNamespace(c.Namespace))
 	if err != nil {
 		return reconcile.Result{}, err

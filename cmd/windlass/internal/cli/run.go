@@ -127,7 +127,8 @@ func root(name string, w Dependencies) *cobra.Command {
 	addGroup(command, "acts", "Rollout Control Commands:",
 		append(actionCommands(o), expediteCommand(o), rollbackCommand(o), approveCommand(o), rejectCommand(o), freezeCommand(o), thawCommand(o))...)
 	addGroup(command, "setup", "Setup Commands:",
-		initCommand(o), migrateCommand(o), doctorCommand(o), registerCommand(o), unregisterCommand(o), uninstallCommand(o), cleanupCommand(o))
+		initCommand(o), migrateCommand(o), doctorCommand(o), registerCommand(o), unregisterCommand(o),
+		backupCommand(o), restoreCommand(o), uninstallCommand(o), cleanupCommand(o))
 	addGroup(command, "other", "Other Commands:", versionCommand(), optionsCommand())
 	command.AddCommand(foreignVerbs()...)
 	command.SetHelpCommandGroupID("other")

@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package backup saves the objects of a hub in one file, and restores them on another hub.
+//
+// Rollouts are not restored, because their names and their claims depend on UIDs. Each policy is planned again from its clusters,
+// and each stop that only its Rollout knew becomes a Freeze. A restore reads the hub (hub.go), decides (plan.go, stops.go), writes
+// (apply.go) and reports (print.go).
+package backup
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+const (
+	archiveKind = "WindlassBackup"
+	// archiveFormat must grow if an earlier release would restore an archive wrongly.
+	archiveFormat = 1
+)
+
+// header is the part of an archive that no format may change.
+type header struct {
+	Kind   string `json:"kind"`
+	Format int    `json:"format"`
+}
+
+// Archive is the content of a backup file.
+type Archive struct {
+	header
+
+	HubID   string    `json:"hubID"`
+	TakenAt time.Time `json:"takenAt"`
+	// Items are as the API server has returned them, so that a backup loses no field of a newer hub.
+	Items []*unstructured.Unstructured `json:"items"`
+}
+
+var errForeign = errors.New("it is not a file of windlass backup")
+
+// Decode reads an archive. It is one JSON document, so that a truncated one is invalid.
+func Decode(r io.Reader) (*Archive, error) {
+	var document json.RawMessage
+	decoder := json.NewDecoder(r)
+	err := decoder.Decode(&document)
+	_, isSyntax := errors.AsType[*json.SyntaxError](err)
+	switch {
+	case errors.Is(err, io.EOF):
+		return nil, errors.New("it is empty")
+	case errors.Is(err, io.ErrUnexpectedEOF):
+		return nil, errors.New("it is truncated; use another copy, or an earlier backup")
+	case isSyntax: // The error would quote a part of a file that may have credentials.
+		return nil, fmt.Errorf("%w, or is damaged, compressed or encrypted", errForeign)
+	case err != nil:
+		return nil, err
+	case decoder.More():
+		return nil, errors.New("it continues after the end of the backup; keep each backup in a file of its own")
+	}
+	a := &Archive{}
+	if json.Unmarshal(document, &a.header) != nil || a.Kind != archiveKind {
+		return nil, errForeign
+	}
+	if a.Format > archiveFormat {
+		return nil, fmt.Errorf("it has format %d, and this windlass reads format %d; use a newer release", a.Format, archiveFormat)
+	}
+	if err := json.Unmarshal(document, a); err != nil || a.HubID == "" || a.TakenAt.IsZero() || slices.Contains(a.Items, nil) {
+		return nil, errors.New("it is damaged: hubID, takenAt or an entry of items is missing or invalid")
+	}
+	return a, nil
+}
+
+// Encode writes an archive.
+func (a *Archive) Encode(w io.Writer) error {
+	encoder := json.NewEncoder(w)
+	encoder.SetIndent("", " ")
+	return encoder.Encode(a)
+}
+
+// id identifies the backup in annotations, and in the names of Freezes.
+func (a *Archive) id() string { return a.TakenAt.UTC().Format("20060102-150405") }

@@ -1,0 +1,160 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package backup
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// Summary returns what a backup has saved, and that the file must be protected.
+func (a *Archive) Summary(where string) string {
+	var kinds []string
+	for _, o := range a.Items {
+		kinds = append(kinds, o.GetKind())
+	}
+	return paragraph("Saved the hub %q to %s: %s.", a.HubID, where, count(kinds)) +
+		paragraph("The backup holds the credentials of your management clusters, unencrypted. Keep it as safe as those, and out of Git.")
+}
+
+// count lists how often each kind occurs that a restore creates.
+func count(kinds []string) string {
+	counts := map[string]int{}
+	for _, kind := range kinds {
+		if !slices.Contains([]string{"RolloutAction", "Approval", "Rollout", "ClusterUpgrade"}, kind) {
+			counts[kind]++
+		}
+	}
+	var parts []string
+	for _, kind := range slices.Sorted(maps.Keys(counts)) {
+		part := fmt.Sprintf("%d %s", counts[kind], kind)
+		if stem, endsInY := strings.CutSuffix(part, "y"); counts[kind] > 1 && endsInY {
+			part = stem + "ies"
+		} else if counts[kind] > 1 {
+			part += "s"
+		}
+		parts = append(parts, part)
+	}
+	return strings.Join(parts, ", ")
+}
+
+func paragraph(pattern string, args ...any) string {
+	return format.Wrap(format.Width, "", "", fmt.Sprintf(pattern, args...))
+}
+
+// Printer formats the result of a restore.
+type Printer struct {
+	// Program and HubFlags are for the commands that it advises.
+	Program, HubFlags string
+	Now               time.Time
+	// DryRun means that the plan was not applied.
+	DryRun bool
+}
+
+// Text returns what a plan has done, and the next steps. The command that lifts the restore's own Freeze comes last.
+func (w Printer) Text(p *Plan) string {
+	sections := []string{w.changes(p)}
+	if p.freeze != nil {
+		sections = append(sections, paragraph("What happened after the backup is lost: add newer images and blocks to the catalogs, and repeat later "+
+			"skips, rejections, cancellations and Freezes. Open rollouts are planned again, and need new approvals."))
+	}
+	if len(p.stops) > 0 {
+		sections = append(sections, "These stay stopped, each until you run its command:\n"+w.steps("  ", stopSteps(p.stops)...))
+	}
+	if len(p.expired) > 0 {
+		sections = append(sections, "The hub cannot reach these management clusters until you register them again:\n"+w.steps("  ", registerSteps(p.expired)...))
+	}
+	switch {
+	case w.DryRun:
+		sections = append(sections, "This was a dry run. Nothing was changed.\n")
+	case p.freeze != nil:
+		sections = append(sections, paragraph("A Freeze stops all upgrades. Make sure that the old hub is not running, and check the fleet with:")+
+			w.command(advice.Step{Verb: "status", Flags: []string{"-A"}})+"Then lift that Freeze, and no other, with:\n"+w.command(thaw("", p.freeze)))
+	}
+	return strings.Join(sections, "\n")
+}
+
+func (w Printer) changes(p *Plan) string {
+	backup := fmt.Sprintf("the backup of %s (%s old)", text.Time(p.takenAt.UTC()), format.Duration(max(w.Now.Sub(p.takenAt), time.Second)))
+	var kinds []string
+	for _, o := range p.create {
+		kinds = append(kinds, idOf(o).kind)
+	}
+	restored, finished := "Restored", "Finished"
+	if w.DryRun {
+		restored, finished = "Would restore", "Would finish"
+	}
+	var out string
+	switch {
+	case len(kinds) > 0:
+		out = paragraph("%s %s: %s.", restored, backup, count(kinds))
+	case len(p.finish) > 0:
+		out = paragraph("%s the restore of %s.", finished, backup)
+	default:
+		out = paragraph("Nothing is left to restore from %s.", backup)
+	}
+	if len(p.kept) > 0 {
+		out += paragraph("Not overwritten, since the hub has them already: %s.", names(p.kept))
+	}
+	if len(p.deleted) > 0 {
+		out += paragraph("Not restored again, since they were deleted after an earlier run: %s.", names(p.deleted))
+	}
+	return out
+}
+
+// names starts with the policies, which matter most, since only the first few are listed.
+func names(ids []objectID) string {
+	var all []string
+	for _, id := range slices.Backward(ids) {
+		all = append(all, id.String())
+	}
+	return policy.JoinNames(all)
+}
+
+func (w Printer) steps(indent string, steps ...advice.Step) string {
+	return hint.Steps(indent, w.Program, steps, w.HubFlags)
+}
+
+func (w Printer) command(s advice.Step) string {
+	return format.Command("  ", s.Command(w.Program, w.HubFlags))
+}
+
+func thaw(when string, f *fleetv1.Freeze) advice.Step {
+	return advice.Step{When: when, Verb: "thaw", Args: []string{f.Name}, Namespace: f.Namespace}
+}
+
+func stopSteps(stops []keptStop) (steps []advice.Step) {
+	for _, s := range stops {
+		switch why := format.Line(s.why); {
+		case s.freeze == nil:
+			when := fmt.Sprintf("Policy %s does not repeat its release: %s", s.policy, why)
+			steps = append(steps, advice.Step{When: when, Verb: "restart", Args: []string{s.policy}, Namespace: s.namespace})
+		case s.cluster != "":
+			steps = append(steps, thaw(fmt.Sprintf("Cluster %s is frozen: %s", s.cluster, why), s.freeze))
+		default:
+			steps = append(steps, thaw(fmt.Sprintf("Policy %s is frozen: %s", s.policy, why), s.freeze))
+		}
+	}
+	return steps
+}
+
+func registerSteps(expired []*fleetv1.ManagementCluster) (steps []advice.Step) {
+	for _, mc := range expired {
+		steps = append(steps, advice.Step{
+			When: fmt.Sprintf("The credential of %s expired on %s", mc.Name, text.Time(mc.Status.CredentialExpiry.UTC())),
+			Verb: "register", Args: []string{mc.Name}, Namespace: mc.Namespace, Flags: []string{"--member-context=…"},
+		})
+	}
+	return steps
+}
