@@ -7,6 +7,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
+
+	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -18,7 +21,7 @@ import (
 
 // PossibleRollbacks warns of each policy that is about to change only the node image of clusters, although it has never installed
 // their version. Images have no order, so the hub cannot tell a newer image from that of a catalog which was restored from a backup.
-// policyName is empty for all policies.
+// A value that was published after the policy was created is none of those. policyName is empty for all policies.
 func PossibleRollbacks(s *hubstate.State, policyName string) (warnings []string) {
 	for _, p := range s.Policies {
 		if cmp.Or(policyName, p.Name) != p.Name || len(p.Spec.Target.ClusterAPI.ValueNames()) == 0 || hasPatchPolicies(p) {
@@ -26,6 +29,9 @@ func PossibleRollbacks(s *hubstate.State, policyName string) (warnings []string)
 		}
 		series := s.Series(p)
 		for _, v := range firstVersions(series, s.Steps(p)) {
+			if isPublishedSince(series.Catalog, v, p.CreationTimestamp.Time) {
+				continue
+			}
 			if clusters := withOtherImage(s, series, v); len(clusters) > 0 {
 				warnings = append(warnings, fmt.Sprintf("Policy %s is going to replace the node image of %s, which it has not installed, with the values "+
 					"of %s in VersionCatalog %s. If the hub was restored from a backup, that may be a rollback: "+
@@ -35,6 +41,23 @@ func PossibleRollbacks(s *hubstate.State, policyName string) (warnings []string)
 	}
 	slices.Sort(warnings)
 	return warnings
+}
+
+// firstReadDelay is how long the hub may take to read a new catalog.
+const firstReadDelay = 5 * time.Second
+
+// isPublishedSince reports whether an edit of a catalog has given a version a value after some time. Values that the catalog was created
+// with may be those of a backup.
+func isPublishedSince(c *fleetv1.VersionCatalog, v string, since time.Time) bool {
+	if c == nil || c.Generation <= 1 {
+		return false
+	}
+	isNew := func(value fleetv1.SeenValue) bool {
+		return !value.Since.Time.Before(since) && value.Since.After(c.CreationTimestamp.Add(firstReadDelay))
+	}
+	return slices.ContainsFunc(c.Status.Versions, func(seen fleetv1.SeenVersion) bool {
+		return seen.Version == v && slices.ContainsFunc(ptr.Deref(seen.Values, nil), isNew)
+	})
 }
 
 // firstVersions returns the versions of a policy's current or next rollouts, unless it has started a cluster with them before. It
