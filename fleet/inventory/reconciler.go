@@ -167,11 +167,7 @@ func (r *Reconciler) record(
 	}
 	keepSources(&status, &wc.Status, w.TopologyApplied())
 	addSourceLabels(labels, &status)
-	metadata := wc.ObjectMeta.DeepCopy()
-	metadata.Labels = labels
-	nodeimage.RecordIgnored(metadata, w.IgnoredVariables())
-	integers.Record(metadata, w.Cluster, status.Variables)
-	if err := r.writeMetadata(ctx, wc, metadata); err != nil {
+	if err := r.writeMetadata(ctx, wc, nextMetadata(wc, labels, &w, status.Variables)); err != nil {
 		return false, 0, fmt.Errorf("labeling %s: %w", key, err)
 	}
 	upgrades, err := objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, client.InNamespace(mc.Namespace),
@@ -199,6 +195,15 @@ func (r *Reconciler) record(
 		later = ratelimit.Soonest(later, expires.Sub(now))
 	}
 	return wrote, later, err
+}
+
+// nextMetadata returns the metadata of a WorkloadCluster with these labels, and with the annotations that describe its variables.
+func nextMetadata(wc *fleetv1.WorkloadCluster, labels map[string]string, w *member.World, variables []fleetv1.ClusterVariable) *metav1.ObjectMeta {
+	metadata := wc.ObjectMeta.DeepCopy()
+	metadata.Labels = labels
+	nodeimage.RecordIgnored(metadata, w.IgnoredVariables())
+	integers.Record(metadata, w.Cluster, variables)
+	return metadata
 }
 
 // writeMetadata writes the labels and annotations if they have changed.
