@@ -5,9 +5,10 @@ package v1alpha1
 
 // Annotations that windlass restore writes.
 const (
-	// RestoredFromAnnotation identifies the backup from which an object was created.
+	// RestoredFromAnnotation holds the time of the backup from which windlass restore has created the object.
+	// +windlass:annotation=Windlass;Any restored object
 	RestoredFromAnnotation = "fleet.windlass.dev/restored-from"
-	// RestoringAnnotation is on a RolloutPolicy or a VersionCatalog until it has its saved status. The hub decides nothing about it
-	// meanwhile.
+	// RestoringAnnotation holds `true` until windlass restore has written the saved status. The hub decides nothing about the object meanwhile.
+	// +windlass:annotation=Windlass;RolloutPolicy, VersionCatalog
 	RestoringAnnotation = "fleet.windlass.dev/restoring"
 )

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/duration"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/fleet/advice"
@@ -79,14 +81,15 @@ func (w Printer) Text(p *Plan) string {
 	case w.DryRun:
 		sections = append(sections, "This was a dry run. Nothing was changed.\n")
 	case p.freeze != nil:
-		sections = append(sections, paragraph("A Freeze stops all upgrades. Make sure that the old hub is not running, and check the fleet with:")+
+		sections = append(sections, paragraph("A Freeze stops all upgrades. Make sure that the old hub is not running. Give this one a minute "+
+			"to read its clusters, and check them with:")+
 			w.command(advice.Step{Verb: "status", Flags: []string{"-A"}})+"Then lift that Freeze, and no other, with:\n"+w.command(thaw("", p.freeze)))
 	}
 	return strings.Join(sections, "\n")
 }
 
 func (w Printer) changes(p *Plan) string {
-	backup := fmt.Sprintf("the backup of %s (%s old)", text.Time(p.takenAt.UTC()), format.Duration(max(w.Now.Sub(p.takenAt), time.Second)))
+	backup := fmt.Sprintf("the backup of %s (%s old)", text.Time(p.takenAt.UTC()), duration.HumanDuration(max(w.Now.Sub(p.takenAt), 0)))
 	var kinds []string
 	for _, o := range p.create {
 		kinds = append(kinds, idOf(o).kind)

@@ -274,7 +274,7 @@ func TestANewImageIsNoPossibleRollback(t *testing.T) {
 	b.env.Run(time.Minute)
 	b.wantExit("catalog add upstream v1.33.9 --value image=july", exitOK)
 	b.env.Run(time.Minute)
-	if out := b.quietly("status"); strings.Contains(out, "may be") || !strings.Contains(out, "july") {
+	if out := b.quietly("status"); strings.Contains(out, "backup") || !strings.Contains(out, "july") {
 		t.Errorf("want the image july, and no warning of a rollback:\n%s", out)
 	}
 }

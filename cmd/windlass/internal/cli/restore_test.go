@@ -50,7 +50,7 @@ func lose[P client.Object](e *virtual.Env) {
 	}
 }
 
-// restoreHub follows the runbook up to its check of the status, with a backup whose catalog has an image. The edits are for staging.
+// restoreHub creates the objects of a lost hub again under a Freeze, as from Git, with an image in the catalog. The edits are for staging.
 func (s *session) restoreHub(image string, edits ...func(*fleetv1.RolloutPolicy)) {
 	s.env.StopHub()
 	for _, kind := range []func(*virtual.Env){
