@@ -5,6 +5,7 @@ package virtual_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -128,7 +129,10 @@ func TestAClusterDoesNotRepeatAnImageThatGotNoInstance(t *testing.T) {
 		f.rebuild("missing")
 		f.awaitRollback(fleetv1.RolloutSucceeded)
 		f.wantNoMachine(2 * time.Hour)
-		f.wantStatus("No action required", "!being rolled back", "!Automatic recovery")
+		f.wantStatus("No action required", "!being rolled back")
+		if summary, _, _ := strings.Cut(f.status(), "\nAs of "); strings.Contains(summary, "Automatic recovery") {
+			f.t.Errorf("only --all should list a recovery that has ended:\n%s", summary)
+		}
 		f.restoreHub()
 		f.wantNoMachine(time.Hour)
 		f.rebuild("a")
