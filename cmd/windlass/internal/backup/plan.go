@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -263,7 +262,7 @@ func policyStatus(p *fleetv1.RolloutPolicy, catalogs map[types.UID]types.UID) fl
 	// The hub cannot follow a trial without its upgrade. A release whose witness has just broken must not reach followers meanwhile.
 	s.Verified = slices.DeleteFunc(s.Verified, func(v fleetv1.VerifiedVersion) bool {
 		return slices.ContainsFunc(s.Suspensions, func(x fleetv1.Suspension) bool {
-			version, _, _ := strings.Cut(x.Artifact, " ")
+			version, _ := release.SplitArtifact(x.Artifact)
 			return version == v.Version && string(x.State) == string(release.OnTrial)
 		})
 	})

@@ -18,8 +18,14 @@ import (
 
 const hubIDUsage = "The `ID` of a hub that runs without its Deployment. Default: that in the Deployment"
 
-func backupCommand(o *options) *cobra.Command {
-	var hubID string
+// backupOptions has the flags that backup and restore share.
+type backupOptions struct {
+	*options
+
+	hubID string
+}
+
+func (o *backupOptions) backup() *cobra.Command {
 	var overwrite bool
 	command := &cobra.Command{
 		Use:   "backup <file>",
@@ -33,7 +39,7 @@ func backupCommand(o *options) *cobra.Command {
 			if args[0] == "-" && isTerminal {
 				return errors.New("a backup holds credentials, so it is not printed on a terminal; name a file, or use a pipe")
 			}
-			hub, id, err := o.wholeHub(c, hubID)
+			hub, id, err := o.wholeHub(c)
 			if err != nil {
 				return err
 			}
@@ -56,12 +62,11 @@ func backupCommand(o *options) *cobra.Command {
 		},
 	}
 	command.Flags().BoolVar(&overwrite, "overwrite", false, "Replace the file if it is an earlier backup of this hub")
-	command.Flags().StringVar(&hubID, "hub-id", "", hubIDUsage)
+	command.Flags().StringVar(&o.hubID, "hub-id", "", hubIDUsage)
 	return command
 }
 
-func restoreCommand(o *options) *cobra.Command {
-	var hubID string
+func (o *backupOptions) restore() *cobra.Command {
 	var dryRun bool
 	command := &cobra.Command{
 		Use:   "restore <file>",
@@ -78,7 +83,7 @@ func restoreCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			hub, id, err := o.wholeHub(c, hubID)
+			hub, id, err := o.wholeHub(c)
 			if err != nil {
 				return err
 			}
@@ -97,7 +102,7 @@ func restoreCommand(o *options) *cobra.Command {
 		},
 	}
 	command.Flags().BoolVar(&dryRun, "dry-run", false, "Check the file and print what would be restored, and change nothing")
-	command.Flags().StringVar(&hubID, "hub-id", "", hubIDUsage)
+	command.Flags().StringVar(&o.hubID, "hub-id", "", hubIDUsage)
 	return command
 }
 
@@ -120,7 +125,7 @@ func readBackup(stdin io.Reader, path string) (*backup.Archive, error) {
 }
 
 // wholeHub returns a client for a command that covers all namespaces, and the ID of the hub.
-func (o *options) wholeHub(c *cobra.Command, statedID string) (hub client.Client, id string, err error) {
+func (o *backupOptions) wholeHub(c *cobra.Command) (hub client.Client, id string, err error) {
 	if c.Flags().Changed("namespace") {
 		return nil, "", fmt.Errorf("%s covers all namespaces; omit --namespace", c.CommandPath())
 	}
@@ -131,7 +136,7 @@ func (o *options) wholeHub(c *cobra.Command, statedID string) (hub client.Client
 	if hub, _, err = o.hub(); err != nil {
 		return nil, "", err
 	}
-	id, err = backup.HubID(c.Context(), hub, statedID)
+	id, err = backup.HubID(c.Context(), hub, o.hubID)
 	return hub, id, withAdminAdvice(err)
 }
 

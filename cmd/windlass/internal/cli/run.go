@@ -128,7 +128,7 @@ func root(name string, w Dependencies) *cobra.Command {
 		append(actionCommands(o), expediteCommand(o), rollbackCommand(o), approveCommand(o), rejectCommand(o), freezeCommand(o), thawCommand(o))...)
 	addGroup(command, "setup", "Setup Commands:",
 		initCommand(o), migrateCommand(o), doctorCommand(o), registerCommand(o), unregisterCommand(o),
-		backupCommand(o), restoreCommand(o), uninstallCommand(o), cleanupCommand(o))
+		(&backupOptions{options: o}).backup(), (&backupOptions{options: o}).restore(), uninstallCommand(o), cleanupCommand(o))
 	addGroup(command, "other", "Other Commands:", versionCommand(), optionsCommand())
 	command.AddCommand(foreignVerbs()...)
 	command.SetHelpCommandGroupID("other")
