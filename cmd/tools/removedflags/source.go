@@ -56,9 +56,16 @@ func download(module string) (fs.FS, error) {
 	command.Dir = os.TempDir()
 	command.Env = append(os.Environ(), "GOTOOLCHAIN=local")
 	out, err := command.Output()
-	var downloaded struct{ Zip, Sum string }
+	var downloaded struct {
+		Dir string `json:"dir"`
+		Zip string
+		Sum string
+	}
 	if json.Unmarshal(out, &downloaded) != nil || downloaded.Sum == "" {
 		return nil, fmt.Errorf("%w: %s", err, out)
+	}
+	if err == nil {
+		return os.DirFS(downloaded.Dir), nil
 	}
 	data, err := os.ReadFile(downloaded.Zip)
 	if err != nil {
