@@ -84,11 +84,11 @@ func (p *page) warningTexts() (all []string) {
 	for _, entry := range p.Policies {
 		if ineligible := entry.Ineligible; ineligible != nil {
 			count := format.Plural(int(ineligible.Count), "selected cluster")
-			paragraph := wrap("", "", "Policy "+p.name(entry.Namespace, entry.Name)+" cannot upgrade "+count+":")
+			lines := []string{wrap("", "", "Policy "+p.name(entry.Namespace, entry.Name)+" cannot upgrade "+count+":")}
 			for _, message := range ineligible.Messages {
-				paragraph += p.wrapped("  ", "    ", format.Line(message))
+				lines = append(lines, p.wrapped("  ", "    ", format.Line(message)))
 			}
-			all = append(all, paragraph)
+			all = append(all, strings.Join(lines, ""))
 		}
 	}
 	return all
