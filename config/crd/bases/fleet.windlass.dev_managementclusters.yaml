@@ -465,7 +465,7 @@ spec:
                 type: integer
               serverVersion:
                 description: serverVersion is the version of its API server, such
-                  as v1.33.1.
+                  as v1.36.1.
                 maxLength: 64
                 type: string
               silentSince:

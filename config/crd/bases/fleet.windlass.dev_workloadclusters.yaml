@@ -616,7 +616,7 @@ spec:
                         type: string
                       installs:
                         description: installs is the snap of a new machine, such as
-                          channel=1.33-classic/stable.
+                          channel=1.36-classic/stable.
                         maxLength: 330
                         type: string
                       nodesRead:
@@ -781,7 +781,7 @@ spec:
                       format: date-time
                       type: string
                     name:
-                      description: name of the artifact, such as "v1.33.7 with image=ami-0b7".
+                      description: name of the artifact, such as "v1.36.7 with image=ami-0b7".
                       maxLength: 512
                       type: string
                   required:
@@ -927,7 +927,7 @@ spec:
                 type: string
               kubelets:
                 description: kubelets are the versions that run, most first, such
-                  as "v1.33.9" or "v1.33.9 (5), v1.33.4 (1)".
+                  as "v1.36.9" or "v1.36.9 (5), v1.36.4 (1)".
                 maxLength: 512
                 type: string
               machines:
@@ -1399,7 +1399,7 @@ spec:
                           type: string
                         installs:
                           description: installs is the snap of a new machine, such
-                            as channel=1.33-classic/stable.
+                            as channel=1.36-classic/stable.
                           maxLength: 330
                           type: string
                         nodesRead:

@@ -24,7 +24,7 @@ const (
 
 // Artifact is what a cluster installs from a release, with the evidence about it.
 type Artifact struct {
-	// name is the version with the values that apply to a cluster, such as "v1.33.7 with image=ami-0b7".
+	// name is the version with the values that apply to a cluster, such as "v1.36.7 with image=ami-0b7".
 	// +required
 	// +kubebuilder:validation:MaxLength=512
 	Name string `json:"name"`

@@ -359,7 +359,7 @@ type UpgradeOwner struct {
 	// role of its machines.
 	// +required
 	Role OwnerRole `json:"role"`
-	// target is the value of the upgrade annotation, such as channel=1.33-classic/stable.
+	// target is the value of the upgrade annotation, such as channel=1.36-classic/stable.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=330

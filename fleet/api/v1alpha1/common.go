@@ -158,7 +158,7 @@ type ProvenVersion struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=32
 	Architecture string `json:"architecture"`
-	// version of the kubelet, such as v1.33.9.
+	// version of the kubelet, such as v1.36.9.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64

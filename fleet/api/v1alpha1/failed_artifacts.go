@@ -12,7 +12,7 @@ const FailedArtifactsAnnotation = "windlass.dev/failed-artifacts"
 
 // FailedArtifact is a version with its values that has failed in a cluster.
 type FailedArtifact struct {
-	// name of the artifact, such as "v1.33.7 with image=ami-0b7".
+	// name of the artifact, such as "v1.36.7 with image=ami-0b7".
 	// +required
 	// +kubebuilder:validation:MaxLength=512
 	Name string `json:"name"`

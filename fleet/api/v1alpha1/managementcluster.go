@@ -270,7 +270,7 @@ type ManagementClusterStatus struct {
 	// engine reports which in-place upgrade features are available.
 	// +optional
 	Engine *EngineStatus `json:"engine,omitempty"`
-	// serverVersion is the version of its API server, such as v1.33.1.
+	// serverVersion is the version of its API server, such as v1.36.1.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	ServerVersion string `json:"serverVersion,omitempty"`

@@ -245,7 +245,7 @@ const (
 // +kubebuilder:validation:XValidation:rule=`!has(self.valuesFrom) || has(self.clusterAPI) && !has(self.follow)`,message="target.valuesFrom: requires clusterAPI, and cannot be combined with follow, whose catalog has the values",fieldPath=".valuesFrom"
 // +kubebuilder:validation:XValidation:rule=`has(self.channel) || !has(self.follow) || !has(self.follow.revisions) || !self.follow.revisions`,message="target.follow.revisions: requires channel, for example ${minor}-classic/stable",fieldPath=".follow.revisions"
 type Target struct {
-	// channel of the snap, such as 1.33-classic/stable, or ${minor}-classic/stable with versions or follow.
+	// channel of the snap, such as 1.36-classic/stable, or ${minor}-classic/stable with versions or follow.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="target.channel: must not be empty, for example 1.33-classic/stable"
@@ -266,7 +266,7 @@ type Target struct {
 	// providers and their limits. Use {} to keep the ClusterClass and the machine templates.
 	// +optional
 	ClusterAPI *ClusterAPITarget `json:"clusterAPI,omitempty"`
-	// version is the minimum kubelet version within a minor version, such as v1.33.9. With clusterAPI it is the exact version to
+	// version is the minimum kubelet version within a minor version, such as v1.36.9. With clusterAPI it is the exact version to
 	// set. It is optional if the channel's track starts with a minor version.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64

@@ -19,7 +19,7 @@ type RolloutPolicyStatus struct {
 	// observedGeneration is the last generation that was reconciled.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-	// target is in the format of the upgrade annotation, such as channel=1.33-classic/stable.
+	// target is in the format of the upgrade annotation, such as channel=1.36-classic/stable.
 	// +optional
 	// +kubebuilder:validation:MaxLength=330
 	Target string `json:"target,omitempty"`

@@ -99,7 +99,7 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Digest string `json:"digest,omitempty"`
-	// target is in the format of the upgrade annotation, such as channel=1.33-classic/stable.
+	// target is in the format of the upgrade annotation, such as channel=1.36-classic/stable.
 	// +optional
 	// +kubebuilder:validation:MaxLength=330
 	Target string `json:"target,omitempty"`
@@ -108,7 +108,7 @@ type RolloutRecordSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	Values []ReleaseValue `json:"values,omitempty"`
-	// version was the minimum kubelet version, such as v1.33.9.
+	// version was the minimum kubelet version, such as v1.36.9.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Version string `json:"version,omitempty"`
@@ -266,7 +266,7 @@ type RecordedFreeze struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=320
 	Name string `json:"name"`
-	// scope summarizes the scope, such as "policies k8s-1-33".
+	// scope summarizes the scope, such as "policies k8s-1-36".
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Scope string `json:"scope,omitempty"`

@@ -71,7 +71,7 @@ const (
 
 // SnapStatus describes the k8s snap of a node group of Canonical Kubernetes.
 type SnapStatus struct {
-	// installs is the snap of a new machine, such as channel=1.33-classic/stable.
+	// installs is the snap of a new machine, such as channel=1.36-classic/stable.
 	// +optional
 	// +kubebuilder:validation:MaxLength=330
 	Installs string `json:"installs,omitempty"`

@@ -46,7 +46,7 @@ type Follow struct {
 	UpTo string `json:"upTo,omitempty"`
 
 	// maxMinorsBehind lets clusters climb until they are at most this many minor versions behind the newest one of the catalog,
-	// but not past upTo. With 1, they leave 1.33 when 1.35 is released. It requires minorUpgrade: Allow.
+	// but not past upTo. With 1, they leave 1.35 when 1.37 is released. It requires minorUpgrade: Allow.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 0 && self <= 10`,message="target.follow.maxMinorsBehind: must be 0 to 10, for example 1"
 	MaxMinorsBehind *int32 `json:"maxMinorsBehind,omitempty"`

@@ -98,7 +98,7 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Machines int32 `json:"machines,omitempty"`
-	// kubelets are the versions that run, most first, such as "v1.33.9" or "v1.33.9 (5), v1.33.4 (1)".
+	// kubelets are the versions that run, most first, such as "v1.36.9" or "v1.36.9 (5), v1.36.4 (1)".
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Kubelets string `json:"kubelets,omitempty"`

@@ -646,7 +646,7 @@ spec:
                       type: string
                     target:
                       description: target is the value of the upgrade annotation,
-                        such as channel=1.33-classic/stable.
+                        such as channel=1.36-classic/stable.
                       maxLength: 330
                       minLength: 1
                       type: string
@@ -2091,7 +2091,7 @@ spec:
                       minLength: 1
                       type: string
                     version:
-                      description: version of the kubelet, such as v1.33.9.
+                      description: version of the kubelet, such as v1.36.9.
                       maxLength: 64
                       minLength: 1
                       type: string

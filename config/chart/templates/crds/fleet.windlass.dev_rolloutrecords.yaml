@@ -800,7 +800,7 @@ spec:
                       maxLength: 256
                       type: string
                     scope:
-                      description: scope summarizes the scope, such as "policies k8s-1-33".
+                      description: scope summarizes the scope, such as "policies k8s-1-36".
                       maxLength: 128
                       type: string
                     until:
@@ -997,7 +997,7 @@ spec:
                 type: string
               target:
                 description: target is in the format of the upgrade annotation, such
-                  as channel=1.33-classic/stable.
+                  as channel=1.36-classic/stable.
                 maxLength: 330
                 type: string
               undoes:
@@ -1081,7 +1081,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               version:
-                description: version was the minimum kubelet version, such as v1.33.9.
+                description: version was the minimum kubelet version, such as v1.36.9.
                 maxLength: 64
                 type: string
               waves:

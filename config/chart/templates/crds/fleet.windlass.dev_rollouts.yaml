@@ -353,7 +353,7 @@ spec:
                         the status of a Node, for example amd64 or arm64'
                       rule: self.matches('^[a-z0-9]+$')
                   channel:
-                    description: channel of the snap, such as 1.33-classic/stable,
+                    description: channel of the snap, such as 1.36-classic/stable,
                       or ${minor}-classic/stable with versions or follow.
                     maxLength: 128
                     type: string
@@ -587,7 +587,7 @@ spec:
                       maxMinorsBehind:
                         description: |-
                           maxMinorsBehind lets clusters climb until they are at most this many minor versions behind the newest one of the catalog,
-                          but not past upTo. With 1, they leave 1.33 when 1.35 is released. It requires minorUpgrade: Allow.
+                          but not past upTo. With 1, they leave 1.35 when 1.37 is released. It requires minorUpgrade: Allow.
                         format: int32
                         type: integer
                         x-kubernetes-validations:
@@ -763,7 +763,7 @@ spec:
                       rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                   version:
                     description: |-
-                      version is the minimum kubelet version within a minor version, such as v1.33.9. With clusterAPI it is the exact version to
+                      version is the minimum kubelet version within a minor version, such as v1.36.9. With clusterAPI it is the exact version to
                       set. It is optional if the channel's track starts with a minor version.
                     maxLength: 64
                     type: string
@@ -989,7 +989,7 @@ spec:
                       type: string
                     name:
                       description: name is the version with the values that apply
-                        to a cluster, such as "v1.33.7 with image=ami-0b7".
+                        to a cluster, such as "v1.36.7 with image=ami-0b7".
                       maxLength: 512
                       type: string
                     soak:
@@ -1568,7 +1568,7 @@ spec:
                       minLength: 1
                       type: string
                     version:
-                      description: version of the kubelet, such as v1.33.9.
+                      description: version of the kubelet, such as v1.36.9.
                       maxLength: 64
                       minLength: 1
                       type: string
