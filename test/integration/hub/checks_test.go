@@ -138,7 +138,7 @@ func (c checkedCluster) guide(ctx context.Context) {
 	c.Expect(err).NotTo(HaveOccurred())
 	// With automatic recovery, the checks would observe the cluster for three more days. The spec of the incident covers that.
 	page = []byte(strings.NewReplacer("tier: prod", specLabel+": "+checked, `canary: "true"`, specLabel+": "+checked, "soakDuration: 30m", "soakDuration: 5s",
-		"1.36", "1.33", "recovery: Automatic", "recovery: Manual").Replace(string(page)))
+		"1.36", "1.33", "recovery: Automatic", "recovery: Manual", "rollback: Patches", "rollback: Never").Replace(string(page)))
 	c.deploy(ctx, "guide", 2, 2)
 	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
 		for document := range strings.SplitSeq(block[1], "---\n") {

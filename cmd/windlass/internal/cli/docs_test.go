@@ -167,6 +167,7 @@ func TestTheReadmeShowsThePlanOfItsPolicy(t *testing.T) {
 	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
 	s := newSituation(t)
 	s.useTutorialFleet(virtual.Kubeadm)
+	s.registerTutorialFleetForPatches()
 	plan := s.windlass("plan", "-f", s.saveDraft(codeBlocks(t, "README.md", "yaml")[0]))
 	waves := regexp.MustCompile(`(?m)^\w+: \d+ clusters?, from .*\n`).FindAllString(plan, -1)
 	if diff := cmp.Diff(codeBlocks(t, "README.md", "text")[1], strings.Join(waves, "")); diff != "" {

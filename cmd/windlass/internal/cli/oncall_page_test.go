@@ -219,7 +219,7 @@ func (s *situation) windlass(args ...string) string {
 	return out.String()
 }
 
-// kubectlApply creates the policies and catalogs in a file, and returns the output that kubectl would print.
+// kubectlApply creates the policies, catalogs and Checks in a file, and returns the output that kubectl would print.
 func (s *situation) kubectlApply(file string) string {
 	s.t.Helper()
 	objects, err := files.Read(nil, file)
@@ -235,6 +235,10 @@ func (s *situation) kubectlApply(file string) string {
 		c.Spec = fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: s.patch}}}
 		s.Create(c)
 		out.WriteString("versioncatalog.fleet.windlass.dev/" + c.Name + " created\n")
+	}
+	for _, c := range objects.Checks {
+		s.Create(c)
+		out.WriteString("check.fleet.windlass.dev/" + c.Name + " created\n")
 	}
 	s.Settle()
 	return out.String()

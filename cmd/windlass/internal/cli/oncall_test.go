@@ -109,8 +109,7 @@ var situations = map[string]func(*situation){
 	},
 	"Put a fleet on automatic patches": func(s *situation) {
 		s.useTutorialFleet(virtual.Kubeadm)
-		s.RegisterRollbackPatches("mgmt-eu", true)
-		s.RegisterRollbackPatches("mgmt-us", true)
+		s.registerTutorialFleetForPatches()
 		wantDraft(s.t, firstPage, s.windlass("policy", "new", "--follow"))
 		s.record("policy new --follow")
 		s.run("policy", "plan", "apply")
@@ -129,6 +128,18 @@ var situations = map[string]func(*situation){
 		s.Run(4 * time.Hour)
 		s.record("watch --until-done")
 	},
+}
+
+// registerTutorialFleetForPatches grants what register --preset patches adds to the default registration of a test.
+func (s *situation) registerTutorialFleetForPatches() {
+	for _, region := range []string{"eu", "us"} {
+		name := "mgmt-" + region
+		s.RegisterRollbackPatches(name, true)
+		s.RegisterGuard(name)
+		for _, n := range []string{"-1", "-2", "-3"} {
+			s.SetWorkloads(name, region+n, virtual.WorkloadsAvailable) // This also grants workload access.
+		}
+	}
 }
 
 // draftFleet starts over with three vSphere clusters, and the policy that the quick start drafts for them.
