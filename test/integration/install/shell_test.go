@@ -38,9 +38,8 @@ type shell struct {
 }
 
 func (s shell) command(ctx context.Context, line string) *exec.Cmd {
-	if strings.Contains(line, " register ") { // a loopback address must be given explicitly
-		line += " --member-server " + s.member.Config.Host
-	}
+	// A loopback address must be given explicitly. The flag comes first, since the line may end with a pipe.
+	line = strings.Replace(line, " register ", " register --member-server "+s.member.Config.Host+" ", 1)
 	c := exec.CommandContext(ctx, "bash", "-c", line)
 	c.Dir = s.dir
 	if strings.HasPrefix(line, "make ") {
