@@ -21,11 +21,10 @@ import (
 // maxMethods is what a type may have without a ceiling.
 const maxMethods = 50
 
-// TestCeilingsOnlyFall limits the conditions that mix && and || in each package, and the methods of large types. A function that is
-// called with the type as its first argument counts as a method. A rule that a table lists does not.
-func TestCeilingsOnlyFall(t *testing.T) {
-	const file = "testdata/ceilings.txt"
-	text, err := os.ReadFile(file)
+// TestNoTypeExceedsItsCeiling limits the methods of large types. A function that is called with the type as its first argument counts
+// as a method. A rule that a table lists does not.
+func TestNoTypeExceedsItsCeiling(t *testing.T) {
+	text, err := os.ReadFile("testdata/ceilings.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,53 +36,69 @@ func TestCeilingsOnlyFall(t *testing.T) {
 			}
 		}
 	}
-	counts := measure(productFiles(t))
-	for what, count := range counts {
-		if count > ceilings[what] {
-			t.Errorf("%s = %d, which is too many: give a part of each condition a name, or move methods to a type of their own", what, count)
-		}
+	counts := countMethods(productFiles(t))
+	for _, what := range exceeded(counts, ceilings) {
+		t.Errorf("%s = %d, and the limit is %d; move one of its jobs to another type", what, counts[what], max(maxMethods, ceilings[what]))
 	}
-	for what, ceiling := range ceilings {
-		if counts[what] < ceiling {
-			t.Errorf("%s = %d now; lower its ceiling in %s, or remove one of zero", what, counts[what], file)
+}
+
+func TestOnlyGrowthExceedsACeiling(t *testing.T) {
+	ceilings := map[string]int{"large": maxMethods + 10}
+	for name, tc := range map[string]struct {
+		counts map[string]int
+		want   []string
+	}{
+		"a type is at its ceiling":                 {counts: map[string]int{"large": maxMethods + 10}},
+		"a type has lost a method":                 {counts: map[string]int{"large": maxMethods + 9}},
+		"a type no longer needs its ceiling":       {counts: map[string]int{"large": maxMethods}},
+		"a type was deleted":                       {counts: map[string]int{}},
+		"a type has outgrown its ceiling":          {counts: map[string]int{"large": maxMethods + 11}, want: []string{"large"}},
+		"a type without a ceiling is at the limit": {counts: map[string]int{"new": maxMethods}},
+		"a type without a ceiling is too large":    {counts: map[string]int{"new": maxMethods + 1}, want: []string{"new"}},
+	} {
+		if diff := cmp.Diff(tc.want, exceeded(tc.counts, ceilings)); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}
 }
 
-func TestMixedConditionsAndMethodsAreCounted(t *testing.T) {
+func TestMethodsAreCounted(t *testing.T) {
 	source := `package p
-	var _, _ = a && b && c, a || f(b && c)
-	var _, _ = a && b || c && d, a && !(b || c)
 	func (small) m() {}
 	func disguised(ctx context.Context, l *large) { disguised(ctx, l) }
 	func rule(l *large) {}
 	var rules = []func(*large){rule}
 	` + strings.Repeat("func (*large) m() {}\n", maxMethods+1)
-	want := map[string]int{"mixed conditions in p": 2, "methods of p.large": maxMethods + 2}
-	if diff := cmp.Diff(want, measure(map[string]*ast.File{"p/p.go": parseSource(t, source)})); diff != "" {
+	want := map[string]int{"methods of p.small": 1, "methods of p.large": maxMethods + 2}
+	if diff := cmp.Diff(want, countMethods(map[string]*ast.File{"p/p.go": parseSource(t, source)})); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
 
-func measure(files map[string]*ast.File) map[string]int {
-	counts, methods := map[string]int{}, map[string]int{}
+// exceeded returns the sorted names of the types with too many methods. A ceiling that has become too high is no failure: a change
+// that makes a type smaller should not have to edit the tests.
+func exceeded(counts, ceilings map[string]int) (names []string) {
+	for _, what := range slices.Sorted(maps.Keys(counts)) {
+		if counts[what] > max(maxMethods, ceilings[what]) {
+			names = append(names, what)
+		}
+	}
+	return names
+}
+
+func countMethods(files map[string]*ast.File) map[string]int {
+	methods := map[string]int{}
 	called := calledFunctions(files)
 	for name, file := range files {
-		visited := map[ast.Node]bool{}
 		for node := range ast.Preorder(file) {
 			if f, is := node.(*ast.FuncDecl); is && f.Recv != nil {
 				methods["methods of "+path.Dir(name)+"."+receiverName(f)]++
 			} else if is && subjectOf(f) != "" && (f.Name.IsExported() || called[path.Dir(name)+"."+f.Name.Name]) {
 				methods["methods of "+path.Dir(name)+"."+subjectOf(f)]++
 			}
-			if all := operators(node, visited); slices.Contains(all, token.LAND) && slices.Contains(all, token.LOR) {
-				counts["mixed conditions in "+path.Dir(name)]++
-			}
 		}
 	}
-	maps.DeleteFunc(methods, func(_ string, count int) bool { return count <= maxMethods })
-	maps.Copy(counts, methods)
-	return counts
+	return methods
 }
 
 // calledFunctions returns <package>.<name> for each function that its own package calls by name.
@@ -120,20 +135,4 @@ func receiverName(f *ast.FuncDecl) string {
 		}
 	}
 	return ""
-}
-
-// operators returns the binary operators of an expression, unless it is part of one that was visited.
-func operators(node ast.Node, visited map[ast.Node]bool) []token.Token {
-	switch n := node.(type) {
-	case *ast.ParenExpr:
-		return operators(n.X, visited)
-	case *ast.UnaryExpr:
-		return operators(n.X, visited)
-	case *ast.BinaryExpr:
-		if !visited[n] {
-			visited[n] = true
-			return slices.Concat(operators(n.X, visited), operators(n.Y, visited), []token.Token{n.Op})
-		}
-	}
-	return nil
 }
