@@ -125,6 +125,9 @@ const (
 
 	// Pacing means that a rollout only waits for its own work. Such a wait can return with each cluster, so it is logged at the debug level.
 	Pacing
+
+	// GivenUp means that the release is not expected to be installed any more, so it is not shown as the next upgrade of a cluster.
+	GivenUp
 )
 
 // attribute is an optional part of a declaration.

@@ -60,7 +60,7 @@ var (
 		EndsByRetry)
 	ReasonRolledBack = declare(OfRollout, "RolledBack", "its release has broken a cluster", ByEvent,
 		"a cluster has broken, and its [rollback](concepts/failures.md#a-bad-image-is-undone) is due or done; the next release, or a repetition of this one, supersedes the rollout",
-		event("new image"), Covered, Idle)
+		event("new image"), Covered, Idle, GivenUp)
 	ReasonRetrying = declare(OfRollout, "Retrying", "retries the failed clusters", ByEvent,
 		"Halted: only retried clusters run; the rollout continues when they succeed", Covered, CausedByCluster, EndsByRetry)
 )
@@ -97,7 +97,7 @@ var (
 		"a cluster of the previous wave is unhealthy (the soak restarts) or its health is unknown (the soak is suspended); "+
 			"if it was removed, action is required", event("healthy"), Idle, InSoak)
 	ReasonVersionBlocked = declare(OfRollout, "VersionBlocked", "the release is blocked", ByPerson,
-		"halted: the VersionCatalog blocks its version; cancel it, and the policy continues with the next release")
+		"halted: the VersionCatalog blocks its version; cancel it, and the policy continues with the next release", GivenUp)
 	ReasonVersionWithdrawn = declare(OfRollout, "VersionWithdrawn", "the release is no longer offered", ByPerson,
 		"paused, or not started: the VersionCatalog [no longer offers the version](reference/release-rules.md#withdrawn-releases); block it or accept it",
 		Idle, LostRelease, SharedCause)
@@ -243,9 +243,9 @@ var (
 	ReasonWaitingForStep = declare(OfStep, "WaitingForStep", "waits for an earlier rollout to end", ByEvent,
 		"another rollout of the policy must end first", event("its turn"), Covered)
 	ReasonStepCancelled = declare(OfStep, "StepCancelled", "its last rollout was cancelled", ByPerson,
-		"a rollout was cancelled; only a restart or a newer version continues")
+		"a rollout was cancelled; only a restart or a newer version continues", GivenUp)
 	ReasonReleaseFailed = declare(OfStep, "ReleaseFailed", "the release has failed before", ByPerson,
-		"a cluster records that it has failed there, [before the policy was created or restored](operations/backup.md#restore-a-hub-from-a-backup)")
+		"a cluster records that it has failed there, [before the policy was created or restored](operations/backup.md#restore-a-hub-from-a-backup)", GivenUp)
 	ReasonNoNewerVersion  = declare(OfStep, "NoNewerVersion", "has no newer release to install", NoWait, "no cluster needs a version that the policy has")
 	ReasonCatalogNotReady = declare(OfStep, "CatalogNotReady", "its catalog is not ready", ByPerson,
 		"on the policy: its VersionCatalog has failed for a day, or has no version; confirmed versions are still used", SharedCause)

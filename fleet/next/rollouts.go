@@ -65,7 +65,7 @@ func (f *Finder) running(p *fleetv1.RolloutPolicy) (all []*rollout) {
 	for _, ro := range f.state.Rollouts {
 		switch {
 		case ro.Namespace != p.Namespace, ro.Spec.Policy.Name != p.Name, report.Ended(ro.Status.Phase):
-		case ro.Status.Waiting != nil && isGivenUp(ro.Status.Waiting.Reason), hasLostChannel(p, ro):
+		case ro.Status.Waiting != nil && policy.ReasonIs(ro.Status.Waiting.Reason, policy.GivenUp), hasLostChannel(p, ro):
 		case ro.Status.Plan == nil:
 			all = append(all, f.planned(p, ro.Spec, f.now, "")...)
 		default:
@@ -89,12 +89,6 @@ func (f *Finder) running(p *fleetv1.RolloutPolicy) (all []*rollout) {
 func mayBeAbandoned(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) bool {
 	isSuspended := ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonVersionSuspended
 	return isSuspended || slices.ContainsFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.RolledBackBy != "" })
-}
-
-// isGivenUp reports whether a reason means that a release is not expected to be installed any more.
-func isGivenUp(reason string) bool {
-	hasFailed := reason == policy.ReasonRolledBack || reason == policy.ReasonReleaseFailed
-	return hasFailed || reason == policy.ReasonVersionBlocked || reason == policy.ReasonStepCancelled
 }
 
 // hasLostChannel reports whether a rollout only waits to be superseded, because its snap channel has a later release.

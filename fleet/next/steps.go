@@ -34,7 +34,7 @@ func (f *Finder) upcoming(p *fleetv1.RolloutPolicy, running []*rollout) (all []*
 			spec := fleetv1.RolloutSpec{Target: series.Target(urgent), Number: number, Step: true}
 			all = append(all, f.planned(p, spec, f.now, "policy "+series.After.Name+" to verify that release")...)
 		}
-		if step.Next != "" && !isGivenUp(step.Reason) {
+		if step.Next != "" && !policy.ReasonIs(step.Reason, policy.GivenUp) {
 			spec := fleetv1.RolloutSpec{Target: series.Target(step.Next), Number: number, Step: true}
 			from, delay := f.startOf(p, step)
 			for _, r := range f.planned(p, spec, from, delay) {
