@@ -109,7 +109,7 @@ func (s *rolloutSnapshot) intentOf(status state, i int, starts bool, changes *[]
 		return nil
 	}
 	want, until, why := s.schedules.nextIntent(status, c, starts)
-	if givesUpSlot(s, c, want) {
+	if s.givesUpSlot(c, want) {
 		want, until = Wait, time.Time{}
 	}
 	if want != c.intent() || want == Run && !until.Equal(c.NotAfter) {
@@ -124,7 +124,7 @@ func (s *rolloutSnapshot) intentOf(status state, i int, starts bool, changes *[]
 }
 
 // givesUpSlot reports whether a cluster returns to the intent Wait instead of getting another one.
-func givesUpSlot(s *rolloutSnapshot, c *Cluster, next Intent) bool {
+func (s *rolloutSnapshot) givesUpSlot(c *Cluster, next Intent) bool {
 	if next != Withdraw && s.makesWay(&s.Fleet, c) != nil {
 		return true
 	}

@@ -46,7 +46,7 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 	}
 	for i := range f.Clusters {
 		c := &f.Clusters[i]
-		if needsFullDecisions(s, c) {
+		if s.needsFullDecisions(c) {
 			return nil
 		}
 		if c.InFlight() || s.reportsWait(i, true) {
@@ -64,7 +64,7 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 }
 
 // needsFullDecisions reports whether a cluster has a wait that an Incremental does not track.
-func needsFullDecisions(s *rolloutSnapshot, c *Cluster) bool {
+func (s *rolloutSnapshot) needsFullDecisions(c *Cluster) bool {
 	return isHastened(c, &s.Fleet) || s.hasMoved || s.usesRareWindow(c) || s.stages.mayChange(c, s.now)
 }
 

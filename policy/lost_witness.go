@@ -133,8 +133,7 @@ func (s *rolloutSnapshot) untestedText() string {
 	hasPass := s.artifacts.anyPassed()
 	c := s.findCluster(func(c *Cluster) bool {
 		wasNeeded := !hasPass && s.countsAsEvidence(c) && passes{s}.hasLostSoak(c)
-		isLost := wasNeeded || s.isLost(c)
-		return isLost && s.artifacts.of(c).Evidence == EvidenceUntested
+		return (wasNeeded || s.isLost(c)) && s.artifacts.of(c).Evidence == EvidenceUntested
 	})
 	if c == nil {
 		return ""

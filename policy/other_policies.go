@@ -41,7 +41,7 @@ type stages struct {
 }
 
 // findStages requires the evidence and the current wave of the snapshot.
-func findStages(s *rolloutSnapshot) (all stages) {
+func (s *rolloutSnapshot) findStages() (all stages) {
 	if s.findCluster(func(c *Cluster) bool { return c.Others != OtherPolicies{} }) == nil {
 		return all
 	}

@@ -93,7 +93,7 @@ func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
 	s.closeWaves(func(w *wave) bool { return !w.Canary })
 	s.slots.wave = s.wave()
 	s.findFailingChecks()
-	s.stages = findStages(s)
+	s.stages = s.findStages()
 	s.verified = s.verifiedVersions(s.current)
 	return s
 }

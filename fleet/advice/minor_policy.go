@@ -131,10 +131,8 @@ func (m *minorPolicy) takes(wc *fleetv1.WorkloadCluster) bool {
 
 // isGivenUp reports whether neither the rollout of an upgrade nor a catch-up continues it.
 func isGivenUp(cu *fleetv1.ClusterUpgrade) bool {
-	if cu.TriedAgain() {
-		return cu.Spec.Skip
-	}
-	return cu.Spec.Skip || cu.Spec.Ineligible != nil || isFailed(cu) || cu.Status.Phase == fleetv1.UpgradeSkipped
+	hasStopped := cu.Spec.Ineligible != nil || isFailed(cu) || cu.Status.Phase == fleetv1.UpgradeSkipped
+	return cu.Spec.Skip || hasStopped && !cu.TriedAgain()
 }
 
 // awaitsPlan reports whether the hub has yet to plan the first rollout, a restart or a successor.

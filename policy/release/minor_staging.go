@@ -63,8 +63,7 @@ func (m MinorPolicy) awaitsPatch(t Target) *Workload {
 		})
 		isUpgraded := MinorNumber(w.StepMinor()) == m.minor() && unfinished[w.ID].Version == ""
 		isDue := w.Health == policy.Healthy && m.State.standing(w, t) == Lacks
-		isChanging := w.Claimed || isDue
-		return stage.After == "" && isPatched && isUpgraded && isChanging
+		return stage.After == "" && isPatched && isUpgraded && (w.Claimed || isDue)
 	})
 }
 

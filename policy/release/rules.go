@@ -144,8 +144,7 @@ func mayCatchUp(s *step) bool {
 	last := s.Last
 	rested := !last.EndedAt.IsZero() && s.now.Sub(last.EndedAt) >= BehindPause
 	isUrgent := !last.EndedAt.IsZero() && s.now.Before(last.CatchUpExpeditedUntil)
-	isDue := rested || isUrgent
-	return s.policy.UpgradesBehind && last.completed() && isDue && last.Offered
+	return s.policy.UpgradesBehind && last.completed() && (rested || isUrgent) && last.Offered
 }
 
 func catchUp(s *step) result {

@@ -237,8 +237,7 @@ func (o *observer) afterRollback(x Incident, u *Upgrade) Incident { //nolint:cyc
 			isHeld := rollback.Running && !o.isUnderWay(rollback)
 			// A rollback that does not heal must not call a second time. A correction is the user's answer to the call.
 			isAnswered := rollback.isCorrection() && !isHeld
-			stillCalls := x.RequiresAction && !isAnswered
-			x.RequiresAction = stillCalls || isHeld
+			x.RequiresAction = isHeld || x.RequiresAction && !isAnswered
 			return o.suspend(x)
 		}
 		x.Rollbacks++

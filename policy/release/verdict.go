@@ -76,8 +76,7 @@ func (o *observer) otherWitnesses(x Incident) []*Upgrade {
 	return lists.Filter(o.running(x.Artifact), func(u *Upgrade) bool {
 		own, found := o.incidentOf(u)
 		hasRecovered := own.State == IncidentEnded && !own.OwnFault
-		isWell := !found || hasRecovered
-		return isWell && o.isWitness(u)
+		return (!found || hasRecovered) && o.isWitness(u)
 	})
 }
 

@@ -63,7 +63,7 @@ func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err err
 			reviews++
 		default:
 			p.Status = report.Policy(series, d, s.now)
-			makeWay(s, p)
+			s.makeWay(p)
 			recheck = policy.Earlier(d.Next.Recheck, d.Staging.Recheck)
 			return policy.Earlier(recheck, nextCatchUp(p, s.rollouts, s.objects.Rollouts, s.now)), problemOf(p, d)
 		}
@@ -89,7 +89,7 @@ func nextCatchUp(p *fleetv1.RolloutPolicy, simulated, stored []*fleetv1.Rollout,
 }
 
 // makeWay has the steps that now yield to an expedited release simulated again.
-func makeWay(s *Series, p *fleetv1.RolloutPolicy) {
+func (s *Series) makeWay(p *fleetv1.RolloutPolicy) {
 	for _, step := range s.overlapping {
 		if step.Fleet.Expedite.YieldTo == "" && slices.Contains(p.Status.Yielding, step.Hub.Rollout.Name) {
 			step.Fleet.Expedite = observe.Fleet(step.Hub).Expedite
