@@ -8,8 +8,13 @@ import (
 	"time"
 )
 
-// A minor upgrade has a policy of its own, while other policies keep patching the same clusters. Without the gates in this file, it could
-// take the canary of a patch in its soak, or reach production although its staging cluster was paused.
+// The policies staging and production patch v1.35, while a third one with patchedBy takes the clusters of both to v1.36. If each rollout
+// decided alone, the minor upgrade could take the canary of v1.35.7 in the middle of its soak, and that patch would lose its evidence. It
+// could reach production although the only staging cluster was paused, and never ran v1.36. A patch, in turn, could find a cluster whose
+// minor upgrade was cancelled between two workers, and finish that without its approvals.
+//
+// The caller describes such relations in OtherPolicies, and this file turns them into waits. The patch policy of a cluster is called its
+// stage.
 
 // OtherPolicies is how other policies constrain the upgrade of a cluster. The zero value constrains nothing.
 type OtherPolicies struct {
@@ -49,11 +54,13 @@ func (s *rolloutSnapshot) findStages() (all stages) {
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
 		a := s.artifacts.of(c)
+		// The artifact may have passed in another stage. A cluster that is gone vouches for its own only if it was the one that passed.
 		mayHavePassed := !c.Removed || a.Cluster == c.Path
 		hasResult := s.countsAsEvidence(c) && a.passed() && mayHavePassed
 		switch {
 		case hasResult:
 			all.passed[c.Others.Stage] = true
+		// A cluster of a later wave cannot start before the current one ends, so waiting for it would never end.
 		case c.Wave <= s.current && s.canProvideEvidence(c) && !c.Removed:
 			all.testers[c.Others.Stage] = cmp.Or(all.testers[c.Others.Stage], c)
 		}
@@ -118,6 +125,7 @@ func unfinishedMinorUpgrade(c *Cluster) *Waiting {
 // makesWay returns why a minor upgrade releases a cluster that it has not changed, so that this can get a patch. Otherwise it returns nil.
 func (m *decisionTime) makesWay(f *Fleet, c *Cluster) *Waiting {
 	switch {
+	// Only a proposal can be withdrawn without leaving the cluster partially upgraded.
 	case !c.precedesMerge(), c.final():
 	case f.LacksFix != nil:
 		return wait(ReasonProposalWithdrawn, "an expedited release goes first, so its proposal is withdrawn")

@@ -18,6 +18,17 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// The source of a kubelet says what a node group needs for a new version: nothing if its nodes download the kubelet, but another image if
+// its machine template names one. This file turns the sources into labels, and carries over what a single read cannot show.
+//
+// Suppose that a policy selects the clusters whose label kubelet-source is variable, and that the hub cannot read a template of eu-1 for
+// a minute. If the source became unknown, eu-1 would drop out of that policy, and a rollout that is planned in that minute would omit it.
+// The previous source is therefore kept (keepSources, keepSourceTypes).
+//
+// Another template names an image that downloads the kubelet at boot. It looks fixed, so the hub would refuse each new version that comes
+// without an image. Once the node group has changed its version with the same image, AddSourceHistory records that, and the refusal
+// becomes a warning.
+
 // labelOrder has the sources that need the most for a new version first.
 var labelOrder = [...]fleetv1.KubeletSourceType{
 	fleetv1.KubeletScript, fleetv1.KubeletVariable, fleetv1.KubeletTemplate, fleetv1.KubeletUnknown, fleetv1.KubeletLookup, fleetv1.KubeletDownload,
@@ -32,6 +43,7 @@ func addSourceLabels(labels map[string]string, s *fleetv1.WorkloadClusterStatus)
 			if o.KubeletSource.Inferred { // Stored policies select these clusters as unknown.
 				labeled = fleetv1.KubeletUnknown
 			}
+			// A cluster has one label, so the node group that needs the most decides.
 			first = min(first, max(0, slices.Index(labelOrder[:], labeled)))
 			provider = cmp.Or(provider, strings.ToLower(capi.InfrastructureOf(o.KubeletSource.TemplateKind).Name))
 		}
@@ -81,6 +93,7 @@ func keepSourceTypes(w *member.World, missing map[capi.Ref]bool, previous fleetv
 			continue
 		}
 		same := slices.IndexFunc(alike, func(o fleetv1.OwnerStatus) bool { return o.Kind == g.GVK.Kind && o.Name == g.Name })
+		// A new node group has no previous source, and takes that of the first with the same kind of template.
 		before := alike[max(same, 0)].KubeletSource
 		g.Source.Type = before.Type
 		g.Source.Inferred = before.Inferred
@@ -94,15 +107,19 @@ func AddSourceHistory(next, previous *fleetv1.WorkloadClusterStatus, upgrades []
 	recorded := slices.ContainsFunc(ownersOf(*previous), func(o fleetv1.OwnerStatus) bool { return o.KubeletSource.Image() != "" })
 	for _, o := range ownersOf(*next) {
 		s := o.KubeletSource
+		// Only an image that looks fixed can turn out not to be.
 		if s.Image() == "" || !nodeimage.IsFixed(s) || s.Type == fleetv1.KubeletScript {
 			continue
 		}
+		// The history belongs to the image, so it starts again with another one.
 		if before := sameTemplate(o, previous); nodeimage.Same(before.Image(), s.Image()) {
 			s.FollowedVersion = before.FollowedVersion
 			s.VerifiedVersion = before.VerifiedVersion
 		} else if !recorded {
 			s.FollowedVersion = slices.ContainsFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return changedOnlyVersion(cu, o) })
 		}
+		// A version in the spec shows nothing until all machines run it. The second such version shows that the image does not fix the
+		// kubelet.
 		if o.Outdated == 0 && len(o.ByKubelet) == 1 && version.Same(o.ByKubelet[0].Name, o.Version) {
 			s.FollowedVersion = s.FollowedVersion || !version.Same(o.Version, cmp.Or(s.VerifiedVersion, o.Version))
 			s.VerifiedVersion = o.Version

@@ -10,7 +10,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file has the parts of a standing that reports need on their own.
+// The upgrade of eu-1 to v1.35.6 fails, and the cluster owner finishes it by hand. The ClusterUpgrade stays Failed, so a report that read
+// only its phase would keep asking for a repair that is done. The reverse happens too: an upgrade has succeeded, and the cluster has
+// since got a machine with the old version.
+//
+// This file therefore compares what an upgrade was to install (Assignment) with what the inventory shows now. It also has two smaller
+// answers that reports need: whether node groups have their images (ImageStandingOf), and what a release would change in a cluster
+// (GainOf).
 
 // Assignment is what an upgrade installs in a cluster.
 type Assignment struct {
@@ -34,11 +40,13 @@ func (a Assignment) IsReachedBy(groups []NodeGroup) bool {
 			return false
 		}
 	}
+	// An upgrade without node groups has no target that could be reached.
 	return len(a.Groups) > 0
 }
 
 // isReachedIn accepts a kubelet version without its source where that is conclusive, because a manual refresh records no source.
 func (a Assignment) isReachedIn(g NodeGroup, want AssignedGroup) bool {
+	// Two revisions of the snap can have the same kubelet, so the version alone does not tell them apart.
 	if a.Revisions.Unverified(want.Version, []NodeGroup{g}) > 0 {
 		return false
 	}
@@ -57,8 +65,10 @@ func (a Assignment) versionIsConclusive(v string) bool {
 	case a.WritesVersion:
 		return true
 	case len(a.Machines) == 0:
+		// No machine was started. A target such as v1.35 fits every patch, including the one that the cluster already had.
 		return !version.OnlyMinor(v)
 	}
+	// If a machine lacked the version before, only an upgrade explains that all have it now.
 	return slices.ContainsFunc(a.From, older) || slices.ContainsFunc(a.Machines, older)
 }
 

@@ -15,6 +15,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A user runs a preflight for a policy whose next release is v1.35.6 with a new node image. If each selected cluster were checked against
+// the version alone, the result would describe an upgrade that never happens: it would miss the image that the policy supplies, and
+// include clusters that the rollout omits.
+//
+// This file therefore takes the upgrades from the forecast of the policy's rollouts. If there is none, or the user asks about another
+// version, it derives the upgrade that the policy would plan, so that problems show before the release exists.
+
 // UpgradesOf returns the last upgrade that a policy plans for each cluster, by name. If it has no release to install, those are the
 // upgrades to the next patch. To replaces their version.
 func (f Fleet) UpgradesOf(name, hubNamespace string) (map[string]Upgrade, error) {
@@ -30,8 +37,10 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (map[string]Upgrade, error)
 		switch {
 		case !isPlanned && !follows:
 			continue
+		// The user asks about another version than the planned one. v1.35 names a planned v1.35.6 too.
 		case f.To != "" && planned.Target != f.To && version.MinorOf(planned.Target) != f.To:
 			u = f.upgradeBy(p, wc, f.To)
+		// There is nothing to install today, so the check is for the patch that comes next.
 		case len(rollouts) == 0:
 			patch := nextrelease.Upgrade(f.hub.Series(p), wc, f.now)
 			u = Upgrade{PlannedUpgrade: patch, ineligible: whyIneligible(patch), Budgets: f.budgetsOf(p)}
@@ -58,6 +67,7 @@ func (f Fleet) planned(rollouts []*forecast.Rollout) map[string]Upgrade {
 			case cu.Spec.Recheck && len(r.Hub.Policy.Spec.PatchedBy) > 0: // It only soaks.
 			case omitted == nil:
 				upgrades[wc.Name] = u
+			// The plan omits the cluster, but hiding it would hide the very problem that a preflight is to find.
 			case needsFix(omitted.Reason) && !hasEarlier:
 				u.Target = r.Hub.Rollout.Spec.Target.Version
 				u.Groups = nil // Without a plan, the method and the image are unknown.
@@ -78,6 +88,7 @@ func (f Fleet) planOf(s observe.Series, to string) map[string]*fleetv1.ClusterUp
 	if f.plans[key] != nil || version.OnlyMinor(to) {
 		return f.plans[key]
 	}
+	// A plan covers all clusters, so it is made once. The empty map also remembers that none could be made.
 	f.plans[key] = map[string]*fleetv1.ClusterUpgrade{}
 	target := s.Target(to)
 	target.MinorUpgrade = fleetv1.MinorUpgradeAllow

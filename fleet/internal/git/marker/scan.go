@@ -13,6 +13,13 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/git"
 )
 
+// The directory of a cluster has a marker on the version of its control plane, one on that of its workers in a file that SOPS has
+// encrypted, and a README that shows a marker as an example. Editing every match would rewrite the README, and would invalidate the MAC
+// of the encrypted file. Skipping that file instead would commit an upgrade of the control plane without its workers.
+//
+// This file therefore ignores documentation and binary files, and treats any other marker that cannot be edited safely as an error for
+// the whole path. The error names the file and the line.
+
 const (
 	example = "# windlass: ${version}"
 	// maxFileBytes limits a file with markers, because the YAML parser needs up to a hundred times as much memory.
@@ -31,6 +38,7 @@ var (
 func Scan(clusterPath string, files []git.File) ([]Marker, error) {
 	all, err := Find(clusterPath, files)
 	if !HasVersion(all) {
+		// The version may be set only in a label or a name, from which a tool copies it into the specs.
 		ImplyFromMetadata(all)
 	}
 	if err == nil && !HasVersion(all) {
@@ -80,6 +88,7 @@ func scanFile(f git.File) ([]Marker, error) {
 	var found []Marker
 	var keys outline
 	content, isYAML := bytes.TrimPrefix(f.Data, []byte("\ufeff")), yamlName.MatchString(path.Base(f.Path))
+	// Offsets refer to the file as it is stored, so they include a byte order mark.
 	next := Marker{Path: f.Path, Line: 1, offset: len(f.Data) - len(content)}
 	for line := range bytes.Lines(content) {
 		m := next
@@ -95,6 +104,7 @@ func scanFile(f git.File) ([]Marker, error) {
 		}
 	}
 	switch {
+	// The limits below apply only to files with markers, since the hub edits no other.
 	case len(found) == 0:
 		return nil, nil
 	case sopsMAC.Match(content) && !sopsPartial.Match(content):
