@@ -12,6 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// The control plane has finished v1.35.6, and the first new worker never joins. A control plane is never downgraded, so the cluster
+// cannot return as a whole, and would stay stuck. But its pool has had no Node with v1.35.6, so that can safely return to v1.35.5 and its
+// image.
+//
 // After a new version, each node group has its own way back. One that has finished keeps what it runs. Another one returns to its
 // previous patch and image, which aborts its upgrade. Only a user may also return workers that run the new patch.
 

@@ -18,8 +18,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file implements follow.afterTimeout. Each step has one clock, which runs while a release waits for staging. A newer release
-// does not restart it, or frequent images would never start. Any result of staging does, and so does the start of an unverified release.
+// Production follows staging, whose only cluster is unreachable for weeks. Staging neither verifies nor fails v1.35.6, so production
+// would stay unpatched. With follow.afterTimeout, the canaries of production try the release themselves once staging has had no result
+// for that long.
+//
+// Each step has one clock, which runs while a release waits for staging. A newer release does not restart it, or frequent images would
+// never start. Any result of staging does, and so does the start of an unverified release.
 
 // clockInterval is how often a running AfterClock is stored. A restart of the hub loses at most that much of its time.
 const clockInterval = 15 * time.Minute
@@ -69,6 +73,7 @@ func (s *State) applyAfterTimeout(step *Step, now time.Time) (clock AfterClock) 
 	clock.Clock = advance(clock.Clock, held == "" && clock.Clock.At(now) < timeout, now.Truncate(time.Second))
 	expiry := cmp.Or(clock.Clock.Since, now).Add(timeout - clock.Clock.Elapsed)
 	if held == "" && !now.Before(expiry) {
+		// Staging is about to have a result, which is worth more than a start without one.
 		held = s.whyResultIsDue(step.Minor)
 	}
 	for _, r := range s.firstToTimeOut(waiting, policy.Later(expiry, now)) {

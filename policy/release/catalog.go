@@ -15,6 +15,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
+// A user blocks v1.35.6, and later points the policy to another catalog that lists it. If only the current catalog counted, that edit
+// would silently install the blocked version. The policy therefore keeps what earlier catalogs have excluded (Catalog.Inherited), until
+// the current one accepts the version.
+//
+// A version is excluded in two ways: a user blocks it, or its source withdraws it by going back to an older one. Accepting a version
+// lifts a withdrawal, but not a block in the same catalog.
+
 // staleAfter has room for three monthly patch releases.
 const staleAfter = 90 * 24 * time.Hour
 

@@ -10,8 +10,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file finds a cluster whose version another client has changed after its upgrade. It reads only the control plane, because new
-// workers may join with another patch at any time.
+// A canary soaks on v1.35.6, and its owner upgrades it to v1.35.7. It stays healthy, but its soak would pass a release that it no longer
+// runs. This file finds a cluster whose version another client has changed after its upgrade. It reads only the control plane, because
+// new workers may join with another patch at any time.
 
 // versionOf returns the version that is assigned to a node group, or an empty string.
 func (a Assignment) versionOf(g NodeGroup) string {
@@ -25,6 +26,7 @@ func (a Assignment) IsOvertakenIn(controlPlane NodeGroup, reached []string) bool
 	if target == "" || controlPlane.Hosted {
 		return version.LaterMinor(controlPlane.Version, target)
 	}
+	// A version that the cluster had before or got from the upgrade is no change by another client.
 	known := slices.Concat(a.From, reached)
 	if len(reached) == 0 || !version.OnlyMinor(target) {
 		known = append(known, target)

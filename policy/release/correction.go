@@ -11,8 +11,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/internal/finding"
 )
 
-// A cluster that cannot go back gets the values that the catalog has now for the same version. That is a rollback with another
-// target: it does not wait for minAge, and is no evidence for other clusters.
+// A cluster with a ClusterClass breaks with the image of v1.35.6. Cluster API refuses an earlier version for it, so there is no rollback.
+// A user publishes a corrected image, but as an ordinary release that would leave the cluster broken until minAge has passed.
+//
+// A cluster that cannot go back gets the values that the catalog has now for the same version. That is a rollback with another target: it
+// does not wait for minAge, and is no evidence for other clusters.
 
 // correction is a release that may repair a cluster.
 type correction struct {

@@ -10,6 +10,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
+// v1.35.7 fixes a vulnerability, while the rollout of v1.35.6 has a week left. A running rollout normally finishes first, so the fix
+// would wait for that week. If a user expedites it, this file asks the older rollout to yield, and supersedes that once it has paused.
+//
 // An expedited release does not wait for minAge, nor for the end of an older patch rollout. It still waits for staging.
 
 // expeditedUntil is zero for a release whose rollout would take a cluster to another minor version.

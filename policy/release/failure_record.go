@@ -12,6 +12,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// ami-b breaks the canary, and is rolled back. The hub is then lost, and is rebuilt from Git with a catalog that still lists ami-b. With
+// the failure recorded only in the hub, the new one would install that image again.
+//
 // A Cluster keeps the artifacts that have failed there, so that a failure survives the hub. This file derives that record, and
 // lost_hub.go has what follows from it.
 

@@ -11,9 +11,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// With a ClusterClass, Cluster API accepts no newer version until all node groups have the current one. The rollout of a newer
-// version therefore omits such a cluster. Once that has nothing left to do, a rollout of the earlier version finishes the cluster,
-// with all the usual gates. The newer version then follows again like any other release.
+// The upgrade of eu-1 to v1.35.6 stops after its control plane, and v1.35.7 supersedes the rollout. If only the newest release were ever
+// rolled out, eu-1 would get no patch again.
+//
+// With a ClusterClass, Cluster API accepts no newer version until all node groups have the current one. The rollout of a newer version
+// therefore omits such a cluster. Once that has nothing left to do, a rollout of the earlier version finishes the cluster, with all the
+// usual gates. The newer version then follows again like any other release.
 
 // finishPause is the minimum time between two attempts to finish a release, unless another rollout has made progress in
 // between. Otherwise two stopped rollouts would keep superseding each other.

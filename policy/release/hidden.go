@@ -12,7 +12,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file finds the parts of a version that a provider ignores, or that kubelets do not report.
+// A node group goes from one build of v1.35.6 to the next, and its kubelets report the same version before and after. Comparing kubelets
+// would count it as upgraded before any machine was replaced. Or a provider that chooses the patch runs v1.35.8 for the target v1.35.6,
+// which would look like a downgrade. This file recognizes such parts of a version, which kubelets do not report or a provider ignores.
 
 // ChangesOnlyPatch reports whether node groups run the minor version of a target, and lack its patch.
 func ChangesOnlyPatch(groups []NodeGroup, t plan.Target) bool {

@@ -12,6 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
+// A shared database fails, and with it a check in 300 upgraded clusters. The status has room for MaxIncidents, so dropping the oldest
+// could lose the incident of the canary, and with it the suspension of a bad image. This file advances the stored incidents, opens new
+// ones, and decides which are kept: those that stop an artifact come first.
+
 // failedRelevantFor is how long the failure of an artifact keeps its place in a full list.
 const failedRelevantFor = 30 * 24 * time.Hour
 
@@ -38,6 +42,7 @@ func (o *observer) incidents() (all []Incident) {
 // keeps reports whether an incident still has an effect, or counts for the next fault of its cluster.
 func (o *observer) keeps(x Incident) bool {
 	last := o.last[x.Cluster]
+	// An ended incident holds the number of suspensions. Without it, a cluster that keeps breaking would start from zero each time.
 	counts := last != nil && last.Artifact == x.Artifact && (x.Suspensions > 0 || x.Dismissed)
 	return x.State != IncidentEnded || x.OwnFault || x.RequiresAction || counts
 }

@@ -15,9 +15,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// The hub is lost while its canary is broken with ami-b. The new hub has the same policy and catalog, and would roll ami-b out as a new
+// release. With automatic recovery, this file makes a release that has failed wait for a user. If the policy has rollbacks and the broken
+// cluster still has that release in its specs, a rollout for such clusters alone resumes the upgrade, so that it can end in a rollback.
+//
 // A restored hub or a renamed policy has no Rollouts, and knows earlier upgrades only from what they have left in their clusters. A
-// cluster owner can edit that, so it counts only until the policy has changed the cluster, and stops other clusters only before the
-// first rollout of their minor version.
+// cluster owner can edit that, so it counts only until the policy has changed the cluster, and stops other clusters only before the first
+// rollout of their minor version.
 
 // Leftover is a cluster that a lost hub has left broken.
 type Leftover struct {

@@ -11,8 +11,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// Production gets a release of the new minor version only after that has passed in a staging cluster. The first release needs the long soak of
-// the minor upgrade there. Later ones may pass as a patch, because the staging clusters are on the new minor version by then.
+// The minor upgrade has taken all staging clusters to v1.36.2, and v1.36.3 is published before production starts. No staging cluster is
+// left on v1.35, so production would either get v1.36.3 untested, or wait for ever.
+//
+// Production gets a release of the new minor version only after that has passed in a staging cluster. The first release needs the long
+// soak of the minor upgrade there. Later ones may pass as a patch, because the staging clusters are on the new minor version by then.
 
 // addTesters adds a canary for each stage whose result a plan needs and would not get. That is a cluster of a later wave, or else one
 // that already runs the release, and only has to pass its checks and its soak.

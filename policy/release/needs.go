@@ -11,8 +11,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file decides whether a cluster is a reason to start a rollout. Health is no part of that. A rollout that exists also plans
-// the clusters that are merely unhealthy, paused or scaling, since it cannot verify those (see isVerifiedIn).
+// All clusters run v1.35.6, and one of them is scaling, so a plan cannot verify it. If that were a reason for a rollout, the policy would
+// start one that has nothing to install.
+//
+// This file decides whether a cluster is a reason to start a rollout. Health is no part of that. A rollout that exists also plans the
+// clusters that are merely unhealthy, paused or scaling, since it cannot verify those (see isVerifiedIn).
 
 // Needs reports whether an eligible cluster of the policy lacks a version or its current values.
 func (s *State) Needs(v string) bool { return s.inputFor(s.Target(v)).HasWork() }

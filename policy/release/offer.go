@@ -16,6 +16,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// The rollout of v1.35.6 is half done when its catalog changes. If the catalog counted only at the start, the remaining clusters would
+// get a release that is known to be bad. A block by a user therefore halts the rollout (Block). A withdrawal by the source, or a catalog
+// that is unavailable, may be temporary, and only pauses it (Hold).
+//
 // This file applies the catalog to one policy: which releases it may install, and whether that of a rollout is still among them.
 
 // Target returns what a new rollout of a version installs.
@@ -100,6 +104,7 @@ func (s *State) Block(t Target) string {
 	}
 	for _, v := range s.inChannel(MinorNumber(t.Version)) {
 		why := s.Catalog.Block(v.Version)
+		// A rollout that has noticed the move installs nothing from the channel, so the block of another release need not halt it.
 		waitsForNext := why != "" && s.Channel(s.newRecord(t)).hasMovedTo(v.Version)
 		if why != "" && !waitsForNext {
 			return why + ", which the channel now installs"

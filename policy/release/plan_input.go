@@ -15,7 +15,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file decides which clusters a rollout includes, and which of them need no upgrade.
+// The inventory shows v1.35.6 for all Nodes of eu-1, but one of its machines has not joined yet. If the plan omitted the cluster as up to
+// date, no rollout would ever verify that machine. A plan therefore omits a cluster as up to date only if it is healthy and known to have
+// the release.
+//
+// This file decides that, and also takes out the clusters that a rollout must leave alone: those of another step or policy, and those
+// whose artifact has failed.
 
 // Input returns the planner's input for a rollout.
 func (s *State) Input(r *Record) (plan.Input, error) {
@@ -57,6 +62,7 @@ func (r *Record) candidates(clusters []*Workload, upgrades []*Upgrade) (plan.Inp
 			continue
 		}
 		last, groups := timelines[w.ID].lastStarted(), w.Included(in.Order)
+		// An upgrade has started since the inventory observed the cluster, so its versions may no longer be true.
 		outdated := last != nil && !w.ObservedAt.After(last.StartedAt)
 		c.Carried = t.carried(groups)
 		c.LiftWorkers = w.MinorUpgrade.Accepted

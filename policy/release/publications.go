@@ -15,7 +15,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file lists the releases that a policy has known, and compares its clusters with them, for their lag and for reports.
+// The hub writes ami-b to the specs of eu-1, and the upgrade then fails. The inventory shows ami-b from that write on, so going by the
+// specs would report the cluster as patched. And once the catalog drops a release, nothing there shows that a cluster has missed it.
+//
+// This file therefore lists the releases of both the catalog and the rollouts, and compares each cluster with them by its upgrades as
+// well as its specs. The lag and the reports use the result.
 
 // publication is a release that the catalog or a rollout still has.
 type publication struct {

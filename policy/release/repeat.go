@@ -13,8 +13,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// A failure lapses if its cluster recovers, or if the artifact turns out not to be the cause. Plans stay fixed and a halt lasts, so
-// the release then continues in another rollout, with all its gates. It has already qualified, so minAge does not start again.
+// The canary fails a check during an outage of its database, the rollout halts, and the canary recovers. Nothing speaks against the
+// release any more, but the fleet would wait for a user or for the next release. With automatic recovery, this file continues it.
+//
+// A failure lapses if its cluster recovers, or if the artifact turns out not to be the cause. Plans stay fixed and a halt lasts, so the
+// release then continues in another rollout, with all its gates. It has already qualified, so minAge does not start again.
 
 func mayRepeat(s *step) bool {
 	last := s.Last

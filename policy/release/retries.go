@@ -9,7 +9,10 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// With automatic recovery, a cluster that has timed out gets one retry, and one more for each correction of its ClusterClass.
+// A cloud is slow, and a new machine joins ten minutes after its upgrade has timed out. The rollout has halted by then, and would call a
+// user who only has to request a retry. With automatic recovery, a cluster that has timed out gets one retry, and one more for each
+// correction of its ClusterClass. This file finds those clusters, and keeps their rollout from requiring action while that retry may
+// still come.
 
 // TimedOut returns the upgrades of a rollout with a retry left. There are none if anything else keeps it halted.
 func (s *State) TimedOut(r *Record) (all []*Upgrade) {

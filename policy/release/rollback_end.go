@@ -10,7 +10,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// This file finds the rollbacks that end without having succeeded.
+// A rollback waits for Saturday's window, and its cluster recovers on Thursday. Running it would replace the machines of a working
+// cluster for nothing. If a later release has reached the cluster instead, the rollback would undo that. This file finds the rollbacks
+// that end without having succeeded, for such a reason or because a user or the policy no longer wants them.
 
 // RollbackIsObsolete reports whether a retry, a later upgrade or another client has taken over the cluster of a rollback. An upgrade
 // that is only planned has not, since its turn may be days away.

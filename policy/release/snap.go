@@ -12,8 +12,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file compares the snaps in the inventory with a target, as the engine does for one machine. A new machine about which
-// nothing is known does not make its cluster lack a release: an autoscaler would cause a rollout or a required action every day.
+// The revisions 4100 and 4200 of the snap can both have the kubelet v1.35.6, so a cluster with the right version may still lack a
+// release.
+//
+// This file compares the snaps in the inventory with a target, as the engine does for one machine. A new machine about which nothing is
+// known does not make its cluster lack a release: an autoscaler would cause a rollout or a required action every day.
 
 // unconfirmed stands in NodeGroup.Refreshes for a refresh without a known result, which may have installed any source.
 const unconfirmed = "unconfirmed"

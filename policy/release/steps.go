@@ -13,7 +13,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file derives the steps that Next decides about from the State.
+// A user deletes the running Rollout of v1.35.6. If the steps were derived from the Rollouts alone, the policy would see a release
+// without a rollout, and create that again at once. This file therefore derives the last rollout of each step from the status of the
+// policy too, where a deleted one counts as cancelled. It adds what the catalog offers, and Next decides about the result.
 
 // lastOfMinor returns the part of a step's status that describes its last rollout.
 func (s *State) lastOfMinor(minor int) StepStatus {

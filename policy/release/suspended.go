@@ -11,7 +11,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
-// This file finds the suspension that stops a release: in the policy that it follows, or in its own.
+// Production is halfway through v1.35.6 when a staging cluster breaks with it. The release is verified already, so nothing else would
+// keep it from the remaining clusters. This file finds the suspension that stops a release, and turns it into a wait. It may come from
+// the policy in follow.after, from one that patchedBy links, or from the policy's own witnesses.
 
 // suspension returns why the policy in follow.after or a linked one stops a use of a release. The reason is empty if it does not.
 func (s *State) suspension(use finding.Use, t Target) policy.Waiting {
@@ -21,6 +23,7 @@ func (s *State) suspension(use finding.Use, t Target) policy.Waiting {
 		protectsLateClusters := hasIncident && x.Cause != CauseFinal && s.isLacking(t, artifact)
 		hasRolledOut := isAmong(s.Status.Verified, t) || slices.ContainsFunc(s.succeeded(), func(r *Record) bool { return r.Target.has(artifact) })
 		switch {
+		// The policy has installed the artifact already. A wait helps only while an incident can keep it from a cluster that lacks it.
 		case hasRolledOut && !protectsLateClusters:
 		case hasIncident:
 			return x.waiting(x.Cluster + " of policy " + s.After.Name)

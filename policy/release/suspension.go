@@ -10,6 +10,11 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// Staging has verified a release while the only cluster with ami-us was deferred. When that cluster gets its turn, it is the first to run
+// ami-us. It has not broken, so there is no incident, but production should wait for its result. The same holds if a user cancels the
+// rollout of an artifact in staging. Review keeps the suspensions for such cases. Those of broken clusters follow from their incidents
+// (incident.go).
+
 // MaxSuspensions limits the result of Review.
 const MaxSuspensions = 100
 
@@ -87,6 +92,7 @@ func (s Suspension) reviewed(clusters []Installation, now time.Time) (next Suspe
 		return s, cause >= 0 && clusters[cause].OnTrial
 	case s.State == Failed:
 		return s, !slices.ContainsFunc(clusters, func(c Installation) bool { return c.Artifact == s.Artifact && c.SucceededAt.After(s.Since) })
+	// The cluster is gone or has another artifact, so it can no longer recover with this one.
 	case cause < 0:
 		s.State = Failed
 		s.Since = now

@@ -13,6 +13,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
+// eu-1 has three ClusterUpgrades: one has succeeded in March, one has failed in April, and one is planned for Saturday. Which is the last
+// depends on the question. A rollback has to undo that of April, and would find nothing to undo in the newest one, which has not touched
+// the cluster. This file has one method for each meaning of "last", so that callers do not sort upgrades themselves.
+
 // timeline is the upgrades of one cluster by all policies. It answers every question about the last one of them.
 type timeline struct {
 	state    *State

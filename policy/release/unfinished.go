@@ -14,7 +14,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file finds the clusters for finish.go, and applies that rule to plans.
+// eu-1 has a ClusterClass, v1.35.6 in its control plane, and v1.35.5 in a pool. Cluster API would refuse v1.35.7 for it, so a plan must
+// not include it yet. This file finds such clusters, omits them from the plan of a newer patch, and limits the rollout that finishes
+// their version to them. finish.go decides when that starts.
 
 // unfinishedVersion returns the version of a cluster with a ClusterClass if some of its nodes lack it.
 func (w *Workload) unfinishedVersion() string {

@@ -12,7 +12,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// This file compares the values of a rollout with those that its catalog has now, and with those that it retains.
+// A rollout has installed ami-a, and a pipeline then changes the values of that version in the catalog. If any change counted, a new
+// image for another region would start a cancelled rollout again. If none did, a restart or a catch-up would install an image that was
+// replaced because it is bad.
+//
+// This file therefore tells three cases apart. The change concerns no cluster of the policy; or the catalog retains the replaced values,
+// which stay installable; or it has recalled them.
 
 // retained returns the replaced values of a target's version, the newest first. Only a policy that follows the catalog uses them.
 // They expire when the catalog is next reconciled, so that all readers agree without a clock.

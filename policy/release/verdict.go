@@ -12,7 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
-// A rollback is an experiment: if the cluster works again, the artifact was the cause. A user can also give the verdict.
+// The canary fails a check after its upgrade, and is rolled back. That is an experiment. If the check passes again, the artifact was the
+// cause. If it still fails, the cause probably lies elsewhere, and failing the artifact could keep a good patch from the fleet, so other
+// witnesses have to show whether it works. This file reads the result of a rollback, finds those witnesses, and recognizes a verdict that
+// a user has given instead.
 
 // rollbackPatience is how long a rollback may take to start, and the checks that observe its cluster to pass after its end.
 const rollbackPatience = 10 * time.Minute

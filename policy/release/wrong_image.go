@@ -11,8 +11,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// A node image may have the kubelet of another minor version than the spec of its node group. The cluster then stays with the
-// version that was written to it, so that it gets the corrected image and no release of that other minor version.
+// A cluster has v1.35.6 in its specs, but its node image was built with the kubelet v1.34.9. Going by its kubelets, a policy would take
+// it for a cluster of v1.34, and offer it the releases of that minor version. The cluster therefore counts with the version that was
+// written to it, so that it gets the corrected image. This file also finds the cases in which the hub must not replace such machines,
+// because that would downgrade a control plane or skip a minor version.
 
 // followsSpec is false where a provider or an in-place upgrade may change the kubelets without the spec.
 func (g NodeGroup) followsSpec() bool {
