@@ -13,6 +13,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// A wave gets its two approvals on Monday, and its clusters start over several days. On Tuesday a user makes an edit that changes the
+// digest of the plan. If approvals were counted only when the wave opens, its remaining clusters would start with settings that no one
+// has approved. They are therefore counted before each start, and only for the current digest. A rejection works the other way round:
+// once it has counted, it outlasts a change of the digest, or an edit of the policy would remove it.
+
 // artifactsNamed is how many artifacts of a wave a message names.
 const artifactsNamed = 3
 
@@ -94,6 +99,7 @@ func (s *rolloutSnapshot) unapproved(c *Cluster) *Waiting {
 	}
 	w := &s.waves[c.Wave]
 	_, why := s.approvals(w, s.strictestGate(w))
+	// Only a trial needs the approvals of the canaries. Any other cluster needs just those of its wave.
 	if why != nil && why.Reason == ReasonAwaitingApproval && !s.wouldTry(c) {
 		_, why = s.approvals(w, w.Wave)
 	}

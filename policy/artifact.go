@@ -9,6 +9,11 @@ import (
 	"time"
 )
 
+// The release v1.35.6 has the image ami-eu for Europe and ami-us for the US, and the canary is in Europe. Its success says nothing about
+// ami-us, which may not even boot. Evidence is therefore kept for each artifact, and not for the release. This file derives it from the
+// clusters in each decision: an artifact passes when its canary or its trial has succeeded and soaked, and fails if that cluster fails.
+// trial.go decides which clusters may start with that evidence.
+
 // Evidence is what a policy knows about an artifact: the version and the values that one cluster installs from a release.
 type Evidence string
 
@@ -134,6 +139,7 @@ func (s *rolloutSnapshot) collectEvidence() {
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
 		switch a := s.artifacts.of(c); {
+		// A rollback comes first, because its cluster may look healthy again with the previous image.
 		case a.undoneBy(c):
 			a.undo(c)
 		case s.assignment.wave[i] < 0, a.failure != nil:

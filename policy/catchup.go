@@ -10,6 +10,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// eu-2 is unhealthy when its wave runs, and is deferred. If the wave waited for it, one cluster would keep a patch from all later waves.
+// If the rollout forgot it, it would stay unpatched. The wave therefore closes without it, and the cluster moves to the catch-up wave,
+// which the hub appends to the plan. This file moves such clusters, and decides when that wave ends: once all have finished, or once
+// Fleet.CatchUpFor has passed and none is in progress.
+
 // belongsToCatchUp reports whether the cluster's wave closed before the cluster finished. It then belongs to the catch-up wave
 // permanently.
 func (c *Cluster) belongsToCatchUp(closed time.Time) bool {
@@ -22,6 +27,7 @@ func (s *rolloutSnapshot) moveToCatchUp() {
 	if s.catchUp < 0 || w.isCatchUp || w.final() == w.clusters {
 		return
 	}
+	// The wave is counted again, so that each cluster is in the counts of exactly one wave.
 	w.counts = counts{}
 	for i, c := range w.all() {
 		if !c.final() {

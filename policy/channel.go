@@ -5,8 +5,10 @@ package policy
 
 import "time"
 
-// A cluster that installs a snap channel works only while that is known to have the release of the rollout
-// (invariant "A release supersedes nothing").
+// The canary has got v1.35.6 from its snap channel, and that moves to v1.35.7 before the last wave. A refresh would now install what no
+// canary has run. A cluster that installs a channel therefore starts a machine only while that is known to have the release of the
+// rollout (invariant "A release supersedes nothing"). Clusters that are refreshed by revision continue. Once the rollout cannot continue
+// without the others, it pauses until the next release supersedes it.
 
 // channelWait returns why a cluster may not install its channel now, or nil.
 func (sc *scheduleCache) channelWait(c *Cluster) *Waiting {
@@ -20,6 +22,7 @@ func (sc *scheduleCache) channelWait(c *Cluster) *Waiting {
 		sc.recheckAt(until)
 		return nil
 	}
+	// The last read is too old. An outage of the snap store must not look like a channel that has stayed the same.
 	return wait(ReasonVersionNotConfirmed, "the channel may have moved; no machine starts until the VersionCatalog has read the snap store again")
 }
 

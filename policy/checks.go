@@ -10,6 +10,13 @@ import (
 	"time"
 )
 
+// A wave has a Job as its BeforeWave check, and waits from Tuesday for its window on Saturday. If the Job ran on Tuesday, the wave would
+// start on a result that is four days old. A decision therefore requests each run only when it needs the result (Decision.CheckRuns), and
+// reads that in a later decision.
+//
+// After its upgrade, a cluster can be healthy while its applications are down. Soak checks therefore count as a part of its health: one
+// that fails makes it unhealthy, and one without a result makes its health unknown.
+
 // CheckPoint is when a check runs.
 type CheckPoint string
 
@@ -132,6 +139,7 @@ func (s *rolloutSnapshot) uncheckedWave(c *Cluster) *Waiting {
 	}
 	w := &s.waves[c.Wave]
 	checks := s.WaveChecks[w.Name]
+	// The checks guard the start of a wave, and do not run again for its later clusters.
 	if w.startedInWave > 0 {
 		return nil
 	}
@@ -171,6 +179,7 @@ func (c *Cluster) soakHealth() (Health, time.Time) {
 	case unpassed && c.Health == Healthy:
 		return HealthUnknown, cmp.Or(check.Since, c.EndedAt)
 	case c.Health == Healthy:
+		// The cluster counts as healthy only since its last check started to pass, so that a check which recovers restarts the soak.
 		since := c.HealthSince
 		for _, k := range c.Checks {
 			if k.At == DuringSoak {

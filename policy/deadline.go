@@ -11,6 +11,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
+// A wave has a deadline of six hours, and its clusters have a window of four hours each Saturday. By the wall clock, it would miss that
+// deadline two hours after its first window, although nothing is wrong. Only the time in which work is allowed therefore counts, and the
+// wave has two more hours on the next Saturday.
+//
+// The hub may be down when a window closes or a Freeze starts. The time at which the clock stopped is therefore computed from the
+// calendars and the Freezes, and is not that of the next decision.
+
 // deadlineClock indicates whether time counts toward the deadline of a wave (invariant "Every level has a deadline").
 type deadlineClock struct {
 	runs bool
@@ -126,6 +133,7 @@ func firstIdle(times []workTime, from, now time.Time) time.Time {
 	for i, t := range times {
 		sets[i] = t.allowed()
 	}
+	// The periods of different clusters can overlap, so each round advances to the latest end among those that are open.
 	for at := from; ; {
 		reached := at
 		for i, t := range times {

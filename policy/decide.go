@@ -17,6 +17,7 @@ func Decide(f Fleet, now time.Time) Decision {
 	d.Message += s.finalChecksText(status.phase)
 	status = s.effectiveState(status)
 	starts, waits := map[int]bool{}, map[int]*Waiting{}
+	// These clusters get free slots before those of the current wave, and a retried one starts even in a halted rollout.
 	s.startOutsideWave(status, starts, waits)
 	begins := status.phase == PhaseProgressing || status.phase == PhaseCatchingUp
 	if begins {
@@ -44,6 +45,7 @@ func Decide(f Fleet, now time.Time) Decision {
 		d.Missed = s.missed(s.waitingSchedules(), (*wave).used)
 	}
 	checking := s.requestChecks(status.phase)
+	// A cluster that is unreachable cannot be cleaned up, and must not keep the rollout from ending.
 	d.Ended = status.phase.final() && s.slots.taken == s.slots.unreachable && !checking && !s.awaitsWithdrawal()
 	d.CheckRuns = s.runs
 	d.TrialChanges = s.trialChanges

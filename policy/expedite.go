@@ -8,6 +8,11 @@ import (
 	"time"
 )
 
+// v1.35.7 fixes a vulnerability, while the rollout of v1.35.6 has a week of waves and soaks left. The fix would wait for that week, and
+// then for its own soaks. An Expedite action changes both rollouts until it expires. The new one gets shorter soaks, and with AnyTime
+// ignores the calendars. The old one starts no further cluster, finishes those in progress, and then pauses, so that its policy can
+// supersede it.
+
 // Expedite is what an Expedite action changes in a rollout. All other gates apply as usual. The zero value changes nothing.
 type Expedite struct {
 	// Until is when it expires.
@@ -40,6 +45,7 @@ func (m *decisionTime) withExpedite(f Fleet) Fleet {
 		return f
 	}
 	f.Trials.Soak = f.Expedite.Shorten(f.Trials.Soak)
+	// The caller owns the waves, and needs their usual soaks again after the expiry.
 	f.Waves = slices.Clone(f.Waves)
 	for i := range f.Waves {
 		f.Waves[i].Soak = f.Expedite.Shorten(f.Waves[i].Soak)
@@ -73,6 +79,7 @@ func yielded(s *rolloutSnapshot) *state {
 	if why == nil || s.Paused {
 		return nil
 	}
+	// A proposal or an unreachable cluster may take days, so the fix waits for neither.
 	mayFinish := func(c *Cluster) bool { return c.InFlight() && !c.precedesMerge() && s.Members[c.Member].Ready }
 	if s.CatalogHold == nil && s.findCluster(mayFinish) != nil {
 		return nil

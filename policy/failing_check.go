@@ -8,6 +8,11 @@ import (
 	"time"
 )
 
+// With automatic recovery, a read-only check fails in eu-1 after its upgrade, and exceeds its timeout. The cause may be an unrelated
+// outage, so the cluster fails only after RecoveryPeriod. Until then it counts against no failure budget, and its wave would give the
+// same artifact to one cluster after another. This file makes those clusters wait until the check has passed again, or has finally
+// failed.
+
 // RecoveryPeriod is how long a read-only check must fail after an upgrade until that is final, with automatic recovery.
 const RecoveryPeriod = 2 * time.Hour
 

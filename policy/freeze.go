@@ -13,6 +13,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
+// A Freeze starts on Friday, and lasts two weeks. A cluster with ten machines could start in Thursday's window, get through six, and stay
+// partially upgraded for the whole Freeze. So a Freeze does not only stop work while it is active: before it, a cluster starts only if it
+// is expected to finish in time. A NoNewClusters Freeze needs no such rule, because it lets clusters in progress finish. This file
+// combines all Freezes of a cluster, and finds the first time at which that may start.
+
 // freezeEffects is the combined effect of all Freezes on a cluster (invariant "Every stop counts").
 type freezeEffects struct {
 	// freezes are the active and future Freezes. stops is the subset that also stops clusters in progress, sorted by start time.
@@ -76,6 +81,7 @@ func frozenWaiting(freezes []Freeze, now time.Time) *Waiting {
 		return nil
 	}
 	until := last.Until
+	// Another Freeze may be active when this one ends, and the wait then lasts until the end of that.
 	for next := last; next != nil && !until.IsZero(); next = endsLast(freezes, until) {
 		until = next.Until
 	}
@@ -259,6 +265,7 @@ func (h *schedule) recheckBeforeFreeze(work []Work) {
 		return
 	}
 	if by := freeze.From; h.recheck.IsZero() || !h.recheck.Before(by) || !h.finishes(work, h.recheck, by) {
+		// A later start never finishes earlier, so a binary search finds the first one that is too late.
 		late := sort.Search(int(by.Sub(h.now)), func(k int) bool { return !h.finishes(work, h.now.Add(time.Duration(k)), by) })
 		h.recheckAt(h.now.Add(time.Duration(late)))
 	}

@@ -13,6 +13,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A rollout halts if continuing would spread a release that has failed, or that nothing has tested. The second case needs no failure.
+// Suppose that another client has upgraded the only canary before its turn: the wave ends, but the hub has not seen its own upgrade work
+// anywhere (nothingProven). Or the canary ends on v1.35.6, and a later cluster gets v1.35.7 from the same snap channel (targetMoved).
+// This file has those rules and the ones for failures. phase.go has their order.
+
 // halt returns a Halted state, and appends the number of clusters that have not started to its message.
 func (s *rolloutSnapshot) halt(reason, format string, args ...any) *state {
 	message := fmt.Sprintf(format, args...)
@@ -54,6 +59,7 @@ func canaryUnsuccessful(s *rolloutSnapshot) *state {
 		if !c.unsuccessful() || !s.isCanary(c) || s.endedBeforeResume(c) || s.isPassedOver(c) {
 			continue
 		}
+		// The rollout has continued without this canary, so its failure counts like that of any other cluster.
 		if s.assignment.wave[i] == s.catchUp && s.isTolerated(c) {
 			continue
 		}

@@ -3,8 +3,9 @@
 
 package policy
 
-// A host is a cluster that runs Cluster API or the hub. It is never upgraded at the same time as a cluster that it manages
-// (invariant "Limits from the start").
+// A host is a cluster that runs Cluster API or the hub. Suppose that the controllers which upgrade eu-1 run in infra-1, and that both are
+// in one wave. Upgrading infra-1 restarts those controllers, and a bad release could stop them while eu-1 is half upgraded. A host is
+// therefore never upgraded at the same time as a cluster that it manages (invariant "Limits from the start").
 
 func (s *slots) countHost(c *Cluster, n int) {
 	for _, name := range c.Manages {

@@ -10,6 +10,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// The two clusters of a site back each other up, so their policies limit the label site to one cluster at a time. If each rollout counted
+// only its own clusters, two rollouts could take both at once. The limits of a policy and of a management cluster therefore count the
+// clusters of all rollouts. A cluster starts only if these and its wave have a free slot, and it takes the slots at once, so that the
+// next cluster of the same decision sees them taken.
+
 // slots counts the clusters in progress for each kind of limit.
 type slots struct {
 	fleet *Fleet
@@ -97,6 +102,7 @@ func (s *slots) release(c *Cluster, m *decisionTime) {
 func (s *slots) start(c *Cluster) {
 	s.starting++
 	s.taken++
+	// Member.Active does not include this start yet, so the higher of the two counts has to grow.
 	s.byMember[c.Member] = s.inMember(c.Member) + 1
 	s.takeGroups(c)
 }

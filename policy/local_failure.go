@@ -5,7 +5,10 @@ package policy
 
 import "slices"
 
-// A local failure neither passes nor fails an artifact. If it interrupts a trial, one further cluster may try.
+// With automatic recovery, the trial of an image stops because a PodDisruptionBudget blocks a drain. Failing the image for that, or
+// waiting for the cluster owner, would keep a good patch from the fleet. Such a local failure therefore neither passes nor fails an
+// artifact, and after PassOverAfter one further cluster may try. If that is interrupted too, the image may be the cause after all, and no
+// third cluster gets it.
 
 // maxInterruptedTrials limits the clusters that get an artifact which causes such failures after all. Lost witnesses count too.
 const maxInterruptedTrials = 2

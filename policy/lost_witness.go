@@ -5,9 +5,12 @@ package policy
 
 import "time"
 
-// A witness is a canary or a trial of a policy with automatic recovery. One that is deleted or reverted before its soak has ended, or that its
-// owner pauses for a day, is lost: it neither passes nor fails its artifact, and one further cluster may try. A minor upgrade of the
-// hub is no fault, so a canary or a trial that it takes is lost with either kind of recovery.
+// The canary is deleted one hour into a soak of a day. That soak can never finish, so the rollout would wait for a user, although nothing
+// speaks against the release. Ending the soak instead would pass a release that has run for one hour.
+//
+// A witness is a canary or a trial of a policy with automatic recovery. One that is deleted or reverted before its soak has ended, or
+// that its owner pauses for a day, is lost: it neither passes nor fails its artifact, and one further cluster may try. A minor upgrade of
+// the hub is no fault, so a canary or a trial that it takes is lost with either kind of recovery.
 
 // pausePatience is how long a rollout waits for a witness that has got its artifact, and is paused.
 const pausePatience = 24 * time.Hour
@@ -96,8 +99,8 @@ func (f *Fleet) addToSoak(h *waveHealth, c *Cluster) {
 	h.addSource(c, f.HealthAsOf)
 }
 
-// addLost adds a lost witness to the evidence. A failure stays one. A canary that is unpaused later needs a soak of its own, since
-// that of its wave has ended without it.
+// addLost adds a lost witness to the evidence. Deleting or pausing it does not clear a failure of its artifact. A canary that is unpaused
+// later needs a soak of its own, since that of its wave has ended without it.
 func (s *rolloutSnapshot) addLost(a *artifact, c *Cluster) {
 	hasFailed := a.stored.Evidence == EvidenceFailed && a.stored.Cluster == c.Path
 	switch failure := s.trialFailure(a, c); {

@@ -10,6 +10,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
+// A wave has its window on Saturday night, and still lacks an approval then. On Monday its status shows only the current wait, so no one
+// would learn that a week was lost, or why. This file finds such a window after it has closed, and takes the cause from the last reported
+// wait. The result is only reported, and changes no start.
+
 // missed returns the last maintenance window in which a wave had waiting clusters but could start no machine. The reason is
 // taken from the last reported wait. If that wait was for this same window, the hub was not running. If several waves missed
 // the window, the first is reported.
@@ -127,6 +131,7 @@ func (h *schedule) missed(span window.Span, wave string, reported *Waiting) *Mis
 	why := Phrase(reported.Reason)
 	switch {
 	case reported.awaitsWindow():
+		// A running hub would have started a cluster or reported another wait when the window opened.
 		missed.Reason = ReasonHubDown
 		why = "the hub was not running"
 	case reported.Message != "":

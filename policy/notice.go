@@ -8,6 +8,10 @@ import (
 	"time"
 )
 
+// The window of a wave opens at 02:00, and its users are to be notified at 01:45. Decision.Recheck says only that something may change at
+// 02:00: the wave may still lack an approval, and the notice would then be false. NextWave therefore runs Decide for the coming times,
+// and announces a wave only if one of those decisions starts it.
+
 // Notice is how long in advance users are notified that a wave will start.
 const Notice = 15 * time.Minute
 

@@ -9,6 +9,13 @@ import (
 	"time"
 )
 
+// us-3 is in the last wave, and a user requests UpgradeNow for it. Waiting for that wave could take days, but starting the cluster
+// unconditionally would bypass approvals and limits. This file lets such a cluster skip the order and the soaks of the waves. It still
+// waits for the canaries, and has the start conditions of a single cluster, apart from those that the action bypasses (Urgent).
+//
+// The same path serves other clusters that cannot wait for their turn. A deferred trial is one: catch-up comes after the later waves,
+// which may be waiting for its result.
+
 // urgent reports whether an UpgradeNow action applies to the cluster. It does not expire while the cluster is in progress.
 func (c *Cluster) urgent(now time.Time) bool {
 	return c.Urgent != nil && (now.Before(c.Urgent.Until) || c.InFlight())
@@ -39,9 +46,11 @@ func (s *rolloutSnapshot) startOutsideWave(status state, starts map[int]bool, wa
 }
 
 func (s *rolloutSnapshot) bypassesWave(status state, c *Cluster) bool {
+	// The rollout is still halted, so only the clusters that a user or the hub has retried may start.
 	if status.reason == ReasonRetrying {
 		return c.Retries > 0
 	}
+	// The current wave waits for a result from the stage of this cluster, so catch-up would come too late.
 	missedItsWave := c.Wave < s.current && s.stages.needs(c)
 	if s.usesRareWindow(c) || c.mergedLate() || missedItsWave {
 		return status.phase.continues()

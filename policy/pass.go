@@ -5,6 +5,9 @@ package policy
 
 import "slices"
 
+// In a rollout without trials, eu-1 gets ami-a and eu-2 gets ami-b in the same wave. Another client reverts eu-2 during the soak, which
+// then ends with eu-1 alone. Taking that as a pass of ami-b would clear an image that no cluster has soaked with.
+//
 // A cluster passes its artifact only if it still runs it at the end of its soak and of its checks. Usually it soaks with its wave, or as
 // a trial. This file has the other cases: a cluster that has lost the artifact, and one that has no trial and cannot soak with its wave.
 

@@ -8,8 +8,12 @@ import (
 	"time"
 )
 
-// With automatic recovery, one cluster or one artifact does not stop the others. The clusters that a wave does not wait for
-// keep their gates, and are upgraded in catch-up.
+// The canary is unhealthy on Friday evening, and is deferred before it has got the release. Nothing starts before a canary, so the whole
+// fleet would wait until a user repairs it. With automatic recovery, the rollout continues without it after PassOverAfter, and another
+// cluster tries the artifact with the gates of the canaries. Likewise, if ami-us fails its trial after ami-eu has passed, only the
+// clusters of ami-us wait.
+//
+// The clusters that a wave does not wait for keep their gates, and are upgraded in catch-up.
 
 const (
 	// PassOverAfter is how long a rollout waits for a deferred canary or trial.
@@ -35,6 +39,7 @@ func (s *rolloutSnapshot) passedOverAt(c *Cluster) time.Time {
 	switch {
 	case c.hasLeftMinor(): // That is no fault, so it needs no recovery.
 		return s.now
+	// The canary keeps its place: a user decides, or the artifact may be what has made it unavailable.
 	case !s.Recovers, s.artifacts.of(c).reached(c) && !c.deferredLocally():
 	case gone && s.findCluster(func(other *Cluster) bool { return other.Phase != Removed }) != nil:
 		return s.now
@@ -171,6 +176,7 @@ func (s *rolloutSnapshot) tolerateFailures() {
 		return
 	}
 	for i := range s.waves {
+		// The health of a wave is an aggregate, so it is built again without the failed trials, which would stop its soak for ever.
 		s.waves[i].health = waveHealth{}
 	}
 	for i := range s.Clusters {

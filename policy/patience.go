@@ -14,6 +14,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// A cluster of the previous wave becomes unhealthy, which stops the soak. That usually clears by itself, so it requires no action. But if
+// the cluster never recovers, the rollout would wait for ever, and call no one. This file therefore times the waits for an event, and
+// makes one require action once it has exceeded its Patience. A clock keeps its time while the wait is interrupted, or a cluster that
+// recovers for a minute every hour would never reach the limit.
+
 const (
 	// waitCountsAfter is how long a cluster has one reason before that is timed. Each upgrade passes through shorter waits.
 	waitCountsAfter = 10 * time.Minute

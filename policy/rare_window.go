@@ -5,9 +5,12 @@ package policy
 
 import "time"
 
-// With automatic recovery, a cluster that rarely has a maintenance window does not delay the others. Its wave closes without it,
-// and it starts in its next window whichever wave runs then. A newer release supersedes the rollout only if it reaches the
-// cluster in the same window.
+// One cluster of the first wave has a maintenance window once a quarter, and all others have one each night. Its wave would wait for up
+// to three months, and all later waves with it.
+//
+// With automatic recovery, a cluster that rarely has a maintenance window does not delay the others. Its wave closes without it, and it
+// starts in its next window whichever wave runs then. A newer release supersedes the rollout only if it reaches the cluster in the same
+// window.
 
 const (
 	oneDay  = 24 * time.Hour

@@ -8,6 +8,11 @@ import (
 	"time"
 )
 
+// The hub proposes the upgrade of eu-1 on a branch on Monday, and the rollout halts on Tuesday. Holding the cluster stops nothing: anyone
+// could still merge the branch, and the GitOps tool would then upgrade the control plane. This file therefore decides when a proposal is
+// withdrawn, which deletes its branch: after a halt, at the end of the rollout, and when the release is suspended or no longer offered.
+// For a pause or a Freeze, it keeps the branch and reports why that must not be merged.
+
 // Review is the state of a cluster whose commit people merge. They decide when its control plane changes, so no maintenance window
 // applies before the merge.
 type Review uint8

@@ -3,6 +3,10 @@
 
 package policy
 
+// The canary succeeds with a bad image, breaks during its soak, and is rolled back. It is healthy again, so its soak would end, and pass
+// an image that it no longer runs. This file makes such a rollback a failure of the artifact. Unlike other failures, a resume does not
+// set it aside.
+
 // undoneBy reports whether the rollback of a cluster is final for its artifact. If that works elsewhere, or a user has set the
 // failure aside, it concerns only the cluster.
 func (a *artifact) undoneBy(c *Cluster) bool {

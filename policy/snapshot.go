@@ -87,6 +87,8 @@ func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
 	s.findRareWindows()
 	s.measureSoaks()
 	s.findArtifacts()
+	// The order matters. The evidence depends on whether the canaries' wave is complete, and the other waves depend on the evidence: they
+	// wait for their trials, and tolerate some failures.
 	s.closeWaves(func(w *wave) bool { return w.Canary })
 	s.collectEvidence()
 	s.tolerateFailures()

@@ -11,6 +11,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// A wave soaks for 24 hours. After 20, one of its clusters is unhealthy for ten minutes. A plain timer would open the next wave four
+// hours later, although the release may be the cause, so the soak starts again when the cluster recovers. If its management cluster is
+// unreachable instead, nothing is known against the release: the clock stops, and keeps its 20 hours.
+//
+// When the time is over, the soak still waits until health and checks have been read once more. Otherwise a hub with stale data would
+// pass a cluster that has broken in the last minutes.
+
 // soak is the progress of the period after a wave's last success in which its clusters must stay healthy
 // (invariant "Continuous soak"). It depends on the stored clock and on health transition times, not on when the rollout is
 // reconciled.
@@ -134,6 +141,7 @@ func nextCheckPoll(soakEnd, now time.Time) time.Time {
 
 // soak computes the progress of a soak of the given length from the stored clock.
 func (h *waveHealth) soak(m *decisionTime, clock Clock, length time.Duration) soak {
+	// The soak counts from the last success, so it cannot run while the time of one is unknown.
 	if h.last.IsZero() || h.undated != nil {
 		return soak{clock: Clock{Elapsed: clock.Elapsed}, stoppedBy: h.undated}
 	}

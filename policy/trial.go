@@ -8,8 +8,11 @@ import (
 	"time"
 )
 
-// This file has the start rule (invariant "Canaries go first"): a cluster starts only if its artifact has passed, or if it is the
-// one cluster that tries it. artifact.go derives the evidence, and pass_over.go decides which clusters a wave does not wait for.
+// The canary has passed ami-eu, and the next wave has ten clusters that get ami-us. Starting them together would try an untested image on
+// ten clusters at once. One of them therefore goes first, with the approvals, the checks and the soak of the canaries. That is a trial.
+//
+// This file has the start rule (invariant "Canaries go first"): a cluster starts only if its artifact has passed, or if it is the one
+// cluster that tries it. artifact.go derives the evidence, and pass_over.go decides which clusters a wave does not wait for.
 
 // Trials are the gates of the policy's canaries, which any other cluster gets too if it is the first to install an artifact.
 type Trials struct {
@@ -167,6 +170,7 @@ func awaitsTrial(s *rolloutSnapshot, w *wave) (complete, applies bool) {
 		switch {
 		case a.failure != nil && !s.isolatesArtifacts():
 			return false, true
+		// A trial of a later wave cannot start before this one closes.
 		case a.first == nil, a.first.Wave > w.index:
 		case a.soakWait != nil:
 			return false, true

@@ -11,6 +11,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// A wave allows two clusters at once, and the management cluster of both becomes unreachable. If they kept their slots, one outage would
+// stop the wave everywhere. If slots were freed without a limit, any number of upgrades could run unobserved. So they are freed after a
+// grace period, and no cluster starts while more than maxUnknown are in that state.
+//
+// If most management clusters become unreachable at the same time, the hub itself is the likelier cause, and no cluster starts either.
+
 // unreachable returns a wait if the management cluster is missing, unreachable or not ready.
 func (f *Fleet) unreachable(c *Cluster) *Waiting {
 	m, known := f.Members[c.Member]

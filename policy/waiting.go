@@ -12,6 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// No cluster of a wave starts: twenty wait for the trial in us-1, and us-1 is deferred. The rollout reports one reason, and the most
+// frequent one, WaitingForTrial, would hide the cluster that needs attention. This file collects the waits of the clusters, chooses the
+// one to report for the wave, and decides whether that requires action.
+
 func wait(reason, format string, args ...any) *Waiting {
 	return &Waiting{Reason: reason, Message: fmt.Sprintf(format, args...), NeedsPerson: RequiresAction(reason)}
 }
@@ -163,6 +167,7 @@ func (s *rolloutSnapshot) stuck(waits []ClusterWait) *Waiting {
 	if why := w.waitForFirstSuccess(s.schedules); why != nil {
 		return why
 	}
+	// A cluster is still working, so the wave makes progress, whatever the others wait for.
 	if w.active > w.held {
 		return nil
 	}

@@ -8,6 +8,11 @@ import (
 	"time"
 )
 
+// All clusters of the first wave are deferred. None is in progress and none has failed, so the wave has nothing left to do, but it has
+// not shown that the release works. If that completed it, the next and larger wave would be the first to try. A wave therefore normally
+// needs a success of its own, besides staying within its failure budget. This file counts the clusters of each wave, and decides when
+// that is complete. rolloutSnapshot.passed has the exceptions, such as a deferred wave after a success in an earlier one.
+
 // wave is a Wave with the state derived from its clusters.
 type wave struct {
 	*Wave
@@ -140,6 +145,7 @@ func (w *wave) countedFailures() int { return w.failed - w.failedBefore - w.tole
 var completionRules = [...]func(s *rolloutSnapshot, w *wave) (complete, applies bool){
 	awaitsTrial,
 	func(s *rolloutSnapshot, w *wave) (bool, bool) { return w.isCatchUp && s.caughtUp(), w.isCatchUp },
+	// A closed wave stays closed, even if one of its clusters recovers.
 	func(_ *rolloutSnapshot, w *wave) (bool, bool) { return true, !w.ClosedAt.IsZero() },
 	func(s *rolloutSnapshot, w *wave) (bool, bool) {
 		return w.clusters == 0 && w.ended(s.schedules), w.clusters == 0
@@ -147,6 +153,7 @@ var completionRules = [...]func(s *rolloutSnapshot, w *wave) (complete, applies 
 	awaitsSoak,
 	lacksEvidence,
 	canariesFinished,
+	// The clusters may be deferred only because the hub is isolated, so they keep their place.
 	func(s *rolloutSnapshot, w *wave) (bool, bool) { return false, s.isolated != nil && w.deferred > 0 },
 }
 

@@ -14,6 +14,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
+// A maintenance window closes at 04:00, and a machine takes 20 minutes. One that starts at 03:50 starts within the window, but cannot be
+// interrupted, and would still be down after it. The last start is therefore at 03:40, which is written with the intent as NotAfter. This
+// file combines the calendars and Freezes of a cluster into a schedule, and finds that time, or else the next window that is long enough.
+
 // scheduleCache computes schedules. Clusters with the same calendars and Freezes share one
 // (invariant "Bounded objects and writes").
 type scheduleCache struct {
@@ -360,6 +364,7 @@ func (h *schedule) startUnit(work []Work) workUnit {
 	if h.longestOpening == 0 {
 		h.longestOpening = h.calendar.Longest(h.now.Truncate(oneDay))
 	}
+	// A cluster that fits into no window would never start, so it is upgraded over several.
 	if requiredWindow(all.takes) > h.longestOpening {
 		return nextUnit(work)
 	}

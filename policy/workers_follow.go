@@ -10,6 +10,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// A control plane fits into the last hour of Saturday's window, and its workers only into that of the next week. Cluster API remediates
+// no worker until its pool has the version of the control plane, so a worker that fails on Sunday would not be replaced for six days.
+// With workersWithin, this file delays the start until the workers can follow in time. If the control plane is upgraded machine by
+// machine, the limit applies to each pause between two machines.
+
 // limitsWorkers reports whether WorkersWithin applies to the work.
 func limitsWorkers(work []Work) bool { return len(work) >= 2 && work[0].WorkersWithin > 0 }
 
