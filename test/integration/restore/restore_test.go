@@ -26,6 +26,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/approval"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
@@ -80,6 +81,7 @@ var _ = It("restores a hub in mid-rollout, with its renewed token, a skip and th
 	renewed, renewedKey := &corev1.Secret{}, client.ObjectKey{Namespace: mc.Namespace, Name: mc.RenewedTokenSecret()}
 	Eventually(ctx, world.Hub.Get).WithArguments(renewedKey, renewed).Should(Succeed())
 	Expect(renewed.OwnerReferences).To(HaveLen(1))
+	awaitAdmissionDelay(ctx)
 	createAsJoe(ctx)
 	Eventually(ctx, phases).Should(HaveKeyWithValue("a", fleetv1.UpgradeProgressing))
 	windlass(ctx, "", "skip", "prod", "b", "--reason=audit")
@@ -117,6 +119,14 @@ func windlass(ctx context.Context, stdin string, args ...string) string {
 	out, err := command.Output()
 	Expect(err).NotTo(HaveOccurred())
 	return string(out)
+}
+
+// awaitAdmissionDelay waits until the admission policies are old enough for the hub to accept an action.
+func awaitAdmissionDelay(ctx context.Context) {
+	GinkgoHelper()
+	from, err := approval.VerifiesFrom(ctx, world.Hub)
+	Expect(err).NotTo(HaveOccurred())
+	Eventually(ctx, time.Now).Should(BeTemporally(">", from))
 }
 
 func allowRenewal(ctx context.Context) *fleetv1.ManagementCluster {
