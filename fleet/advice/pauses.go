@@ -45,7 +45,12 @@ func (a advisor) awaitsOwner(cu *fleetv1.ClusterUpgrade) bool {
 	case len(wc.Status.Holds) > 0 && !isPaused(wc): // The hub's holds stop pools that the owner has not paused.
 		return lasted < unfinishedPatience
 	}
-	return s.reportsPausesByLag() || lasted < release.LagGrace
+	if lasted < release.LagGrace {
+		return true
+	}
+	// A canary that is paused after its last machine lacks no release, so no lag would ever report it.
+	isLagOfCluster := func(l observe.ClusterLag) bool { return l.Cluster.Name == wc.Name }
+	return s.reportsPausesByLag() && slices.ContainsFunc(s.Series(s.ownPolicy()).Lags(a.now), isLagOfCluster)
 }
 
 // ownerStop returns how the owner has stopped a cluster whose lag reports that, or nil. The inventory does not show a paused node group.
