@@ -171,6 +171,9 @@ type quiet struct{ manager.Manager }
 
 func (quiet) GetLogger() logr.Logger { return logr.Discard() }
 
+// GetClient is for the names of clusters in log lines, which the requests of this test do not have.
+func (quiet) GetClient() client.Client { return nil }
+
 func TestARotatedCredentialLeavesNothingRunning(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, _ := serveInMemory(t)
