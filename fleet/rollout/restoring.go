@@ -26,7 +26,7 @@ const restoreInterval = 2 * time.Second
 func (r *PolicyReconciler) awaitRestore(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
 	why := policy.Waiting{
 		Reason:  policy.ReasonPlanning,
-		Message: "windlass restore has not finished; run it again, or remove the annotation " + fleetv1.RestoringAnnotation,
+		Message: "its restore from a backup has not finished; repeat that, or remove the annotation " + fleetv1.RestoringAnnotation,
 	}
 	before := p.DeepCopy()
 	p.Status = report.NotReady(observe.Namespace{}.Series(p), why, r.Clock.Now())

@@ -23,7 +23,7 @@ func Prepare(ctx context.Context, hub client.Client, hubID string, a *Archive, n
 	if hubID != a.HubID {
 		return nil, hint.Error(func(flags string) string {
 			return fmt.Sprintf("the backup is of the hub %q, but this one is %q, and would not release its claims on clusters. "+
-				"If it is meant to replace that hub, run:\n  %s --set hubID=%s", a.HubID, hubID, hint.ForHub("windlass init", flags), a.HubID)
+				"If it is meant to replace that hub, run:\n  ", a.HubID, hubID) + hint.ForHub("windlass init", flags) + " --set hubID=" + a.HubID
 		})
 	}
 	namespaces, err := a.namespaces()
@@ -58,8 +58,9 @@ func lacksNamespaces(missing []string, namespaces []saved) error {
 		}
 	}
 	return hint.Error(func(flags string) string {
-		return fmt.Sprintf("the backup has objects in namespaces that this hub lacks: %s. Add them to the value namespaces, for example:\n"+
-			"  %s --set 'namespaces={%s}'", strings.Join(missing, ", "), hint.ForHub("windlass init", flags), strings.Join(names, ","))
+		return "the backup has objects in namespaces that this hub lacks: " + strings.Join(missing, ", ") +
+			". Add them to the value namespaces, for example:\n  " +
+			hint.ForHub("windlass init", flags) + " --set 'namespaces={" + strings.Join(names, ",") + "}'"
 	})
 }
 

@@ -41,7 +41,7 @@ type Archive struct {
 	Items []*unstructured.Unstructured `json:"items"`
 }
 
-var errForeign = errors.New("it is not a file of windlass backup")
+var errForeign = errors.New("it is not a backup of a Windlass hub")
 
 // Decode reads an archive. It is one JSON document, so that a truncated one is invalid.
 func Decode(r io.Reader) (*Archive, error) {

@@ -41,7 +41,7 @@ func HubID(ctx context.Context, hub client.Reader, stated string) (string, error
 	}
 	switch {
 	case id == "" && stated == "":
-		return "", fmt.Errorf("there is no Deployment %s with the hub's ID; install the hub with windlass init, "+
+		return "", fmt.Errorf("there is no Deployment %s with the hub's ID; install the hub first, "+
 			"or state the ID of one that runs elsewhere with --hub-id", key)
 	case id == "":
 		return stated, nil

@@ -46,7 +46,7 @@ func Take(ctx context.Context, hub client.Reader, hubID string, now time.Time) (
 		for i := range list.Items {
 			o := &list.Items[i]
 			if isRestoring(o) {
-				return nil, nil, fmt.Errorf("the restore of %s %s has not finished; run windlass restore again first", kind, client.ObjectKeyFromObject(o))
+				return nil, nil, fmt.Errorf("the restore of %s %s has not finished; repeat it first", kind, client.ObjectKeyFromObject(o))
 			}
 			a.add(o)
 		}
