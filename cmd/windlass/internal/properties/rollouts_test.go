@@ -219,6 +219,7 @@ func (f *randomFleet) checkLeftovers() {
 	if len(f.Leftovers(mgmt)) > 0 {
 		f.decideWithdrawnReleases()
 		f.acceptUnverifiedReleases()
+		f.releaseHolds() // The rollouts that these commands have started can leave holds, too.
 	}
 	noJob := func(line string) bool { return !strings.HasPrefix(line, "Job ") }
 	if left := f.Leftovers(mgmt); (len(f.movedAt) > 0 || len(f.jobKeepers) > 0 && f.jobKeepers[0] != f.Hub) && len(left) > 0 && !slices.ContainsFunc(left, noJob) {
