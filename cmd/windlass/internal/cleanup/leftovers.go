@@ -61,7 +61,7 @@ func isOurs(key string, annotations map[string]string) bool {
 	switch theirs := protocol.Provider; key {
 	case drive.ClaimKey:
 		return true
-	case fleetv1.FailedArtifactsAnnotation, fleetv1.MinorUpgradeAnnotation, fleetv1.VerifiedVersionAnnotation, fleetv1.EarlierVariablesAnnotation:
+	case fleetv1.FailedArtifactsAnnotation, fleetv1.MinorUpgradeAnnotation, fleetv1.VerifiedVersionAnnotation:
 		return false // a restored hub and the guard need them
 	case capi.SkipRemediationAnnotation:
 		return protected && annotations[key] == "" // a user has set any other value
