@@ -105,7 +105,7 @@ func (s *rolloutSnapshot) intents(status state, starts map[int]bool, waits map[i
 func (s *rolloutSnapshot) intentOf(status state, i int, starts bool, changes *[]IntentChange, held *[]ClusterWait) *Waiting {
 	c := &s.Clusters[i]
 	if !starts && c.keepsIntent() {
-		if hold := cmp.Or(s.proposalHold(status, c), s.keptBack.why(c)); hold != nil && c.intent() == Wait {
+		if hold := cmp.Or(s.proposalHold(status, c), s.gates().deferral(s, c)); hold != nil && c.intent() == Wait {
 			*held = append(*held, ClusterWait{c.ID, c.Path, *hold})
 		}
 		return nil

@@ -8,7 +8,7 @@
 // The same Fleet and time always produce the same Decision. The caller stores its intents before any write to a management
 // cluster (invariant "Intent before effect"), and reports the rest as status. The invariants are listed in docs/development/invariants.md.
 //
-// start.go lists the conditions for starting a cluster, and phase.go the rules that determine the phase of a rollout, both
+// gates.go lists the conditions for starting a cluster, and phase.go the rules that determine the phase of a rollout, both
 // in order of precedence. Each rule is implemented in the file named after its subject, such as approval.go, freeze.go,
 // soak.go or trial.go.
 package policy

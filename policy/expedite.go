@@ -65,7 +65,7 @@ func (e Expedite) BypassesCalendars(c *Cluster, now time.Time) bool {
 	return e.AnyTime && e.appliesAt(now)
 }
 
-func (e Expedite) yielding(*Cluster) *Waiting {
+func (e Expedite) yielding() *Waiting {
 	return wait(ReasonYieldsToExpedited, "%s is expedited, and supersedes this rollout once its clusters in progress have finished", e.YieldTo)
 }
 

@@ -6,6 +6,8 @@ package policy
 import (
 	"slices"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/internal/gate"
 )
 
 // Condition is one condition for the start of a cluster.
@@ -34,6 +36,7 @@ func Explain(f Fleet, id string, now time.Time) []Condition {
 		return all
 	}
 	inCurrentWave, early := s.assignment.wave[i] == s.current, s.bypassesWave(status, c)
+	own := s.gates().own
 	switch {
 	case early:
 		all = s.outsideWaveConditions(c)
@@ -41,12 +44,9 @@ func Explain(f Fleet, id string, now time.Time) []Condition {
 		all = append(all, s.currentWaveConditions(i, status)...)
 	default:
 		all = append(all, s.laterWaveConditions(i)...)
+		own = own.without(gate.Wave) // They describe the current wave.
 	}
-	for _, check := range s.startChecks() {
-		if inCurrentWave || early || check.scope != wholeWave { // Wave-wide checks apply only to the current wave.
-			all = append(all, Condition{check.name, check.wait(c)})
-		}
-	}
+	all = append(all, own.conditions(s, c)...)
 	if inCurrentWave && !early {
 		status.sortApprovalsFirst(all[2:])
 	}
@@ -66,14 +66,10 @@ const earlierWavesCondition = "earlier waves are complete"
 // currentWaveConditions returns the conditions that all clusters of the current wave share. If they are met, it also assigns slots to the
 // clusters that would start before cluster i.
 func (s *rolloutSnapshot) currentWaveConditions(i int, status state) []Condition {
-	all := []Condition{{Name: earlierWavesCondition}}
-	for _, check := range s.waveChecks() {
-		all = append(all, Condition{check.name, check.wait()})
-	}
-	if status.phaseWait() != nil || s.waveWaits() != nil {
+	all := append([]Condition{{Name: earlierWavesCondition}}, s.gates().shared.conditions(s, nil)...)
+	if status.phaseWait() != nil || slices.ContainsFunc(all, func(c Condition) bool { return c.Waiting != nil }) {
 		return all
 	}
-	checks := s.startChecks()
 	for k, c := range s.wave().all() {
 		if k == i {
 			break
@@ -81,7 +77,7 @@ func (s *rolloutSnapshot) currentWaveConditions(i int, status state) []Condition
 		if !c.pending() || c.intent() != Wait {
 			continue
 		}
-		if why, _ := firstWait(checks, c); why == nil {
+		if why, _ := s.gates().own.firstWait(s, c); why == nil {
 			s.startCluster(c)
 		}
 	}

@@ -33,11 +33,14 @@ type Incremental struct {
 // rollout requires Decide. The caller modifies nothing but the elements of f.Clusters, and calls Changed for each. Their checks,
 // and the health of those that have succeeded, must stay the same. For the changes of other rollouts, see ChangedElsewhere.
 func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
-	if !slices.Contains([]Phase{PhaseProgressing, PhaseCatchingUp}, d.Phase) || f.hasBrokenPartners() {
+	if !slices.Contains([]Phase{PhaseProgressing, PhaseCatchingUp}, d.Phase) {
 		return nil
 	}
 	s := newRolloutSnapshot(f, now)
 	if w := s.wave(); w == nil || w.Name != d.Current || s.isolated != nil || s.incomplete != nil || !s.hasStableEvidence() {
+		return nil
+	}
+	if slices.ContainsFunc(s.gates().own, func(g *startGate) bool { return g.needsFullDecisions }) {
 		return nil
 	}
 	n := &Incremental{
@@ -65,20 +68,13 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 
 // needsFullDecisions reports whether a cluster has a wait that an Incremental does not track.
 func (s *rolloutSnapshot) needsFullDecisions(c *Cluster) bool {
-	return isHastened(c, &s.Fleet) || s.hasMoved || s.usesRareWindow(c) || s.stages.mayChange(c, s.now)
-}
-
-// isHastened reports whether an UpgradeNow action applies to a cluster, or the rollout makes way for another one. The expedited
-// rollout itself only has other soaks and schedules, until a time at which the Incremental expires.
-func isHastened(c *Cluster, f *Fleet) bool {
-	return c.Urgent != nil || f.Expedite.YieldTo != "" || f.LacksFix != nil || f.OthersAwaitCatchUp
+	// An expedited rollout needs no exception: it only has other soaks and schedules, until a time at which the Incremental expires.
+	isHastened := c.Urgent != nil || s.OthersAwaitCatchUp
+	return isHastened || s.hasMoved || s.usesRareWindow(c) || s.stages.mayChange(c, s.now)
 }
 
 // hasStableEvidence reports whether only a change of one of its own clusters, or Expired, changes the evidence about an artifact.
 func (s *rolloutSnapshot) hasStableEvidence() bool {
-	if len(s.failingChecks) > 0 {
-		return false
-	}
 	if !slices.ContainsFunc(s.artifacts.all, func(a *artifact) bool { return !a.passed() }) {
 		return true
 	}

@@ -7,18 +7,20 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/internal/gate"
 )
 
 // startQueue is the equivalent of rolloutSnapshot.start for an Incremental. It groups the pending clusters of the current wave
 // by the cause of their wait, and evaluates a cluster again only when that cause changes.
 type startQueue struct {
 	s *rolloutSnapshot
-	// checks are the start checks. early are those that precede the slots of the wave, and own those that do not block the wave.
-	checks, early, own []check
-	// pending clusters await their start. The due ones must be evaluated, and the eligible ones have failed no early check.
+	// early are the gates that precede the slots of the wave, and withinWave all that do not close for the whole wave.
+	early, withinWave gateList
+	// pending clusters await their start. The due ones must be evaluated, and the eligible ones have passed the early gates.
 	pending, due, eligible indexSet
 	groups                 []waitGroup
-	// individual clusters have a wait with the scope thisCluster.
+	// individual clusters have a wait with the scope gate.Cluster.
 	individual      indexSet
 	individualWaits map[int]*Waiting
 	// lines hold the clusters that wait for a slot, in plan order. freed are those that may have one now.
@@ -39,10 +41,10 @@ type waitGroup struct {
 }
 
 func newStartQueue(s *rolloutSnapshot) *startQueue {
-	size, checks := len(s.Clusters), s.startChecks()
-	blocksWave := func(c check) bool { return c.scope == wholeWave }
+	size, own := len(s.Clusters), s.gates().own
+	firstOfWave := slices.IndexFunc(own, func(g *startGate) bool { return g.Scope == gate.Wave })
 	q := &startQueue{
-		s: s, checks: checks, early: checks[:slices.IndexFunc(checks, blocksWave)], own: slices.DeleteFunc(slices.Clone(checks), blocksWave),
+		s: s, early: own[:firstOfWave], withinWave: own.without(gate.Wave),
 		pending: newIndexSet(size), individual: newIndexSet(size), individualWaits: map[int]*Waiting{},
 		lines: map[slotKey][]int{}, inLine: newIndexSet(size), timed: timedWaits{polled: newIndexSet(size)},
 	}
@@ -90,7 +92,7 @@ func (q *startQueue) forget(i int) {
 }
 
 // remember records the wait of a cluster.
-func (q *startQueue) remember(i int, why *Waiting, blocks scope) {
+func (q *startQueue) remember(i int, why *Waiting, scope gate.Scope) {
 	c := &q.s.Clusters[i]
 	k := slices.IndexFunc(q.groups, func(g waitGroup) bool { return g.reason == why.Reason && g.until.Equal(why.Until) })
 	if k < 0 {
@@ -98,11 +100,11 @@ func (q *startQueue) remember(i int, why *Waiting, blocks scope) {
 	}
 	q.groups[k].clusters.set(i, true)
 	q.groups[k].count++
-	early, _ := firstWait(q.early, c)
+	early, _ := q.early.firstWait(q.s, c)
 	q.due.set(i, false)
 	q.eligible.set(i, early == nil)
 	switch {
-	case blocks == thisCluster:
+	case scope == gate.Cluster:
 		q.individual.set(i, true)
 		q.individualWaits[i] = why
 		q.due.set(i, why.Reason == ReasonMaxConcurrency) // Other clusters end a hostConflict.
@@ -142,7 +144,7 @@ func (q *startQueue) start(starts map[int]bool) *Waiting {
 	if q.stoppedAt = 0; q.pending.next(0) == noIndex {
 		return nil
 	}
-	if why := s.waveWaits(); why != nil {
+	if why, _ := s.gates().shared.firstWait(s, nil); why != nil {
 		return why
 	}
 	defer func() {
@@ -152,12 +154,12 @@ func (q *startQueue) start(starts map[int]bool) *Waiting {
 	}()
 	for q.stoppedAt = q.next(0); q.stoppedAt != noIndex; q.stoppedAt = q.next(q.stoppedAt + 1) {
 		i := q.stoppedAt
-		why, blocks := firstWait(q.checks, &s.Clusters[i])
-		if blocks == wholeWave {
+		why, scope := s.gates().own.firstWait(s, &s.Clusters[i])
+		if scope == gate.Wave {
 			return why
 		}
 		if q.forget(i); why != nil {
-			q.remember(i, why, blocks)
+			q.remember(i, why, scope)
 			continue
 		}
 		starts[i] = true
@@ -194,7 +196,7 @@ func (q *startQueue) waitInTurn(i int, starts map[int]bool) *Waiting {
 		}
 	}
 	forLater(s.slots.release)
-	why, _ := firstWait(q.own, &s.Clusters[i])
+	why, _ := q.withinWave.firstWait(s, &s.Clusters[i])
 	forLater(s.slots.take)
 	return why
 }

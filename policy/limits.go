@@ -139,7 +139,7 @@ func (s *slots) group(c *Cluster, limit int) string {
 // waveFull returns a wait if the wave has reached maxConcurrency. Clusters in progress in other waves and in older rollouts
 // of the policy also occupy slots. Clusters that are unreachable beyond the grace period do not
 // (invariant "Isolated outages").
-func (s *slots) waveFull(*Cluster) *Waiting {
+func (s *slots) waveFull() *Waiting {
 	w := s.wave
 	most, taken := max(1, w.MaxConcurrency), s.taken-s.unreachable+s.fleet.OtherActive
 	if taken > 0 && w.FirstAlone && w.verified == 0 {
@@ -163,7 +163,7 @@ func (s *slots) waveFull(*Cluster) *Waiting {
 
 // budgetReserved returns a wait if the failure budget is reserved and could not cover the wave's clusters in progress plus
 // one more. One cluster may always start if none is in progress (invariant "Failure budget").
-func (s *slots) budgetReserved(*Cluster) *Waiting {
+func (s *slots) budgetReserved() *Waiting {
 	w, atRisk := s.wave, s.wave.atRisk+s.starting
 	if !s.fleet.ReserveBudget || atRisk == 0 || w.countedFailures()+atRisk+1 <= w.MaxFailures {
 		return nil
@@ -173,7 +173,7 @@ func (s *slots) budgetReserved(*Cluster) *Waiting {
 }
 
 // waveHasRoom reports whether the slots and the failure budget of the wave allow another start.
-func (s *slots) waveHasRoom() bool { return s.waveFull(nil) == nil && s.budgetReserved(nil) == nil }
+func (s *slots) waveHasRoom() bool { return s.waveFull() == nil && s.budgetReserved() == nil }
 
 // memberFull returns a wait if the management cluster has reached maxConcurrentClusters, across all policies.
 func (s *slots) memberFull(c *Cluster) *Waiting {

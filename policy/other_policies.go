@@ -136,6 +136,11 @@ func (m *decisionTime) makesWay(f *Fleet, c *Cluster) *Waiting {
 	return nil
 }
 
+// awaitsProposals reports whether the proposal of a minor upgrade has the claim on any cluster.
+func (f *Fleet) awaitsProposals() bool {
+	return f.findCluster(func(c *Cluster) bool { return c.Others.Proposal != nil }) != nil
+}
+
 // awaitedProposal returns the wait of a patch for the proposal of a minor upgrade, which may be nil, without an end that has passed.
 func (m *decisionTime) awaitedProposal(proposal *Waiting) *Waiting {
 	if proposal == nil {

@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"fmt"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/internal/gate"
 )
 
 // us-3 is in the last wave, and a user requests UpgradeNow for it. Waiting for that wave could take days, but starting the cluster
@@ -77,22 +79,17 @@ func (s *rolloutSnapshot) outsideWaveWait(c *Cluster) *Waiting {
 			return condition.Waiting
 		}
 	}
-	why, _ := firstWait(s.startChecks(), c)
+	why, _ := s.gates().own.firstWait(s, c)
 	return why
 }
 
-// outsideWaveConditions returns the conditions for starting outside a wave. They are evaluated before startChecks.
+// outsideWaveConditions returns the conditions for starting outside a wave. They replace the shared gates of a wave.
 func (s *rolloutSnapshot) outsideWaveConditions(c *Cluster) []Condition {
 	var canaries *Waiting
 	if w := s.wave(); w.Canary && !s.isCanary(c) {
 		canaries = wait(ReasonWaitingForWave, "the canaries are upgraded first")
 	}
-	return []Condition{
-		{"all planned clusters are known", s.incomplete},
-		{"the hub reaches its management clusters", s.isolated},
-		{"clusters in progress are reachable", s.slots.tooManyUnknown()},
-		{"the canaries have succeeded", canaries},
-	}
+	return append(s.gates().shared.without(gate.Turn).conditions(s, nil), Condition{"the canaries have succeeded", canaries})
 }
 
 // retrying returns the state of a halted rollout while clusters are retried. Once they have finished it returns nil, and the

@@ -16,7 +16,6 @@ type rolloutSnapshot struct {
 	*decisionTime
 	schedules  *scheduleCache
 	slots      slots
-	keptBack   keptBack
 	stages     stages
 	waves      []wave
 	assignment waveAssignment
@@ -45,8 +44,9 @@ type rolloutSnapshot struct {
 	rare map[*Cluster]bool
 	// runs are the names of the requested CheckRuns.
 	runs []string
-	// skipped caches skippedText.
-	skipped *string
+	// skipped caches skippedText, and applicable caches gates.
+	skipped    *string
+	applicable *applicableGates
 }
 
 // waveAssignment records the wave in which each cluster is counted.
@@ -82,8 +82,6 @@ func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
 	if slices.Contains(s.assignment.wave, -1) || slices.ContainsFunc(s.waves, missing) {
 		s.incomplete = wait(ReasonPlanIncomplete, "a ClusterUpgrade of the plan is missing, so limits cannot be checked")
 	}
-	_, lacksCalendar := f.Calendars[NoCalendar]
-	s.keptBack = keptBack{schedules: s.schedules, slots: &s.slots, applies: lacksCalendar || f.hasBrokenPartners()}
 	s.findRareWindows()
 	s.measureSoaks()
 	s.findArtifacts()

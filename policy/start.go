@@ -3,32 +3,36 @@
 
 package policy
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy/internal/gate"
+)
 
 // start selects the clusters of the current wave that start now, in plan order, until no slot is free. It adds
 // cluster-specific reasons to waits by index, and returns the wait of the wave as a whole. The caller must have checked that
 // the rollout is neither halted nor paused.
 func (s *rolloutSnapshot) start(starts map[int]bool, waits map[int]*Waiting) *Waiting {
 	var sum waitSummary
-	var checks []check
+	hasTurn := false
 	for i, c := range s.wave().all() {
 		if !c.awaitsStart() || starts[i] {
 			continue
 		}
-		if checks == nil {
-			if why := s.waveWaits(); why != nil {
+		if !hasTurn { // A wave without a pending cluster reports no wait.
+			if why, _ := s.gates().shared.firstWait(s, nil); why != nil {
 				return why
 			}
-			checks = s.startChecks()
+			hasTurn = true
 		}
-		why, blocks := firstWait(checks, c)
+		why, scope := s.gates().own.firstWait(s, c)
 		switch {
 		case why == nil:
 			starts[i] = true
 			s.startCluster(c)
-		case blocks == wholeWave:
+		case scope == gate.Wave:
 			return why
-		case blocks == thisCluster:
+		case scope == gate.Cluster:
 			waits[i] = why
 			sum.add(why.withCluster(c.Path), 1)
 		default:
@@ -38,114 +42,77 @@ func (s *rolloutSnapshot) start(starts map[int]bool, waits map[int]*Waiting) *Wa
 	return sum.waiting()
 }
 
-// waveWaits returns the wait of the first wave check that fails, or nil.
-func (s *rolloutSnapshot) waveWaits() *Waiting {
-	for _, check := range s.waveChecks() {
-		if why := check.wait(); why != nil {
+// applicableGates are the rows of startGates that apply to a rollout.
+type applicableGates struct {
+	// shared gates have the same result for all clusters, and precede the own ones of each.
+	shared, own gateList
+	// deferring are the own gates that can defer a cluster, although its upgrade does not see the cause.
+	deferring gateList
+}
+
+// gates selects the gates at the first use, since many callers need a snapshot only for its waves.
+func (s *rolloutSnapshot) gates() *applicableGates {
+	if s.applicable != nil {
+		return s.applicable
+	}
+	all := &applicableGates{}
+	for _, g := range startGates {
+		switch {
+		case g.applies != nil && !g.applies(s):
+		case g.Scope == gate.Rollout, g.Scope == gate.Turn:
+			all.shared = append(all.shared, g)
+		case !g.FoundByUpgrade && slices.ContainsFunc(g.Reasons, defers):
+			all.deferring = append(all.deferring, g)
+			all.own = append(all.own, g)
+		default:
+			all.own = append(all.own, g)
+		}
+	}
+	s.applicable = all
+	return all
+}
+
+func defers(reason string) bool { return ReasonIs(reason, ReleasesSlot) }
+
+// deferral returns why a cluster cannot start even in its turn, or nil. The rollout passes that to the upgrade as a hold, and the upgrade
+// defers the cluster. Otherwise its wave would never be complete.
+func (all *applicableGates) deferral(s *rolloutSnapshot, c *Cluster) *Waiting {
+	if c.final() || c.intent() != Wait {
+		return nil
+	}
+	for _, g := range all.deferring {
+		if why := g.wait(s, c); why != nil && defers(why.Reason) {
 			return why
 		}
 	}
 	return nil
 }
 
-// waveCheck is one condition for the start of any cluster of the current wave.
-type waveCheck struct {
-	// name states the requirement for users (see Explain).
-	name string
-	// wait returns nil if the condition is met.
-	wait func() *Waiting
+// gateList has gates in the order of startGates.
+type gateList []*startGate
+
+// firstWait returns the wait and the scope of the first closed gate. The wait is nil if all are open.
+func (l gateList) firstWait(s *rolloutSnapshot, c *Cluster) (*Waiting, gate.Scope) {
+	for _, g := range l {
+		if why := g.wait(s, c); why != nil {
+			return why, g.Scope
+		}
+	}
+	return nil, gate.Cluster
 }
 
-// waveChecks are the conditions for the start of any cluster of the current wave, most important first.
-func (s *rolloutSnapshot) waveChecks() []waveCheck {
-	return []waveCheck{
-		{"all planned clusters are known", func() *Waiting { return s.incomplete }},        // required to enforce limits
-		{"the hub reaches its management clusters", func() *Waiting { return s.isolated }}, // invariant "Isolated outages"
-		{"clusters in progress are reachable", s.slots.tooManyUnknown},                     // invariant "Isolated outages"
-		{"no soak or deferred canary blocks its wave", s.delayed},                          // also fails once catch-up has expired
-		{"no Freeze stops all clusters", s.schedules.allFrozen},
-	}
-}
-
-// check is one condition for the start of one cluster.
-type check struct {
-	// name states the requirement for users (see Explain).
-	name string
-	// wait returns nil if the cluster meets the condition.
-	wait func(*Cluster) *Waiting
-	// scope identifies the clusters that are blocked for the same reason.
-	scope scope
-}
-
-type scope int
-
-const (
-	thisCluster scope = iota
-	sameLimit         // clusters with the same management cluster, calendars, group or approvals
-	wholeWave
-)
-
-// startChecks are the conditions for the start of one cluster, most important reason first.
-func (s *rolloutSnapshot) startChecks() []check {
-	all := []check{
-		{"its wave is approved", s.unapproved, sameLimit},                         // also for UpgradeNow, retries and catch-up
-		{"no Freeze stops the cluster", s.schedules.frozen, thisCluster},          // invariant "Every stop counts"
-		{"its wave has a free slot", s.slots.waveFull, wholeWave},                 // maxConcurrency
-		{"the failure budget allows one more", s.slots.budgetReserved, wholeWave}, // invariant "Failure budget"
-		{"an earlier start is cleaned up", releasingSlot, thisCluster},
-		{"its management cluster is reachable", s.unreachable, thisCluster},
-		{"its management cluster allows upgrades", s.readOnly, thisCluster},
-		{"the cluster is ready for an upgrade", s.blocked, thisCluster}, // for example, not claimed, paused or unhealthy
-		{"no rollout of higher priority needs it", s.higherPriorityRollout, thisCluster},
-		{"it would finish before the next Freeze", s.schedules.unfinishedBeforeFreeze, thisCluster}, // invariant "Stop between machines"
-		{"its calendars are open for long enough", s.schedules.closed, sameLimit},                   // invariant "Windows before each start"
-		{"its management cluster has a free slot", s.slots.memberFull, sameLimit},                   // across all policies
-		{"the limits of the policy have a free slot", s.slots.groupFull, sameLimit},                 // across all rollouts
-	}
-	if s.hasTrials || s.Recovers {
-		all = slices.Insert(all, 1, check{"its release has passed a canary, or it goes first", s.untried, sameLimit})
-	}
-	if len(s.failingChecks) > 0 {
-		all = slices.Insert(all, 1, check{"no check fails in a cluster that has its release", s.awaitsFailingCheck, sameLimit})
-	}
-	if s.stages.applies {
-		all = slices.Insert(all, 1,
-			check{"its patch policy is not paused", stagePaused, sameLimit},
-			check{"no minor upgrade of another policy is unfinished", unfinishedMinorUpgrade, thisCluster},
-			check{"its release has passed in staging", s.stages.unpassed, sameLimit})
-		all = append(all, check{"it does not soak for another rollout", s.soaksElsewhere, thisCluster})
-	}
-	if s.LacksFix != nil {
-		all = slices.Insert(all, 0, check{"its release has the expedited fixes", func(*Cluster) *Waiting { return s.LacksFix }, wholeWave})
-	}
-	if s.Expedite.YieldTo != "" {
-		all = slices.Insert(all, 0, check{"no expedited release takes over", s.Expedite.yielding, wholeWave})
-	}
-	if s.hasMoved || !s.ChannelKnownUntil.IsZero() {
-		all = append(all, check{"its snap channel still has the release", s.schedules.channelWait, sameLimit})
-	}
-	if s.hasBrokenPartners() {
-		all = append(all, check{"no broken cluster with the same label takes its slot", s.keptBack.brokenPartners, sameLimit})
-	}
-	if s.hasHosts() {
-		all = append(all, check{"no cluster that manages it, or that it manages, is in progress", s.slots.hostConflict, thisCluster})
-	}
-	if len(s.WaveChecks) > 0 {
-		all = append(all, check{"the checks before its wave have passed", s.uncheckedWave, wholeWave})
-	}
-	if len(s.Trials.Checks) > 0 {
-		all = append(all, check{"if it goes first, the checks before the canaries have passed", s.uncheckedTrial, thisCluster})
+// conditions evaluates all gates, also those after a closed one.
+func (l gateList) conditions(s *rolloutSnapshot, c *Cluster) []Condition {
+	all := make([]Condition, 0, len(l))
+	for _, g := range l {
+		all = append(all, Condition{g.Name, g.wait(s, c)})
 	}
 	return all
 }
 
-func firstWait(checks []check, c *Cluster) (*Waiting, scope) {
-	for _, check := range checks {
-		if why := check.wait(c); why != nil {
-			return why, check.scope
-		}
-	}
-	return nil, thisCluster
+// without returns the gates of the other scopes.
+func (l gateList) without(scope gate.Scope) gateList {
+	return slices.DeleteFunc(slices.Clone(l), func(g *startGate) bool { return g.Scope == scope })
 }
 
 // releasingSlot returns a wait until an earlier start of the cluster is cleaned up.

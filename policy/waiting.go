@@ -149,7 +149,7 @@ func (s *rolloutSnapshot) trialsFirst(waits []ClusterWait) []ClusterWait {
 	return slices.SortedStableFunc(slices.Values(waits), func(a, b ClusterWait) int { return CompareBools(tries(b), tries(a)) })
 }
 
-// stuck returns why the current wave makes no progress although no start check has failed, or nil if it is progressing.
+// stuck returns why the current wave makes no progress although no gate is closed, or nil if it is progressing.
 func (s *rolloutSnapshot) stuck(waits []ClusterWait) *Waiting {
 	if s.incomplete != nil {
 		return s.incomplete

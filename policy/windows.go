@@ -177,6 +177,20 @@ func (sc *scheduleCache) calendar(key string) (Calendar, *Waiting) {
 		cmp.Or(calendar.Message, "it cannot be read"))
 }
 
+// lacksCalendar reports whether a cluster needs a calendar and has none.
+func (f *Fleet) lacksCalendar() bool {
+	_, lacks := f.Calendars[NoCalendar]
+	return lacks
+}
+
+// noCalendar returns a wait if none of calendarsByCluster selects a cluster. Unlike a closed calendar, that defers it.
+func (sc *scheduleCache) noCalendar(c *Cluster) *Waiting {
+	if why := sc.of(c).problem; why != nil && why.Reason == ReasonNoCalendar {
+		return why
+	}
+	return nil
+}
+
 // closed returns a wait if the cluster's schedule does not allow it to start now.
 func (sc *scheduleCache) closed(c *Cluster) *Waiting {
 	h := sc.of(c)

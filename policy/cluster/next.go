@@ -9,7 +9,7 @@
 //
 //   - unreachable.go: The management cluster is unreachable or read-only, or another rollout has the claim.
 //   - deferral.go: The cluster owner has deferred the upgrade.
-//   - preconditions.go: The cluster cannot start, for example because it is paused or unhealthy.
+//   - gates.go lists why the cluster cannot start, and preconditions.go has the rules of a paused or unhealthy one.
 //   - guard.go: The current versions do not allow the upgrade.
 //   - stop.go: The rollout holds the cluster, or its maintenance window has closed.
 //   - blocked.go: The upgrade has been blocked for ten minutes and is deferred.

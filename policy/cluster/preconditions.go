@@ -10,28 +10,6 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// startBlocker returns the first reason why the cluster cannot start. It needs no write, so a blocked cluster occupies no slot.
-func (s *clusterSnapshot) startBlocker() policy.Waiting {
-	return cmp.Or(
-		s.deletedOrPaused(),
-		s.Deferral.wait(s.now, s.WaveOpen),
-		s.awaitLocalCause(),
-		s.awaitRefreshedAfter(),
-		managedTopology(s.RefusedClass),
-		s.quorumWithoutUnjoined(s.planned.notReady(s.AllowSingleControlPlane)),
-		s.rules().conflict(s),
-		s.versionSkew(),
-		s.knownObstacle(),
-		s.rules().methodBlocker(s),
-		s.notHealthy(),
-		s.k8sdBlocker(),
-		s.joinBlocker(),
-		s.retryBackoff(),
-		s.deniedCheck(),
-		s.stillBlockedByCheck(),
-	)
-}
-
 // deferredAt returns when a blocked cluster becomes Deferred. It is zero if the wait does not defer the cluster or is not
 // stored yet. The cluster stays deferred until nothing blocks it.
 func (s *clusterSnapshot) deferredAt(w policy.Waiting) time.Time {

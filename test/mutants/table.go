@@ -47,7 +47,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "before-wave", guarantee: 1, pkg: scenarios, test: "TestChecks/before-wave",
-		file: "policy/start.go", old: "if len(s.WaveChecks) > 0 {", new: "if false {",
+		file: "policy/gates.go", old: "return len(s.WaveChecks) > 0", new: "return false",
 	},
 	{
 		name: "before-cluster", guarantee: 1, pkg: scenarios, test: "TestChecks/before-cluster",
@@ -67,7 +67,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "one-trial", guarantee: 2, pkg: scenarios, test: "TestCanariesAndStaging/one-trial",
-		file: "policy/start.go", old: "if s.hasTrials || s.Recovers {", new: "if false {",
+		file: "policy/gates.go", old: "return s.hasTrials || s.Recovers", new: "return false",
 	},
 	{
 		name: "soak-duration", guarantee: 2, pkg: scenarios, test: "TestCanariesAndStaging/soak-duration",
@@ -83,7 +83,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "failing-check", guarantee: 2, pkg: scenarios, test: "TestChecks/failing-check",
-		file: "policy/start.go", old: "if len(s.failingChecks) > 0 {", new: "if false {",
+		file: "policy/gates.go", old: "return len(s.failingChecks) > 0", new: "return false",
 	},
 	{
 		name: "wave-soak", guarantee: 2, pkg: scenarios, test: "TestCanariesAndStaging/wave-soak",

@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package policy
+
+import (
+	"slices"
+	"time"
+)
+
+// The clusters a1 and a2 back each other up, so a limit on their label allows one upgrade at a time. The upgrade of a1 breaks it, and ends.
+// Its slot is free now, but upgrading a2 would leave the site without a working cluster. A broken cluster therefore keeps counting against
+// the limit, and its partners are deferred.
+
+// brokenPartners is groupFull with the broken clusters.
+func (s *slots) brokenPartners(c *Cluster, now time.Time) (why *Waiting) {
+	if c.urgent(now) { // A user has named it.
+		return nil
+	}
+	for k, limit := range s.fleet.Limits {
+		group, most := s.group(c, k), max(1, limit.Max)
+		broken, active := limit.Broken[group], s.byGroup[k][group]+limit.Elsewhere[group]
+		switch {
+		case len(broken) == 0, slices.Contains(broken, c.Path): // Its own upgrade may be the repair.
+		case len(broken) >= most:
+			return wait(ReasonPartnerBroken, "an upgrade has broken %s, with the same label %s=%s; it waits until that is healthy, skipped or deleted",
+				JoinNames(broken), limit.Label, group)
+		case len(broken)+active >= most:
+			why = wait(ReasonMaxConcurrency, "%d of at most %d clusters with %s=%s in progress or broken", len(broken)+active, most, limit.Label, group)
+		}
+	}
+	return why
+}
+
+func (f *Fleet) hasBrokenPartners() bool {
+	return slices.ContainsFunc(f.Limits, func(l Limit) bool { return len(l.Broken) > 0 })
+}
