@@ -52,7 +52,8 @@ func awaitSoak(r *rollout, theirs *rolloutCluster) {
 	wave := &theirs.fleet.Waves[c.Wave]
 	var soak time.Duration
 	switch {
-	case !wave.ClosedAt.IsZero():
+	case wave.Promoted, theirs.fleet.Stopped != "":
+	case !wave.ClosedAt.IsZero() && c.EndedAt.After(wave.ClosedAt): // It has caught up, without the soak of its wave.
 	case c.Trial:
 		soak = theirs.fleet.Trials.Soak
 	case wave.Canary, isPatchedBy(r, theirs.rollout):
