@@ -19,12 +19,17 @@ func OwnerDefers(wc *fleetv1.WorkloadCluster, at time.Time) bool {
 	return wc.Status.Hold != "" || at.Before(fleetv1.Instant(wc.Status.DeferUntil))
 }
 
-// AddDeferrals gives the clusters of a rollout that only a forecast has planned the deferrals that their upgrades would report.
+// AddDeferrals gives the clusters of a rollout that only a forecast has planned the waits that their upgrades would report.
 func AddDeferrals(f *policy.Fleet, h Hub, now time.Time) {
 	clusters, upgrades := ByName(h.WorkloadClusters), ByName(h.Upgrades)
 	for i := range f.Clusters {
 		c := &f.Clusters[i]
-		wc := clusters[upgrades[c.ID].Spec.WorkloadCluster.Name]
+		cu := upgrades[c.ID]
+		if after := fleetv1.Instant(cu.Spec.Upgrade.RefreshedAfter); now.Before(after) && cu.Spec.Ineligible == nil {
+			c.Reason = policy.ReasonWaiting
+			c.Until = after
+		}
+		wc := clusters[cu.Spec.WorkloadCluster.Name]
 		if f.DeferralMax == 0 || !OwnerDefers(wc, now) {
 			continue
 		}

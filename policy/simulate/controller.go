@@ -38,6 +38,10 @@ func (rc *rolloutCluster) observe() cluster.Observation {
 	case rc.claimedBy != "":
 		o.Claim = cluster.Claim{State: cluster.ClaimOther, By: rc.claimedBy}
 	}
+	if rc.blocked != nil && rc.holder != rc { // It waits like a cluster that its rollout holds, and is deferred once its wave is open.
+		o.Intent = policy.Wait
+		o.Hold = reportedWait(*rc.blocked)
+	}
 	o.Deferral.OwnerRequest, o.Deferral.Max = rc.ownerRequest, cmp.Or(rc.in.MaxDeferral, deferralMax)
 	o.Health.Status = cluster.Status(rc.health)
 	o.Method, o.Replacement.StableHealth = rc.fleet.Method, o.Health

@@ -177,9 +177,10 @@ func (r *rollout) writeInstructions(d policy.Decision, clusters []*rolloutCluste
 	var changed []*rolloutCluster
 	for _, rc := range clusters {
 		c := &r.fleet.Clusters[rc.index]
-		open := c.Reason != policy.ReasonWaiting && policy.ReasonIs(c.Reason, policy.ReleasesSlot) && rc.waveOpen()
+		open := defers(c.Reason) && rc.waveOpen()
 		idle := c.Intent == policy.Wait || c.Intent == "" || c.Phase == policy.Succeeded && c.Settled
-		needsHold := c.Review == policy.ReviewOpen || holds[c.ID].Reason == policy.ReasonNoCalendar || holds[c.ID].Reason == policy.ReasonPartnerBroken
+		// Any other hold of an idle cluster changes only its message, which is not worth a reconcile.
+		needsHold := c.Review == policy.ReviewOpen || defers(holds[c.ID].Reason) || defers(rc.written.hold.Reason)
 		if idle && !needsHold && rc.written.intent == c.Intent && rc.written.waveOpen == open {
 			continue
 		}
@@ -192,6 +193,8 @@ func (r *rollout) writeInstructions(d policy.Decision, clusters []*rolloutCluste
 	}
 	return changed
 }
+
+func defers(reason string) bool { return policy.ReasonIs(reason, policy.ReleasesSlot) }
 
 func inFlight(f policy.Fleet) int {
 	count := 0

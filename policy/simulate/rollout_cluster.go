@@ -4,6 +4,7 @@
 package simulate
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -82,8 +83,12 @@ func newRolloutCluster(r *rollout, index int, shared *sharedCluster) *rolloutClu
 		nodeGroups: r.in.Details[c.ID].NodeGroups,
 		stored: cluster.Observation{
 			Phase: c.Phase, Reason: c.Reason, Message: c.Message, LastError: c.LastError, Settled: c.Settled,
-			Brief: true, // the plan has the warning
+			Since: cmp.Or(c.Since, r.now), // A blocked cluster is deferred some time after that.
+			Brief: true,                   // the plan has the warning
 		},
+	}
+	if c.Reason == policy.ReasonWaiting { // That wait has an end only with refreshedAfter.
+		rc.stored.NotBefore = c.Until
 	}
 	if len(rc.planned) == 0 {
 		rc.planned = []policy.Work{{Machines: 1}}
@@ -107,6 +112,9 @@ func newRolloutCluster(r *rollout, index int, shared *sharedCluster) *rolloutClu
 		rc.granted = min(rc.workIndex+1, len(rc.planned))
 	}
 	rc.written = instructions{intent: c.Intent, notAfter: c.NotAfter, notAfterFor: rc.nextRole(c)}
+	if endsByGate(c) {
+		rc.written.hold = reportedWait(c)
+	}
 	rc.result = ClusterResult{ID: c.ID, Path: c.Path, Member: c.Member, Phase: c.Phase, Trial: c.Trial}
 	if c.Wave >= 0 && c.Wave < len(r.fleet.Waves) {
 		rc.result.Wave = r.fleet.Waves[c.Wave].Name
@@ -152,7 +160,7 @@ func (rc *rolloutCluster) reconcile() {
 	}
 	rc.read = rc.written
 	rc.followReview()
-	if b := rc.blocked; b != nil && rc.holder != rc {
+	if b := rc.blocked; b != nil && b.Phase == policy.Deferred && rc.holder != rc {
 		rc.report(cluster.Step{
 			Phase: b.Phase, Reason: b.Reason, Message: b.Message, WaitUntil: b.Until, NeedsPerson: b.NeedsPerson,
 		})

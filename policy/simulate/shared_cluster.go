@@ -4,10 +4,12 @@
 package simulate
 
 import (
+	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/internal/gate"
 )
 
 // sharedCluster is the state of a cluster that does not depend on the rollout.
@@ -57,12 +59,24 @@ func newSharedCluster(c policy.Cluster, now time.Time) *sharedCluster {
 	case policy.ReasonDeferredByOwner:
 		shared.ownerRequest = cluster.OwnerRequest{DeferUntil: c.Until, Hold: c.Until.IsZero()}
 	default:
-		blocked := c.Phase == policy.Deferred || c.Phase == policy.Pending && policy.ReasonIs(c.Reason, policy.ReleasesSlot)
-		if blocked && !policy.ReasonIs(c.Reason, policy.ForHealth) {
+		blocked := c.Phase == policy.Deferred || c.Phase == policy.Pending && defers(c.Reason)
+		if blocked && !policy.ReasonIs(c.Reason, policy.ForHealth) && !endsByGate(c) {
 			shared.blocked = new(c) // &c would move each cluster to the heap.
 		}
 	}
 	return shared
+}
+
+// endsByGate reports whether a gate of the rollout defers a cluster until a known time. The simulated rollout then opens that gate.
+func endsByGate(c policy.Cluster) bool {
+	if c.Until.IsZero() || !defers(c.Reason) {
+		return false
+	}
+	return slices.ContainsFunc(policy.Gates(), func(g gate.Gate) bool { return !g.FoundByUpgrade && slices.Contains(g.Reasons, c.Reason) })
+}
+
+func reportedWait(c policy.Cluster) policy.Waiting {
+	return policy.Waiting{Reason: c.Reason, Message: c.Message, Until: c.Until, NeedsPerson: c.NeedsPerson}
 }
 
 func (c *sharedCluster) setPaused(paused bool, now time.Time) {
