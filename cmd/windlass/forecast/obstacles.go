@@ -51,7 +51,7 @@ func (r *Rollout) awaitObstacles(at time.Time) {
 	clusters := observe.ByName(r.Hub.WorkloadClusters)
 	for i, found := range r.obstacles(nil) {
 		cu := r.Hub.Upgrades[i]
-		if wait := certainWait(cu, clusters[cu.Spec.WorkloadCluster.Name], found); wait.Reason != "" {
+		if wait := certainWait(cu, clusters[cu.Spec.WorkloadCluster.Name], found); wait.Reason != "" && observe.NotStarted(cu) {
 			c := &r.Fleet.Clusters[i]
 			c.Phase, c.Reason, c.Message, c.Since, c.NeedsPerson = policy.Deferred, wait.Reason, wait.Message, at, true
 		}

@@ -136,6 +136,9 @@ func (s *Series) continued(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, upgrad
 	hub.Repositories = s.inv.Repositories
 	r := newRollout(hub, s.now)
 	r.continued, r.Plan = true, r.committedPlan(s.inv)
+	if !ro.IsRollback() { // An upgrade reports its obstacle only in its turn.
+		r.awaitObstacles(s.now)
+	}
 	return r
 }
 
