@@ -224,7 +224,7 @@ var (
 	ReasonMinorUpgradeUnfinished = declare(OfCluster, "MinorUpgradeUnfinished", "its minor upgrade is not finished", ByEvent,
 		"another policy has started a minor upgrade there, so it gets no patch until that is finished or accepted", event("its turn"), ReleasesSlot, Covered, SitsOut, NamesEffect)
 	ReasonPartnerBroken = declare(OfCluster, "PartnerBroken", "a cluster of the same group is broken", ByEvent,
-		"upgrades have broken as many clusters with the same label as `limits` allows in progress", event("healthy"), ReleasesSlot, Covered)
+		"upgrades have broken as many clusters with the same label as `limits` allows in progress", event("healthy"), ReleasesSlot, Slow)
 	ReasonDeferredByOwner = declare(OfCluster, "DeferredByOwner", "is deferred by its cluster owner", AtInstant,
 		"Deferred: the cluster owner set `defer-until` or `hold`", ReleasesSlot, UserStop)
 )
