@@ -128,6 +128,8 @@ const (
 
 	// GivenUp means that the release is not expected to be installed any more, so it is not shown as the next upgrade of a cluster.
 	GivenUp
+	// Foreseen means that the next upgrade of each cluster accounts for the wait by itself, so it leaves the others their expected times.
+	Foreseen
 )
 
 // attribute is an optional part of a declaration.

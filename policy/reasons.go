@@ -133,7 +133,7 @@ var (
 	ReasonSoakCheckFailed = declare(OfRollout, "SoakCheckFailed", "a check has failed during the soak", ByPerson,
 		"halted: a `Soak` check has failed for its whole timeout; fix the cause, then resume", AgainstArtifact, CausedByCheck, InSoak, FailedTrial)
 	ReasonAwaitingApproval = declare(OfRollout, "AwaitingApproval", "waits for approval", ByPerson,
-		"the wave needs more approvals: create an Approval with the digest that the Rollout shows", UserStop, HoldsRollout)
+		"the wave needs more approvals: create an Approval with the digest that the Rollout shows", UserStop, HoldsRollout, Foreseen)
 	ReasonApprovalRejected = declare(OfRollout, "ApprovalRejected", "an approver has rejected the wave", ByPerson,
 		"a user rejected the wave; the message has the author and reason", UserStop, HoldsRollout)
 )
@@ -153,7 +153,7 @@ var (
 	ReasonCalendarInvalid = declare(OfRollout, "CalendarInvalid", "its calendar is missing or invalid", ByPerson,
 		"a calendar is missing, invalid or lacks the cluster's time zone, so it is closed", Idle, SharedCause)
 	ReasonFrozen = declare(OfRollout, "Frozen", "is frozen", AtInstant,
-		"a Freeze stops it; the message names it and its author. UNTIL is `act` when the Freeze has no end", Idle, UserStop, HoldsRollout, SharedCause)
+		"a Freeze stops it; the message names it and its author. UNTIL is `act` when the Freeze has no end", Idle, UserStop, HoldsRollout, SharedCause, Foreseen)
 	ReasonWouldNotFinishBeforeFreeze = declare(OfRollout, "WouldNotFinishBeforeFreeze", "would not finish before a Freeze", AtInstant,
 		"the cluster would not finish before a Freeze starts", Idle, UserStop)
 	ReasonHubDown = declare(OfRollout, "HubDown", "the hub was down", NoWait,

@@ -109,10 +109,9 @@ func (f *Finder) omit(r *rollout, matches func(*fleetv1.WorkloadCluster, *fleetv
 // whyStopped returns rollout.delay. Predictions take approvals for granted, and each cluster has its own windows and Freezes.
 func whyStopped(ro *fleetv1.Rollout) string {
 	why := cmp.Or(ro.Status.Waiting, &fleetv1.Waiting{Reason: string(ro.Status.Phase)})
-	isOfCluster := policy.ReasonIs(why.Reason, policy.ReleasesSlot) || why.Reason == policy.ReasonFrozen
 	switch {
 	case ro.Status.Phase == fleetv1.RolloutHalted, ro.Status.Phase == fleetv1.RolloutPaused:
-	case why.Reason == policy.ReasonAwaitingApproval, isOfCluster:
+	case policy.ReasonIs(why.Reason, policy.ReleasesSlot), policy.ReasonIs(why.Reason, policy.Foreseen):
 		return ""
 	case why.Reason != policy.ReasonSoakStopped && ro.Status.Until != fleetv1.UntilAct:
 		return ""
