@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command specpages generates the reference tables of the docs from the code: API fields, reasons, annotations, chart values
-// and metrics. Text outside the markers is kept.
+// Command specpages generates the reference tables of the docs from the code: API fields, reasons, start conditions, annotations,
+// chart values and metrics. Text outside the markers is kept.
 package main
 
 import (
@@ -22,7 +22,8 @@ import (
 
 func main() {
 	err := errors.Join(run("config/chart/templates/crds", "docs/reference/api"), writeReasons("docs/status.md"), writeValues("docs/reference/values.md"),
-		writeConstants("docs/status.md", "docs/reference/annotations.md"), writeMetrics("docs/operations/monitoring.md"), writeProviders("docs/reference/control-planes.md"))
+		writeConstants("docs/status.md", "docs/reference/annotations.md"), writeMetrics("docs/operations/monitoring.md"), writeProviders("docs/reference/control-planes.md"),
+		writeGates("docs/reference/start-conditions.md"))
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
