@@ -20,5 +20,6 @@ spec:
   canaries: {names: [mgmt/shop/eu-1], soakDuration: 30m}
   waves: [{name: rest, rest: true}]
   recovery: Automatic
+  rollback: Patches
   anyTime: true
   change: {reference: CHG0042}
