@@ -262,7 +262,7 @@ func (c *Cluster) Stop() string {
 	case freeze != nil:
 		return withReason("frozen until "+text.When(freeze.Until.UTC(), now), freeze.Reason)
 	case s.Hold != "":
-		return withReason("held by its owner", s.Hold)
+		return withReason("deferred by its owner", s.Hold)
 	case observe.OwnerDefers(c.Object, now):
 		return withReason("deferred until "+text.When(s.DeferUntil.UTC(), now), s.DeferReason)
 	}
