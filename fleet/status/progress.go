@@ -212,5 +212,6 @@ func (c *Cluster) catchesUpIn(p *fleetv1.RolloutPolicy) bool {
 		return true
 	}
 	wasLeftOut := last.Spec.Ineligible != nil || last.Status.Phase == fleetv1.UpgradeSkipped
-	return !wasLeftOut && c.rolloutOf(last).Status.Phase != fleetv1.RolloutCancelled
+	wasRolledBack := last.Spec.RolledBackBy != "" // Only a user tries that release there again.
+	return !wasLeftOut && !wasRolledBack && c.rolloutOf(last).Status.Phase != fleetv1.RolloutCancelled
 }
