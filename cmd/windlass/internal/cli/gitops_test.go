@@ -157,6 +157,7 @@ func TestAnImageThatIsEditedByHandIsUnknown(t *testing.T) {
 	s.applyPolicy()
 	s.env.Run(2 * time.Hour)
 	s.expect("versions", "v1.36.7 3 ami-0b7")
+	virtual.Edit(s.env, "production", func(p *fleetv1.RolloutPolicy) { p.Spec.CatchUp = nil }) // It would commit the image again.
 	s.env.Owner(mgmt, "eu-3").Commit("image", "ami-own")
 	s.env.Run(time.Hour)
 	s.expect("versions", "v1.36.7 2 ami-0b7", "v1.36.7 1 unknown")

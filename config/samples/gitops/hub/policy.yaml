@@ -21,5 +21,6 @@ spec:
   waves: [{name: rest, rest: true}]
   recovery: Automatic
   rollback: Patches
+  catchUp: {behind: Upgrade}
   anyTime: true
   change: {reference: CHG0042}
