@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/finding"
@@ -62,19 +63,32 @@ func (r *Record) candidates(clusters []*Workload, upgrades []*Upgrade) (plan.Inp
 			continue
 		}
 		last, groups := timelines[w.ID].lastStarted(), w.Included(in.Order)
-		// An upgrade has started since the inventory observed the cluster, so its versions may no longer be true.
-		outdated := last != nil && !w.ObservedAt.After(last.StartedAt)
 		c.Carried = t.carried(groups)
 		c.LiftWorkers = w.MinorUpgrade.Accepted
 		c.Refusal = cmp.Or(c.Refusal, w.wrongImageRefusal(t, in.Order))
 		needless := r.draft && c.Unsupported == "" && !r.isNeededBy(w, c, groups, last)
-		c.AtTarget = !outdated && (needless || t.isVerifiedIn(w, c, in.Order))
+		c.AtTarget = !w.mayPredate(last) && (needless || t.isVerifiedIn(w, c, in.Order))
 		if c.AtTarget {
 			c.Kubelets = kubeletsByArchitecture(c)
 		}
 		c.AtTarget = c.AtTarget && !slices.ContainsFunc(timelines[w.ID].upgrades, contradicts)
 	}
 	return in, nil
+}
+
+// inventoryDelay is how long after the start of an upgrade the inventory may still record the cluster as it was before.
+const inventoryDelay = 10 * time.Second
+
+// mayPredate reports whether the inventory may show a cluster as it was before an upgrade, which may be nil. If a user cancels a bad
+// image in its first second, the next rollout would otherwise omit that cluster, because it still seems to have the previous image.
+func (w *Workload) mayPredate(u *Upgrade) bool {
+	switch {
+	case u == nil:
+		return false
+	case u.Written && !u.succeeded():
+		return !w.ObservedAt.After(u.StartedAt.Add(inventoryDelay))
+	}
+	return !w.ObservedAt.After(u.StartedAt)
 }
 
 // isVerifiedIn reports whether a plan may omit a cluster. It includes one that is Changing or Unknown, and one whose standing may be

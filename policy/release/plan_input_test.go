@@ -5,6 +5,7 @@ package release_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -45,7 +46,17 @@ func TestAPlanOmitsOnlyClustersThatAreKnownToHaveTheRelease(t *testing.T) {
 		"the inventory is older than the last upgrade": {func(f *fixture) { f.Workload("eu-2").ObservedAt = f.lastUpgrade().StartedAt }, "eu-2"},
 		"an upgrade has found another version":         {func(f *fixture) { f.lastUpgrade().Contradicted = true }, "eu-2"},
 		"a trial is unfinished":                        {func(f *fixture) { f.lastRollout().Artifacts = untested(f.Rollouts[0].Artifacts) }, "eu-1"},
+
+		"the inventory may have missed a cancelled upgrade": {observedAfterCancelledStart(time.Second), "eu-2"},
+		"the inventory has seen a cancelled upgrade":        {observedAfterCancelledStart(time.Minute), ""},
 	}.run(t, restarted, planned)
+}
+
+func observedAfterCancelledStart(delay time.Duration) func(*fixture) {
+	return func(f *fixture) {
+		f.lastUpgrade().Phase = policy.Holding
+		f.Workload("eu-2").ObservedAt = f.lastUpgrade().StartedAt.Add(delay)
+	}
 }
 
 func untested(artifacts []policy.ArtifactState) []policy.ArtifactState {

@@ -45,6 +45,11 @@ var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
 
 	BeforeAll(func(ctx SpecContext) { hub = startImageHub(ctx, imaged) })
 	BeforeEach(func() { log = logMachines(imaged) })
+	JustAfterEach(func(ctx SpecContext) {
+		if CurrentSpecReport().Failed() {
+			hub.printRollouts(ctx)
+		}
+	})
 
 	It("is the only part of the variable that the hub may change", func(ctx SpecContext) {
 		cfg := rest.CopyConfig(stack.Config)
@@ -208,6 +213,19 @@ func (h imageHub) cancel(ctx context.Context) {
 	Expect(h.Hub.Create(ctx, &fleetv1.RolloutAction{ObjectMeta: inHub(), Spec: fleetv1.RolloutActionSpec{
 		Rollout: open.Name, Verb: fleetv1.VerbCancel, By: "admin", Reason: "test", Reference: "CHG2",
 	}})).To(Succeed())
+}
+
+// printRollouts shows why the policy has or has not started a rollout.
+func (h imageHub) printRollouts(ctx context.Context) {
+	GinkgoHelper()
+	var rollouts fleetv1.RolloutList
+	Expect(h.Hub.List(ctx, &rollouts)).To(Succeed())
+	for _, ro := range rollouts.Items {
+		GinkgoWriter.Printf("Rollout %s is %s: %+v\n", ro.Name, ro.Status.Phase, ro.Status.Conditions)
+	}
+	rp := &fleetv1.RolloutPolicy{ObjectMeta: inHub()}
+	Expect(h.Hub.Get(ctx, client.ObjectKeyFromObject(rp), rp)).To(Succeed())
+	GinkgoWriter.Printf("the steps of the policy: %+v\n", rp.Status.Steps)
 }
 
 // upgrades returns each ClusterUpgrade as "<phase> <reason>: <message>".
