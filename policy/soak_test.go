@@ -37,6 +37,25 @@ func TestNextWaveWaitsForTheSoak(t *testing.T) {
 	s.wants("Progressing", "Progressing", "MaxConcurrency")
 }
 
+func TestATimetableKnowsARunningSoakWithoutItsEvidence(t *testing.T) {
+	running := inWave(0, func(w *policy.Wave) { w.SoakClock = policy.Clock{Since: noon} })
+	now := noon.Add(10 * time.Minute)
+	for name, tc := range map[string]struct {
+		fleet policy.Fleet
+		want  time.Time
+	}{
+		"with evidence":          {soaking(running), noon.Add(30 * time.Minute)},
+		"without evidence":       {soaking(running, health(0, policy.HealthUnknown, 5)), noon.Add(30 * time.Minute)},
+		"the hub has stopped it": {soaking(health(0, policy.HealthUnknown, 5)), now},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if diff := cmp.Diff(tc.want, policy.NewTimetable(tc.fleet, now).NotBefore(&tc.fleet.Clusters[1], now)); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
 func TestSoakRequiresContinuousHealth(t *testing.T) {
 	t.Run("a node that is NotReady from +12m to +17m moves the next wave to +47m", func(t *testing.T) {
 		s := newHub(t, soaking())

@@ -23,11 +23,20 @@ func (t Timetable) NotBefore(c *Cluster, from time.Time) time.Time {
 		for i := range max(0, min(c.Wave, t.s.current)) {
 			// With automatic recovery, any cluster may take the place of a canary that is lost during its soak.
 			if w := &t.s.waves[i]; !w.Canary || !t.s.Recovers {
-				from = Later(from, w.soak.until)
+				from = Later(from, w.earliestSoakEnd())
 			}
 		}
 	}
 	return t.s.schedules.of(c).earliestStart(nil, from)
+}
+
+// earliestSoakEnd is zero unless the soak runs. To a view that has not read the CheckRuns, a soak with checks seems stopped, but
+// the stored clock shows that it runs.
+func (w *wave) earliestSoakEnd() time.Time {
+	if w.soak.stoppedBy == nil || w.SoakClock.Since.IsZero() {
+		return w.soak.until
+	}
+	return w.SoakClock.Since.Add(w.Soak - w.SoakClock.Elapsed)
 }
 
 // Window returns the maintenance window of a cluster that contains a time, or else the next one. It is zero without a calendar.
