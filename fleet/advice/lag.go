@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Each wait can look harmless while a cluster still gets no patch for months, for example because every image is replaced before it
@@ -43,7 +44,7 @@ func (a advisor) overdue(p *fleetv1.RolloutPolicy, listed []Item) (items []Item)
 			reasons = append(reasons, Cause{l.Cluster.Path(), why})
 			continue
 		}
-		if explained || a.isInMinorUpgrade(p.Namespace, l.Cluster.Path()) {
+		if explained || a.isInMinorUpgrade(p.Namespace, l.Cluster.Path()) || getsMinorUpgradeSoon(a.State, l.Cluster, a.now) {
 			continue
 		}
 		switch cause, cu := l.Overdue(s.circumstances(l), a.now), a.upgradeIn(stepOf(p, l).Rollout, l.Cluster); {
@@ -58,6 +59,20 @@ func (a advisor) overdue(p *fleetv1.RolloutPolicy, listed []Item) (items []Item)
 		}
 	}
 	return slices.Concat(s.overdueItems(imagesTooFrequent, outpaced), s.overdueItems(patchOverdue, unexplained), s.leftOutItems(leftOut, reasons))
+}
+
+// getsMinorUpgradeSoon reports whether a minor upgrade is expected to start a cluster within a week. It ends the lag too, and the old
+// minor version may have no staging cluster left that could verify a patch.
+func getsMinorUpgradeSoon(s *hubstate.State, wc *fleetv1.WorkloadCluster, now time.Time) bool {
+	return slices.ContainsFunc(s.UpgradesOf(wc.Namespace, wc.Path()), func(cu *fleetv1.ClusterUpgrade) bool {
+		ro := s.Rollout(wc.Namespace, cu.Spec.Rollout.Name)
+		if ro == nil || ro.Status.Phase != fleetv1.RolloutProgressing || cu.Spec.Predicted == nil || isLeftOut(cu) || cu.Status.EndedAt != nil {
+			return false
+		}
+		isEarlierMinor := func(kubelet string) bool { return version.LaterMinor(ro.Spec.Target.Version, kubelet) }
+		start := fleetv1.Instant(cu.Spec.Predicted.StartAt)
+		return slices.ContainsFunc(cu.Spec.From, isEarlierMinor) && start.Sub(now).Abs() < release.LagGrace
+	})
 }
 
 // longLags returns the lags of the subject's policy that exceed their grace period, except those of listed clusters.

@@ -34,6 +34,19 @@ func withRollout(phase fleetv1.RolloutPhase, deferredFor string) func(*hubstate.
 	}
 }
 
+// withMinorUpgrade adds a rollout of another policy that is expected to start the cluster on a day in January.
+func withMinorUpgrade(phase fleetv1.RolloutPhase, day int) func(*hubstate.State) {
+	return func(s *hubstate.State) {
+		ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Name: "minor-1"}, Status: fleetv1.RolloutStatus{Phase: phase}}
+		ro.Spec.Target.Version = "v1.34.2"
+		s.Rollouts = []*fleetv1.Rollout{ro}
+		s.ClusterUpgrades = []*fleetv1.ClusterUpgrade{{Spec: fleetv1.ClusterUpgradeSpec{
+			Rollout: fleetv1.LocalRef{Name: ro.Name}, ManagementCluster: "mgmt", From: []string{"v1.33.4"},
+			Predicted: &fleetv1.Prediction{StartAt: fleetv1.WholeSeconds(time.Date(2026, 1, day, 0, 0, 0, 0, time.UTC))},
+		}}}
+	}
+}
+
 func withStaging(minAge time.Duration, reason string) func(*hubstate.State) {
 	return func(s *hubstate.State) {
 		prod, staging := s.Policies[0], s.Policies[0].DeepCopy()
@@ -59,6 +72,9 @@ func TestWhatExplainsALagOfEightDays(t *testing.T) {
 		"not one that has deferred it":          {change: withRollout(fleetv1.RolloutProgressing, policy.ReasonClusterUnhealthy), want: patchOverdue},
 		"a deferral by its owner":               {change: withRollout(fleetv1.RolloutCatchingUp, policy.ReasonDeferredByOwner)},
 		"a closed window":                       {change: withRollout(fleetv1.RolloutCatchingUp, policy.ReasonWindowClosed)},
+		"a minor upgrade in five days":          {change: withMinorUpgrade(fleetv1.RolloutProgressing, 14)},
+		"not one in three weeks":                {change: withMinorUpgrade(fleetv1.RolloutProgressing, 30), want: patchOverdue},
+		"not one that has halted":               {change: withMinorUpgrade(fleetv1.RolloutHalted, 14), want: patchOverdue},
 		"the minAge of staging":                 {change: withStaging(25*time.Hour, "")},
 		"not an idle staging":                   {change: withStaging(time.Hour, ""), want: patchOverdue},
 		"a cancellation in staging":             {change: withStaging(time.Hour, policy.ReasonStepCancelled)},
