@@ -7,6 +7,9 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -26,6 +29,12 @@ func (f *Finder) proposalsAfterPredecessor(p *fleetv1.RolloutPolicy, r *rollout)
 		return nil
 	}
 	if r.Spec.Behind {
+		isOvertaken := func(step fleetv1.PolicyStep) bool {
+			return step.Minor == version.MinorOf(r.Spec.Target.Version) && f.qualifiesBy(p, step, end)
+		}
+		if slices.ContainsFunc(p.Status.Steps, isOvertaken) { // That release then starts in place of the catch-up.
+			return nil
+		}
 		end = end.Add(release.BehindPause)
 	}
 	return observe.Predictions(r.fleet, policy.Later(r.from, end))
@@ -44,4 +53,21 @@ func (f *Finder) endOfPredecessor(p *fleetv1.RolloutPolicy, spec fleetv1.Rollout
 		}
 	}
 	return time.Time{}
+}
+
+// qualifiesBy reports whether the next release of a step is expected to qualify by a time.
+func (f *Finder) qualifiesBy(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep, at time.Time) bool {
+	if step.Reason == policy.ReasonWaitingForStep || step.Reason == policy.ReasonVersionTooNew {
+		return step.Next != "" && !fleetv1.Instant(step.NotBefore).After(at)
+	}
+	staging := f.state.Series(p).After
+	if staging == nil || step.Reason != policy.ReasonVersionNotVerified {
+		return false
+	}
+	minAge := ptr.Deref(p.Spec.Target.Follow.MinAge, metav1.Duration{}).Duration
+	return slices.ContainsFunc(staging.Status.Steps, func(earlier fleetv1.PolicyStep) bool {
+		ro := f.state.Rollout(p.Namespace, earlier.Rollout)
+		isRunning := earlier.Version == step.Next && ro != nil && ro.Status.Phase == fleetv1.RolloutProgressing
+		return isRunning && ro.Status.ETA != nil && !ro.Status.ETA.Add(minAge).After(at)
+	})
 }
