@@ -95,6 +95,8 @@ test-suites test-slow-suites test-ui: export WINDLASS_BUILT := true
 unit test: export WINDLASS_SAMPLE := short
 test-scenarios test-suites: export WINDLASS_SAMPLE := true
 test-sweeps: export WINDLASS_SAMPLE := rest
+# With that GOGC alone, test/virtual grows to 15 GB.
+test-sweeps: export GOMEMLIMIT := 8GiB
 test: export KUBERNETES_VERSION ?= any
 # WITHOUT_SCENARIOS=true omits the packages that make test-scenarios runs whole.
 WITHOUT_SCENARIOS :=
