@@ -191,7 +191,7 @@ test-ui pictures: export AXE := $(AXE)
 test-ui pictures: export PICTURES := $(BIN)/board
 test-ui: build apiservers $(AXE) ## Test the dashboard in Chromium. Its screenshots go to bin/board/.
 	@command -v chromium > /dev/null || { echo "install Chromium first, for example Debian's package chromium"; exit 1; }
-	@go test -vet=off -count=1 -timeout 20m -tags browser ./test/integration/board
+	@go test -vet=off -count=1 -timeout 20m -tags browser ./test/integration/board -ginkgo.timeout=18m
 
 pictures: build $(AXE) ## Renew the pictures of the dashboard in docs/pictures/. They use the font Inter if it is installed.
 	go test -count=1 -tags browser ./test/integration/board -ginkgo.label-filter=pictures

@@ -107,7 +107,7 @@ func newFixture(t testing.TB, names ...string) *fixture {
 	}
 	w.api.StartTLS()
 	t.Cleanup(w.api.Close)
-	t.Cleanup(w.api.CloseClientConnections)
+	t.Cleanup(func() { _ = w.api.Config.Close() })
 	w.secrets = fakeapi.NewBuilder().WithObjects(
 		secret("eu-kubeconfig", "value", w.kubeconfig(func(*clientcmdapi.Config) {})),
 		secret("eu-token", "node-token-m0", []byte(token)),

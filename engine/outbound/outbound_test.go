@@ -91,7 +91,7 @@ func serve(t *testing.T, answer http.HandlerFunc) *httptest.Server {
 	t.Helper()
 	s := httptest.NewTLSServer(answer)
 	t.Cleanup(s.Close)
-	t.Cleanup(s.CloseClientConnections)
+	t.Cleanup(func() { _ = s.Config.Close() })
 	return s
 }
 

@@ -99,7 +99,7 @@ func serveInMemory(t *testing.T) (*server, *pipes) {
 	_ = s.Listener.Close()
 	s.Listener = network
 	s.Start()
-	t.Cleanup(func() { s.CloseClientConnections(); s.Close() })
+	t.Cleanup(func() { _ = s.Config.Close(); s.Close() })
 	return s, network
 }
 

@@ -103,7 +103,7 @@ func serve(t *testing.T, change func(*server)) *server {
 	} else {
 		s.Start()
 	}
-	t.Cleanup(func() { end(); s.CloseClientConnections(); s.Close() }) // Watches restart until the server is closed.
+	t.Cleanup(func() { end(); _ = s.Config.Close(); s.Close() }) // Watches restart until the server is closed.
 	return s
 }
 

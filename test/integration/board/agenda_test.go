@@ -7,15 +7,12 @@ package board_test
 
 import (
 	"fmt"
-	"net/http"
-	"net/http/httptest"
 	"net/url"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/board"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -88,17 +85,6 @@ func (f patchedFleet) awaitApproval(v string) {
 	f.Run(5 * time.Minute)
 }
 
-// serve shows the read-only dashboard. Nothing changes in it, so it has no stream of changes.
-func (f patchedFleet) serve() {
-	routes := http.NewServeMux()
-	routes.Handle("/", board.Pages(f.Operator(), virtual.Namespace, f.Clock.Now))
-	routes.HandleFunc("/changes", func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
-	server := httptest.NewServer(routes)
-	DeferCleanup(server.Close)
-	DeferCleanup(server.CloseClientConnections)
-	origin = server.URL
-}
-
 var _ = Describe("the agenda, an approval and the patch lag", Label("agenda"), func() {
 	It("are readable for nine clusters with a history", func() {
 		f := newPatchedFleet(9)
@@ -108,7 +94,7 @@ var _ = Describe("the agenda, an approval and the patch lag", Label("agenda"), f
 			f.Run(18 * 24 * time.Hour)
 		}
 		f.awaitApproval("v1.33.9")
-		f.serve()
+		servePages(f.Env)
 
 		inspect("9-agenda", "/agenda", allScreens, "8 of 9 clusters will be upgraded in the next two weeks", "Needed now", "1 cluster frozen", hostile)
 		click("main a", "Review wave europe")
@@ -123,7 +109,7 @@ var _ = Describe("the agenda, an approval and the patch lag", Label("agenda"), f
 	It("are readable for 500 clusters", func() {
 		f := newPatchedFleet(500)
 		f.awaitApproval("v1.33.9")
-		f.serve()
+		servePages(f.Env)
 
 		inspect("500-agenda", "/agenda", allScreens, "of 500 clusters will be upgraded in the next two weeks")
 		inspect("500-agenda-eu", "/agenda?label=region%3Deu", someScreens, "of 167 clusters")

@@ -145,11 +145,18 @@ func inspect(name, path string, screens []screen, shows ...string) {
 		do(s.apply())
 		file := fmt.Sprintf("%s-%s-%d", name, s.theme, s.width)
 		expectAccessible(file)
-		picture, err := chromedp.Run(browser, chromedp.FullScreenshot(100))
-		Expect(err).NotTo(HaveOccurred())
-		Expect(os.WriteFile(filepath.Join(os.Getenv("PICTURES"), file+".png"), picture, 0o600)).To(Succeed())
+		savePicture(file)
 	}
 	do(desktop.apply())
+}
+
+func savePicture(name string) {
+	GinkgoHelper()
+	ctx, cancel := context.WithTimeout(browser, 3*stepTimeout) // A page with 5,000 clusters is long.
+	defer cancel()
+	picture, err := chromedp.Run(ctx, chromedp.FullScreenshot(100))
+	Expect(err).NotTo(HaveOccurred(), name)
+	Expect(os.WriteFile(filepath.Join(os.Getenv("PICTURES"), name+".png"), picture, 0o600)).To(Succeed())
 }
 
 // expectDistinctSymbols expects that the map has some number of states, and another symbol for each.

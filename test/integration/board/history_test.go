@@ -81,7 +81,8 @@ func servePages(e *virtual.Env) {
 		pages(w, r)
 	}))
 	DeferCleanup(server.Close)
-	DeferCleanup(server.CloseClientConnections)
+	// Close waits for each request, and Chromium repeats /changes at once if its connection ends. So stop listening first.
+	DeferCleanup(server.Config.Close)
 	origin = server.URL
 }
 

@@ -114,7 +114,7 @@ var _ = Describe("a tenant", Ordered, func() {
 		serve := func(name string, answer http.HandlerFunc) {
 			GinkgoHelper()
 			s := httptest.NewTLSServer(answer)
-			DeferCleanup(func() { s.CloseClientConnections(); s.Close() })
+			DeferCleanup(func() { _ = s.Config.Close(); s.Close() })
 			lead(name, s.URL, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: s.Certificate().Raw}))
 		}
 		serve("internal", hostile.Service)
