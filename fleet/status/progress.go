@@ -212,6 +212,6 @@ func (c *Cluster) catchesUpIn(p *fleetv1.RolloutPolicy) bool {
 		return true
 	}
 	wasLeftOut := last.Spec.Ineligible != nil || last.Status.Phase == fleetv1.UpgradeSkipped
-	wasRolledBack := last.Spec.RolledBackBy != "" // Only a user tries that release there again.
+	wasRolledBack := last.Spec.RolledBackBy != "" // A catch-up does not repeat a release that was rolled back.
 	return !wasLeftOut && !wasRolledBack && c.rolloutOf(last).Status.Phase != fleetv1.RolloutCancelled
 }

@@ -67,11 +67,13 @@ func (r *Record) candidates(clusters []*Workload, upgrades []*Upgrade) (plan.Inp
 		c.LiftWorkers = w.MinorUpgrade.Accepted
 		c.Refusal = cmp.Or(c.Refusal, w.wrongImageRefusal(t, in.Order))
 		needless := r.draft && c.Unsupported == "" && !r.isNeededBy(w, c, groups, last)
-		c.AtTarget = !w.mayPredate(last) && (needless || t.isVerifiedIn(w, c, in.Order))
-		if c.AtTarget {
-			c.Kubelets = kubeletsByArchitecture(c)
+		seemsDone := needless || t.isVerifiedIn(w, c, in.Order)
+		if !seemsDone || w.mayPredate(last) {
+			c.AtTarget = false
+			continue
 		}
-		c.AtTarget = c.AtTarget && !slices.ContainsFunc(timelines[w.ID].upgrades, contradicts)
+		c.Kubelets = kubeletsByArchitecture(c)
+		c.AtTarget = !slices.ContainsFunc(timelines[w.ID].upgrades, contradicts)
 	}
 	return in, nil
 }
