@@ -25,14 +25,14 @@ type Change struct {
 	Subject string
 	// Phase is the subject's current phase, or the state of its Ready condition.
 	Phase string
-	// Why is one line with the progress, the reason, the message and the end of the wait.
+	// Why is one line with the progress and its cause, and says whether action is required.
 	Why string
 }
 
-// String formats the time, subject, phase and reason, and wraps long lines.
+// String formats the time, subject, phase and cause, and wraps long lines.
 func (c Change) String() string {
 	at := text.When(c.Time.UTC(), c.Time) + "  "
-	line := text.WithTimes(c.Subject+": "+join(c.Phase, c.Why), c.Time.UTC())
+	line := text.WithTimes(c.Subject+": "+join(spelled(c.Phase), c.Why), c.Time.UTC())
 	return strings.TrimSuffix(wrap(at, strings.Repeat(" ", len(at)), line), "\n")
 }
 
@@ -115,22 +115,21 @@ func lines(r Report) []line {
 	}
 	for _, mc := range r.ManagementClusters {
 		name := r.name(mc.Namespace, mc.Name)
-		put("mc/"+name, Change{Subject: "management cluster " + name, Phase: readyWord(mc.Ready), Why: mc.Why.line()}, false, stateOf(mc.Ready, mc.Why))
+		put("mc/"+name, Change{Subject: "management cluster " + name, Phase: readyWord(mc.Ready), Why: mc.Why.cause()}, false, stateOf(mc.Ready, mc.Why))
 	}
 	for _, p := range r.Policies {
 		name := r.name(p.Namespace, p.Name)
-		put("policy/"+name, Change{Subject: "policy " + name, Phase: readyWord(p.Ready), Why: p.Why.line()}, false, stateOf(p.Ready, p.Why))
+		put("policy/"+name, Change{Subject: "policy " + name, Phase: readyWord(p.Ready), Why: p.Why.cause()}, false, stateOf(p.Ready, p.Why))
 	}
 	for _, ro := range r.Rollouts {
 		name := r.name(ro.Namespace, ro.Name)
 		put("rollout/"+name, Change{
-			Subject: "rollout " + name, Phase: ro.Phase,
-			Why: join(ro.Upgrades.String(), ro.Why.after(ro.Phase)),
+			Subject: "rollout " + name, Phase: ro.Phase, Why: ro.line(),
 		}, false, fmt.Sprint(ro.Phase, " ", ro.Why.requiresAction()))
 		for _, w := range ro.Waves {
 			put("wave/"+name+"/"+w.Name, Change{
 				Subject: "wave " + w.Name + " of " + name, Phase: w.Phase,
-				Why: join(w.upgrades().String(), w.Why.own().line()),
+				Why: withCause(w.upgrades().String(), w.Why.own()),
 			}, false, w.state())
 			for _, c := range w.Clusters {
 				put("cluster/"+name+"/"+c.Name, Change{
@@ -190,24 +189,6 @@ func (w *Why) line() string {
 // Done counts the machines of a cluster that are done.
 func (c Cluster) Done() Ratio {
 	return Ratio{c.ControlPlane.Done + c.Workers.Done, c.ControlPlane.Total + c.Workers.Total}
-}
-
-// after formats the reason to follow a phase, without repeating the phase.
-func (w *Why) after(phase string) string {
-	if w != nil && w.Reason == phase {
-		w = &Why{Message: w.Message, Until: w.Until}
-	}
-	return strings.TrimPrefix(w.line(), ": ")
-}
-
-func (c Cluster) line() string {
-	why, machine := c.whyWithError().own().line(), ""
-	for _, m := range c.Machines {
-		if m.Name == c.Machine && m.State != MachineDone && text.Unrepeated(why, m.Name) != "" {
-			machine = m.Name + " " + m.State
-		}
-	}
-	return join(c.Done().String()+" machines", why, machine)
 }
 
 // isQueued reports whether a cluster has not started and is only queued behind others.
