@@ -51,8 +51,8 @@ func withCause(progress string, why *Why) string {
 }
 
 func (ro Rollout) line() string {
-	counting := []string{string(fleetv1.RolloutProgressing), string(fleetv1.RolloutSucceeded)}
-	if ro.Why != nil && slices.Contains(counting, ro.Why.Reason) { // Their messages only count the clusters again.
+	obvious := []fleetv1.RolloutPhase{fleetv1.RolloutPlanning, fleetv1.RolloutProgressing, fleetv1.RolloutSucceeded}
+	if ro.Why != nil && slices.Contains(obvious, fleetv1.RolloutPhase(ro.Why.Reason)) { // These only repeat the phase or the counts.
 		return ro.Upgrades.String()
 	}
 	return withCause(ro.Upgrades.String(), ro.Why)
