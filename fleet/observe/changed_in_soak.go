@@ -5,9 +5,11 @@ package observe
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 )
 
 // A canary soaks on v1.35.8, and its owner upgrades it to v1.35.9. It stays healthy and passes its checks, but that says nothing about
@@ -34,7 +36,36 @@ func wasChangedInSoak(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleet
 	if !isCurrent {
 		return false
 	}
-	return assignment.IsUndoneIn(controlPlane) || lacksWrittenValue(ro.Spec.Target, cu, wc)
+	return assignment.IsUndoneIn(controlPlane) || lacksWrittenValue(ro.Spec.Target, cu, wc) || hasOtherSource(cu, wc)
+}
+
+// hasOtherSource reports whether a cluster has been given another ClusterClass, machine template or channel. The version may be the same,
+// but its build need not be.
+func hasOtherSource(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
+	if !Traits(cu).WritesVersion {
+		return wasRefreshedFromElsewhere(cu, wc)
+	}
+	t := Target(fleetv1.Target{ClusterAPI: cu.Spec.ClusterAPI})
+	if wc.Status.ClusterClass != "" {
+		return t.ClusterClass != "" && t.ClusterClass != wc.Status.ClusterClass
+	}
+	return slices.ContainsFunc(cu.Spec.Owners, func(o fleetv1.UpgradeOwner) bool {
+		group := groupStatus(o, wc)
+		return group != nil && NewTemplate(&wc.Status, *group, t) != ""
+	})
+}
+
+// wasRefreshedFromElsewhere reports whether no machine of a node group still has the target that an upgrade has requested there, and some
+// have another. A new machine has none, and a node group that needed no request keeps its earlier one.
+func wasRefreshedFromElsewhere(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
+	return slices.ContainsFunc(cu.Spec.Owners, func(o fleetv1.UpgradeOwner) bool {
+		wasRequested := slices.ContainsFunc(cu.Status.Owners, func(p fleetv1.OwnerProgress) bool {
+			return p.Kind == o.Kind && p.Name == o.Name && writestate.Stored(&cu.Status, p).Started()
+		})
+		refreshes := names(value(groupStatus(o, wc)).ByRelease)
+		isTarget := func(last string) bool { return strings.Contains(last, "=") }
+		return wasRequested && !slices.Contains(refreshes, o.Target) && slices.ContainsFunc(refreshes, isTarget)
+	})
 }
 
 // lacksWrittenValue reports whether a variable or an image field that an upgrade has set would have to be set again.

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 func TestAClusterThatIsRemovedDuringItsSoakRequiresAction(t *testing.T) {
@@ -32,6 +33,47 @@ func TestAClusterThatIsRemovedDuringItsSoakRequiresAction(t *testing.T) {
 			f.wantAdvice("SoakStopped.*windlass promote")
 			f.request("go-on", fleetv1.VerbPromote)
 			f.wantCleanEnd()
+		})
+	}
+}
+
+func TestACanaryThatGetsTheSameVersionFromAnotherSourceInItsSoakDoesNotPass(t *testing.T) {
+	t.Parallel()
+	const otherChannel = "1.33-classic/candidate"
+	withOtherWorkers := replaceWith("good")
+	withOtherWorkers.ClusterAPI.Templates.Workers = "other"
+	for name, c := range map[string]struct {
+		own, other fleetv1.Target
+		withClass  bool
+	}{
+		"a channel":           {own: inPlace(), other: fleetv1.Target{Channel: new(otherChannel), Version: newVersion}},
+		"a machine template":  {own: replaceWith("good"), other: replaceWith("other")},
+		"that of the workers": {own: replaceWith("good"), other: withOtherWorkers},
+		"a ClusterClass":      {own: replaceWith("good"), other: replaceWith("other"), withClass: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			canary := virtual.Cluster{Name: "canary", ControlPlane: 1, Pools: []int{1}, Class: c.withClass}
+			if c.own.ClusterAPI != nil {
+				canary.Kind = virtual.Kubeadm
+			}
+			rest := canary
+			rest.Name = "rest"
+			f := newFixture(t, virtual.ManagementCluster{}, canary, rest)
+			f.Releases["channel="+otherChannel] = newVersion
+			f.AddImage(mgmt, "other", virtual.Image{})
+			f.apply(c.own, func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration = minutes(60) })
+			f.awaitSoak("canary")
+
+			other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: f.policy(policyName).Spec}
+			other.Spec.Target = c.other
+			other.Spec.Clusters = fleetv1.ClusterSelection{Names: []string{path("canary")}}
+			f.Create(other)
+			f.Run(4 * time.Hour)
+
+			if got := f.started("rest-cp"); got > 0 {
+				t.Errorf("%d machines of the next wave have started", got)
+			}
+			f.wantAdvice("SoakStopped.*windlass promote")
 		})
 	}
 }
