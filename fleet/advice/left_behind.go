@@ -80,6 +80,8 @@ func Behind(s *hubstate.State, ro *fleetv1.Rollout) (clusters []Cause, more int,
 	for _, path := range behind.Clusters {
 		all := s.UpgradesOf(ro.Namespace, path)
 		switch i := slices.IndexFunc(all, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.Name == ro.Name }); {
+		case i >= 0 && isReplaced(s, all[i]):
+			clusters = append(clusters, Cause{Cluster: path})
 		case i >= 0 && (isFailed(all[i]) || advisor{State: s}.settled(ro, all[i])):
 		case i >= 0 && isLeftAlone(s, all[i]):
 		case i >= 0 && isOmittedFromCatchUp(all[i]):
@@ -89,6 +91,13 @@ func Behind(s *hubstate.State, ro *fleetv1.Rollout) (clusters []Cause, more int,
 		}
 	}
 	return clusters, int(behind.Count) - len(behind.Clusters), p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
+}
+
+// isReplaced reports whether another cluster has the name of the one that an upgrade was planned for, as after clusterctl move.
+func isReplaced(s *hubstate.State, cu *fleetv1.ClusterUpgrade) bool {
+	return s.ClusterOf(cu) == nil && slices.ContainsFunc(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool {
+		return wc.Namespace == cu.Namespace && wc.Path() == cu.Path()
+	})
 }
 
 func isOmittedFromCatchUp(cu *fleetv1.ClusterUpgrade) bool {

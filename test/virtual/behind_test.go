@@ -74,3 +74,20 @@ func TestAClusterThatHasTheReleaseStartsNoCatchUp(t *testing.T) {
 		})
 	}
 }
+
+func TestAClusterThatIsMovedBeforeItsTurnIsLeftBehind(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "canary", Kind: virtual.Kubeadm, ControlPlane: 1},
+		virtual.Cluster{Name: "moved", Kind: virtual.Kubeadm, ControlPlane: 1}, virtual.Cluster{Name: "rest", Kind: virtual.Kubeadm, ControlPlane: 1})
+	f.apply(replaceWith("good"))
+	f.awaitStart("canary-cp")
+	if _, err := f.Owner(mgmt, "moved").Move(mgmt, time.Second); err != nil {
+		t.Fatal(err)
+	}
+	f.Run(2 * time.Hour)
+	f.wantAdvice("^LeftBehind.*windlass restart")
+	f.request("again", fleetv1.VerbRestart)
+	f.await(2*time.Hour, "moved", "^Succeeded")
+	f.Run(time.Hour)
+	f.wantAdvice("^$")
+}
