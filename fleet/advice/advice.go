@@ -105,7 +105,7 @@ func (a advisor) problems() []Item {
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
 	names := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.unmatchedNames(p, listed) })
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.rejectedSync(wc, listed) })...)
-	listed = a.withUnfinishedMinorUpgrades(a.withCausedHolds(listed))
+	listed = a.withUnfinishedMinorUpgrades(causedHolds{a}.movedIn(listed))
 	listed = halfway{a}.withSharedActions(listed)
 	listed = a.withoutRepeats(slices.Concat(listed, each(s.WorkloadClusters, a.stoppedK8sd), names, overdue))
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.stalledMinorUpgrade(p, listed) })...)

@@ -5,11 +5,9 @@ package advice
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
@@ -147,7 +145,7 @@ func heldImages(s fleetv1.WorkloadClusterStatus, h fleetv1.Hold) string {
 // is listed or is its owner's stop.
 func (a advisor) unexplainedHolds(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
 	items := a.holds(wc)
-	if len(items) == 0 || a.keepsFailedArtifact(wc) {
+	if len(items) == 0 {
 		return nil
 	}
 	isExplained := func(cu *fleetv1.ClusterUpgrade) bool {
@@ -219,32 +217,6 @@ func (s subject) causeOfHolds(wc *fleetv1.WorkloadCluster) []Cause {
 		return causes(last)
 	}
 	return nil
-}
-
-// withCausedHolds moves each hold to the item of the failure that has left it. A pool that lacks machines is a problem of its own.
-func (a advisor) withCausedHolds(listed []Item) []Item {
-	moved := map[*Hold]bool{}
-	for _, held := range listed {
-		if held.Hold == nil {
-			continue
-		}
-		cu := hubstate.ClusterHistory(a.UpgradesOf(held.Namespace, held.Name)).LastChange()
-		if cu == nil || !isFailed(cu) || a.ClusterOf(cu) == nil || len(a.shortPools(a.ClusterOf(cu))) > 0 {
-			continue
-		}
-		commitHasArrived := cu.Status.Commit != nil && !held.Hold.PendingCommit
-		if !observe.MayBlameArtifact(cu) && !commitHasArrived {
-			continue
-		}
-		if i := slices.IndexFunc(listed, func(item Item) bool { return a.reportsFailure(item, cu) }); i >= 0 {
-			listed[i].addHolds([]Item{held})
-			step := &listed[i].Steps[len(listed[i].Steps)-1]
-			objection := a.rolloutSubject(a.rolloutOf(cu)).with(cu).objectionTo(*step)
-			step.When = fmt.Sprintf("In %s, %s meanwhile, and may not be remediated. %s%s:", cu.Spec.Cluster.Name, held.Hold.Describe(), held.Hold.Effect(), objection)
-			moved[held.Hold] = true
-		}
-	}
-	return slices.DeleteFunc(listed, func(item Item) bool { return moved[item.Hold] })
 }
 
 // reportsFailure reports whether an item is about a failed upgrade.

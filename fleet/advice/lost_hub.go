@@ -87,7 +87,7 @@ func releaseOf(spec string, known []release.Seen) string {
 	return spec
 }
 
-// keepsFailedArtifact reports whether a lost hub has left a cluster with one. Releasing its holds would spread that, and it has another item.
+// keepsFailedArtifact reports whether a lost hub has left a cluster with one. Releasing its holds would spread that.
 func (a advisor) keepsFailedArtifact(wc *fleetv1.WorkloadCluster) bool {
 	keeps := func(l release.Leftover) bool { return l.Cluster == wc.Path() && l.KeepsFailed }
 	return len(wc.Status.FailedArtifacts) > 0 && slices.ContainsFunc(a.Policies, func(p *fleetv1.RolloutPolicy) bool {
