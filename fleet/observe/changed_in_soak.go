@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 )
@@ -43,7 +44,7 @@ func wasChangedInSoak(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleet
 // but its build need not be.
 func hasOtherSource(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
 	if !Traits(cu).WritesVersion {
-		return wasRefreshedFromElsewhere(cu, wc)
+		return hasOtherChannel(cu, wc)
 	}
 	t := Target(fleetv1.Target{ClusterAPI: cu.Spec.ClusterAPI})
 	if wc.Status.ClusterClass != "" {
@@ -55,16 +56,16 @@ func hasOtherSource(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) boo
 	})
 }
 
-// wasRefreshedFromElsewhere reports whether no machine of a node group still has the target that an upgrade has requested there, and some
-// have another. A new machine has none, and a node group that needed no request keeps its earlier one.
-func wasRefreshedFromElsewhere(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
+// hasOtherChannel reports whether all machines of a node group were last refreshed from another channel than the one that an upgrade has
+// requested there. A refresh by revision and a new machine record no channel, and a node group that needed no request keeps its earlier one.
+func hasOtherChannel(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
 	return slices.ContainsFunc(cu.Spec.Owners, func(o fleetv1.UpgradeOwner) bool {
 		wasRequested := slices.ContainsFunc(cu.Status.Owners, func(p fleetv1.OwnerProgress) bool {
 			return p.Kind == o.Kind && p.Name == o.Name && writestate.Stored(&cu.Status, p).Started()
 		})
+		mayBeOwn := func(last string) bool { return last == o.Target || !strings.HasPrefix(last, string(protocol.Channel)+"=") }
 		refreshes := names(value(groupStatus(o, wc)).ByRelease)
-		isTarget := func(last string) bool { return strings.Contains(last, "=") }
-		return wasRequested && !slices.Contains(refreshes, o.Target) && slices.ContainsFunc(refreshes, isTarget)
+		return wasRequested && len(refreshes) > 0 && !slices.ContainsFunc(refreshes, mayBeOwn)
 	})
 }
 
