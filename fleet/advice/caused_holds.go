@@ -46,7 +46,10 @@ func (a causedHolds) failureBehind(held Item, listed []Item) (i int, objection s
 		return -1, ""
 	}
 	if a.keepsFailedArtifact(wc) { // No ClusterUpgrade tells of that failure.
-		return slices.IndexFunc(listed, func(item Item) bool { return item.standsFor(wc) }), ", which has failed there"
+		if hasWarning := held.Hold.BlockedBy != "" || held.Hold.PendingCommit; !hasWarning {
+			objection = ", which has failed there"
+		}
+		return slices.IndexFunc(listed, func(item Item) bool { return item.standsFor(wc) }), objection
 	}
 	cu := hubstate.ClusterHistory(a.UpgradesOf(held.Namespace, held.Name)).LastChange()
 	if cu == nil || !isFailed(cu) || a.ClusterOf(cu) == nil {
