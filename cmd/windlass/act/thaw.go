@@ -8,8 +8,10 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
@@ -88,8 +90,20 @@ func (p *Commands) liftFreeze(ctx context.Context, o *fleetv1.Freeze, at time.Ti
 			ObjectMeta: metav1.ObjectMeta{Namespace: o.Namespace, Name: o.Name, Labels: o.Labels}, Spec: o.Spec,
 		}, nil)
 	}
-	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
-	if err := p.writer().Patch(ctx, o, patch); err != nil {
+	// The hub writes the status of a Freeze at any time, so only a change of the spec is a conflict.
+	err = retry.RetryOnConflict(retry.DefaultRetry, func() error {
+		current := &fleetv1.Freeze{}
+		if err := p.Hub.Get(ctx, client.ObjectKeyFromObject(o), current); err != nil {
+			return err
+		}
+		if current.UID != before.UID || !equality.Semantic.DeepEqual(current.Spec, before.Spec) {
+			return fmt.Errorf("another client has just changed Freeze %s, so it was not lifted; check it, and run the command again", o.Name)
+		}
+		patch := client.MergeFromWithOptions(current.DeepCopy(), client.MergeFromWithOptimisticLock{})
+		current.Spec = o.Spec
+		return p.writer().Patch(ctx, current, patch)
+	})
+	if err != nil {
 		return denied(err, editor)
 	}
 	p.printResult("Freeze %s ended at %s. Upgrades continue unless something else blocks them.", o.Name, text.When(at.UTC(), at))
