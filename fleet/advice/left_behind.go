@@ -79,9 +79,8 @@ func Behind(s *hubstate.State, ro *fleetv1.Rollout) (clusters []Cause, more int,
 	behind := storedBehind(p, ro)
 	for _, path := range behind.Clusters {
 		all := s.UpgradesOf(ro.Namespace, path)
-		switch i := slices.IndexFunc(all, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.Name == ro.Name }); {
-		case i >= 0 && isReplaced(s, all[i]):
-			clusters = append(clusters, Cause{Cluster: path})
+		isOwn := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.Name == ro.Name && !isReplaced(s, cu) }
+		switch i := slices.IndexFunc(all, isOwn); {
 		case i >= 0 && (isFailed(all[i]) || advisor{State: s}.settled(ro, all[i])):
 		case i >= 0 && isLeftAlone(s, all[i]):
 		case i >= 0 && isOmittedFromCatchUp(all[i]):

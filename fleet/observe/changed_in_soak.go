@@ -63,7 +63,9 @@ func hasOtherChannel(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bo
 		wasRequested := slices.ContainsFunc(cu.Status.Owners, func(p fleetv1.OwnerProgress) bool {
 			return p.Kind == o.Kind && p.Name == o.Name && writestate.Stored(&cu.Status, p).Started()
 		})
-		mayBeOwn := func(last string) bool { return last == o.Target || !strings.HasPrefix(last, string(protocol.Channel)+"=") }
+		mayBeOwn := func(last string) bool {
+			return last == o.Target || !strings.HasPrefix(last, string(protocol.Channel)+"=")
+		}
 		refreshes := names(value(groupStatus(o, wc)).ByRelease)
 		return wasRequested && len(refreshes) > 0 && !slices.ContainsFunc(refreshes, mayBeOwn)
 	})
