@@ -364,8 +364,8 @@ func (c wording) lack() string {
 // withoutFix describes a cluster whose policies have given up each release that it lacks.
 func (c wording) withoutFix() string {
 	if last := c.history.LastChange(); last != nil {
-		if undone := c.rolloutOf(last).Spec.Rollback; undone != nil && undone.By != "" { // Then nothing need have failed.
-			return "needs a newer release, since " + undone.By + " has requested the " + undone.Noun()
+		if undone := c.rolloutOf(last).Spec.Rollback; undone != nil && undone.By != "" && !undone.Correction {
+			return "needs a newer release, since " + undone.By + " has requested the rollback" // The release may not have failed.
 		}
 	}
 	return "needs a newer release: " + c.change(versionOf(c.Release.Wants), []string{c.Release.Compared.Version}) + " has failed"
