@@ -39,3 +39,16 @@ func TestOnlyAFailureOfTheNewRevisionIsAnUndo(t *testing.T) {
 		}
 	}
 }
+
+// The errors are spelled out, because earlier releases have stored them in annotations.
+func TestStoredErrorsKeepTheirProgress(t *testing.T) {
+	for lastError, want := range map[string]protocol.Progress{
+		"drain: not finished after 10m: 1 pod remains":                                                  protocol.NotDrained,
+		"drain: not finished after 10m: waiting for kube-controller-manager to taint the cordoned node": protocol.MayHaveInstalled,
+		"the refresh did not start. Likely causes: the snap store is unreachable":                       protocol.NoChange,
+	} {
+		if got := (protocol.Attempt{LastError: lastError}).Progress(); got != want {
+			t.Errorf("%q: got %d, want %d", lastError, got, want)
+		}
+	}
+}

@@ -88,31 +88,31 @@ func (w WaveSpec) Counts(planned int) (maxConcurrency, maxFailures int) {
 	return w.MaxConcurrency.AtLeastOne(planned), w.MaxFailures.Of(planned)
 }
 
-// Target is the desired state of the upgraded machines.
+// Target is the desired state of the upgraded machines. Its JSON is part of Plan.Hash.
 type Target struct {
 	// Text is the target in the format of the annotation protocol, such as "channel=1.33-classic/stable".
-	Text string
+	Text string `json:"Text"`
 	// Version is the required kubelet version. "v1.33.9" accepts that patch or a later one, and "v1.33" any patch of 1.33.
-	Version string
+	Version string `json:"Version"`
 	// Architecture restricts the target to one architecture. It is required for a snap revision.
-	Architecture string
+	Architecture string `json:"Architecture"`
 	// MinorUpgrade allows upgrading clusters from an older minor version.
-	MinorUpgrade bool
+	MinorUpgrade bool `json:"MinorUpgrade"`
 	// OnMovedHalt halts the rollout if a cluster reaches a version that no canary verified.
-	OnMovedHalt bool
+	OnMovedHalt bool `json:"OnMovedHalt"`
 	// RefreshedAfter, if set, forces a refresh of machines that were last refreshed before this time, regardless of their version.
-	RefreshedAfter time.Time `json:",omitzero"`
+	RefreshedAfter time.Time `json:"RefreshedAfter,omitzero"`
 	// Replaces is true if Cluster API replaces the machines. It then also moves the cluster to ClusterClass, if that is set.
-	Replaces     bool   `json:",omitzero"`
-	ClusterClass string `json:",omitzero"`
+	Replaces     bool   `json:"Replaces,omitzero"`
+	ClusterClass string `json:"ClusterClass,omitzero"`
 	// ControlPlaneTemplate and WorkerTemplate are the machine templates to which Cluster API moves a cluster without a ClusterClass,
 	// if they are given.
-	ControlPlaneTemplate string `json:",omitzero"`
-	WorkerTemplate       string `json:",omitzero"`
+	ControlPlaneTemplate string `json:"ControlPlaneTemplate,omitzero"`
+	WorkerTemplate       string `json:"WorkerTemplate,omitzero"`
 	// MergePools allows pools with different templates to get the same one.
-	MergePools bool `json:",omitzero"`
+	MergePools bool `json:"MergePools,omitzero"`
 	// Values is a hash of the variables and of the values of the release, if there are any.
-	Values string `json:",omitzero"`
+	Values string `json:"Values,omitzero"`
 }
 
 // Input is everything that a plan depends on.

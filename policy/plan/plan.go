@@ -20,25 +20,29 @@ import (
 
 // Plan assigns clusters to waves, and lists those that are already at the target or are ineligible. The same input always
 // produces the same plan.
+//
+// Hash is computed from its JSON, so the keys of this type and of its parts, and their order, are stored data.
 type Plan struct {
 	// Waves are in rollout order, starting with the canaries if there are any.
-	Waves []Wave
+	Waves []Wave `json:"Waves"`
 	// Ineligible are the selected clusters that cannot be upgraded to the target, sorted by path.
-	Ineligible []Ineligible
+	Ineligible []Ineligible `json:"Ineligible"`
 	// AtTarget are the paths of the clusters that need no upgrade.
-	AtTarget []string
+	AtTarget []string `json:"AtTarget"`
 	// Proven is the verified version per architecture, taken from canaries that are already at the target.
-	Proven map[string]string
+	Proven map[string]string `json:"Proven"`
 	// Patch and Minor count the planned clusters that stay in their minor version, and those that leave it. Total counts
 	// all selected clusters.
-	Patch, Minor, Total int
+	Patch int `json:"Patch"`
+	Minor int `json:"Minor"`
+	Total int `json:"Total"`
 	// Skewed names the planned clusters whose workers are already newer than their control plane, with the versions. It is
 	// not part of the hash.
 	Skewed []string `json:"-"`
 	// StandIn is the path of the cluster that takes the place of the canaries, if any (see Input.StandIn). It is not part of the hash.
 	StandIn string `json:"-"`
 	// Hash changes whenever the target, clusters, their order or the limits do.
-	Hash string
+	Hash string `json:"Hash"`
 }
 
 // These names are reserved for the waves that the hub adds.
@@ -52,37 +56,42 @@ const (
 // Wave is one wave of a plan.
 type Wave struct {
 	// Name is the name from the policy, or CanaryWave.
-	Name string
+	Name string `json:"Name"`
 	// Canary is true for the canary wave.
-	Canary bool
+	Canary bool `json:"Canary"`
 	// Clusters are the clusters to upgrade, in order.
-	Clusters []Cluster
+	Clusters []Cluster `json:"Clusters"`
 	// Planned is the number of Clusters. Percentage limits are resolved against it.
-	Planned int
+	Planned int `json:"Planned"`
 	// Selected is how many clusters are in the wave, including those that need no upgrade or are ineligible.
-	Selected int
+	Selected int `json:"Selected"`
 	// TakenBefore is how many clusters match the wave but are in an earlier one. It is not part of the hash.
 	TakenBefore int `json:"-"`
 	// MaxConcurrency and MaxFailures are the limits as counts.
-	MaxConcurrency, MaxFailures int
+	MaxConcurrency int `json:"MaxConcurrency"`
+	MaxFailures    int `json:"MaxFailures"`
 }
 
 // Cluster is one planned cluster.
 type Cluster struct {
-	// ID, Path and Member are copied from the Candidate.
-	ID, Path, Member string
+	// ID, Path and Member are copied from the Candidate. Only the hash uses Member.
+	ID     string `json:"ID"`
+	Path   string `json:"Path"`
+	Member string `json:"Member"`
 	// Position is the 1-based position of the cluster in the rollout.
-	Position int
+	Position int `json:"Position"`
 	// Recheck means that it is at the target, and is planned only for its checks.
-	Recheck bool `json:",omitzero"`
+	Recheck bool `json:"Recheck,omitzero"`
 }
 
 // Ineligible is a cluster that cannot be upgraded to the target.
 type Ineligible struct {
 	// ID and Path are copied from the Candidate.
-	ID, Path string
+	ID   string `json:"ID"`
+	Path string `json:"Path"`
 	// Reason is one of the reasons of package policy for ineligible clusters.
-	Reason, Message string
+	Reason  string `json:"Reason"`
+	Message string `json:"Message"`
 }
 
 // Error is the reason why a plan cannot be created yet. No upgrade starts until it is resolved.

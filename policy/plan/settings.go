@@ -180,11 +180,12 @@ const (
 	singleAllow       = "Allow"
 )
 
-// canonical is the normal form of Settings, in which equivalent settings are equal.
+// canonical is the normal form of Settings, in which equivalent settings are equal. Digest hashes its JSON, so a change of
+// a key or of their order lapses all approvals.
 type canonical struct {
 	Settings
 	// MaxUnknowns has MaxUnknown for each wave.
-	MaxUnknowns []int
+	MaxUnknowns []int `json:"MaxUnknowns"`
 }
 
 func (s Settings) canonical() canonical {
