@@ -245,7 +245,7 @@ lint: $(GOLANGCI_LINT) ## Type-check all code, and run go vet and the other lint
 	$(GOLANGCI_LINT) run --allow-parallel-runners ./...
 
 .PHONY: verify
-verify: verify-format verify-tidy verify-versions verify-generate verify-compatibility lint verify-alerts verify-vulnerabilities ## Check that generated files, modules and formatting are current and released interfaces intact, lint, and look for known vulnerabilities.
+verify: verify-format verify-tidy verify-versions verify-generate verify-compatibility lint verify-alerts verify-vulnerabilities ## Check that generated files, modules and formatting are current and breaks declared, lint, and look for known vulnerabilities.
 
 .PHONY: verify-format
 verify-format:

@@ -4,16 +4,12 @@
 package main
 
 import (
-	"go/ast"
 	"go/parser"
 	"go/token"
-	"go/types"
 	"slices"
 	"strings"
 	"testing"
-	"testing/fstest"
 
-	"github.com/google/go-cmp/cmp"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"sigs.k8s.io/yaml"
 )
@@ -95,88 +91,31 @@ func TestFlagChanges(t *testing.T) {
 	})
 }
 
-type importer map[string]*types.Package
-
-func (i importer) Import(path string) (*types.Package, error) { return i[path], nil }
-
-func compile(t *testing.T, path, source string, imports importer) *types.Package {
-	t.Helper()
-	files := token.NewFileSet()
-	file, err := parser.ParseFile(files, "a.go", source, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := (&types.Config{Importer: imports}).Check(path, files, []*ast.File{file}, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return p
-}
-
-func TestGoChanges(t *testing.T) {
-	const released = "package a\nimport _ \"internal/b\"\ntype T struct{ Name string `json:\"name\"` }\n" +
-		"const Reason = \"Halted\"\ntype I interface{ Do() }\nfunc New(name string) *T { return nil }\n"
-	testEdits(t, released, func(t *testing.T, text string) []string {
-		moved := compile(t, "internal/b", "package b\ntype Moved struct{ Name string `json:\"name\"` }", nil)
-		return apiFacts([]*types.Package{compile(t, "a", text, importer{"internal/b": moved})})
-	}, map[string]edit{
-		"added field":       {"struct{ ", "struct{ Age int; ", 0},
-		"renamed parameter": {"name string)", "id string)", 0},
-		"moved type with an alias": {
-			"import _ \"internal/b\"\ntype T struct{ Name string `json:\"name\"` }", "import \"internal/b\"\ntype T = b.Moved", 0,
-		},
-		"added parameter":        {"name string)", "name string, age int)", 1},
-		"changed reason":         {`"Halted"`, `"Stopped"`, 1},
-		"changed JSON key":       {`json:"name"`, `json:"id"`, 1},
-		"added interface method": {"Do()", "Do(); Undo()", 1},
-		"unexported function":    {"func New", "func create", 1},
+func TestStatusChanges(t *testing.T) {
+	const released = "| Reason | Meaning |\n|---|---|\n| `Halted` | It stops |\n| Skipped, Removed | It ends |\n"
+	testEdits(t, released, func(_ *testing.T, text string) []string { return statusNames(text) }, map[string]edit{
+		"reworded meaning": {"It stops", "No cluster starts", 0},
+		"renamed column":   {"Reason", "Event", 0},
+		"renamed reason":   {"Halted", "Stopped", 1},
+		"removed phase":    {", Removed", "", 1},
 	})
 }
 
-func TestGoChangesThatKeepAllSignatures(t *testing.T) {
-	const released = `package a
-type Key struct{ id int }
-func (Key) Text() string { return "" }
-func (*Key) Reset() {}
-type Outer struct{ Key }
-type List struct{ items []int; base }
-type base struct{}
-func (*base) Close() {}
-type Doer interface{ Do() }
-type Number interface{ int | uint }
-type Set[K comparable] struct{}
-func Sum[N int | int64](N) {}
-`
+func TestSourceChanges(t *testing.T) {
+	const released = "package report\nconst key, ReadyCondition = \"windlass.dev/hold\", \"Ready\"\n" +
+		"type Row struct{ Name string `json:\"name\"` }\ntype response struct{ Token string `json:\"token\"` }\n"
 	testEdits(t, released, func(t *testing.T, text string) []string {
-		return apiFacts([]*types.Package{compile(t, "a", text, nil)})
+		file, err := parser.ParseFile(token.NewFileSet(), "", text, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return slices.Concat(literalsOf(file), conditionsOf(file), jsonKeysOf(file))
 	}, map[string]edit{
-		"added pointer field":             {"id int", "id int; Tags *[]string", 0},
-		"type becomes comparable":         {"items []int", "items int", 0},
-		"receiver becomes a value":        {"(*Key) Reset", "(Key) Reset", 0},
-		"promoted method becomes direct":  {"(*base)", "(*List)", 0},
-		"added slice field":               {"{ Key }", "{ Key; Tags []string }", 1},
-		"unexported map in a nested type": {"id int", "id int; tags map[int]int", 2},
-		"receiver becomes a pointer":      {"(Key) Text", "(*Key) Text", 1},
-		"field is no longer embedded":     {"{ Key }", "{ Key Key }", 1}, //nolint:dupword // a field and its type
-		"removed promoted method":         {"; base }", " }", 1},
-		"unexported interface method":     {"Do()", "Do(); seal()", 1},
-		"embedded interface":              {"Do()", "Do(); error", 1},
-		"narrowed constraint":             {"int | uint", "int", 1},
-		"added type parameter":            {"[K comparable]", "[K, V comparable]", 1},
-		"narrowed type parameter":         {"int | int64", "int", 1},
+		"renamed package":        {"report", "view", 0},
+		"renamed type and field": {"Row struct{ Name", "Line struct{ Path", 0},
+		"renamed private key":    {`"token"`, `"secret"`, 0},
+		"renamed key":            {`"name"`, `"path"`, 1},
+		"renamed annotation":     {"hold", "pause", 1},
+		"renamed condition":      {`"Ready"`, `"Available"`, 1},
 	})
-}
-
-func TestCheckNamesTheReleaseAndTheFact(t *testing.T) {
-	released := fstest.MapFS{"v1.txt": {Data: []byte("# a comment\na\nb\n")}}
-	if err := check(released, []string{"a", "b", "c"}); err != nil {
-		t.Errorf("an added fact: %v", err)
-	}
-	const want = "removed or changed since release v1 (restore it, and mark it as deprecated):\n  b"
-	if err := check(released, []string{"a"}); err == nil || !cmp.Equal(want, err.Error()) {
-		t.Errorf("got %v, want %s", err, want)
-	}
-	if err := check(fstest.MapFS{}, nil); err == nil {
-		t.Error("the check passes without any record")
-	}
 }

@@ -8,6 +8,7 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -17,54 +18,91 @@ import (
 // trees are the directories with the code that is published.
 var trees = []string{"cmd", "config", "engine", "fleet", "policy"}
 
-// commandPackages are the names of the packages that define commands. Their JSON keys are recorded under "main".
+// apiDirectory has the types of the CRDs, whose keys crdFacts describes.
+const apiDirectory = "fleet/api/"
+
+// commandPackages are the names of the packages that define commands. They also print unexported types.
 var commandPackages = []string{"main", "cli"}
 
-// literals are names that users depend on although they need not be exported. Each pattern has the name as its group.
+// literals are names that users depend on. Each pattern has the name as its group.
 var literals = map[string]*regexp.Regexp{
 	"annotation": regexp.MustCompile(`^"((?:fleet\.)?windlass\.dev/[a-z][a-z-]+)"$`),
 	"route":      regexp.MustCompile(`^"((?:GET|POST) /.+)"$`),
-	"json":       regexp.MustCompile("^`json:\"(\\w+)"),
 }
 
-// literalFacts describes annotation and label keys, routes of the dashboard, and JSON keys.
-func literalFacts(root string) ([]string, error) {
-	var facts []string
+var jsonTag = regexp.MustCompile("^`json:\"(\\w+)")
+
+// literalFacts describes annotation and label keys, routes of the dashboard, condition types and JSON keys. No fact has the
+// name of a Go package or declaration, since those may change.
+func literalFacts(root string) (found []string, err error) {
 	for _, tree := range trees {
-		err := filepath.WalkDir(filepath.Join(root, tree), func(file string, _ fs.DirEntry, err error) error {
+		err := fs.WalkDir(os.DirFS(root), tree, func(file string, _ fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(file, ".go") || strings.HasSuffix(file, "_test.go") {
 				return err
 			}
-			parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.SkipObjectResolution)
-			if err == nil {
-				facts = append(facts, literalsOf(tree, parsed)...)
+			parsed, err := parser.ParseFile(token.NewFileSet(), filepath.Join(root, file), nil, parser.SkipObjectResolution)
+			if err != nil {
+				return err
 			}
-			return err
+			found = append(found, literalsOf(parsed)...)
+			if strings.HasPrefix(file, apiDirectory) {
+				found = append(found, conditionsOf(parsed)...)
+			} else if !strings.HasPrefix(file, "cmd/tools/") {
+				found = append(found, jsonKeysOf(parsed)...)
+			}
+			return nil
 		})
 		if err != nil {
 			return nil, err
 		}
 	}
-	return facts, nil
+	return found, nil
 }
 
-func literalsOf(tree string, file *ast.File) []string {
-	var facts []string
+func literalsOf(file *ast.File) (found []string) {
+	for kind, pattern := range literals {
+		found = append(found, prefixed(kind+" ", matches(file, pattern))...)
+	}
+	return found
+}
+
+// conditionsOf returns the values of the constants whose names end with Condition.
+func conditionsOf(file *ast.File) (found []string) {
 	for node := range ast.Preorder(file) {
-		literal, is := node.(*ast.BasicLit)
+		spec, is := node.(*ast.ValueSpec)
 		if !is {
 			continue
 		}
-		for kind, pattern := range literals {
-			match := pattern.FindStringSubmatch(literal.Value)
-			switch {
-			case match == nil:
-			case kind != "json":
-				facts = append(facts, kind+" "+match[1])
-			case tree == "cmd" && slices.Contains(commandPackages, file.Name.Name): // goFacts has the keys of exported types
-				facts = append(facts, "json main "+match[1])
+		for i, value := range spec.Values {
+			if literal, is := value.(*ast.BasicLit); is && strings.HasSuffix(spec.Names[i].Name, "Condition") {
+				found = append(found, "condition "+strings.Trim(literal.Value, `"`))
 			}
 		}
 	}
-	return facts
+	return found
+}
+
+// jsonKeysOf returns the keys of exported types and of commands. Other types mostly decode the responses of other programs.
+func jsonKeysOf(file *ast.File) (found []string) {
+	if slices.Contains(commandPackages, file.Name.Name) {
+		return prefixed("json ", matches(file, jsonTag))
+	}
+	for node := range ast.Preorder(file) {
+		if spec, is := node.(*ast.TypeSpec); is && spec.Name.IsExported() {
+			found = append(found, prefixed("json ", matches(spec, jsonTag))...)
+		}
+	}
+	return found
+}
+
+// matches returns the group of a pattern in each literal below a node.
+func matches(root ast.Node, pattern *regexp.Regexp) (names []string) {
+	for node := range ast.Preorder(root) {
+		if literal, is := node.(*ast.BasicLit); is {
+			if match := pattern.FindStringSubmatch(literal.Value); match != nil {
+				names = append(names, match[1])
+			}
+		}
+	}
+	return names
 }

@@ -7,7 +7,6 @@ import (
 	"context"
 	"maps"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -67,15 +66,13 @@ var releases = map[string]struct {
 	},
 }
 
-var _ = It("Every release with a compatibility record is upgraded", func() {
-	records, err := os.ReadDir(filepath.Join("..", "..", "compat", "released"))
+var _ = It("Every recorded release is upgraded", func() {
+	records, err := os.ReadDir("testdata")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(records).To(HaveLen(len(releases)))
-	Expect(releases).To(HaveKey(oldest))
-	Expect(os.ReadFile(filepath.Join("..", "..", "compat", "decisions", "recorded.txt"))).
-		To(HavePrefix("# What release "+newest+" "), "set newest to the release that was recorded last")
+	Expect(releases).To(And(HaveKey(oldest), HaveKey(newest)))
 	for _, record := range records {
-		Expect(releases).To(HaveKey(strings.TrimSuffix(record.Name(), ".txt")))
+		Expect(releases).To(HaveKey(record.Name()))
 	}
 })
 
