@@ -162,6 +162,11 @@ func (s subject) ownPolicy() *fleetv1.RolloutPolicy {
 	return cmp.Or(s.Policy(s.namespace, s.policyName), &fleetv1.RolloutPolicy{})
 }
 
+// recovers reports whether the hub continues the Rollout of the subject by itself, or the next one of its policy if it has none.
+func (s subject) recovers() bool {
+	return s.ownPolicy().RecoversAutomatically(s.Rollout(s.namespace, s.rollout))
+}
+
 // outlasted reports whether a wait outside of a rollout has exceeded the patience of a reason. Rollouts time their own waits.
 func (a advisor) outlasted(reason string, since time.Time) bool {
 	patience := policy.Patience(reason)

@@ -229,7 +229,7 @@ func hurryRepair(s subject) []Step {
 // isExplained reports whether an incident already reports the failure of an upgrade, or the failure of its rollback.
 func (a advisor) isExplained(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
 	p := a.Policy(ro.Namespace, ro.Spec.Policy.Name)
-	if !p.RecoversAutomatically() {
+	if p == nil {
 		return false
 	}
 	return slices.ContainsFunc(observe.Incidents(p), func(x release.Incident) bool {
@@ -245,7 +245,7 @@ func (a advisor) awaitsWitness(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) 
 	stops := func(x release.Incident) bool {
 		return x.Witness && x.IsOpen() && x.Artifact == cu.Spec.Artifact && x.Explains()
 	}
-	return p.RecoversAutomatically() && cu.Status.StartedAt == nil && slices.ContainsFunc(observe.Incidents(p), stops)
+	return p != nil && cu.Status.StartedAt == nil && slices.ContainsFunc(observe.Incidents(p), stops)
 }
 
 // rollbackOf returns the Rollout that undoes an upgrade or waits to do so, or nil.

@@ -126,7 +126,7 @@ func (s subject) overdueItems(reason string, lags []observe.ClusterLag) []Item {
 func (s subject) isStoppedBy(item Item) bool {
 	ofSingleClusters := policy.ReasonIs(item.Reason, policy.ReleasesSlot) || item.Reason == poolHeld
 	return slices.ContainsFunc(s.stages(), func(p *fleetv1.RolloutPolicy) bool {
-		passedOver := ofSingleClusters && p.Name == s.policyName && p.RecoversAutomatically()
+		passedOver := ofSingleClusters && p.Name == s.policyName && s.recovers()
 		return item.Namespace == p.Namespace && item.Policy == p.Name && !passedOver
 	})
 }
@@ -148,7 +148,7 @@ func OverdueAfter(s *hubstate.State, p *fleetv1.RolloutPolicy) time.Duration {
 
 func (s subject) minAges() (sum time.Duration) {
 	for _, p := range s.stages() {
-		sum += minAgeOf(p)
+		sum += s.minAgeOf(p)
 	}
 	return sum
 }

@@ -89,7 +89,7 @@ func Behind(s *hubstate.State, ro *fleetv1.Rollout) (clusters []Cause, more int,
 			clusters = append(clusters, Cause{Cluster: path})
 		}
 	}
-	return clusters, int(behind.Count) - len(behind.Clusters), p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
+	return clusters, int(behind.Count) - len(behind.Clusters), p.Spec.UpgradesBehind()
 }
 
 // isReplaced reports whether another cluster has the name of the one that an upgrade was planned for, as after clusterctl move.

@@ -47,9 +47,6 @@ func damageOf(l release.Leftover) string {
 
 // leftBroken returns an item for each cluster that a lost hub has left broken, until an upgrade has started there.
 func (a advisor) leftBroken(p *fleetv1.RolloutPolicy, listed []Item) (items []Item) {
-	if !p.RecoversAutomatically() {
-		return nil
-	}
 	for _, l := range a.Series(p).LeftBroken() {
 		wc := a.WorkloadClusters[slices.IndexFunc(a.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool {
 			return wc.Namespace == p.Namespace && wc.Path() == l.Cluster
@@ -101,7 +98,7 @@ func (s subject) withOmitted(ro *fleetv1.Rollout, left []Cause) []Cause {
 	omitted := slices.DeleteFunc(slices.Clone(s.UpgradesIn(ro)), func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.Ineligible == nil || cu.Spec.Ineligible.Reason != policy.ReasonFailedBefore || s.settled(ro, cu)
 	})
-	if len(omitted) == 0 || !s.ownPolicy().RecoversAutomatically() {
+	if len(omitted) == 0 || !s.recovers() {
 		return left
 	}
 	resumed := ro.Spec.Recovery != nil && ro.Spec.Recovery.Resumes && ro.Status.Phase == fleetv1.RolloutSucceeded

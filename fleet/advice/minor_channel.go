@@ -108,7 +108,7 @@ func (r *replay) reachesAll() bool {
 		if len(own) == 0 {
 			continue
 		}
-		ready := policy.Later(r.published.Add(minAgeOf(r.object)), r.passedBefore(p))
+		ready := policy.Later(r.published.Add(r.minAgeOf(r.object)), r.passedBefore(p))
 		for _, t := range r.timetables(own, slices.Concat(p.Spec.Calendars, r.object.Spec.Calendars)) {
 			if r.finish(t, ready).After(r.replaced) {
 				r.addWindow(t, ready)
@@ -131,7 +131,7 @@ func (r *replay) passedBefore(p *fleetv1.RolloutPolicy) time.Time {
 	}
 	passed := r.published
 	for _, stage := range stages[:len(stages)-1] {
-		ready := passed.Add(minAgeOf(stage))
+		ready := passed.Add(r.minAgeOf(stage))
 		for _, t := range r.timetables(r.Series(stage).Selected(), stage.Spec.Calendars) {
 			if r.hurriesStaging {
 				r.addWindow(t, ready)
@@ -142,12 +142,12 @@ func (r *replay) passedBefore(p *fleetv1.RolloutPolicy) time.Time {
 	return passed.Add(r.lead)
 }
 
-func minAgeOf(p *fleetv1.RolloutPolicy) time.Duration {
-	return ptr.Deref(p.Spec.Target.Follow.MinAge, metav1.Duration{}).Duration
+func (a advisor) minAgeOf(p *fleetv1.RolloutPolicy) time.Duration {
+	return p.Spec.MinAge(a.Catalog(p.Namespace, p.Spec.Target.Catalog()))
 }
 
 func soaksOf(p *fleetv1.RolloutPolicy) (sum time.Duration) {
-	sum = ptr.Deref(p.Spec.Canaries.SoakDuration, metav1.Duration{}).Duration
+	sum = p.Spec.CanarySoak(nil)
 	for _, w := range p.Spec.Waves {
 		sum += ptr.Deref(w.SoakDuration, metav1.Duration{}).Duration
 	}

@@ -123,7 +123,7 @@ func (m *minorPolicy) takes(wc *fleetv1.WorkloadCluster) bool {
 	case m.awaitsPlan():
 		return true
 	case isDropped && m.isRunning(): // A newer release supersedes only a rollout that has stopped.
-		return isFailed(cu) && m.object.RecoversAutomatically() && m.waitsForTime(m.object, m.ownStep())
+		return isFailed(cu) && m.object.RecoversAutomatically(m.rolloutOf(cu)) && m.waitsForTime(m.object, m.ownStep())
 	}
 	catchesUp := !isDropped && m.catchesUpWith(wc)
 	return catchesUp || m.hasNextRelease()
@@ -151,7 +151,7 @@ func (m *minorPolicy) hasNextRelease() bool {
 }
 
 func (m *minorPolicy) catchesUpWith(wc *fleetv1.WorkloadCluster) bool {
-	if catchUp := m.object.Spec.CatchUp; m.last == nil || catchUp == nil || catchUp.Behind != fleetv1.BehindUpgrade {
+	if m.last == nil || !m.object.Spec.UpgradesBehind() {
 		return false
 	}
 	behind := storedBehind(m.object, m.last)

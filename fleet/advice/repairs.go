@@ -34,7 +34,7 @@ func repairControlPlane(s subject) []Step {
 // awaitsRetry reports whether a cluster has timed out so recently that the hub may still retry it by itself.
 func (a advisor) awaitsRetry(cu *fleetv1.ClusterUpgrade) bool {
 	ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
-	return ro != nil && ro.Status.EndedAt == nil && a.now.Before(observe.RetryExpectedBy(a.Policy(ro.Namespace, ro.Spec.Policy.Name), cu))
+	return ro != nil && ro.Status.EndedAt == nil && a.now.Before(observe.RetryExpectedBy(a.Policy(ro.Namespace, ro.Spec.Policy.Name), ro, cu))
 }
 
 // isBrieflyUnhealthy reports whether a cluster that a rollout has upgraded may count as behind only because a machine is joining or not ready,
@@ -70,5 +70,5 @@ func (s subject) isBackInService(cu *fleetv1.ClusterUpgrade) bool {
 	if healthy == nil || healthy.Status != metav1.ConditionTrue && s.outlasted(policy.ReasonClusterUnhealthy, healthy.LastTransitionTime.Time) {
 		return false
 	}
-	return s.ownPolicy().RecoversAutomatically() && policy.ReasonIs(cu.Status.Reason, policy.Transient) && !meta.IsStatusConditionTrue(conditions, fleetv1.PausedCondition)
+	return s.recovers() && policy.ReasonIs(cu.Status.Reason, policy.Transient) && !meta.IsStatusConditionTrue(conditions, fleetv1.PausedCondition)
 }

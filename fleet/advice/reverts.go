@@ -237,8 +237,7 @@ func (r reverted) cause(writer string) Cause {
 
 // catchesUp reports whether the hub is going to upgrade the cluster again by itself.
 func (r reverted) catchesUp() bool {
-	catchUp := r.ownPolicy().Spec.CatchUp
-	if catchUp == nil || catchUp.Behind != fleetv1.BehindUpgrade || r.stopped != nil {
+	if !r.ownPolicy().Spec.UpgradesBehind() || r.stopped != nil {
 		return false
 	}
 	if cu := r.upgradeIn(r.rollout, r.cluster); cu != nil && (cu.Spec.Ineligible != nil || cu.Spec.Skip || isFailed(cu)) {

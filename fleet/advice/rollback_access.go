@@ -39,7 +39,7 @@ func (a access) lacksRollbacks(mc *fleetv1.ManagementCluster) bool {
 // mayAbort reports whether a policy could return a node group of a cluster that is not declared in Git to an earlier patch.
 func mayAbort(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) bool {
 	writesVersion := observe.Method(p.Spec.Target.ClusterAPI).Traits().WritesVersion
-	if p.Spec.Rollback != fleetv1.RollbackPatches || !writesVersion || wc.Status.ClusterClass != "" {
+	if p.Spec.RollbackOf(nil) != fleetv1.RollbackPatches || !writesVersion || wc.Status.ClusterClass != "" {
 		return false
 	}
 	for _, group := range observe.OwnersOf(wc, policy.Order(p.Spec.Upgrade.Settings().Order)) {

@@ -7,9 +7,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -64,7 +61,7 @@ func (f *Finder) qualifiesBy(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep, 
 	if staging == nil || step.Reason != policy.ReasonVersionNotVerified {
 		return false
 	}
-	minAge := ptr.Deref(p.Spec.Target.Follow.MinAge, metav1.Duration{}).Duration
+	minAge := p.Spec.MinAge(f.state.Catalog(p.Namespace, p.Spec.Target.Catalog()))
 	return slices.ContainsFunc(staging.Status.Steps, func(earlier fleetv1.PolicyStep) bool {
 		ro := f.state.Rollout(p.Namespace, earlier.Rollout)
 		isRunning := earlier.Version == step.Next && ro != nil && ro.Status.Phase == fleetv1.RolloutProgressing

@@ -147,6 +147,7 @@ func (f *Finder) planned(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec, fro
 // Unstored returns a Rollout of a policy for Plan.
 func Unstored(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) *fleetv1.Rollout {
 	spec.Policy = fleetv1.LocalRef{Name: p.Name, UID: p.UID}
+	spec.Defaults = spec.Defaults || spec.Rollback == nil // A rollback has inherited it.
 	return &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Name + "-next", UID: "next"}, Spec: spec}
 }
 

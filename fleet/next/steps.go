@@ -9,7 +9,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -104,7 +103,7 @@ func (f *Finder) expeditedInStaging(series observe.Series, step fleetv1.PolicySt
 }
 
 func catchesUpAfter(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {
-	upgradesBehind := p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
+	upgradesBehind := p.Spec.UpgradesBehind()
 	return upgradesBehind && p.Status.Behind != nil && p.Status.Behind.Count > 0 && ro.Status.Phase != fleetv1.RolloutCancelled
 }
 
@@ -123,7 +122,7 @@ func (f *Finder) startOf(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) (fro
 		return from, ""
 	case policy.ReasonVersionNotVerified:
 		// Staging could verify it now. The time in the step's status is only when afterTimeout expires.
-		verified := f.now.Add(ptr.Deref(follow.MinAge, metav1.Duration{}).Duration)
+		verified := f.now.Add(p.Spec.MinAge(f.state.Catalog(p.Namespace, follow.Catalog)))
 		if follow.AfterTimeout == nil || verified.Before(from) {
 			from = verified
 		}
@@ -145,7 +144,7 @@ func (f *Finder) otherStart(series observe.Series, step fleetv1.PolicyStep) (fir
 	if series.After == nil {
 		return first
 	}
-	minAge := ptr.Deref(series.Policy.Spec.Target.Follow.MinAge, metav1.Duration{}).Duration
+	minAge := series.Policy.Spec.MinAge(series.Catalog)
 	for _, v := range series.After.Status.Verified {
 		if at := v.At.Add(minAge); version.MinorOf(v.Version) == step.Minor && at.After(last.CreationTimestamp.Time) {
 			first = policy.Earlier(first, policy.Later(at, f.now))
@@ -162,5 +161,5 @@ func isInTheWay(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, at time.Time) boo
 	case ro.Status.Phase == fleetv1.RolloutProgressing, ro.Status.Phase == fleetv1.RolloutAwaitingApproval:
 		return ro.Status.ETA == nil || ro.Status.ETA.After(at)
 	}
-	return !p.RecoversAutomatically() // The release supersedes one that has stopped.
+	return !p.RecoversAutomatically(ro) // The release supersedes one that has stopped.
 }

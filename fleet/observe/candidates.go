@@ -48,8 +48,8 @@ func (c *converter) planInput(target fleetv1.Target, clusters []*release.Workloa
 		NoCanaries:              value(spec.Canaries.None),
 	}
 	in.Target.Values = valuesHash(target)
-	for i := range spec.Waves {
-		w, err := waveSpec(i, &spec.Waves[i])
+	for i, own := range spec.WavesOrDefault() {
+		w, err := waveSpec(i, &own)
 		if err != nil {
 			return plan.Input{}, err
 		}
@@ -89,7 +89,7 @@ func (c *converter) addAbsent(in *plan.Input, selected map[string]bool) {
 		in.AbsentCanaries = absentCanaries(spec.Canaries, selected, in.Candidates)
 	}
 	in.AbsentNames = missing(absentNames(spec, selected), set(in.Omitted))
-	if spec.Recovery == fleetv1.RecoveryAutomatic { // Clusters come and go without an edit of the policy.
+	if spec.RecoversAutomatically(nil) { // Clusters come and go without an edit of the policy.
 		if len(in.AbsentCanaries) > 0 && !hasCanary(in.Candidates) {
 			in.NoCanaries = true // policy.Decide lets another cluster go first.
 		}
@@ -118,7 +118,7 @@ func waveSpec(i int, w *fleetv1.Wave) (plan.WaveSpec, error) {
 		return spec, fmt.Errorf("spec.waves[%d].name: %s is a reserved name; choose another one, for example early", i, w.Name)
 	}
 	var err error
-	if spec.MaxConcurrency, err = amount(w.MaxConcurrency, plan.Amount{Value: 1}); err != nil {
+	if spec.MaxConcurrency, err = concurrencyOf(w); err != nil {
 		return spec, fmt.Errorf("spec.waves[%d].maxConcurrency: %w", i, err)
 	}
 	if spec.MaxConcurrency.Value == 0 {
@@ -128,6 +128,12 @@ func waveSpec(i int, w *fleetv1.Wave) (plan.WaveSpec, error) {
 		return spec, fmt.Errorf("spec.waves[%d].maxFailures: %w", i, err)
 	}
 	return spec, nil
+}
+
+func concurrencyOf(w *fleetv1.Wave) (plan.Amount, error) {
+	a, err := amount(w.MaxConcurrency, plan.Amount{Value: 1})
+	a.Least = w.MinConcurrency
+	return a, err
 }
 
 // amount parses an integer or a percentage. Any other string is an error, even a numeric one

@@ -12,7 +12,7 @@ import (
 // othersAwaitCatchUp returns policy.Fleet.OthersAwaitCatchUp. The status of the policy names the clusters that its rollout leaves behind.
 func (b *builder) othersAwaitCatchUp() bool {
 	p, ro := b.hub.Policy, b.hub.Rollout
-	if p == nil || ro.IsRollback() || value(p.Spec.CatchUp).Behind != fleetv1.BehindUpgrade {
+	if p == nil || ro.IsRollback() || !p.Spec.UpgradesBehind() {
 		return false
 	}
 	var behind *fleetv1.ClustersBehind

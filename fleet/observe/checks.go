@@ -28,6 +28,8 @@ type Checks struct {
 	// Verified identifies the verified machines of the cluster for which OfUpgrade is called, and Refreshed those with the target.
 	Verified, Refreshed string
 
+	// defaultName is the name of the default check, if there is one.
+	defaultName string
 	// passed has the AfterCluster checks that were edited, and have passed in their current revision.
 	passed map[checkOfUpgrade]bool
 }
@@ -42,6 +44,12 @@ func NewChecks(ro *fleetv1.Rollout, rules []fleetv1.PolicyCheck, checks []*fleet
 	c := Checks{Rollout: ro, Rules: rules, Specs: make(map[string]*fleetv1.CheckSpec, len(checks)), Runs: make(map[string]*fleetv1.CheckRun, len(runs))}
 	for _, check := range checks {
 		c.Specs[check.Name] = &check.Spec
+	}
+	for _, rule := range rules {
+		if rule.Default {
+			c.Specs[rule.Name] = rule.SpecIn(nil)
+			c.defaultName = rule.Name
+		}
 	}
 	c.passed = map[checkOfUpgrade]bool{}
 	for _, run := range runs {
@@ -66,7 +74,7 @@ func (h Hub) CheckRules() []fleetv1.PolicyCheck {
 	if h.Rollout.IsRollback() {
 		return h.rollbackChecks()
 	}
-	return h.Policy.Spec.Checks
+	return h.Policy.Spec.ChecksOf(h.Rollout, h.Checks)
 }
 
 // RolloutChecks returns the checks of the rollout.
@@ -92,6 +100,10 @@ func (c Checks) newRun(rule fleetv1.PolicyCheck, wave string, cu *fleetv1.Cluste
 	}
 	if n := c.revision(rule.Name); n > 0 && rule.At != fleetv1.Finally { // Finally checks decide nothing, and must not run twice.
 		run.Spec.Revision, attempt = n, fmt.Sprint(attempt, " revision ", n)
+	}
+	if rule.Name == c.defaultName { // A Check may take over its name.
+		run.Spec.Builtin = fleetv1.BuiltinWorkloads
+		attempt += " default"
 	}
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s %s %s", owner, wave, rule.At, rule.Name, attempt))
 	run.Name += fmt.Sprintf("-%x", sum[:5]) // The admission policy windlass-checkruns reserves such names.

@@ -49,7 +49,7 @@ func (c *converter) workload(wc *fleetv1.WorkloadCluster) *release.Workload {
 	if revert.LeftAlone(&wc.Status, w.Declared) {
 		w.LeftAlone = wc.Status.Verified.Artifact
 	}
-	w.Unchecked = unchecked(wc, c.series.Policy.Spec.Checks)
+	w.Unchecked = unchecked(wc, c.series.Policy.Spec.ChecksOf(nil, c.series.Checks))
 	w.Failures = failuresOf(wc, wc.Status.FailedArtifacts)
 	w.MinorUpgrade = minorUpgradeOf(wc.Status.MinorUpgrade)
 	w.Interrupted = isInterrupted(wc)

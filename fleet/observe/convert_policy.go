@@ -13,7 +13,7 @@ import (
 )
 
 // policyOf converts a policy, without its steps and clusters.
-func policyOf(object *fleetv1.RolloutPolicy) release.Policy {
+func policyOf(object *fleetv1.RolloutPolicy, catalog *fleetv1.VersionCatalog) release.Policy {
 	spec := &object.Spec
 	p := release.Policy{
 		Namespace:        object.Namespace,
@@ -22,11 +22,11 @@ func policyOf(object *fleetv1.RolloutPolicy) release.Policy {
 		Sequential:       spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow,
 		OnlyMinorUpgrade: hasPatchPolicies(object),
 		Paused:           spec.Paused,
-		Recovers:         object.RecoversAutomatically(),
-		UpgradesBehind:   value(spec.CatchUp).Behind == fleetv1.BehindUpgrade,
+		Recovers:         object.RecoversAutomatically(nil),
+		UpgradesBehind:   spec.UpgradesBehind(),
 	}
 	if f := spec.Target.Follow; f != nil {
-		p.Following = &plan.Following{After: f.After, MinAge: value(f.MinAge).Duration, OnlyNewest: onlyNewest(spec.Target) && !f.Revisions}
+		p.Following = &plan.Following{After: f.After, MinAge: spec.MinAge(catalog), OnlyNewest: onlyNewest(spec.Target) && !f.Revisions}
 	}
 	return p
 }
@@ -54,9 +54,9 @@ func settingsOf(p *fleetv1.RolloutPolicy) release.Settings {
 	s.InstallsSnap = Method(t.ClusterAPI).Traits().InstallsSnap
 	s.Order = policy.Order(p.Spec.Upgrade.Settings().Order)
 	s.HasCanaries = !value(p.Spec.Canaries.None)
-	s.RollsBackPatches = p.Spec.Rollback == fleetv1.RollbackPatches
-	s.RollsBack = p.Spec.Rollback == fleetv1.RollbackImages || s.RollsBackPatches
-	s.Soak = value(p.Spec.Canaries.SoakDuration).Duration
+	s.RollsBackPatches = p.Spec.RollbackOf(nil) == fleetv1.RollbackPatches
+	s.RollsBack = p.Spec.RollbackOf(nil) != fleetv1.RollbackNever
+	s.Soak = p.Spec.CanarySoak(nil)
 	s.Dismissals = strings.Fields(p.Annotations[fleetv1.UnrelatedFaultsAnnotation])
 	s.AfterTimeout = value(value(t.Follow).AfterTimeout).Duration
 	s.Accepted = strings.Fields(p.Annotations[fleetv1.AcceptUnverifiedAnnotation])
@@ -103,7 +103,7 @@ func statusOf(p *fleetv1.RolloutPolicy) release.Status {
 }
 
 func followerOf(p *fleetv1.RolloutPolicy) release.Follower {
-	f := release.Follower{Recovers: p.RecoversAutomatically(), HasCanaries: !value(p.Spec.Canaries.None), Verified: verifications(p.Status.Verified)}
+	f := release.Follower{Recovers: p.RecoversAutomatically(nil), HasCanaries: !value(p.Spec.Canaries.None), Verified: verifications(p.Status.Verified)}
 	f.Lags = distinctLags(p)
 	for i := range p.Status.Steps {
 		f.Minors = append(f.Minors, release.MinorNumber(p.Status.Steps[i].Minor))

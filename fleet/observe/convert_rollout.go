@@ -18,6 +18,8 @@ import (
 func (c *converter) record(ro *fleetv1.Rollout) *release.Record {
 	r, status := identityOf(ro), &ro.Status
 	r.Rollout = rolloutState(ro)
+	r.Manual = !c.series.Policy.RecoversAutomatically(ro)
+	r.NoRollback = c.series.Policy.Spec.RollbackOf(ro) == fleetv1.RollbackNever
 	r.UID = string(ro.UID)
 	r.CreatedAt = ro.CreationTimestamp.Time
 	r.Target = c.target(ro.Spec.Target)
@@ -28,7 +30,6 @@ func (c *converter) record(ro *fleetv1.Rollout) *release.Record {
 	r.Repeats = value(ro.Spec.Recovery).Repeats
 	r.Resumes = value(ro.Spec.Recovery).Resumes
 	r.UserPromotedAt = userPromotedAt(status)
-	r.WasExpedited = wasExpedited(status)
 	r.Failed = int(status.Failed)
 	r.UpgradedElsewhere = int(status.UpgradedElsewhere)
 	r.Artifacts = artifactStates(ro)

@@ -173,7 +173,7 @@ func (c *converter) specOf(next *release.NewRollout) *fleetv1.RolloutSpec {
 	p, r := c.series.Policy, next.Record
 	spec := &fleetv1.RolloutSpec{
 		Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Number: r.Number, Step: r.Step, Target: objectOf(r.Target), Behind: r.Behind,
-		Recovery: recoveryOf(next.Succession),
+		Recovery: recoveryOf(next.Succession), Defaults: true,
 	}
 	if spec.Recovery != nil {
 		spec.Recovery.Finishes = r.Finishes

@@ -22,7 +22,7 @@ func FailedArtifacts(
 	own := slices.DeleteFunc(slices.Clone(upgrades), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.WorkloadCluster.UID != wc.UID })
 	failures := failuresOf(wc, stored)
 	for _, p := range slices.SortedFunc(slices.Values(policies), func(a, b *fleetv1.RolloutPolicy) int { return cmp.Compare(a.Name, b.Name) }) {
-		if p.RecoversAutomatically() {
+		if p.RecoversAutomatically(nil) {
 			c := Namespace{Policies: policies, Rollouts: rollouts, Inventory: Inventory{Clusters: []*fleetv1.WorkloadCluster{wc}, Upgrades: own}}.Series(p).convert()
 			failures = c.state.FailuresIn(c.workload(wc), failures)
 		}

@@ -110,7 +110,7 @@ func Fleet(h Hub) policy.Fleet {
 		Committed:  ro.Status.Plan != nil,
 		PlanReason: h.PlanReason, PlanMessage: h.PlanMessage,
 		Paused:       h.Policy != nil && h.Policy.Spec.Paused,
-		Recovers:     h.Policy.RecoversAutomatically(),
+		Recovers:     h.Policy.RecoversAutomatically(ro),
 		Cancelled:    !ro.DeletionTimestamp.IsZero() || h.Policy == nil,
 		Superseded:   h.Superseded,
 		Blocked:      state.Block(record.Target),

@@ -186,7 +186,7 @@ func (o *otherPolicies) awaitedSoak(own, other *fleetv1.ClusterUpgrade) time.Tim
 
 func (o *otherPolicies) checksOf(ro *fleetv1.Rollout, p *fleetv1.RolloutPolicy) Checks {
 	if _, found := o.checks[ro.Name]; !found {
-		o.checks[ro.Name] = NewChecks(ro, p.Spec.Checks, o.hub.Checks, o.hub.CheckRuns)
+		o.checks[ro.Name] = NewChecks(ro, p.Spec.ChecksOf(ro, o.hub.Checks), o.hub.Checks, o.hub.CheckRuns)
 	}
 	return o.checks[ro.Name]
 }

@@ -128,7 +128,7 @@ func (c contender) wants(cu *fleetv1.ClusterUpgrade) bool {
 // isOverwritten reports whether another policy has given a witness other images of the same version. Its soak would then test those.
 func (b *builder) isOverwritten(cu *fleetv1.ClusterUpgrade) bool {
 	isWitness := cu.Spec.Trial || cu.Spec.Wave == fleetv1.WaveCanaries
-	if !isWitness || !b.hub.Policy.RecoversAutomatically() || cu.Status.Phase != fleetv1.UpgradeSucceeded || !Traits(cu).WritesVersion {
+	if !isWitness || cu.Status.Phase != fleetv1.UpgradeSucceeded || !Traits(cu).WritesVersion {
 		return false
 	}
 	return slices.ContainsFunc(b.hub.Upgrades, func(later *fleetv1.ClusterUpgrade) bool {

@@ -27,17 +27,17 @@ const (
 )
 
 func mayRecover(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {
-	return p.RecoversAutomatically() && !p.Spec.Paused && ro != nil && ro.Status.Plan != nil && ro.Status.EndedAt == nil && ro.DeletionTimestamp.IsZero()
+	return p.RecoversAutomatically(ro) && !p.Spec.Paused && ro != nil && ro.Status.Plan != nil && ro.Status.EndedAt == nil && ro.DeletionTimestamp.IsZero()
 }
 
 // HasRetryLeft reports whether a cluster has failed by a timeout, and the hub has not used its one retry.
-func HasRetryLeft(p *fleetv1.RolloutPolicy, cu *fleetv1.ClusterUpgrade) bool {
-	return p.RecoversAutomatically() && cu.Status.Phase == fleetv1.UpgradeFailed && new(clusterOf(cu, 0)).HasRetryLeft()
+func HasRetryLeft(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	return p.RecoversAutomatically(ro) && cu.Status.Phase == fleetv1.UpgradeFailed && new(clusterOf(cu, 0)).HasRetryLeft()
 }
 
 // RetryExpectedBy returns until when the failure of a cluster requires no action; zero if it does at once.
-func RetryExpectedBy(p *fleetv1.RolloutPolicy, cu *fleetv1.ClusterUpgrade) time.Time {
-	if !HasRetryLeft(p, cu) {
+func RetryExpectedBy(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) time.Time {
+	if !HasRetryLeft(p, ro, cu) {
 		return time.Time{}
 	}
 	return fleetv1.Instant(cu.Status.EndedAt).Add(policy.RetryPatience)
@@ -127,7 +127,7 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 		record(standInName, fleetv1.VerbUpgradeNow, "no canary is available", standIn+" goes first, with the soak and the checks of the canaries")
 	}
 	unfailed := s.Failed == 0 && len(s.FailedArtifacts()) == 0
-	if h.Policy.RecoversAutomatically() && !h.Rollout.IsRollback() && s.Phase == fleetv1.RolloutCatchingUp && unfailed && hasPass(s) && s.Active == 0 {
+	if h.Policy.RecoversAutomatically(h.Rollout) && !h.Rollout.IsRollback() && s.Phase == fleetv1.RolloutCatchingUp && unfailed && hasPass(s) && s.Active == 0 {
 		record(verifiedName, fleetv1.VerbPromote, "all waves and soaks have ended without a failure", "the release counts as verified despite the deferred clusters")
 	}
 }
@@ -147,7 +147,7 @@ func hasPass(s *fleetv1.RolloutStatus) bool {
 
 // standIn returns the path of a trial in progress that takes the place of a missing or unavailable canary, if there is one.
 func (h Hub) standIn() string {
-	if !h.Policy.RecoversAutomatically() {
+	if !h.Policy.RecoversAutomatically(h.Rollout) {
 		return ""
 	}
 	trial, passedOver, succeeded := "", false, false

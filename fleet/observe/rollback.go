@@ -55,6 +55,7 @@ func (c *converter) rollback(r release.Rollback) fleetv1.RolloutSpec {
 	}
 	p := c.series.Policy
 	spec := fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Number: r.Of.Number, Rollback: undo}
+	spec.Defaults = value(named(c.series.Rollouts, r.Of.Name)).Spec.Defaults
 	if undo.Correction {
 		spec.Target = objectOf(*r.Correction)
 		return spec

@@ -14,9 +14,9 @@ import (
 // cluster would fail the checks before an upgrade that only read. A Check that does not exist may be a backup, so it is kept.
 func (h Hub) rollbackChecks() (kept []fleetv1.PolicyCheck) {
 	keepsJobs := h.Rollout.Status.Plan == nil || h.Rollout.Status.Plan.KeepsJobs
-	checks, undone := ByName(h.Checks), h.UndoneUpgrade()
-	for _, rule := range h.Policy.Spec.Checks {
-		onlyReads := checks[rule.Name] != nil && checks[rule.Name].Spec.IsReadOnly()
+	undone := h.UndoneUpgrade()
+	for _, rule := range h.Policy.Spec.ChecksOf(h.Rollout, h.Checks) {
+		onlyReads := rule.SpecIn(h.Checks).IsReadOnly()
 		isKept := func(other fleetv1.PolicyCheck) bool { return other.Name == rule.Name && other.At == rule.At }
 		switch {
 		case history.AfterUpgrade(rule.At):

@@ -49,13 +49,15 @@ func (s clusterSoak) wave() (status fleetv1.WaveStatus, length time.Duration) {
 	if i := slices.IndexFunc(s.rollout.Status.Waves, func(w fleetv1.WaveStatus) bool { return w.Name == name }); i >= 0 {
 		status = s.rollout.Status.Waves[i]
 	}
-	if i := slices.IndexFunc(s.spec.Waves, func(w fleetv1.Wave) bool { return w.Name == name }); i >= 0 {
-		return status, value(s.spec.Waves[i].SoakDuration).Duration
+	for _, w := range s.spec.WavesOrDefault() {
+		if w.Name == name {
+			return status, value(w.SoakDuration).Duration
+		}
 	}
 	return status, s.trialLength()
 }
 
-func (s clusterSoak) trialLength() time.Duration { return value(s.spec.Canaries.SoakDuration).Duration }
+func (s clusterSoak) trialLength() time.Duration { return s.spec.CanarySoak(s.rollout) }
 
 // isLong reports whether the cluster's wave soaks at least as long as the canaries.
 func (s clusterSoak) isLong() bool {
@@ -122,7 +124,7 @@ func (s clusterSoak) checkedBy(checks Checks, afterPass time.Duration) (by time.
 		case run.Status.Result == fleetv1.CheckFailed:
 			// A failure stops the clock. It gets its whole timeout to pass again or to become final, which halts the rollout.
 			from = policy.Later(fleetv1.Instant(run.Status.StartedAt), fleetv1.Instant(run.Status.Since))
-			if s.spec.Recovery == fleetv1.RecoveryAutomatic && !run.Status.Done {
+			if s.spec.RecoversAutomatically(s.rollout) && !run.Status.Done {
 				timeout = max(timeout, policy.RecoveryPeriod)
 			}
 		default:

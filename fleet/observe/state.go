@@ -55,7 +55,7 @@ func (s Series) convert() *converter {
 	c.rollouts = sync.OnceValue(func() map[string]*fleetv1.Rollout { return ByName(slices.Concat(s.Stages.Rollouts, s.Rollouts)) })
 	c.hasBaseline = sync.OnceValue(func() map[string]bool { return upgradesWithBaseline(s.CheckRuns) })
 	c.state = &release.State{
-		Policy: policyOf(s.Policy), Settings: settingsOf(s.Policy), Catalog: policyCatalog(s.Policy, s.Catalog), Status: statusOf(s.Policy), Fleet: c,
+		Policy: policyOf(s.Policy, s.Catalog), Settings: settingsOf(s.Policy), Catalog: policyCatalog(s.Policy, s.Catalog), Status: statusOf(s.Policy), Fleet: c,
 	}
 	if resolved, err := PolicyTarget(s.Policy.Spec.Target, s.Catalog); c.state.Policy.OneVersion && err == nil {
 		c.state.Status.HadTarget = HadRollout(s.Policy, resolved)

@@ -51,17 +51,17 @@ func (b *builder) wave(s *fleetv1.WaveStatus, covered plan.Settings) policy.Wave
 	spec := &b.hub.Policy.Spec
 	if s.Canary {
 		if c := &spec.Canaries; !value(c.None) {
-			setWaveLimits(&w, c.SoakDuration, c.Deadline, c.Approval)
+			setWaveLimits(&w, spec.CanarySoak(b.hub.Rollout), c.Deadline, c.Approval)
 		}
 		b.addLimitsOfOwnWaves(&w)
 		b.addApprovalsOfMovedCanaries(&w)
 		return w
 	}
-	for i := range spec.Waves {
-		if p := &spec.Waves[i]; p.Name == s.Name {
-			setWaveLimits(&w, p.SoakDuration, p.Deadline, p.Approval)
+	for _, p := range spec.WavesOrDefault() {
+		if p.Name == s.Name {
+			setWaveLimits(&w, value(p.SoakDuration).Duration, p.Deadline, p.Approval)
 			w.DeadlineContinue = p.OnDeadline == fleetv1.OnDeadlineContinue
-			if a, err := amount(p.MaxConcurrency, plan.Amount{Value: 1}); err == nil { // Otherwise the stored limit applies.
+			if a, err := concurrencyOf(&p); err == nil { // Otherwise the stored limit applies.
 				w.MaxConcurrency = a.AtLeastOne(w.Planned)
 			}
 			if a, err := amount(p.MaxFailures, plan.Amount{}); err == nil {
@@ -75,7 +75,7 @@ func (b *builder) wave(s *fleetv1.WaveStatus, covered plan.Settings) policy.Wave
 // addGatesOfPolicyWaves gives the only wave of a rollout for clusters that are behind the approvals and the soak of their own waves.
 func (b *builder) addGatesOfPolicyWaves(w *policy.Wave) {
 	spec := &b.hub.Policy.Spec
-	canaries := fleetv1.Wave{Name: fleetv1.WaveCanaries, Approval: spec.Canaries.Approval, SoakDuration: spec.Canaries.SoakDuration}
+	canaries := fleetv1.Wave{Name: fleetv1.WaveCanaries, Approval: spec.Canaries.Approval, SoakDuration: &metav1.Duration{Duration: spec.CanarySoak(b.hub.Rollout)}}
 	for _, own := range append([]fleetv1.Wave{canaries}, spec.Waves...) {
 		if slices.ContainsFunc(b.ownUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.PolicyWave == own.Name }) {
 			w.Approvals = max(w.Approvals, int(value(own.Approval).Count))
@@ -129,8 +129,8 @@ func clockOf(seconds int64, since *metav1.Time) policy.Clock {
 }
 
 // setWaveLimits sets the limits that canaries and waves have in common.
-func setWaveLimits(w *policy.Wave, soak, deadline *metav1.Duration, gate *fleetv1.ApprovalGate) {
-	w.Soak, w.Deadline, w.Approvals = value(soak).Duration, value(deadline).Duration, int(value(gate).Count)
+func setWaveLimits(w *policy.Wave, soak time.Duration, deadline *metav1.Duration, gate *fleetv1.ApprovalGate) {
+	w.Soak, w.Deadline, w.Approvals = soak, value(deadline).Duration, int(value(gate).Count)
 }
 
 // catchUp returns the catch-up wave, with the limits of the last planned wave.
@@ -157,8 +157,8 @@ func (b *builder) trials(waves []policy.Wave) policy.Trials {
 	if b.hub.Policy == nil || value(b.hub.Policy.Spec.Canaries.None) {
 		return policy.Trials{}
 	}
-	canaries := &b.hub.Policy.Spec.Canaries
-	return policy.Trials{Enabled: true, Soak: value(canaries.SoakDuration).Duration, Approvals: int(value(canaries.Approval).Count)}
+	spec := &b.hub.Policy.Spec
+	return policy.Trials{Enabled: true, Soak: spec.CanarySoak(b.hub.Rollout), Approvals: int(value(spec.Canaries.Approval).Count)}
 }
 
 // addLimitsOfOwnWaves keeps the gates of a plan in which an earlier release has moved clusters to the front: into the wave

@@ -36,7 +36,7 @@ func (r *Reconciler) recoverOrDecide(ctx context.Context, h observe.Hub) (reconc
 
 // withRecovery returns a decision whose wait requires no action if the hub expects to end it by itself.
 func withRecovery(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) policy.Decision {
-	if !h.Policy.RecoversAutomatically() || d.Waiting == nil || !d.Waiting.NeedsPerson {
+	if !h.Policy.RecoversAutomatically(h.Rollout) || d.Waiting == nil || !d.Waiting.NeedsPerson {
 		return d
 	}
 	decided := *h.Rollout

@@ -41,7 +41,7 @@ func (r actionRunner) createRestarted(
 		Name: a.Name, Verb: a.Spec.Verb, By: a.Spec.By, At: *fleetv1.WholeSeconds(r.clock.Now()), Reason: a.Spec.Reason, Reference: a.Spec.Reference,
 		Message: "it follows rollout " + a.Spec.Rollout,
 	}
-	ro, err := createRollout(ctx, r.hub, p, fleetv1.RolloutSpec{Target: target, Number: number, Action: a.Name, Restart: request})
+	ro, err := createRollout(ctx, r.hub, p, fleetv1.RolloutSpec{Target: target, Number: number, Action: a.Name, Restart: request, Defaults: true})
 	if apierrors.IsAlreadyExists(err) {
 		existing := &fleetv1.Rollout{}
 		if err = r.live.Get(ctx, client.ObjectKeyFromObject(ro), existing); err == nil && !createdFor(existing, a) {

@@ -102,7 +102,7 @@ func (c *Cluster) faultOfFailedUpgrade(machines *metav1.Condition) *Fault {
 	default:
 		return nil
 	}
-	if retry := observe.RetryExpectedBy(s.Policy(ro.Namespace, ro.Spec.Policy.Name), last); ro.Status.EndedAt == nil && retry.After(c.fleet.Time) {
+	if retry := observe.RetryExpectedBy(s.Policy(ro.Namespace, ro.Spec.Policy.Name), ro, last); ro.Status.EndedAt == nil && retry.After(c.fleet.Time) {
 		fault.WaitsUntil = retry
 		fault.Outlook = "action is required from " + retry.UTC().Format(time.RFC3339) + ", unless it recovers"
 	}

@@ -200,7 +200,7 @@ func waitsForFailedRelease(c *Cluster) bool {
 // catchesUpIn reports whether a policy upgrades the clusters that its rollouts have missed, and has missed this one.
 func (c *Cluster) catchesUpIn(p *fleetv1.RolloutPolicy) bool {
 	behind := ptr.Deref(p.Status.Behind, fleetv1.ClustersBehind{})
-	if p.Spec.Paused || ptr.Deref(p.Spec.CatchUp, fleetv1.CatchUp{}).Behind != fleetv1.BehindUpgrade {
+	if p.Spec.Paused || !p.Spec.UpgradesBehind() {
 		return false
 	}
 	isUnnamed := int(behind.Count) > len(behind.Clusters) // The status names only the first ten.

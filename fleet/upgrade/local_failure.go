@@ -26,7 +26,7 @@ func (r *Reconciler) addRecovery(ctx context.Context, s *clusterSnapshot, ro *fl
 	if err := r.Hub.Get(ctx, key, p, client.UnsafeDisableDeepCopy); client.IgnoreNotFound(err) != nil {
 		return err
 	}
-	o.Recovery.Automatic = p.RecoversAutomatically()
+	o.Recovery.Automatic = p.RecoversAutomatically(ro)
 	s.podsChecked = o.NeedsNewPods(r.Clock.Now())
 	inheritsAny, inheritsRevert := s.mayInheritFailure()
 	if !s.podsChecked && !inheritsAny && !inheritsRevert {

@@ -23,9 +23,12 @@ func hasRetryLeft(ctx context.Context, hub client.Reader, cu *fleetv1.ClusterUpg
 	if !mayRecover(cu) {
 		return false, nil
 	}
-	p := &fleetv1.RolloutPolicy{}
+	p, ro := &fleetv1.RolloutPolicy{}, &fleetv1.Rollout{}
+	if err := hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name}, ro); client.IgnoreNotFound(err) != nil {
+		return false, err
+	}
 	err := hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Labels[hubobserve.PolicyLabel]}, p)
-	return err == nil && hubobserve.HasRetryLeft(p, cu), client.IgnoreNotFound(err)
+	return err == nil && hubobserve.HasRetryLeft(p, ro, cu), client.IgnoreNotFound(err)
 }
 
 // reportLateMachine writes only which machines have joined. The rest of the status keeps the state at the failure.

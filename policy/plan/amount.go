@@ -15,6 +15,8 @@ type Amount struct {
 	Value int
 	// Percent is true if Value is a percentage.
 	Percent bool
+	// Least is the lowest result of AtLeastOne, if it is above 1.
+	Least int
 }
 
 // ParseAmount parses a count such as "2" or a percentage such as "25%".
@@ -45,7 +47,7 @@ func (a Amount) Of(planned int) int {
 
 // AtLeastOne is like Of, but returns at least 1, so that a concurrency limit never blocks a wave.
 func (a Amount) AtLeastOne(planned int) int {
-	return max(1, a.Of(planned))
+	return max(1, a.Least, a.Of(planned))
 }
 
 // inRange reports whether the amount is a non-negative count, or a percentage between least and 100.

@@ -59,6 +59,3 @@ func (d Decision) yielding() (names []string) {
 func (r Rollout) hasYielded() bool {
 	return r.Phase == policy.PhasePaused && r.Reason == policy.ReasonYieldsToExpedited
 }
-
-// makesUpForSoaks reports whether the witnesses of a rollout are observed even with manual recovery, since their soaks were shortened.
-func (r *Record) makesUpForSoaks() bool { return r.WasExpedited && r.Running }

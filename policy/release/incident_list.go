@@ -82,7 +82,7 @@ func (s *State) ExplainsSuspension(t Target) bool {
 	hasLostUpgrade := func(x Incident) bool { // Nothing repairs its cluster any more.
 		return x.State == IncidentFailed && x.Result == "" && t.has(x.Artifact) && s.upgrade(x.Upgrade) == nil
 	}
-	if !s.Policy.Recovers || slices.ContainsFunc(s.Status.Incidents, hasLostUpgrade) {
+	if slices.ContainsFunc(s.Status.Incidents, hasLostUpgrade) {
 		return false
 	}
 	stops := func(x Suspension) bool { return x.State != OnTrial && t.has(x.Artifact) }

@@ -91,6 +91,8 @@ type Rollout struct {
 	EndedAt time.Time
 	// Planned means that its plan is committed, and Deleting that it is being deleted.
 	Planned, Deleting bool
+	// Manual means that only a user continues it once it has stopped, even if its policy recovers by default.
+	Manual bool
 	// Finishes means that it was started by the action Finish.
 	Finishes bool
 	// RaisesMinor means that its plan takes a cluster to another minor version.

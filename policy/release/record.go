@@ -30,8 +30,8 @@ type Record struct {
 	// First are the paths of the clusters that an earlier rollout has left unfinished.
 	First []string
 
-	// WasExpedited means that an Expedite action has applied to it.
-	WasExpedited bool
+	// NoRollback means that only a user rolls its clusters back.
+	NoRollback bool
 	// Migrated means that it was planned before rollouts had artifacts.
 	Migrated bool
 	// Total, Failed and UpgradedElsewhere count its clusters.

@@ -111,7 +111,7 @@ func (x Incident) whyLapsed() string {
 // mayBeRepeated is false if a user, the catalog or staging has stopped a rollout, or if it has halted for another reason than a failure.
 func (s *State) mayBeRepeated(r *Record) bool {
 	switch {
-	case !s.Policy.Recovers, !r.Planned, r.wasCancelled(), r.Phase == policy.PhaseSuperseded:
+	case !s.Policy.recovers(r.Rollout), !r.Planned, r.wasCancelled(), r.Phase == policy.PhaseSuperseded:
 		return false
 	case r.Phase == policy.PhaseHalted && !isHaltByFailure(r.StoppedBy):
 		return false
@@ -171,7 +171,7 @@ func (s *State) applyIncidents(in *plan.Input, r *Record) {
 func (s *State) withVerdicts(report Report) Report {
 	for _, x := range s.Status.Incidents {
 		i := slices.IndexFunc(report.Artifacts, func(a policy.ArtifactState) bool { return a.Name == x.Artifact })
-		if i < 0 || !x.Witness || !s.Policy.Recovers || x.Cause == CauseFinal || report.Number > x.Number {
+		if i < 0 || !x.Witness || x.Cause == CauseFinal || report.Number > x.Number {
 			continue
 		}
 		a := &report.Artifacts[i]

@@ -83,12 +83,12 @@ func (x Incident) dropped() int {
 
 // dueRollback returns the rollout that repairs the cluster of an incident, or nil. One that a user has deleted is not created again.
 func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback { //nolint:cyclop // Each condition has a name.
-	allowed := s.Policy.Recovers && s.Settings.RollsBack && !s.Policy.Paused
+	allowed := s.Settings.RollsBack && !s.Policy.Paused
 	if !allowed || !x.isOf(u) || u.Skip || u.TriedAgain {
 		return nil
 	}
 	r, w := s.rollout(u.Rollout), s.workloadOf(u)
-	if r.wasCancelled() {
+	if r.wasCancelled() || r.NoRollback {
 		return nil
 	}
 	dropped, isFirst := s.nextRollback(x, u)

@@ -78,7 +78,7 @@ func (s *State) stillAllows(rollback *Record, undone *Upgrade) bool {
 	switch {
 	case rollback.isRequested():
 		return true
-	case !s.Policy.Recovers, !s.Settings.RollsBack:
+	case !s.Settings.RollsBack, rollback.NoRollback:
 		return false
 	case rollback.isCorrection():
 		return s.Settings.RollsBackPatches

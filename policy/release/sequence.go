@@ -32,7 +32,7 @@ func (o *observer) open(u *Upgrade) Incident {
 	switch {
 	case u.RolledBackBy != "" && x.Witness: // A user has rolled it back, which is a verdict.
 		return o.afterRollback(o.whileBroken(x, u, sighting{cause: CauseFinal, message: "it is rolled back", since: u.EndedAt}), u)
-	case u.RolledBackBy != "", !x.Witness && !o.Policy.Recovers:
+	case u.RolledBackBy != "":
 		return x
 	}
 	return o.whileInstalled(x, u)

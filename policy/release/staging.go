@@ -32,8 +32,8 @@ type Staging struct {
 	Recheck time.Time
 }
 
-// IsObserved reports whether the clusters of a rollout are observed after its end: it has verified a release, and a follower with
-// automatic recovery has neither that nor a later one.
+// IsObserved reports whether the clusters of a rollout are observed after its end: it has verified a release, and a follower
+// has neither that nor a later one.
 func (s *State) IsObserved(r *Record) bool {
 	if !r.hasVerified() || r.isRollback() {
 		return false
@@ -46,15 +46,12 @@ func (s *State) IsObserved(r *Record) bool {
 	}
 	return slices.ContainsFunc(s.Followers, func(f Follower) bool {
 		hasRelease := isAmong(f.Verified, r.reached()) || slices.ContainsFunc(f.Verified, sameOrLater)
-		return f.Recovers && slices.Contains(f.Minors, MinorNumber(r.Version)) && !hasRelease
+		return slices.Contains(f.Minors, MinorNumber(r.Version)) && !hasRelease
 	})
 }
 
-// ReviewStaging reviews the clusters of the policy. With neither automatic recovery nor followers, nothing depends on them.
+// ReviewStaging reviews the clusters of the policy.
 func (s *State) ReviewStaging(now time.Time) Staging {
-	if !s.Policy.Recovers && !s.isStaging() && !slices.ContainsFunc(s.Rollouts, (*Record).makesUpForSoaks) {
-		return Staging{Suspensions: s.Status.otherSuspensions()}
-	}
 	o := s.newObserver(now)
 	result := Staging{ObservedSince: o.since, Incidents: o.incidents(), Suspensions: s.Status.otherSuspensions()}
 	result.Recheck = o.recheck(result.Incidents)

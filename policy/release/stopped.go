@@ -22,11 +22,14 @@ func (p *Policy) WhyStopped(r Rollout) string {
 		return "could not continue (" + r.Reason + ")"
 	case r.hasYielded():
 		return "has made way for an expedited release"
-	case !p.Recovers:
+	case !p.recovers(r):
 		return ""
 	}
 	return r.whyStopped()
 }
+
+// recovers reports whether the hub acts by itself on a rollout that has stopped.
+func (p *Policy) recovers(r Rollout) bool { return p.Recovers && !r.Manual }
 
 func (r Rollout) whyStopped() string {
 	isRetried := r.Reason == policy.ReasonRetrying && !r.RequiresAction

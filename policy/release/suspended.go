@@ -98,9 +98,6 @@ func (s *State) isLacking(t Target, artifact string) bool {
 
 // ownSuspension is suspension for the clusters of a rollout's own policy.
 func (s *State) ownSuspension(r *Record) (hold policy.Waiting) {
-	if !s.Policy.Recovers && !r.makesUpForSoaks() {
-		return hold
-	}
 	for _, f := range s.findings(finding.Continue, r.Target, finding.Witness, finding.Correction) {
 		switch x, found := s.Status.incidentBehind(f.Cluster, f.Artifact.String()); {
 		case hold.Reason == policy.ReasonVersionSuspended: // It says more than the wait for a trial.

@@ -70,7 +70,7 @@ func (o *observer) isObserved(u *Upgrade) bool { //nolint:cyclop // The cases ar
 		return false
 	case u.runsArtifact() && o.isWitness(u):
 		return o.observesWitness(u)
-	case !o.Policy.Recovers, !u.runsArtifact() && !u.isStoppedMidway(): // An upgrade in progress is no fault.
+	case !u.runsArtifact() && !u.isStoppedMidway(): // An upgrade in progress is no fault.
 		return false
 	case x.IsOnlyReported():
 		return true
@@ -110,12 +110,10 @@ func (u *Upgrade) isStoppedMidway() bool {
 func (o *observer) observesWitness(u *Upgrade) bool {
 	r := o.rollout(u.Rollout)
 	switch {
-	case o.IsObserved(r), o.Policy.Recovers && r.isTrying(u), r.WasExpedited && o.now.Sub(u.EndedAt) < ObservationPeriod:
+	case o.IsObserved(r), r.isTrying(u):
 		return true
 	case u.changedAt().Before(o.since):
 		return false
-	case !o.Policy.Recovers:
-		return r.hasVerified() && o.isAwaited(r)
 	}
 	return o.isRecent(u) || o.isAwaited(r)
 }
@@ -133,7 +131,7 @@ func (r *Record) isTrying(u *Upgrade) bool {
 	return r.Running && !r.hasPassed(u.Artifact)
 }
 
-// isAwaited reports whether a cluster with automatic recovery, in the policy or in one that follows it, may yet get the release of a rollout.
+// isAwaited reports whether a cluster of the policy, or of one that follows it, may yet get the release of a rollout.
 func (o *observer) isAwaited(r *Record) bool {
 	awaited, found := o.awaited[r.Name]
 	if found {
@@ -144,8 +142,8 @@ func (o *observer) isAwaited(r *Record) bool {
 		return SameMinor(l.Has, r.Version) && (onlyVersion || !r.Target.has(l.Has))
 	}
 	installs := func(other *Record) bool { return other.Running && other.Target.Name() == r.Target.Name() }
-	awaited = slices.ContainsFunc(o.Followers, func(f Follower) bool { return f.Recovers && slices.ContainsFunc(f.Lags, lacks) })
-	if o.Policy.Recovers && !awaited {
+	awaited = slices.ContainsFunc(o.Followers, func(f Follower) bool { return slices.ContainsFunc(f.Lags, lacks) })
+	if !awaited {
 		awaited = slices.ContainsFunc(o.Rollouts, installs) || slices.ContainsFunc(o.Status.Lags, lacks)
 	}
 	o.awaited[r.Name] = awaited
@@ -263,7 +261,7 @@ func (o *observer) failureOf(u *Upgrade, x Incident) sighting {
 		return sighting{}
 	}
 	beforeObservation := x.State == "" && u.EndedAt.Before(o.since)
-	if !o.Policy.Recovers || beforeObservation || x.Cause == CauseFinal || u.FailedJob() {
+	if !o.Policy.recovers(r.Rollout) || beforeObservation || x.Cause == CauseFinal || u.FailedJob() {
 		failure.cause = CauseFinal
 	}
 	return failure

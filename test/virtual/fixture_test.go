@@ -18,6 +18,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -96,7 +97,7 @@ func (f *fixture) apply(target fleetv1.Target, edits ...func(*fleetv1.RolloutPol
 	for _, edit := range edits {
 		edit(&p.Spec)
 	}
-	f.Create(p)
+	f.Create(lenient.Policy(p))
 }
 
 func (f *fixture) edit(change func(*fleetv1.RolloutPolicySpec)) {

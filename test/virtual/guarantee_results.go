@@ -211,7 +211,7 @@ func (h *history) isGivenUp(p *fleetv1.RolloutPolicy, s subject, target fleetv1.
 		}
 	}
 	isLate := h.env.Object(s.server, "Cluster", s.cluster).GetCreationTimestamp().Compare(last.CreationTimestamp.Time) >= 0
-	return isLate && cmp.Or(p.Spec.CatchUp, &fleetv1.CatchUp{}).Behind != fleetv1.BehindUpgrade
+	return isLate && cmp.Or(h.policies[p.UID].Spec.CatchUp, &fleetv1.CatchUp{}).Behind != fleetv1.BehindUpgrade
 }
 
 // isCancelled reports whether a user has cancelled a Rollout, has requested its rollback, or has deleted it or its policy.

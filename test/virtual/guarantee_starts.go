@@ -272,7 +272,7 @@ func (h *history) limitsOf(u *seenUpgrade) (all []limit) {
 func (h *history) concurrency(u *seenUpgrade, w fleetv1.Wave) int {
 	planned := slices.DeleteFunc(slices.Clone(h.upgrades), func(other *seenUpgrade) bool { return other.rollout != u.rollout })
 	most, _ := intstr.GetScaledValueFromIntOrPercent(w.MaxConcurrency, len(planned), false) // An absent value is an error, and 0.
-	return max(most, 1)
+	return max(most, 1, w.MinConcurrency)
 }
 
 // unnoticedDeath is how long before a refresh another node may have been switched off: it renews its Lease only now and then.

@@ -158,7 +158,7 @@ func (h *history) observe(before, after client.Object) {
 		h.observeListings(o)
 	case *fleetv1.RolloutPolicy:
 		h.observeEdit(before, o)
-		h.policies[o.UID] = o
+		h.policies[o.UID] = h.withDefaults(o)
 		h.judgeFaults(o)
 	case *fleetv1.Rollout:
 		h.rollouts[o.UID] = o

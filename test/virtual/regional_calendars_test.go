@@ -112,7 +112,7 @@ func newSlowFleet(t *testing.T, finishInWindow bool) *fixture {
 	f.BootTime = 25 * time.Minute
 	f.apply(replaceWith("good"), byRegion, func(s *fleetv1.RolloutPolicySpec) {
 		s.Canaries.SoakDuration = minutes(60)
-		s.Upgrade.FinishInWindow = finishInWindow
+		s.Upgrade.FinishInWindow = &finishInWindow
 	})
 	f.passUntil(september(3, 2))
 	f.Run(3 * time.Hour)
@@ -132,7 +132,7 @@ func TestAClusterThatFitsIntoNoWindowStartsWithAWarning(t *testing.T) {
 	t.Parallel()
 	f := newRegionalFleet(t, "eu1")
 	f.apply(replaceWith("good"), byRegion, func(s *fleetv1.RolloutPolicySpec) {
-		s.Upgrade = &fleetv1.PolicyUpgrade{FinishInWindow: true, Machine: &fleetv1.PolicyMachine{Timeout: minutes(90)}}
+		s.Upgrade = &fleetv1.PolicyUpgrade{FinishInWindow: new(true), Machine: &fleetv1.PolicyMachine{Timeout: minutes(90)}}
 	})
 	f.Run(2 * time.Minute)
 	f.wantStatus("eu1: .* stay paused until Thu 10 Sep 2026 02:00 UTC")

@@ -107,7 +107,7 @@ func (u unlistedCluster) explainRollout(of *fleetv1.RolloutPolicy, ro *fleetv1.R
 	if eta := ro.Status.ETA; eta != nil {
 		p.printf("That rollout is expected to end at about %s.", text.When(eta.UTC(), p.Now))
 	}
-	if catchUp := of.Spec.CatchUp; catchUp == nil || catchUp.Behind != fleetv1.BehindUpgrade {
+	if !of.Spec.UpgradesBehind() {
 		p.suggest("Once it has ended, start a rollout that includes the cluster with:", restart)
 	}
 	return true

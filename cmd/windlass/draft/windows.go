@@ -148,5 +148,5 @@ func (d draft) afterTimeout(objects *files.Objects, now time.Time) (string, erro
 	p.Spec.Clusters.ContinuouslyApplied = "" // They may be declared in Git later.
 	inv := observe.Inventory{Members: observe.ByName(objects.Members), Clusters: objects.Clusters}
 	const shortest = 7 * 24 * time.Hour
-	return policytext.Setting(max(shortest, nextrelease.TimeoutFor(nextrelease.TimeToVerify(p, inv, objects.Calendars, now)))), nil
+	return policytext.Setting(max(shortest, nextrelease.TimeoutFor(nextrelease.TimeToVerify(p, nil, inv, objects.Calendars, now)))), nil
 }

@@ -46,7 +46,7 @@ func (s *seriesStep) overridden(promotion simulate.Event, results []simulate.Eve
 			applies := rule.AppliesTo(c.Wave) || c.Trial && rule.AppliesTo(fleetv1.WaveCanaries)
 			return rule.Name == e.Name && rule.At == fleetv1.Soak && applies
 		}
-		if e.Kind == simulate.CheckFails && found && c.Wave == promotion.Wave && slices.ContainsFunc(s.Policy.Spec.Checks, inSoak) {
+		if e.Kind == simulate.CheckFails && found && c.Wave == promotion.Wave && slices.ContainsFunc(s.Hub.CheckRules(), inSoak) {
 			all = append(all, fleetv1.CheckFailure{
 				Time: metav1.NewTime(e.At), Cluster: c.Path, RecordedCheck: fleetv1.RecordedCheck{Name: e.Name, At: fleetv1.Soak, Result: fleetv1.CheckFailed},
 			})

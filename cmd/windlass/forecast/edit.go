@@ -99,7 +99,7 @@ func fieldsOf(spec *fleetv1.RolloutPolicySpec) map[string]string {
 	_ = json.Unmarshal(data, &top)
 	delete(top, "waves")
 	fields := map[string]string{}
-	for _, w := range spec.Waves {
+	for _, w := range spec.WavesOrDefault() {
 		fields["waves"] += w.Name + " "
 		top["waves["+w.Name+"]"], _ = json.Marshal(w)
 	}

@@ -243,7 +243,7 @@ func (r *Rollout) checkNames(h eventFields) error {
 		return errors.New("ReviewTakes needs a ClusterRepository with pushBranch in the files")
 	}
 	isNamed := func(c fleetv1.PolicyCheck) bool { return c.Name == h.Name }
-	if (h.Kind == simulate.CheckFails || h.Kind == simulate.CheckPasses) && !slices.ContainsFunc(r.Policy.Spec.Checks, isNamed) {
+	if (h.Kind == simulate.CheckFails || h.Kind == simulate.CheckPasses) && !slices.ContainsFunc(r.Policy.Spec.ChecksOf(nil, r.Hub.Checks), isNamed) {
 		return fmt.Errorf("name: %q is not in spec.checks of the policy", h.Name)
 	}
 	return nil

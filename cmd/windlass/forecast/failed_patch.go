@@ -20,7 +20,7 @@ import (
 func (s *seriesStep) repairsVersion(cu *fleetv1.ClusterUpgrade) bool {
 	target := s.Hub.Rollout.Spec.Target.Version
 	isNew := slices.ContainsFunc(cu.Spec.From, func(kubelet string) bool { return version.Newer(target, kubelet) })
-	return isNew && rollsBack(s.Policy) && s.Policy.Spec.Rollback == fleetv1.RollbackPatches && observe.Traits(cu).WritesVersion
+	return isNew && s.Policy.Spec.RollbackOf(s.Hub.Rollout) == fleetv1.RollbackPatches && observe.Traits(cu).WritesVersion
 }
 
 // finishedGroups returns the node groups that an upgrade had finished when it failed: all of them, if that was by a check.

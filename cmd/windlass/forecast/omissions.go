@@ -35,7 +35,7 @@ func (s *seriesStep) omittedRecoveries() (all []string) {
 	var timedOut, declared []string
 	for i, c := range s.simulation.Clusters {
 		cu := s.Hub.Upgrades[i]
-		if s.Policy.RecoversAutomatically() && s.Fleet.Clusters[i].HasRetryLeft() {
+		if s.Fleet.Recovers && s.Fleet.Clusters[i].HasRetryLeft() {
 			timedOut = append(timedOut, c.Path)
 		}
 		failedSoak := slices.ContainsFunc(s.Hub.Rollout.Status.CheckHistory.Failures, func(f fleetv1.CheckFailure) bool {
@@ -88,10 +88,10 @@ func (s *Series) isStaging(p *fleetv1.RolloutPolicy) bool {
 // isWitness reports whether a fault of an upgraded cluster would suspend its release.
 func (s *Series) isWitness(step *seriesStep, c simulate.ClusterResult) bool {
 	if s.isStaging(step.Policy) {
-		return step.Policy.RecoversAutomatically() || s.chosen().RecoversAutomatically()
+		return true
 	}
 	isCanary := slices.ContainsFunc(step.Hub.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Canary && cu.Path() == c.Path })
-	return step.Policy.RecoversAutomatically() && (isCanary || c.Trial)
+	return isCanary || c.Trial
 }
 
 // mayRollBack reports whether the policy allows the rollback of an upgraded cluster that an event breaks.
@@ -102,7 +102,7 @@ func (s *Series) mayRollBack(step *seriesStep, c simulate.ClusterResult, e simul
 	case e.Kind == simulate.ClusterSick && step.runsAt(e.At):
 		return true
 	}
-	undoesAfterSoak := s.isStaging(step.Policy) || step.Policy.Spec.Rollback == fleetv1.RollbackPatches
+	undoesAfterSoak := s.isStaging(step.Policy) || step.Policy.Spec.RollbackOf(step.Hub.Rollout) == fleetv1.RollbackPatches
 	return undoesAfterSoak && s.isWitness(step, c) && e.At.Sub(c.Ended) <= release.ObservationPeriod
 }
 

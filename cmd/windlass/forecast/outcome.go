@@ -61,7 +61,7 @@ func (s *seriesStep) finish() {
 	t, status := s.simulation, &s.Hub.Rollout.Status
 	s.finished, status.Phase, status.Done, status.Proven = true, fleetv1.RolloutPhase(t.Phase), 0, nil
 	// The simulation continues after a halt, where a check may pass again only because of a rollback or a recovery.
-	keepsEvidence := t.Phase == policy.PhaseHalted && s.Policy.RecoversAutomatically() && len(s.standstills) > 0
+	keepsEvidence := t.Phase == policy.PhaseHalted && s.Fleet.Recovers && len(s.standstills) > 0
 	if !keepsEvidence {
 		status.Artifacts = report.Artifacts(t.Artifacts)
 	}

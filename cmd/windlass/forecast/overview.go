@@ -134,7 +134,7 @@ func (r *Rollout) Overview() Overview {
 		Policy: r.Policy.Name, Namespace: r.Policy.Namespace, Target: observe.Text(target), Version: target.Version,
 		Members: r.members(), Selected: r.Plan.Total, Planned: r.Plan.Patch + r.Plan.Minor, Patch: r.Plan.Patch,
 		Minor: r.Plan.Minor, AtTarget: len(r.Plan.AtTarget), Ineligible: len(r.Plan.Ineligible), Skewed: r.Plan.Skewed,
-		Calendars: r.calendars(), Checks: r.Policy.Spec.Checks, ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing, Warnings: r.warnings(),
+		Calendars: r.calendars(), Checks: r.Hub.CheckRules(), ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing, Warnings: r.warnings(),
 		Templates: r.templateChanges(), Values: target.Values, Variables: r.variableChanges(), Refreshes: r.refreshes(),
 		Repair: r.Hub.Rollout.Spec.Rollback.Summary(),
 	}

@@ -69,7 +69,7 @@ func (s *seriesStep) watchStandstills(in simulate.Input, events bool) simulate.I
 	s.standstills = nil
 	blocked := slices.ContainsFunc(in.Fleet.Clusters, func(c policy.Cluster) bool { return c.Health != policy.Healthy || c.Phase == policy.Deferred })
 	mayStand := events || blocked || in.Fleet.HasRareWindows(s.At)
-	recovers := s.Policy.RecoversAutomatically() && mayStand
+	recovers := s.Fleet.Recovers && mayStand
 	moves := len(in.ChannelMoves) > 0 || slices.ContainsFunc(in.Fleet.Clusters, func(c policy.Cluster) bool { return c.ChannelMoved != "" })
 	if !recovers && !moves && !s.awaited && in.Fleet.Expedite.YieldTo == "" {
 		return in
@@ -104,7 +104,7 @@ func (s *seriesStep) noteStandstill(step simulate.Step) {
 		last = s.standstills[n-1]
 	}
 	failures := last.soakFailures
-	if s.Policy.RecoversAutomatically() && !step.Incremental {
+	if s.Fleet.Recovers && !step.Incremental {
 		failures = soakFailures(step)
 	}
 	activity := s.activity(d)

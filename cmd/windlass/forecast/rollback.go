@@ -19,7 +19,7 @@ import (
 )
 
 func rollsBack(p *fleetv1.RolloutPolicy) bool {
-	return p.RecoversAutomatically() && (p.Spec.Rollback == fleetv1.RollbackImages || p.Spec.Rollback == fleetv1.RollbackPatches)
+	return p.Spec.RollbackOf(nil) != fleetv1.RollbackNever
 }
 
 // startRollback marks the upgrade that a Rollout undoes, and starts that. The series continues if it cannot be planned.

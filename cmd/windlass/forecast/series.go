@@ -363,10 +363,11 @@ func (s *Series) ReadEvents(path string) ([]simulate.Event, error) {
 	for _, f := range s.objects.Freezes {
 		all.Fleet.Freezes = append(all.Fleet.Freezes, policy.Freeze{Name: f.Name})
 	}
+	all.Policy.Spec.CheckWorkloads = new(false) // Those of the policies are added.
 	all.Fleet.Waves = []policy.Wave{{Name: fleetv1.WaveCanaries}, {Name: fleetv1.WaveCatchUp}}
 	for _, p := range s.policies {
-		all.Policy.Spec.Checks = append(all.Policy.Spec.Checks, p.Spec.Checks...)
-		for _, w := range p.Spec.Waves {
+		all.Policy.Spec.Checks = append(all.Policy.Spec.Checks, p.Spec.ChecksOf(nil, inNamespaces(s.objects.Checks, p.Namespace))...)
+		for _, w := range p.Spec.WavesOrDefault() {
 			all.Fleet.Waves = append(all.Fleet.Waves, policy.Wave{Name: w.Name})
 		}
 	}

@@ -128,7 +128,7 @@ func awaitedRollout(s *hubstate.State, r report.Report, series observe.Series, w
 			continue
 		}
 		installs := reaches(ro.Version, wanted) && !series.ValuesChanged(s.Rollout(ro.Namespace, ro.Name).Spec.Target)
-		isInTheWay := ro.Phase == string(fleetv1.RolloutHalted) && !p.RecoversAutomatically()
+		isInTheWay := ro.Phase == string(fleetv1.RolloutHalted) && !p.RecoversAutomatically(s.Rollout(ro.Namespace, ro.Name))
 		if installs || isInTheWay {
 			return ro, true
 		}

@@ -208,7 +208,7 @@ func policyOf(p *fleetv1.RolloutPolicy, current string) Policy {
 		Rollout: current, Selected: int(p.Status.Selected), Canaries: int(p.Status.Canaries),
 		Ineligible: p.Status.Ineligible, Catalog: p.Spec.Target.Catalog(),
 		Behind: int(behind.Count), BehindClusters: behind.Clusters,
-		UpgradesBehind: p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade,
+		UpgradesBehind: p.Spec.UpgradesBehind(),
 	}
 }
 

@@ -83,6 +83,7 @@ spec:
                 type: string
               builtin:
                 description: builtin runs a built-in check without a Check object.
+                  In a run of the default check, check has its name.
                 enum:
                 - Workloads
                 - DisruptionBudgets
@@ -187,7 +188,7 @@ spec:
             x-kubernetes-validations:
             - message: 'spec: exactly one of check and builtin is required, for example
                 check: workloads'
-              rule: has(self.check) != has(self.builtin)
+              rule: has(self.check) != has(self.builtin) || has(self.check) && has(self.rollout)
           status:
             description: status is the latest result.
             properties:

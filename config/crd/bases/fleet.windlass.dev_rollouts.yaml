@@ -90,6 +90,11 @@ spec:
                 description: behind is true if the rollout upgrades only clusters
                   that earlier ones have left behind; see catchUp.behind of the policy.
                 type: boolean
+              defaults:
+                description: |-
+                  defaults is true if the Rollout gets the default check, soak, recovery and rollback of its policy. One that an earlier release has
+                  created lacks it, as do its rollbacks: it gets only what the policy writes, so that its approvals keep counting.
+                type: boolean
               number:
                 description: number of this execution, counted per policy from 1.
                 format: int64
@@ -570,7 +575,7 @@ spec:
                         description: |-
                           afterTimeout is how long the policy waits for the one in after. If that has neither passed, suspended, failed nor cancelled a
                           release by then, this policy tries it with its own canaries. Time does not count while that policy is paused or frozen, or lacks
-                          an approval. It requires after, canaries and recovery: Automatic. Default: no limit.
+                          an approval. It requires after, canaries and automatic recovery. Default: no limit.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -601,7 +606,7 @@ spec:
                       minAge:
                         description: |-
                           minAge is the time that must pass after the hub first saw a version, or after the policy in follow.after verified it.
-                          Default: none.
+                          Default: 72h without after if the catalog has a source, otherwise 0s.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -1165,6 +1170,11 @@ spec:
                       - Soak
                       - Finally
                       type: string
+                    default:
+                      description: default marks the default check in the status of
+                        a Rollout. It has builtin Workloads, and no Check object.
+                        A policy cannot set it.
+                      type: boolean
                     name:
                       description: name of a Check in this namespace. A missing one
                         is Unknown.

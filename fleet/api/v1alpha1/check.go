@@ -100,6 +100,9 @@ type CheckSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')`,message="spec.timeout: must be a duration from 1s to 24h, for example 10m"
 	Timeout *metav1.Duration `json:"timeout,omitempty"`
 
+	// Default marks the Workloads check that a policy has without naming it. It is not stored. Unlike a user's Check, it stops no
+	// upgrade of a cluster whose API the hub may not read or has never reached.
+	Default bool `json:"-"`
 	// Unknown lists the paths of unknown fields found during decoding. The result of such a Check is Unknown.
 	Unknown []string `json:"-"`
 }
@@ -287,6 +290,20 @@ type PolicyCheck struct {
 	// +kubebuilder:validation:MaxItems=21
 	// +kubebuilder:validation:items:MaxLength=63
 	Waves []string `json:"waves,omitempty"`
+	// default marks the default check in the status of a Rollout. It has builtin Workloads, and no Check object. A policy cannot set it.
+	// +optional
+	Default bool `json:"default,omitempty"`
+}
+
+// SpecIn returns the content of the check, or nil if its Check is not among those of the namespace.
+func (c PolicyCheck) SpecIn(checks []*Check) *CheckSpec {
+	if c.Default {
+		return &CheckSpec{Builtin: BuiltinWorkloads, Default: true}
+	}
+	if i := slices.IndexFunc(checks, func(o *Check) bool { return o.Name == c.Name }); i >= 0 {
+		return &checks[i].Spec
+	}
+	return nil
 }
 
 // RunsAt reports whether the check has runs at a point.

@@ -47,7 +47,7 @@ type CheckRunList struct {
 
 // CheckRunSpec identifies a run.
 //
-// +kubebuilder:validation:XValidation:rule=`has(self.check) != has(self.builtin)`,message="spec: exactly one of check and builtin is required, for example check: workloads"
+// +kubebuilder:validation:XValidation:rule=`has(self.check) != has(self.builtin) || has(self.check) && has(self.rollout)`,message="spec: exactly one of check and builtin is required, for example check: workloads"
 type CheckRunSpec struct {
 	// check is the name of the Check.
 	// +optional
@@ -56,7 +56,7 @@ type CheckRunSpec struct {
 	// revision is the number of the Check's revision in the status of the Rollout. No other content is evaluated.
 	// +optional
 	Revision int32 `json:"revision,omitempty"`
-	// builtin runs a built-in check without a Check object.
+	// builtin runs a built-in check without a Check object. In a run of the default check, check has its name.
 	// +optional
 	Builtin Builtin `json:"builtin,omitempty"`
 	// at is the point of the rollout, or Manual.

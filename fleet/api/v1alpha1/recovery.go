@@ -9,9 +9,9 @@ type Recovery string
 
 // Values of spec.recovery.
 const (
-	// RecoveryManual waits for a RolloutAction or an edit. It is the default.
+	// RecoveryManual waits for a RolloutAction or an edit.
 	RecoveryManual Recovery = "Manual"
-	// RecoveryAutomatic lets the hub resume what it has stopped itself.
+	// RecoveryAutomatic lets the hub resume what it has stopped itself. It is the default.
 	RecoveryAutomatic Recovery = "Automatic"
 )
 
@@ -20,11 +20,6 @@ const RecoveryAuthor = "windlass-hub"
 
 // MaxRecoveryClusters limits each list of a RolloutRecovery.
 const MaxRecoveryClusters = 100
-
-// RecoversAutomatically reports whether a policy exists, and has RecoveryAutomatic.
-func (p *RolloutPolicy) RecoversAutomatically() bool {
-	return p != nil && p.Spec.Recovery == RecoveryAutomatic
-}
 
 // RolloutRecovery describes how a Rollout takes over from one that could not continue.
 type RolloutRecovery struct {

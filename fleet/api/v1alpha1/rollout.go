@@ -135,6 +135,10 @@ type RolloutSpec struct {
 	// step is true if it is one of several versions of its policy, and has only the clusters of its minor version and those that climb to it.
 	// +optional
 	Step bool `json:"step,omitempty"`
+	// defaults is true if the Rollout gets the default check, soak, recovery and rollback of its policy. One that an earlier release has
+	// created lacks it, as do its rollbacks: it gets only what the policy writes, so that its approvals keep counting.
+	// +optional
+	Defaults bool `json:"defaults,omitempty"`
 	// recovery is set if the hub has created the Rollout in place of one that could not continue.
 	// +optional
 	Recovery *RolloutRecovery `json:"recovery,omitempty"`

@@ -65,7 +65,7 @@ const (
 	BudgetReserved FailureBudget = "Reserved"
 )
 
-// RolloutPolicySpec is the desired state of a policy. target, clusters, canaries, waves and one of calendars,
+// RolloutPolicySpec is the desired state of a policy. target, clusters, canaries and one of calendars,
 // calendarsByCluster and anyTime are required. With patchedBy, the clusters and their calendars come from those policies.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.target)`,message="spec.target: is required, for example {channel: 1.33-classic/stable}",fieldPath=".target",reason=FieldValueRequired
@@ -74,18 +74,17 @@ const (
 // +kubebuilder:validation:XValidation:rule=`!has(self.patchedBy) || !has(self.anyTime)`,message="spec.anyTime: cannot be combined with patchedBy, because each cluster keeps the windows of its patch policy; omit it",fieldPath=".anyTime",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`has(self.clusters) || has(self.patchedBy)`,message="spec.clusters: is required, for example {selector: {matchLabels: {tier: prod}}}, or {all: true}",fieldPath=".clusters",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.canaries)`,message="spec.canaries: is required: the clusters that are upgraded first, for example {names: [mgmt-a/shop/eu-1]}, or {none: true}",fieldPath=".canaries",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`has(self.waves) && size(self.waves) > 0`,message="spec.waves: is required, for example [{name: rest, rest: true}]",fieldPath=".waves",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.calendars) || has(self.calendarsByCluster) || has(self.anyTime) || has(self.patchedBy)`,message="spec.calendars: is required, for example [eu-nights]; to upgrade at any time, write anyTime: true instead",fieldPath=".calendars",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.checks) || self.checks.all(c, c.at != 'AfterMachine')`,message="spec.checks: AfterMachine is for in-place upgrades; with target.clusterAPI, use AfterCluster and PodDisruptionBudgets",fieldPath=".checks",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.calendars) || !has(self.anyTime)`,message="spec.calendars: cannot be combined with anyTime",fieldPath=".calendars",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.calendarsByCluster) || !has(self.anyTime)`,message="spec.calendarsByCluster: cannot be combined with anyTime",fieldPath=".calendarsByCluster",reason=FieldValueForbidden
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade) || !(has(self.upgrade.order) || has(self.upgrade.maxConcurrentMachines) || has(self.upgrade.drain) || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline) || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))`,message="spec.upgrade: order, maxConcurrentMachines, drain, managedTopology, progressDeadline, machine.maxAttempts and machine.backoff apply only to in-place upgrades; omit them with target.clusterAPI, where machine.timeout is the longest time in which no machine is replaced",fieldPath=".upgrade",reason=FieldValueForbidden
-// +kubebuilder:validation:XValidation:rule=`!has(self.checks) || !has(self.waves) || self.checks.all(c, !has(c.waves) || c.waves.all(name, name == 'canaries' || self.waves.exists(w, w.name == name)))`,message="spec.checks: each of waves must be canaries or the name of a wave, for example waves: [canaries]",fieldPath=".checks"
+// +kubebuilder:validation:XValidation:rule=`!has(self.checks) || self.checks.all(c, !has(c.waves) || c.waves.all(name, name == 'canaries' || (has(self.waves) && size(self.waves) > 0 ? self.waves.exists(w, w.name == name) : name == 'rest')))`,message="spec.checks: each of waves must be canaries or the name of a wave, for example waves: [canaries]",fieldPath=".checks"
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.values)`,message="target.values: cannot be set in a policy; list the values in a VersionCatalog, and write, for example, valuesFrom: upstream",fieldPath=".target.values",reason=FieldValueForbidden
-// +kubebuilder:validation:XValidation:rule=`!has(self.rollback) || self.rollback != 'Images' || has(self.recovery) && self.recovery == 'Automatic'`,message="spec.rollback: Images requires recovery: Automatic; set that, or write, for example, rollback: Never",fieldPath=".rollback"
-// +kubebuilder:validation:XValidation:rule=`!has(self.rollback) || self.rollback != 'Patches' || has(self.recovery) && self.recovery == 'Automatic'`,message="spec.rollback: Patches requires recovery: Automatic; set that, or write, for example, rollback: Never",fieldPath=".rollback"
-// +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.follow) || !has(self.target.follow.afterTimeout) || has(self.recovery) && self.recovery == 'Automatic' && !(has(self.canaries) && has(self.canaries.none))`,message="target.follow.afterTimeout: requires recovery: Automatic and canaries, for example canaries: {names: [mgmt-a/shop/eu-1]}; set those, or remove it",fieldPath=".target.follow.afterTimeout"
+// +kubebuilder:validation:XValidation:rule=`!has(self.checks) || self.checks.all(c, !has(c.default))`,message="spec.checks: default is set only by the hub; omit it, and write, for example, {name: workloads, at: AfterCluster}",fieldPath=".checks",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!has(self.rollback) || self.rollback == 'Never' || !has(self.recovery) || self.recovery != 'Manual'`,message="spec.rollback: Images and Patches cannot be combined with recovery: Manual; remove that, or write, for example, rollback: Never",fieldPath=".rollback"
+// +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.follow) || !has(self.target.follow.afterTimeout) || (!has(self.recovery) || self.recovery != 'Manual') && !(has(self.canaries) && has(self.canaries.none))`,message="target.follow.afterTimeout: cannot be combined with recovery: Manual, and requires canaries, for example canaries: {names: [mgmt-a/shop/eu-1]}",fieldPath=".target.follow.afterTimeout"
 type RolloutPolicySpec struct {
 	// target is the version to upgrade to.
 	// +optional
@@ -107,26 +106,27 @@ type RolloutPolicySpec struct {
 	// +optional
 	Canaries Canaries `json:"canaries"`
 	// waves are upgraded in order. Each selected cluster that is not a canary belongs to the first wave that matches it.
+	// Default: one wave, rest, which upgrades a tenth of its clusters at a time, and at least two.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=20
 	// +kubebuilder:validation:XValidation:rule=`self.all(wave, !has(wave.rest)) || (has(self[size(self) - 1].rest) && self.filter(wave, has(wave.rest)).size() == 1)`,message="waves: rest: true selects all remaining clusters, so only the last wave can have it, for example [{name: early, percent: 10}, {name: rest, rest: true}]"
 	// +kubebuilder:validation:XValidation:rule=`self.map(wave, has(wave.percent) ? wave.percent : 0).sum() <= 100`,message="waves: the percentages must not add up to more than 100, for example percent: 10 and percent: 90"
-	Waves []Wave `json:"waves"`
+	Waves []Wave `json:"waves,omitempty"`
 	// limits restricts concurrent upgrades over all waves, per management cluster or per label value. All limits apply.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.limits: must not be empty, for example [{per: ManagementCluster, max: 3}]; omit it for no limits"
 	Limits []Limit `json:"limits,omitempty"`
-	// recovery is Manual (default) or Automatic, with which the hub supersedes a stopped rollout by a newer release, retries a timeout
-	// once, replaces an unavailable canary, and verifies a release despite deferred clusters.
+	// recovery is Automatic (default) or Manual. With Automatic, the hub supersedes a stopped rollout by a newer release, retries a
+	// timeout once, replaces an unavailable canary, and verifies a release despite deferred clusters. Manual waits for a user.
 	// +optional
 	Recovery Recovery `json:"recovery,omitempty"`
-	// rollback is Never (default), Images or Patches. With Images, a cluster returns to its previous node image if a new image of the same
+	// rollback is Patches (default), Images or Never. With Images, a cluster returns to its previous node image if a new image of the same
 	// version has broken it; outside staging, only until the end of its soak. Patches extends that to three days, aborts a new patch whose
-	// machines get no Node, and installs a correction at once where no way back exists. Both require recovery: Automatic.
+	// machines get no Node, and installs a correction at once where no way back exists. With recovery: Manual, it is Never.
 	// +optional
 	Rollback Rollback `json:"rollback,omitempty"`
 	// failureBudget is Observed (default: only failures count against maxFailures) or Reserved (clusters in progress also count).
@@ -161,7 +161,11 @@ type RolloutPolicySpec struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="spec.anyTime: can only be true; otherwise omit it"
 	AnyTime *bool `json:"anyTime,omitempty"`
-	// checks names the Checks to run, and when.
+	// checkWorkloads runs the built-in check Workloads after each cluster, in place also after each machine, and throughout the soak of
+	// the canaries, wherever checks has no Check with that builtin. It needs no Check object. Default: true.
+	// +optional
+	CheckWorkloads *bool `json:"checkWorkloads,omitempty"`
+	// checks names further Checks to run, and when.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -375,11 +379,12 @@ type Canaries struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="canaries.none: can only be true; otherwise omit it"
 	None *bool `json:"none,omitempty"`
-	// soakDuration is how long the canaries must stay healthy before the first wave starts. Default: none.
+	// soakDuration is how long the canaries must stay healthy before the first wave starts. Default: 4h with target.follow,
+	// otherwise 30m.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('720h')`,message="canaries.soakDuration: must be a duration from 1s to 720h, for example 30m, 1h"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) <= duration('720h')`,message="canaries.soakDuration: must be a duration from 0s to 720h, for example 30m, 1h"
 	SoakDuration *metav1.Duration `json:"soakDuration,omitempty"`
 	// deadline halts the rollout if the canaries take longer. Only time in which work is allowed counts. Default: none.
 	// +optional

@@ -104,7 +104,7 @@ type Behind string
 
 // Values of catchUp.behind.
 const (
-	// BehindReport shows the clusters that are behind on the policy and changes nothing. It is the default.
+	// BehindReport shows the clusters that are behind on the policy and changes nothing.
 	BehindReport Behind = "Report"
 	// BehindUpgrade upgrades the clusters that are behind in a further rollout, at the earliest an hour after the last one has ended.
 	BehindUpgrade Behind = "Upgrade"
@@ -112,8 +112,9 @@ const (
 
 // CatchUp configures the time after the last wave.
 type CatchUp struct {
-	// behind is Report (default: list such clusters in the status) or Upgrade (start another rollout an hour after the last one has
-	// succeeded, or at once for an expedited release, with the limits, approval and soak of the last wave).
+	// behind is Report (list such clusters in the status) or Upgrade (start another rollout an hour after the last one has
+	// succeeded, or at once for an expedited release, with the limits, approval and soak of the last wave). Default: Upgrade with
+	// target.follow, unless the policy allows minor upgrades without patchedBy; otherwise Report.
 	// +optional
 	Behind Behind `json:"behind,omitempty"`
 	// lateJoiners is deprecated and has no effect: clusters that are selected late are listed in status.behind. To upgrade them,

@@ -26,14 +26,14 @@ type Follow struct {
 	After string `json:"after,omitempty"`
 	// afterTimeout is how long the policy waits for the one in after. If that has neither passed, suspended, failed nor cancelled a
 	// release by then, this policy tries it with its own canaries. Time does not count while that policy is paused or frozen, or lacks
-	// an approval. It requires after, canaries and recovery: Automatic. Default: no limit.
+	// an approval. It requires after, canaries and automatic recovery. Default: no limit.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1h') && duration(self) <= duration('8760h')`,message="target.follow.afterTimeout: must be a duration from 1h to 8760h, for example 168h"
 	AfterTimeout *metav1.Duration `json:"afterTimeout,omitempty"`
 	// minAge is the time that must pass after the hub first saw a version, or after the policy in follow.after verified it.
-	// Default: none.
+	// Default: 72h without after if the catalog has a source, otherwise 0s.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32

@@ -31,11 +31,11 @@ type SingleControlPlane string
 
 // Values of upgrade.singleControlPlane.
 const (
-	// SingleControlPlaneRefuse makes such clusters Ineligible(SingleControlPlane). It is the default.
+	// SingleControlPlaneRefuse makes such clusters Ineligible(SingleControlPlane).
 	SingleControlPlaneRefuse SingleControlPlane = "Refuse"
 	// SingleControlPlaneAllow upgrades clusters with one control plane machine.
 	SingleControlPlaneAllow SingleControlPlane = "Allow"
-	// SingleControlPlaneAllowMarked upgrades such a cluster if it carries AllowSingleControlPlaneAnnotation.
+	// SingleControlPlaneAllowMarked upgrades such a cluster if it carries AllowSingleControlPlaneAnnotation. It is the default.
 	SingleControlPlaneAllowMarked SingleControlPlane = "AllowMarked"
 )
 
@@ -109,24 +109,24 @@ type PolicyUpgrade struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('8760h')`,message="upgrade.workersWithin: must be a duration from 1s to 8760h, for example 24h"
 	WorkersWithin *metav1.Duration `json:"workersWithin,omitempty"`
 	// finishInWindow keeps a cluster that fits into a whole maintenance window from starting in the rest of one. It does not delay a
-	// repair, or a cluster that fits into no window. Default: false.
+	// repair, or a cluster that fits into no window. Default: true.
 	// +optional
-	FinishInWindow bool `json:"finishInWindow,omitempty"`
+	FinishInWindow *bool `json:"finishInWindow,omitempty"`
 	// hostedTimeout is how long the upgrade of a control plane without Nodes may take, such as that of Kamaji or EKS. Default 2h.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('8760h')`,message="upgrade.hostedTimeout: must be a duration from 1s to 8760h, for example 2h"
 	HostedTimeout *metav1.Duration `json:"hostedTimeout,omitempty"`
-	// singleControlPlane is Refuse (default), Allow, or AllowMarked (only Clusters with the annotation
-	// fleet.windlass.dev/allow-single-control-plane). With target.clusterAPI it applies only to k0s with updateStrategy InPlace.
+	// singleControlPlane is AllowMarked (default: only Clusters with the annotation fleet.windlass.dev/allow-single-control-plane),
+	// Allow or Refuse. With target.clusterAPI it applies only to k0s with updateStrategy InPlace.
 	// +optional
 	SingleControlPlane SingleControlPlane `json:"singleControlPlane,omitempty"`
 	// managedTopology selects whether a cluster with a ClusterClass is upgraded in place. Cluster API 1.14 and newer then reject
 	// any other version in its spec.topology. Default: Refuse.
 	// +optional
 	ManagedTopology ManagedTopology `json:"managedTopology,omitempty"`
-	// imageCheck is Warn (default), Wait or Strict. With Wait, a cluster is not upgraded while its new node image names another
+	// imageCheck is Strict (default), Wait or Warn. With Wait, a cluster is not upgraded while its new node image names another
 	// version, is of another family than the policy's other clusters have, or would keep the running version. With Strict, it also
 	// waits while its kubelet source is Unknown.
 	// +optional
@@ -254,11 +254,10 @@ func (u *PolicyUpgrade) Settings() UpgradeSettings {
 			MaxAttempts: DefaultMachineMaxAttempts,
 			Backoff:     metav1.Duration{Duration: DefaultMachineBackoff},
 		},
-		SingleControlPlane: SingleControlPlaneRefuse,
+		SingleControlPlane: SingleControlPlaneAllowMarked,
 	}
 	u = cmp.Or(u, &PolicyUpgrade{})
 	s.ManagedTopology, s.HostedTimeout = cmp.Or(u.ManagedTopology, ManagedTopologyRefuse), u.HostedTimeout
-	s.ImageCheck = u.ImageCheck
 	if u.Order != "" {
 		s.Order = u.Order
 	}
@@ -293,7 +292,8 @@ func (s *RolloutPolicySpec) Settings() UpgradeSettings {
 	if d := s.Deferral; d != nil && d.Max != nil {
 		settings.DeferralMax = d.Max
 	}
-	settings.FinishInWindow = s.Upgrade != nil && s.Upgrade.FinishInWindow
+	settings.FinishInWindow = s.finishesInWindow()
+	settings.ImageCheck = s.imageCheck()
 	settings.RefreshedAfter = s.Target.RefreshedAfter
 	setsAttempts := s.Upgrade != nil && s.Upgrade.Machine != nil && s.Upgrade.Machine.MaxAttempts != nil
 	settings.Machine.StopAfterUndo = s.Target.ClusterAPI == nil && !setsAttempts

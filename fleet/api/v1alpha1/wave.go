@@ -95,4 +95,7 @@ type Wave struct {
 	// approval is required before a cluster of the wave starts.
 	// +optional
 	Approval *ApprovalGate `json:"approval,omitempty"`
+
+	// MinConcurrency is the lowest number to which a percentage in MaxConcurrency resolves. Only the default wave has it.
+	MinConcurrency int `json:"-"`
 }

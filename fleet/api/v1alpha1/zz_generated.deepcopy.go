@@ -3085,6 +3085,11 @@ func (in *PolicyUpgrade) DeepCopyInto(out *PolicyUpgrade) {
 		*out = new(v1.Duration)
 		**out = **in
 	}
+	if in.FinishInWindow != nil {
+		in, out := &in.FinishInWindow, &out.FinishInWindow
+		*out = new(bool)
+		**out = **in
+	}
 	if in.HostedTimeout != nil {
 		in, out := &in.HostedTimeout, &out.HostedTimeout
 		*out = new(v1.Duration)
@@ -3866,6 +3871,11 @@ func (in *RolloutPolicySpec) DeepCopyInto(out *RolloutPolicySpec) {
 	}
 	if in.AnyTime != nil {
 		in, out := &in.AnyTime, &out.AnyTime
+		*out = new(bool)
+		**out = **in
+	}
+	if in.CheckWorkloads != nil {
+		in, out := &in.CheckWorkloads, &out.CheckWorkloads
 		*out = new(bool)
 		**out = **in
 	}

@@ -56,7 +56,7 @@ func (s subject) baseline(ctx context.Context, hub client.Reader) (*fleetv1.Base
 // keepsBaseline reports whether a run also records the last good state. An upgrade that has changed nothing has had no run before it, and
 // its cluster is observed like any other.
 func (s subject) keepsBaseline(ctx context.Context, hub client.Reader) (bool, error) {
-	if s.spec.Builtin != fleetv1.BuiltinWorkloads || s.run.Spec.At != fleetv1.AfterCluster || !s.policy.RecoversAutomatically() {
+	if s.spec.Builtin != fleetv1.BuiltinWorkloads || s.run.Spec.At != fleetv1.AfterCluster || s.policy == nil {
 		return false, nil
 	}
 	own, err := s.ownBaseline(ctx, hub)

@@ -32,7 +32,7 @@ func (r *Reconciler) mayBeObserved(ctx context.Context, run *fleetv1.CheckRun) (
 	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.ClusterUpgrade}, cu, client.UnsafeDisableDeepCopy); err != nil {
 		return false, client.IgnoreNotFound(err)
 	}
-	if p.RecoversAutomatically() && r.Clock.Since(fleetv1.Instant(cu.Status.EndedAt)) < release.ObservationPeriod {
+	if r.Clock.Since(fleetv1.Instant(cu.Status.EndedAt)) < release.ObservationPeriod {
 		return true, nil
 	}
 	policies, err := objects.Shared[fleetv1.RolloutPolicy](ctx, r.Hub, run.Namespace)

@@ -32,7 +32,7 @@ func (s subject) withRecoveryPeriod(ro *fleetv1.Rollout, next fleetv1.CheckRunSt
 // isPartOfSequence reports whether an incident of the policy follows a failure of the run, and decides whether that requires action.
 func (s subject) isPartOfSequence(ro *fleetv1.Rollout) bool {
 	judgesUpgrade := history.AfterUpgrade(s.run.Spec.At) && !s.run.Spec.RecordsBaseline
-	return ro != nil && s.policy.RecoversAutomatically() && s.spec.IsReadOnly() && judgesUpgrade
+	return ro != nil && s.policy.RecoversAutomatically(ro) && s.spec.IsReadOnly() && judgesUpgrade
 }
 
 // policyOf returns the Rollout of a run and its policy. Each is nil if it does not exist, and must not be modified.

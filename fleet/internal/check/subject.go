@@ -30,10 +30,11 @@ type subject struct {
 // readSubject reads the Check and the cluster of a run. spec is never nil, even with an error.
 func readSubject(ctx context.Context, hub client.Reader, run *fleetv1.CheckRun) (subject, error) {
 	s := subject{run: run, spec: &fleetv1.CheckSpec{Builtin: run.Spec.Builtin}}
+	s.spec.Default = run.Spec.Builtin != "" && run.Spec.Check != ""
 	if run.Spec.Unreadable != "" {
 		return s, errors.New(run.Spec.Unreadable)
 	}
-	if check := (&fleetv1.Check{}); run.Spec.Check != "" {
+	if check := (&fleetv1.Check{}); run.Spec.Builtin == "" {
 		err := get(ctx, hub, run.Namespace, "Check", run.Spec.Check, check)
 		if s.spec = &check.Spec; err == nil && check.Spec.WhyUnknown() != "" {
 			err = errors.New(check.Spec.WhyUnknown())

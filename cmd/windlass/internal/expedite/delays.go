@@ -53,7 +53,7 @@ func (v *preview) addPolicyDelays(s *scope) {
 	}
 	for _, ro := range s.series.Rollouts {
 		inStep := slices.Contains(p.Status.CurrentRollouts(), ro.Name) && release.SameMinor(ro.Spec.Target.Version, s.version)
-		isHalted := ro.Status.Phase == fleetv1.RolloutHalted && !p.RecoversAutomatically()
+		isHalted := ro.Status.Phase == fleetv1.RolloutHalted && !p.RecoversAutomatically(ro)
 		if inStep && isHalted {
 			v.addDelay("rollout "+ro.Name+" is halted", advice.Step{When: "See its next steps:", Verb: "status", Args: []string{p.Name}, Namespace: p.Namespace, ReadOnly: true})
 		}

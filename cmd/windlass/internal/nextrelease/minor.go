@@ -23,8 +23,10 @@ const stageTime = time.Hour
 
 // Route is the way of a new release to the remaining clusters of a minor upgrade. Staging tries it as a patch first.
 type Route struct {
-	minor  *fleetv1.RolloutPolicy
-	stages map[string]stage
+	minor *fleetv1.RolloutPolicy
+	// catalog is that of the minor upgrade, which its patch policies follow too.
+	catalog *fleetv1.VersionCatalog
+	stages  map[string]stage
 }
 
 // stage is a policy in patchedBy, with the distinct windows of all its clusters, and of those that await the minor upgrade.
@@ -35,7 +37,7 @@ type stage struct {
 
 // NewRoute returns the Route to some clusters of a policy with patchedBy.
 func NewRoute(s observe.Series, waiting []*fleetv1.WorkloadCluster, calendars []*fleetv1.MaintenanceCalendar) Route {
-	r, left := Route{minor: s.Policy, stages: map[string]stage{}}, s.Inventory
+	r, left := Route{minor: s.Policy, catalog: s.Catalog, stages: map[string]stage{}}, s.Inventory
 	left.Clusters = waiting
 	for _, p := range s.Stages.Policies {
 		if slices.Contains(s.Policy.Spec.PatchedBy, p.Name) {
@@ -74,7 +76,7 @@ func windowsOf(p *fleetv1.RolloutPolicy, inv observe.Inventory, calendars []*fle
 func (r Route) Takes(published time.Time) (longest time.Duration) {
 	for _, s := range r.stages {
 		if len(s.waiting) > 0 {
-			ready := policy.Later(published.Add(minAge(r.minor)), r.passedBefore(s, published, len(r.stages)))
+			ready := policy.Later(published.Add(r.minor.Spec.MinAge(r.catalog)), r.passedBefore(s, published, len(r.stages)))
 			longest = max(longest, upgradedAt(s.waiting, ready).Sub(published))
 		}
 	}
@@ -88,11 +90,11 @@ func (r Route) passedBefore(s stage, published time.Time, depth int) time.Time {
 		return published
 	}
 	spec := &earlier.policy.Spec
-	soaks := ptr.Deref(spec.Canaries.SoakDuration, metav1.Duration{}).Duration
+	soaks := spec.CanarySoak(nil)
 	for _, w := range spec.Waves {
 		soaks += ptr.Deref(w.SoakDuration, metav1.Duration{}).Duration
 	}
-	return upgradedAt(earlier.all, r.passedBefore(earlier, published, depth-1).Add(minAge(earlier.policy))).Add(soaks)
+	return upgradedAt(earlier.all, r.passedBefore(earlier, published, depth-1).Add(spec.MinAge(r.catalog))).Add(soaks)
 }
 
 // upgradedAt returns when clusters with some windows have a release that may start at a time.
@@ -104,10 +106,6 @@ func upgradedAt(windows []window.Set, ready time.Time) time.Time {
 		}
 	}
 	return last.Add(stageTime)
-}
-
-func minAge(p *fleetv1.RolloutPolicy) time.Duration {
-	return ptr.Deref(ptr.Deref(p.Spec.Target.Follow, fleetv1.Follow{}).MinAge, metav1.Duration{}).Duration
 }
 
 // nextVersion returns the next patch after a version. For a minor upgrade, it returns the first release of its minor version.

@@ -61,7 +61,7 @@ func Upgrade(s observe.Series, wc *fleetv1.WorkloadCluster, now time.Time) obser
 // UpgradeTo describes how a policy would upgrade a cluster to a version. If the catalog lacks values of that version, it returns their
 // names, and assumes a new image that fits.
 func UpgradeTo(s observe.Series, wc *fleetv1.WorkloadCluster, version string, now time.Time) (u observe.PlannedUpgrade, missing []string) {
-	settings := s.Policy.Spec.Upgrade.Settings()
+	settings := s.Policy.Spec.Settings()
 	u = observe.UpgradeOf(wc, s.Inventory.Members[wc.Spec.ManagementCluster], nil, now)
 	u.Target = version
 	u.Groups = observe.OwnersOf(wc, policy.Order(settings.Order))

@@ -30,7 +30,7 @@ func shortTimeout(s observe.Series, calendars []*fleetv1.MaintenanceCalendar, no
 	left := observe.ByName(s.Stages.Policies) // The policies may form a cycle.
 	for p := left[follow.After]; p != nil && p.Spec.Target.Follow != nil; p = left[p.Spec.Target.Follow.After] {
 		delete(left, p.Name)
-		needed += TimeToVerify(p, s.Inventory, calendars, now)
+		needed += TimeToVerify(p, s.Catalog, s.Inventory, calendars, now)
 	}
 	if needed <= follow.AfterTimeout.Duration {
 		return nil
@@ -46,7 +46,9 @@ func TimeoutFor(needed time.Duration) time.Duration {
 }
 
 // TimeToVerify returns how long a following policy can take for a patch, if that is published at the worst time and nothing fails.
-func TimeToVerify(p *fleetv1.RolloutPolicy, inv observe.Inventory, calendars []*fleetv1.MaintenanceCalendar, now time.Time) time.Duration {
+func TimeToVerify(
+	p *fleetv1.RolloutPolicy, catalog *fleetv1.VersionCatalog, inv observe.Inventory, calendars []*fleetv1.MaintenanceCalendar, now time.Time,
+) time.Duration {
 	p = p.DeepCopy()
 	p.Status = fleetv1.RolloutPolicyStatus{}
 	if observe.Target(p.Spec.Target).Traits().WritesVersion {
@@ -64,7 +66,7 @@ func TimeToVerify(p *fleetv1.RolloutPolicy, inv observe.Inventory, calendars []*
 			longest = max(longest, longestRollout(unhindered(observe.Fleet(h)), now))
 		}
 	}
-	return minAge(p) + longest
+	return p.Spec.MinAge(catalog) + longest
 }
 
 // unhindered returns a rollout that waits only for its windows, soaks and limits.

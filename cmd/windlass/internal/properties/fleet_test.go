@@ -297,7 +297,7 @@ func (f *randomFleet) createPolicy(name string, target fleetv1.Target, patchedBy
 		CatchUp: &fleetv1.CatchUp{Until: &metav1.Duration{Duration: catchUp}},
 		Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Timeout: &metav1.Duration{Duration: machineTimeout}}},
 	}}
-	p.Spec.Upgrade.FinishInWindow = f.settings.finishInWindow
+	p.Spec.Upgrade.FinishInWindow = new(f.settings.finishInWindow)
 	f.drawRecovery(&p.Spec)
 	soak := oneOf(f, "soak", nil, nil, &metav1.Duration{Duration: 20 * time.Minute})
 	if p.Spec.Waves[0].SoakDuration = soak; f.oneIn(2, "canary") {

@@ -442,8 +442,9 @@ spec:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
       announce, anyTime, calendars, calendarsByCluster, canaries, catchUp, change,
-      checks, clusters, deferral, failureBudget, historyLimit, limits, patchedBy,
-      paused, priority, recovery, rollback, target, unreachable, upgrade, waves"'
+      checkWorkloads, checks, clusters, deferral, failureBudget, historyLimit, limits,
+      patchedBy, paused, priority, recovery, rollback, target, unreachable, upgrade,
+      waves"'
   - expression: variables.spec_canaries == ""
     messageExpression: '"spec.canaries: unknown field " + variables.spec_canaries
       + "; known fields: approval, deadline, names, none, selector, soakDuration"'
@@ -465,7 +466,7 @@ spec:
       known fields: reference, requestedBy"'
   - expression: variables.spec_checks_each == ""
     messageExpression: '"spec.checks[]: unknown field " + variables.spec_checks_each
-      + "; known fields: at, name, waves"'
+      + "; known fields: at, default, name, waves"'
   - expression: variables.spec_clusters == ""
     messageExpression: '"spec.clusters: unknown field " + variables.spec_clusters
       + "; known fields: all, continuouslyApplied, except, managementClusterSelector,
@@ -564,10 +565,10 @@ spec:
       key, operator, values"'
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["announce", "anyTime", "calendars",
-      "calendarsByCluster", "canaries", "catchUp", "change", "checks", "clusters",
-      "deferral", "failureBudget", "historyLimit", "limits", "patchedBy", "paused",
-      "priority", "recovery", "rollback", "target", "unreachable", "upgrade", "waves"]),
-      "\"" + k + "\"").join(", ")
+      "calendarsByCluster", "canaries", "catchUp", "change", "checkWorkloads", "checks",
+      "clusters", "deferral", "failureBudget", "historyLimit", "limits", "patchedBy",
+      "paused", "priority", "recovery", "rollback", "target", "unreachable", "upgrade",
+      "waves"]), "\"" + k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.canaries) ? dyn(object.spec.canaries).map(k, !(k
       in ["approval", "deadline", "names", "none", "selector", "soakDuration"]), "\""
@@ -594,8 +595,8 @@ spec:
       "requestedBy"]), "\"" + k + "\"").join(", ") : ""'
     name: spec_change
   - expression: 'has(object.spec.checks) ? object.spec.checks.map(e0, dyn(e0).map(k,
-      !(k in ["at", "name", "waves"]), "\"" + k + "\"").join(", ")).filter(s, s !=
-      "").join(", ") : ""'
+      !(k in ["at", "default", "name", "waves"]), "\"" + k + "\"").join(", ")).filter(s,
+      s != "").join(", ") : ""'
     name: spec_checks_each
   - expression: 'has(object.spec.clusters) ? dyn(object.spec.clusters).map(k, !(k
       in ["all", "continuouslyApplied", "except", "managementClusterSelector", "names",

@@ -231,15 +231,16 @@ spec:
                     x-kubernetes-map-type: atomic
                     x-kubernetes-preserve-unknown-fields: true
                   soakDuration:
-                    description: 'soakDuration is how long the canaries must stay
-                      healthy before the first wave starts. Default: none.'
+                    description: |-
+                      soakDuration is how long the canaries must stay healthy before the first wave starts. Default: 4h with target.follow,
+                      otherwise 30m.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'canaries.soakDuration: must be a duration from 1s
+                    - message: 'canaries.soakDuration: must be a duration from 0s
                         to 720h, for example 30m, 1h'
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
-                        && duration(self) >= duration('1s') && duration(self) <= duration('720h')
+                        && duration(self) <= duration('720h')
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
@@ -258,8 +259,9 @@ spec:
                 properties:
                   behind:
                     description: |-
-                      behind is Report (default: list such clusters in the status) or Upgrade (start another rollout an hour after the last one has
-                      succeeded, or at once for an expedited release, with the limits, approval and soak of the last wave).
+                      behind is Report (list such clusters in the status) or Upgrade (start another rollout an hour after the last one has
+                      succeeded, or at once for an expedited release, with the limits, approval and soak of the last wave). Default: Upgrade with
+                      target.follow, unless the policy allows minor upgrades without patchedBy; otherwise Report.
                     enum:
                     - Report
                     - Upgrade
@@ -320,8 +322,13 @@ spec:
                       rule: self.trim() != ''
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
+              checkWorkloads:
+                description: |-
+                  checkWorkloads runs the built-in check Workloads after each cluster, in place also after each machine, and throughout the soak of
+                  the canaries, wherever checks has no Check with that builtin. It needs no Check object. Default: true.
+                type: boolean
               checks:
-                description: checks names the Checks to run, and when.
+                description: checks names further Checks to run, and when.
                 items:
                   description: PolicyCheck runs a Check at one point of a rollout.
                   properties:
@@ -336,6 +343,11 @@ spec:
                       - Soak
                       - Finally
                       type: string
+                    default:
+                      description: default marks the default check in the status of
+                        a Rollout. It has builtin Workloads, and no Check object.
+                        A policy cannot set it.
+                      type: boolean
                     name:
                       description: name of a Check in this namespace. A missing one
                         is Unknown.
@@ -716,17 +728,17 @@ spec:
                   rule: self >= -1000 && self <= 1000
               recovery:
                 description: |-
-                  recovery is Manual (default) or Automatic, with which the hub supersedes a stopped rollout by a newer release, retries a timeout
-                  once, replaces an unavailable canary, and verifies a release despite deferred clusters.
+                  recovery is Automatic (default) or Manual. With Automatic, the hub supersedes a stopped rollout by a newer release, retries a
+                  timeout once, replaces an unavailable canary, and verifies a release despite deferred clusters. Manual waits for a user.
                 enum:
                 - Manual
                 - Automatic
                 type: string
               rollback:
                 description: |-
-                  rollback is Never (default), Images or Patches. With Images, a cluster returns to its previous node image if a new image of the same
+                  rollback is Patches (default), Images or Never. With Images, a cluster returns to its previous node image if a new image of the same
                   version has broken it; outside staging, only until the end of its soak. Patches extends that to three days, aborts a new patch whose
-                  machines get no Node, and installs a correction at once where no way back exists. Both require recovery: Automatic.
+                  machines get no Node, and installs a correction at once where no way back exists. With recovery: Manual, it is Never.
                 enum:
                 - Never
                 - Images
@@ -963,7 +975,7 @@ spec:
                         description: |-
                           afterTimeout is how long the policy waits for the one in after. If that has neither passed, suspended, failed nor cancelled a
                           release by then, this policy tries it with its own canaries. Time does not count while that policy is paused or frozen, or lacks
-                          an approval. It requires after, canaries and recovery: Automatic. Default: no limit.
+                          an approval. It requires after, canaries and automatic recovery. Default: no limit.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -994,7 +1006,7 @@ spec:
                       minAge:
                         description: |-
                           minAge is the time that must pass after the hub first saw a version, or after the policy in follow.after verified it.
-                          Default: none.
+                          Default: 72h without after if the catalog has a source, otherwise 0s.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -1340,7 +1352,7 @@ spec:
                   finishInWindow:
                     description: |-
                       finishInWindow keeps a cluster that fits into a whole maintenance window from starting in the rest of one. It does not delay a
-                      repair, or a cluster that fits into no window. Default: false.
+                      repair, or a cluster that fits into no window. Default: true.
                     type: boolean
                   hostedTimeout:
                     description: hostedTimeout is how long the upgrade of a control
@@ -1355,7 +1367,7 @@ spec:
                         && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
                   imageCheck:
                     description: |-
-                      imageCheck is Warn (default), Wait or Strict. With Wait, a cluster is not upgraded while its new node image names another
+                      imageCheck is Strict (default), Wait or Warn. With Wait, a cluster is not upgraded while its new node image names another
                       version, is of another family than the policy's other clusters have, or would keep the running version. With Strict, it also
                       waits while its kubelet source is Unknown.
                     enum:
@@ -1458,8 +1470,8 @@ spec:
                         && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
                   singleControlPlane:
                     description: |-
-                      singleControlPlane is Refuse (default), Allow, or AllowMarked (only Clusters with the annotation
-                      fleet.windlass.dev/allow-single-control-plane). With target.clusterAPI it applies only to k0s with updateStrategy InPlace.
+                      singleControlPlane is AllowMarked (default: only Clusters with the annotation fleet.windlass.dev/allow-single-control-plane),
+                      Allow or Refuse. With target.clusterAPI it applies only to k0s with updateStrategy InPlace.
                     enum:
                     - Refuse
                     - Allow
@@ -1480,8 +1492,9 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               waves:
-                description: waves are upgraded in order. Each selected cluster that
-                  is not a canary belongs to the first wave that matches it.
+                description: |-
+                  waves are upgraded in order. Each selected cluster that is not a canary belongs to the first wave that matches it.
+                  Default: one wave, rest, which upgrades a tenth of its clusters at a time, and at least two.
                 items:
                   description: Wave is an ordered group of clusters. It takes exactly
                     one of names, selector, percent and rest.
@@ -1752,10 +1765,6 @@ spec:
                 first, for example {names: [mgmt-a/shop/eu-1]}, or {none: true}'
               reason: FieldValueRequired
               rule: has(self.canaries)
-            - fieldPath: .waves
-              message: 'spec.waves: is required, for example [{name: rest, rest: true}]'
-              reason: FieldValueRequired
-              rule: has(self.waves) && size(self.waves) > 0
             - fieldPath: .calendars
               message: 'spec.calendars: is required, for example [eu-nights]; to upgrade
                 at any time, write anyTime: true instead'
@@ -1790,30 +1799,29 @@ spec:
             - fieldPath: .checks
               message: 'spec.checks: each of waves must be canaries or the name of
                 a wave, for example waves: [canaries]'
-              rule: '!has(self.checks) || !has(self.waves) || self.checks.all(c, !has(c.waves)
-                || c.waves.all(name, name == ''canaries'' || self.waves.exists(w,
-                w.name == name)))'
+              rule: '!has(self.checks) || self.checks.all(c, !has(c.waves) || c.waves.all(name,
+                name == ''canaries'' || (has(self.waves) && size(self.waves) > 0 ?
+                self.waves.exists(w, w.name == name) : name == ''rest'')))'
             - fieldPath: .target.values
               message: 'target.values: cannot be set in a policy; list the values
                 in a VersionCatalog, and write, for example, valuesFrom: upstream'
               reason: FieldValueForbidden
               rule: '!has(self.target) || !has(self.target.values)'
+            - fieldPath: .checks
+              message: 'spec.checks: default is set only by the hub; omit it, and
+                write, for example, {name: workloads, at: AfterCluster}'
+              reason: FieldValueForbidden
+              rule: '!has(self.checks) || self.checks.all(c, !has(c.default))'
             - fieldPath: .rollback
-              message: 'spec.rollback: Images requires recovery: Automatic; set that,
-                or write, for example, rollback: Never'
-              rule: '!has(self.rollback) || self.rollback != ''Images'' || has(self.recovery)
-                && self.recovery == ''Automatic'''
-            - fieldPath: .rollback
-              message: 'spec.rollback: Patches requires recovery: Automatic; set that,
-                or write, for example, rollback: Never'
-              rule: '!has(self.rollback) || self.rollback != ''Patches'' || has(self.recovery)
-                && self.recovery == ''Automatic'''
+              message: 'spec.rollback: Images and Patches cannot be combined with
+                recovery: Manual; remove that, or write, for example, rollback: Never'
+              rule: '!has(self.rollback) || self.rollback == ''Never'' || !has(self.recovery)
+                || self.recovery != ''Manual'''
             - fieldPath: .target.follow.afterTimeout
-              message: 'target.follow.afterTimeout: requires recovery: Automatic and
-                canaries, for example canaries: {names: [mgmt-a/shop/eu-1]}; set those,
-                or remove it'
+              message: 'target.follow.afterTimeout: cannot be combined with recovery:
+                Manual, and requires canaries, for example canaries: {names: [mgmt-a/shop/eu-1]}'
               rule: '!has(self.target) || !has(self.target.follow) || !has(self.target.follow.afterTimeout)
-                || has(self.recovery) && self.recovery == ''Automatic'' && !(has(self.canaries)
+                || (!has(self.recovery) || self.recovery != ''Manual'') && !(has(self.canaries)
                 && has(self.canaries.none))'
           status:
             description: status is the observed state.

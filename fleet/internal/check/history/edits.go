@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -49,7 +50,7 @@ func WithChecks(stored *fleetv1.RolloutStatus, rules []fleetv1.PolicyCheck, chec
 		revision, uses := stored.CheckHistory.Revision(name), rulesOf(rules, name)
 		edits := [2]edit{editOfRules(rulesOf(stored.Checks, name), uses)}
 		if len(uses) > 0 {
-			revision, edits[1] = editOfContent(revision, name, checks)
+			revision, edits[1] = editOfContent(revision, uses[0], checks)
 		}
 		for _, e := range edits {
 			if e.message == "" || s.Plan == nil {
@@ -110,10 +111,13 @@ func covers(rules, others []fleetv1.PolicyCheck) bool {
 }
 
 // editOfContent compares a Check with its stored revision. A missing Check never passes, so its deletion needs no new revision.
-func editOfContent(previous fleetv1.CheckRevision, name string, checks []*fleetv1.Check) (fleetv1.CheckRevision, edit) {
+func editOfContent(previous fleetv1.CheckRevision, rule fleetv1.PolicyCheck, checks []*fleetv1.Check) (fleetv1.CheckRevision, edit) {
 	current, spec := previous, []byte(nil)
-	current.Check, current.Generation = name, 0
-	if i := slices.IndexFunc(checks, func(c *fleetv1.Check) bool { return c.Name == name }); i >= 0 {
+	current.Check, current.Generation = rule.Name, 0
+	if rule.Default {
+		checks = []*fleetv1.Check{{ObjectMeta: metav1.ObjectMeta{Name: rule.Name}, Spec: *rule.SpecIn(nil)}}
+	}
+	if i := slices.IndexFunc(checks, func(c *fleetv1.Check) bool { return c.Name == rule.Name }); i >= 0 {
 		current.Hash, current.Generation = plan.ContentHash(&checks[i].Spec), max(1, checks[i].Generation)
 		spec, _ = json.Marshal(checks[i].Spec) // it was JSON
 	}

@@ -1,0 +1,178 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/intstr"
+)
+
+// A policy with only the required fields is the safest one, and each further setting relaxes something. This file resolves the settings
+// that a policy omits. Other code calls these methods, and does not read those fields. Each takes the objects on which its default
+// depends, so that a caller cannot forget one.
+//
+// No default is set in the CRD or written into a Target, whose JSON names a Rollout.
+//
+// Some methods take the Rollout for which they are asked; nil means the next one. See RolloutSpec.Defaults.
+
+const (
+	// DefaultSoak is the soak of the canaries, and DefaultFollowSoak that of a policy with follow, which no user watches.
+	DefaultSoak       = 30 * time.Minute
+	DefaultFollowSoak = 4 * time.Hour
+	// DefaultMinAge is how long a release from a public source waits, so that its publisher can withdraw it.
+	DefaultMinAge = 72 * time.Hour
+	// WaveRest is the name of the only wave of a policy that lists none.
+	WaveRest = "rest"
+	// DefaultCheckName is the name of the default check, unless the policy has a check of that name.
+	DefaultCheckName = "workloads"
+)
+
+// hasDefaults reports whether a Rollout gets the defaults that would change its digest, or let the hub act on it.
+func (ro *Rollout) hasDefaults() bool { return ro == nil || ro.Spec.Defaults }
+
+// RecoversAutomatically reports whether the hub continues a Rollout that it has stopped.
+func (s *RolloutPolicySpec) RecoversAutomatically(ro *Rollout) bool {
+	if s.Recovery == "" {
+		return ro.hasDefaults()
+	}
+	return s.Recovery == RecoveryAutomatic
+}
+
+// RecoversAutomatically is false for a policy that was deleted, which is nil or has no name.
+func (p *RolloutPolicy) RecoversAutomatically(ro *Rollout) bool {
+	return p != nil && p.Name != "" && p.Spec.RecoversAutomatically(ro)
+}
+
+// RollbackOf returns what the hub undoes by itself in the clusters that a Rollout has broken.
+func (s *RolloutPolicySpec) RollbackOf(ro *Rollout) Rollback {
+	switch {
+	case !s.RecoversAutomatically(ro):
+		return RollbackNever
+	case s.Rollback != "":
+		return s.Rollback
+	case ro.hasDefaults():
+		return RollbackPatches
+	}
+	return RollbackNever
+}
+
+// CanarySoak returns how long the canaries and the trials of a Rollout must stay healthy.
+func (s *RolloutPolicySpec) CanarySoak(ro *Rollout) time.Duration {
+	switch {
+	case s.Canaries.SoakDuration != nil:
+		return s.Canaries.SoakDuration.Duration
+	case s.Canaries.None != nil, !ro.hasDefaults():
+		return 0
+	case s.Target.Follow != nil:
+		return DefaultFollowSoak
+	}
+	return DefaultSoak
+}
+
+// MinAge returns how long a release waits. catalog is the one that the policy follows, or nil if that does not exist. A release that
+// a user has published, or that staging has verified, does not wait by default.
+func (s *RolloutPolicySpec) MinAge(catalog *VersionCatalog) time.Duration {
+	switch f := s.Target.Follow; {
+	case f == nil:
+		return 0
+	case f.MinAge != nil:
+		return f.MinAge.Duration
+	case f.After == "" && catalog != nil && catalog.Spec.Source != "":
+		return DefaultMinAge
+	}
+	return 0
+}
+
+// defaultWaves upgrades a tenth of the clusters at a time, and at least two.
+var defaultWaves = []Wave{{Name: WaveRest, Rest: new(true), MaxConcurrency: new(intstr.FromString("10%")), MinConcurrency: 2}}
+
+// WavesOrDefault returns the waves after the canaries. The result must not be modified.
+func (s *RolloutPolicySpec) WavesOrDefault() []Wave {
+	if len(s.Waves) == 0 {
+		return defaultWaves
+	}
+	return s.Waves
+}
+
+// UpgradesBehind reports whether a further Rollout upgrades the clusters that the last one has left behind. A policy with fixed versions
+// does so only on request, because it may have finished long ago. So does one that would change their minor version without patchedBy.
+func (s *RolloutPolicySpec) UpgradesBehind() bool {
+	if s.CatchUp != nil && s.CatchUp.Behind != "" {
+		return s.CatchUp.Behind == BehindUpgrade
+	}
+	keepsMinor := s.Target.MinorUpgrade != MinorUpgradeAllow
+	return s.Target.Follow != nil && (keepsMinor || len(s.PatchedBy) > 0)
+}
+
+// ChecksOf returns the checks of a Rollout: those that the policy names, and the default check wherever none of them has builtin
+// Workloads. checks are the Checks of the namespace.
+func (s *RolloutPolicySpec) ChecksOf(ro *Rollout, checks []*Check) []PolicyCheck {
+	isTurnedOff := s.CheckWorkloads != nil && !*s.CheckWorkloads
+	if isTurnedOff || !ro.hasDefaults() {
+		return s.Checks
+	}
+	name := DefaultCheckName
+	for slices.ContainsFunc(s.Checks, func(c PolicyCheck) bool { return c.Name == name }) {
+		name = "default-" + name
+	}
+	all := slices.Clone(s.Checks)
+	for _, rule := range s.defaultChecks() {
+		rule.Name = name
+		rule.Default = true
+		if rule, isNeeded := s.whereUnchecked(rule, checks); isNeeded {
+			all = append(all, rule)
+		}
+	}
+	return all
+}
+
+// defaultChecks returns the points of the default check.
+func (s *RolloutPolicySpec) defaultChecks() (rules []PolicyCheck) {
+	if s.Target.ClusterAPI == nil {
+		rules = append(rules, PolicyCheck{At: AfterMachine})
+	}
+	rules = append(rules, PolicyCheck{At: AfterCluster})
+	if s.Canaries.None == nil {
+		rules = append(rules, PolicyCheck{At: Soak, Waves: []string{WaveCanaries}})
+	}
+	return rules
+}
+
+// whereUnchecked limits a rule to the waves in which no check of the policy has builtin Workloads at its point.
+func (s *RolloutPolicySpec) whereUnchecked(rule PolicyCheck, checks []*Check) (limited PolicyCheck, isNeeded bool) {
+	isChecked := func(wave string) bool {
+		return slices.ContainsFunc(s.Checks, func(own PolicyCheck) bool {
+			spec := own.SpecIn(checks)
+			return own.RunsAt(rule.At) && own.AppliesTo(wave) && spec != nil && spec.Builtin == BuiltinWorkloads
+		})
+	}
+	waves := rule.Waves
+	if waves == nil {
+		waves = []string{WaveCanaries}
+		for _, w := range s.WavesOrDefault() {
+			waves = append(waves, w.Name)
+		}
+	}
+	if !slices.ContainsFunc(waves, isChecked) {
+		return rule, true
+	}
+	rule.Waves = slices.DeleteFunc(waves, isChecked)
+	return rule, len(rule.Waves) > 0
+}
+
+// imageCheck returns upgrade.imageCheck. An upgrade in place has no image.
+func (s *RolloutPolicySpec) imageCheck() ImageCheck {
+	written := cmp.Or(s.Upgrade, &PolicyUpgrade{}).ImageCheck
+	if s.Target.ClusterAPI == nil {
+		return written
+	}
+	return cmp.Or(written, ImageCheckStrict)
+}
+
+func (s *RolloutPolicySpec) finishesInWindow() bool {
+	return s.Upgrade == nil || s.Upgrade.FinishInWindow == nil || *s.Upgrade.FinishInWindow
+}
