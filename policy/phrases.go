@@ -63,6 +63,7 @@ var otherPhrases = map[string]string{
 	"Unauthorized":          "the hub's access is denied",
 	"UpgradeNotPermitted":   "the hub may not upgrade its clusters",
 	"NamespaceForbidden":    "the hub may not read a namespace",
+	"WorkloadsUnchecked":    "only nodes are checked, not workloads",
 	"TooManyClusters":       "has too many clusters",
 	"Confined":              "limits what the hub may write",
 	"NotConfined":           "does not limit what the hub may write",

@@ -122,8 +122,8 @@ func (a access) flags(mc *fleetv1.ManagementCluster, clusters []*fleetv1.Workloa
 	}
 	flags = append(flags, a.extensions(mc)...)
 	getsSecrets := a.missingLevel(mc) != "" && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
-	if getsSecrets && len(mc.Spec.Namespaces) == 0 { // register grants access to Secrets only with this flag.
-		flags = append(flags, "--namespaces="+strings.Join(namespacesOf(mc, clusters), ","))
+	if getsSecrets {
+		flags = append(flags, NamespacesFlag(mc, clusters)...)
 	}
 	return flags
 }
@@ -152,13 +152,19 @@ func (a access) missingLevel(mc *fleetv1.ManagementCluster) fleetv1.WorkloadAcce
 	return ""
 }
 
-func namespacesOf(mc *fleetv1.ManagementCluster, clusters []*fleetv1.WorkloadCluster) (namespaces []string) {
+// NamespacesFlag returns the flag without which windlass register grants nothing that can be secret. It is nil if the registration
+// already names its namespaces.
+func NamespacesFlag(mc *fleetv1.ManagementCluster, clusters []*fleetv1.WorkloadCluster) []string {
+	if len(mc.Spec.Namespaces) > 0 {
+		return nil
+	}
+	var namespaces []string
 	for _, wc := range clusters {
-		if wc.Spec.ManagementCluster == mc.Name {
+		if wc.Namespace == mc.Namespace && wc.Spec.ManagementCluster == mc.Name {
 			namespaces = append(namespaces, wc.Spec.Cluster.Namespace)
 		}
 	}
-	return union(namespaces)
+	return []string{"--namespaces=" + strings.Join(union(namespaces), ",")}
 }
 
 // union returns a sorted list without duplicates.

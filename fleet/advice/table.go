@@ -12,19 +12,20 @@ import (
 
 // Reasons that no status reports.
 const (
-	noLeader          = "NoLeader"
-	notDecoded        = "Undecodable"
-	poolsUnread       = "MachinePoolsUnread"
-	poolHeld          = "PoolHeld"
-	clusterFailed     = "ClusterFailed"
-	clusterBroken     = "ClusterBroken"
-	leftBehind        = "LeftBehind"
-	partiallyUpgraded = "PartiallyUpgraded"
-	patchOverdue      = "PatchOverdue"
-	imagesTooFrequent = "ImagesTooFrequent"
-	valuesNotVerified = "ValuesNotVerified"
-	endOfLife         = "EndOfLife"
-	catalogStale      = "CatalogStale"
+	noLeader           = "NoLeader"
+	notDecoded         = "Undecodable"
+	poolsUnread        = "MachinePoolsUnread"
+	workloadsUnchecked = "WorkloadsUnchecked"
+	poolHeld           = "PoolHeld"
+	clusterFailed      = "ClusterFailed"
+	clusterBroken      = "ClusterBroken"
+	leftBehind         = "LeftBehind"
+	partiallyUpgraded  = "PartiallyUpgraded"
+	patchOverdue       = "PatchOverdue"
+	imagesTooFrequent  = "ImagesTooFrequent"
+	valuesNotVerified  = "ValuesNotVerified"
+	endOfLife          = "EndOfLife"
+	catalogStale       = "CatalogStale"
 
 	minorUpgradeStalled = "MinorUpgradeStalled"
 )
@@ -38,6 +39,7 @@ var table = byReason(
 	on(fleetv1.KubeconfigInvalidReason, fleetv1.UnauthorizedReason, fleetv1.UpgradeNotPermittedReason, fleetv1.NotConfinedReason, poolsUnread, policy.ReasonEngineAbsent).offer(
 		renew),
 	on(fleetv1.ExpiresSoonReason, fleetv1.RenewalFailedReason).offer(renew),
+	on(workloadsUnchecked).offer(allowWorkloadChecks),
 	on(fleetv1.NamespaceForbiddenReason).offer(correctNamespaces),
 	on(fleetv1.MigrationRequiredReason).offer(migrate),
 	on(fleetv1.TooManyClustersReason, fleetv1.NotAManagementClusterReason, fleetv1.DuplicateReason, fleetv1.IdentityChangedReason, fleetv1.NotObservedReason).offer(describe),

@@ -47,7 +47,7 @@ type Reconciler struct {
 	Server string
 	// RateLimit limits the writes for each cluster.
 	RateLimit *ratelimit.Limiter[mcreconcile.Request]
-	// Workloads allows reading snap revisions from the workload clusters whose registration permits that. It may be nil.
+	// Workloads allows reading the workload clusters whose registration permits that. It may be nil.
 	Workloads *Workloads
 
 	// writing is a semaphore that limits concurrent writes.
@@ -57,6 +57,7 @@ type Reconciler struct {
 	hubIdentity  *hubIdentity
 	snaps        *snapReader
 	certificates *certificates
+	probes       *apiProbes
 }
 
 func (r *Reconciler) init() {
@@ -65,6 +66,7 @@ func (r *Reconciler) init() {
 	r.hubIdentity = &hubIdentity{}
 	r.snaps = newSnapReader()
 	r.certificates = &certificates{last: map[mcreconcile.Request]certificateReading{}}
+	r.probes = &apiProbes{clusters: map[mcreconcile.Request]*apiProbe{}}
 }
 
 // maxConcurrentWrites is how many clusters are recorded at a time. When many management clusters are registered, all
@@ -82,6 +84,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	if !engaged {
 		r.snaps.forget(req)
 		r.certificates.take(req)
+		r.probes.forget(req)
 		return reconcile.Result{}, nil
 	}
 	if r.Members.Health(req.ClusterName).State != member.Ready {
@@ -114,13 +117,14 @@ func (r *Reconciler) update(ctx context.Context, req mcreconcile.Request, m memb
 	w.RegisteredVariables = mc.Spec.Variables
 	snaps, rereadNodes := r.readSnaps(ctx, req, m, &w)
 	kubeconfig, rereadKubeconfig := r.pollCertificate(ctx, req, m, mc, &w)
-	reread = ratelimit.Soonest(reread, rereadKubeconfig)
+	reached, reprobe := r.probeAPI(ctx, req, m, mc, &w)
+	reread = ratelimit.Soonest(reread, ratelimit.Soonest(rereadKubeconfig, reprobe))
 	r.writing <- struct{}{} // Acquire after the read, so that an unreachable management cluster holds no slot.
 	defer func() { <-r.writing }()
 	if err := r.deleteReplaced(ctx, mc, req.NamespacedName, w.Cluster.UID); err != nil || !w.Present {
 		return reconcile.Result{}, err
 	}
-	wrote, later, err := r.record(ctx, mc, w, tool, snaps, kubeconfig, newLiveReader(ctx, m, &w))
+	wrote, later, err := r.record(ctx, mc, w, tool, snaps, kubeconfig, reached, newLiveReader(ctx, m, &w))
 	if wrote {
 		r.RateLimit.Wrote(req)
 	}
@@ -148,7 +152,7 @@ func (r *Reconciler) isOverLimit(
 // record creates the WorkloadCluster or updates it if it has changed.
 func (r *Reconciler) record(
 	ctx context.Context, mc *fleetv1.ManagementCluster, w member.World, tool *fleetv1.GitOpsStatus, snaps *snapHistory, kubeconfig certificate,
-	read liveReader,
+	reached []metav1.Condition, read liveReader,
 ) (wrote bool, later time.Duration, err error) {
 	want, status := newWorkloadCluster(mc, w.Cluster), Status(mc.Name, w)
 	addSourceLabels(want.Labels, &status)
@@ -189,6 +193,7 @@ func (r *Reconciler) record(
 	now := r.Clock.Now()
 	status.ShortPools = shortPools(&w, wc.Status.ShortPools, now)
 	kubeconfig.addTo(&status, &wc.Status, ref.Key(), now)
+	status.Conditions = append(status.Conditions, reached...)
 	expires := addStability(&status, &wc.Status, w, now)
 	wrote, later, err = r.writeStatus(ctx, wc, status)
 	if !expires.IsZero() {

@@ -123,7 +123,16 @@ func (r *Reconciler) readSnaps(ctx context.Context, req mcreconcile.Request, m m
 	if !w.WorkloadAccess || r.Workloads == nil {
 		return &c.snapHistory, 0
 	}
-	wait, err := c.poll(w, r.Clock.Now(), func() <-chan nodeResult { return r.startRead(ctx, req, m, c.undo.machine != "") })
+	withLease := c.undo.machine != ""
+	wait, err := c.poll(w, r.Clock.Now(), func() <-chan nodeResult {
+		return r.startRead(ctx, req, m, func(ctx context.Context, cluster *builtin.Cluster) nodeResult {
+			state, err := snap.Read(ctx, cluster)
+			if err == nil && withLease {
+				state.Lease = snap.ReadLease(ctx, cluster)
+			}
+			return nodeResult{state, err}
+		})
+	})
 	if err != nil {
 		log.FromContext(ctx).V(1).Info("Cannot read the snap revisions of Nodes", "error", err)
 	}
@@ -169,7 +178,10 @@ func (c *clusterSnaps) poll(w *member.World, now time.Time, start func() <-chan 
 	}
 }
 
-func (r *Reconciler) startRead(ctx context.Context, req mcreconcile.Request, m member.Member, withLease bool) <-chan nodeResult {
+// startRead connects to a workload cluster for one call, in the background. It returns nil if too many are in progress.
+func (r *Reconciler) startRead(
+	ctx context.Context, req mcreconcile.Request, m member.Member, call func(context.Context, *builtin.Cluster) nodeResult,
+) <-chan nodeResult {
 	read := func() nodeResult {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), nodeReadTimeout)
 		defer cancel()
@@ -178,11 +190,7 @@ func (r *Reconciler) startRead(ctx context.Context, req mcreconcile.Request, m m
 			return nodeResult{err: err}
 		}
 		defer c.Close()
-		state, err := snap.Read(ctx, c)
-		if err == nil && withLease {
-			state.Lease = snap.ReadLease(ctx, c)
-		}
-		return nodeResult{state, err}
+		return call(ctx, c)
 	}
 	if r.Workloads.Connect == nil {
 		return r.snaps.start(read)

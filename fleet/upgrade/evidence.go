@@ -23,14 +23,12 @@ import (
 // workloadInterval is how often a workload cluster is read while an upgrade waits for it. It is not watched.
 const workloadInterval = 30 * time.Second
 
-const noWorkloadAccess = "the hub may not read the workload cluster: register its management cluster with --workload-access Read --namespaces <all namespaces with clusters>"
-
 // addEvidence applies the evidence of the management cluster, and the stored evidence of the workload cluster.
 func (s *clusterSnapshot) addEvidence() {
 	if s.reach.WorkloadAccess {
 		s.applyEvidence(nil, "")
 	} else {
-		s.applyEvidence(nil, noWorkloadAccess)
+		s.applyEvidence(nil, s.reach.whyNoWorkloadAccess())
 	}
 }
 

@@ -40,7 +40,7 @@ func (r *Reconciler) withNodes(ctx context.Context, s *clusterSnapshot) (*cluste
 func (s *clusterSnapshot) refuseUnreadPools() {
 	why := "not all Nodes in its status.nodeRefs were found in the workload cluster"
 	if !s.reach.WorkloadAccess {
-		why = noWorkloadAccess
+		why = s.reach.whyNoWorkloadAccess()
 	} else if s.nodes.err != nil {
 		why = unreadable(s.nodes.err)
 	}

@@ -40,8 +40,9 @@ type Reach struct {
 	EngineAbsent bool
 	// batches means that a check runs between machines, and oldAgent that windlass-engine cannot wait for it.
 	batches, oldAgent bool
-	// WorkloadAccess means that the hub may read its workload clusters.
-	WorkloadAccess bool
+	// WorkloadAccess means that the hub may read the workload cluster. It is false if neverReached, since the upgrade would otherwise
+	// wait for reads that cannot succeed, or blame the release for their failure.
+	WorkloadAccess, neverReached bool
 	// Hub is the ID of this hub if its engine works there; empty if an agent does.
 	Hub string
 
@@ -81,6 +82,14 @@ func reachOf(mc *fleetv1.ManagementCluster, engaged bool, h member.Health, repla
 	return reach
 }
 
+// whyNoWorkloadAccess returns the cause and the fix if WorkloadAccess is false.
+func (reach Reach) whyNoWorkloadAccess() string {
+	if reach.neverReached {
+		return "the workload cluster could not be read: the hub has never reached its API, so its management cluster may need a proxy"
+	}
+	return "the hub may not read the workload cluster: register its management cluster with --workload-access Read --namespaces <all namespaces with clusters>"
+}
+
 // providerAbsent reports whether a provider's controllers should refresh machines there, but none is running.
 func providerAbsent(mc *fleetv1.ManagementCluster) bool {
 	return mc.Spec.Refresher() != fleetv1.RefreshK8sd && !ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).ProviderPresent
@@ -103,6 +112,10 @@ func (reach Reach) withInventory(ctx context.Context, hub client.Reader, cu *fle
 	}
 	repositories, err := objects.Shared[fleetv1.ClusterRepository](ctx, hub, cu.Namespace)
 	reach.Declared = hubobserve.RepositoryOf(repositories, wc) != nil
+	if reach.WorkloadAccess && wc.NeverReached() {
+		reach.WorkloadAccess = false
+		reach.neverReached = true
+	}
 	reach.OpenUpgrade = wc.Status.OpenUpgrade != ""
 	reach.WorkersHoldSnap = ro.Spec.Target.SnapsHeld && !slices.ContainsFunc(wc.Status.Pools, func(o fleetv1.OwnerStatus) bool {
 		return o.Snap == nil || o.Snap.Hold != fleetv1.SnapHeld

@@ -270,6 +270,10 @@ spec:
                       Later ones count only if they have the name of one in workloads.
                     format: date-time
                     type: string
+                  unread:
+                    description: unread is true if the default check could not read
+                      the cluster. Only the nodes of that upgrade are checked.
+                    type: boolean
                   workloads:
                     description: workloads counts the Pods of each workload. Beyond
                       3,000, fully available Deployments and StatefulSets are omitted.

@@ -245,8 +245,8 @@ spec:
                 x-kubernetes-list-type: set
               workloadAccess:
                 description: |-
-                  workloadAccess is the hub's level of access to workload clusters, for checks and verification: None (default), Read or
-                  RunJobs.
+                  workloadAccess is the hub's level of access to workload clusters, for checks and verification: None, Read or RunJobs. Without
+                  it the hub has no access either, and requires action for the clusters whose workloads a policy would check.
                 enum:
                 - None
                 - Read

@@ -139,7 +139,7 @@ spec:
                 maxLength: 512
                 type: string
               conditions:
-                description: conditions contains Healthy, Paused and ExternalChange.
+                description: conditions contains Healthy, Paused, APIReached and ExternalChange.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

@@ -126,12 +126,14 @@ func (s *CheckSpec) NeedsCluster() bool {
 	if p := s.Prometheus; p != nil {
 		return strings.Contains(p.Query, "${cluster.") || strings.Contains(p.Query, "${managementCluster}")
 	}
-	return s.NeedsAccess() != WorkloadAccessNone
+	return s.Default || s.NeedsAccess() != WorkloadAccessNone
 }
 
-// NeedsAccess returns the workloadAccess that the check needs.
+// NeedsAccess returns the workloadAccess without which the check keeps a cluster from starting.
 func (s *CheckSpec) NeedsAccess() WorkloadAccess {
 	switch {
+	case s.Default:
+		return WorkloadAccessNone
 	case s.Job != nil:
 		return WorkloadAccessRunJobs
 	case s.Builtin != "" || s.Objects != nil:
@@ -323,7 +325,7 @@ type WorkloadAccess string
 
 // Values of spec.workloadAccess.
 const (
-	// WorkloadAccessNone allows nothing. It is the default.
+	// WorkloadAccessNone allows nothing. An absent value does the same, but requires action.
 	WorkloadAccessNone WorkloadAccess = "None"
 	// WorkloadAccessRead allows reading objects other than Secrets.
 	WorkloadAccessRead WorkloadAccess = "Read"

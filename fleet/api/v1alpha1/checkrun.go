@@ -239,6 +239,9 @@ type CheckJob struct {
 
 // Baseline is the last good state of a workload cluster before its upgrade.
 type Baseline struct {
+	// unread is true if the default check could not read the cluster. Only the nodes of that upgrade are checked.
+	// +optional
+	Unread bool `json:"unread,omitempty"`
 	// newest is the creation time of the newest workload. Later ones count only if they have the name of one in workloads.
 	// +optional
 	Newest *metav1.Time `json:"newest,omitempty"`

@@ -35,6 +35,9 @@ const (
 	// ExternalChangeCondition is True once machines have changed their kubelet version outside a rollout. It is absent otherwise,
 	// and is removed when a rollout claims the cluster.
 	ExternalChangeCondition = "ExternalChange"
+	// APIReachedCondition is True once the hub has read the API of a workload cluster, and stays True during outages. It is False if all
+	// attempts so far have failed, and absent until the hub has workload access.
+	APIReachedCondition = "APIReached"
 	// PausedCondition is True if the Cluster is paused in its management cluster. The hub starts nothing in a paused Cluster.
 	PausedCondition = "Paused"
 

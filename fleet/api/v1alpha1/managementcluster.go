@@ -200,8 +200,8 @@ type ManagementClusterSpec struct {
 	// returning a cluster to a version, machine template or variable that the hub has replaced. Default: false.
 	// +optional
 	GuardVersions bool `json:"guardVersions,omitempty"`
-	// workloadAccess is the hub's level of access to workload clusters, for checks and verification: None (default), Read or
-	// RunJobs.
+	// workloadAccess is the hub's level of access to workload clusters, for checks and verification: None, Read or RunJobs. Without
+	// it the hub has no access either, and requires action for the clusters whose workloads a policy would check.
 	// +optional
 	WorkloadAccess WorkloadAccess `json:"workloadAccess,omitempty"`
 	// setWorkerRelease lets the hub set the release annotation in the templates of MachineDeployments after an in-place upgrade, so

@@ -3,7 +3,10 @@
 
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
 
 // WorkloadCluster is the observed state of a Cluster. Only the hub writes it, in the namespace of the ManagementCluster.
 //
@@ -69,7 +72,7 @@ type WorkloadClusterSpec struct {
 
 // WorkloadClusterStatus is the observed state of a workload cluster. It is atomic, which keeps managedFields small.
 type WorkloadClusterStatus struct {
-	// conditions contains Healthy, Paused and ExternalChange.
+	// conditions contains Healthy, Paused, APIReached and ExternalChange.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -421,6 +424,11 @@ type OwnerStatus struct {
 
 // Path returns <management cluster>/<namespace>/<name>.
 func (w *WorkloadCluster) Path() string { return ClusterPath(w.Spec.ManagementCluster, w.Spec.Cluster) }
+
+// NeverReached reports whether the hub has tried to read the API of the cluster, and has always failed.
+func (w *WorkloadCluster) NeverReached() bool {
+	return meta.IsStatusConditionFalse(w.Status.Conditions, APIReachedCondition)
+}
 
 // ClusterPath returns <management cluster>/<namespace>/<name>.
 func ClusterPath(managementCluster string, cluster ObjectRef) string {

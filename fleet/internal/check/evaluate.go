@@ -46,12 +46,7 @@ func (r *Reconciler) evaluate(ctx context.Context, s subject, now time.Time) (re
 	case spec.Webhook != nil:
 		err = r.atEndpoint(ctx, s, spec.Webhook.SecretRef, func(e endpoint) error { return keep(checkWebhook(ctx, e, s)) })
 	default:
-		var request builtin.Request
-		if request, err = s.builtinRequest(ctx, r.Hub, now); err == nil {
-			err = r.inCluster(ctx, s, fleetv1.InWorkload, fleetv1.WorkloadAccessRead, func(c *builtin.Cluster) error {
-				return keep(r.evaluateBuiltin(ctx, c, s.run, request))
-			})
-		}
+		result, err = r.evaluateBuiltin(ctx, s, now)
 	}
 	if err != nil {
 		return result, err
@@ -77,13 +72,30 @@ func (r *Reconciler) evaluateObjects(ctx context.Context, c *builtin.Cluster, s 
 	return checkObjects(ctx, c, s.spec.Objects, "")
 }
 
-func (r *Reconciler) evaluateBuiltin(ctx context.Context, c *builtin.Cluster, run *fleetv1.CheckRun, request builtin.Request) (builtin.Result, error) {
-	mayBeFrozen, err := r.awaitControllers(ctx, c, run, request.Now)
+func (r *Reconciler) evaluateBuiltin(ctx context.Context, s subject, now time.Time) (result builtin.Result, err error) {
+	request, err := s.builtinRequest(ctx, r.Hub, now)
 	if err != nil {
-		return builtin.Result{}, err
+		return result, err
 	}
-	request.CountsPods = mayBeFrozen
-	return builtin.Evaluate(ctx, c, request)
+	if s.spec.Default {
+		mc := &fleetv1.ManagementCluster{}
+		if err := get(ctx, r.Hub, s.run.Namespace, "ManagementCluster", s.cluster.Spec.ManagementCluster, mc); err != nil {
+			return result, err
+		}
+		if why := whyOnlyNodes(mc, s.cluster, request); why != "" {
+			return onlyNodes(why, request), nil
+		}
+	}
+	if isUnread(request.Baseline) {
+		request.Baseline = nil
+	}
+	err = r.inCluster(ctx, s, fleetv1.InWorkload, fleetv1.WorkloadAccessRead, func(c *builtin.Cluster) (err error) {
+		if request.CountsPods, err = r.awaitControllers(ctx, c, s.run, now); err == nil {
+			result, err = builtin.Evaluate(ctx, c, request)
+		}
+		return err
+	})
+	return result, err
 }
 
 func (s subject) builtinRequest(ctx context.Context, hub client.Reader, now time.Time) (builtin.Request, error) {
