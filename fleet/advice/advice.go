@@ -163,8 +163,8 @@ func (s subject) ownPolicy() *fleetv1.RolloutPolicy {
 	return cmp.Or(s.Policy(s.namespace, s.policyName), &fleetv1.RolloutPolicy{})
 }
 
-// recovers reports whether the hub continues the Rollout of the subject by itself, or the next one of its policy if it has none.
-func (s subject) recovers() bool {
+// recovers reports whether the hub continues the Rollout of a subject by itself, or the next one of its policy if it has none.
+func recovers(s subject) bool {
 	return s.ownPolicy().RecoversAutomatically(s.Rollout(s.namespace, s.rollout))
 }
 

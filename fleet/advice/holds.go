@@ -153,7 +153,7 @@ func (a advisor) unexplainedHolds(wc *fleetv1.WorkloadCluster, listed []Item) []
 		if cu.Status.Reason == policy.ReasonUnexpectedMerge && !report.Ended(ro.Status.Phase) { // Its own item names the holds.
 			return true
 		}
-		if cu.Status.Phase != fleetv1.UpgradeDeferred || report.Ended(ro.Status.Phase) || !a.rolloutSubject(ro).recovers() {
+		if cu.Status.Phase != fleetv1.UpgradeDeferred || report.Ended(ro.Status.Phase) || !recovers(a.rolloutSubject(ro)) {
 			return false
 		}
 		isListed := slices.ContainsFunc(listed, func(item Item) bool { return item.concerns(wc) })
@@ -201,7 +201,7 @@ func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
 
 // isListedAsHeld reports whether the item of a hold replaces that of a cluster which a rollout has left behind.
 func (s subject) isListedAsHeld(c Cause) bool {
-	return s.recovers() && slices.ContainsFunc(s.UpgradesOf(s.namespace, c.Cluster), func(cu *fleetv1.ClusterUpgrade) bool {
+	return recovers(s) && slices.ContainsFunc(s.UpgradesOf(s.namespace, c.Cluster), func(cu *fleetv1.ClusterUpgrade) bool {
 		wc := s.ClusterOf(cu)
 		return cu.Spec.Rollout.Name == s.rollout && wc != nil && len(s.holds(wc)) > 0
 	})
@@ -210,7 +210,7 @@ func (s subject) isListedAsHeld(c Cause) bool {
 // causeOfHolds returns why the last upgrade of a cluster has stopped, if LeftBehind does not show that.
 func (s subject) causeOfHolds(wc *fleetv1.WorkloadCluster) []Cause {
 	history := s.reportedUpgrades(wc)
-	if len(history) == 0 || !s.recovers() {
+	if len(history) == 0 || !recovers(s) {
 		return nil
 	}
 	if last := history[len(history)-1:]; isFailed(last[0]) || last[0].Status.Phase == fleetv1.UpgradeDeferred {

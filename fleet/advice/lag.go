@@ -126,7 +126,7 @@ func (s subject) overdueItems(reason string, lags []observe.ClusterLag) []Item {
 func (s subject) isStoppedBy(item Item) bool {
 	ofSingleClusters := policy.ReasonIs(item.Reason, policy.ReleasesSlot) || item.Reason == poolHeld
 	return slices.ContainsFunc(s.stages(), func(p *fleetv1.RolloutPolicy) bool {
-		passedOver := ofSingleClusters && p.Name == s.policyName && s.recovers()
+		passedOver := ofSingleClusters && p.Name == s.policyName && recovers(s)
 		return item.Namespace == p.Namespace && item.Policy == p.Name && !passedOver
 	})
 }

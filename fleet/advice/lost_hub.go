@@ -98,7 +98,7 @@ func (s subject) withOmitted(ro *fleetv1.Rollout, left []Cause) []Cause {
 	omitted := slices.DeleteFunc(slices.Clone(s.UpgradesIn(ro)), func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.Ineligible == nil || cu.Spec.Ineligible.Reason != policy.ReasonFailedBefore || s.settled(ro, cu)
 	})
-	if len(omitted) == 0 || !s.recovers() {
+	if len(omitted) == 0 || !recovers(s) {
 		return left
 	}
 	resumed := ro.Spec.Recovery != nil && ro.Spec.Recovery.Resumes && ro.Status.Phase == fleetv1.RolloutSucceeded

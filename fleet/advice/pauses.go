@@ -29,7 +29,7 @@ func isPaused(wc *fleetv1.WorkloadCluster) bool {
 
 // reportsPausesByLag reports whether the subject's policy recovers automatically, and has a patch lag. A minor upgrade has none.
 func (s subject) reportsPausesByLag() bool {
-	return s.recovers() && s.follow().Catalog != "" && !hasPatchPolicies(s.ownPolicy())
+	return recovers(s) && s.follow().Catalog != "" && !hasPatchPolicies(s.ownPolicy())
 }
 
 // awaitsOwner reports whether the owner has stopped an upgrade, and that requires no action yet.
@@ -40,7 +40,7 @@ func (a advisor) awaitsOwner(cu *fleetv1.ClusterUpgrade) bool {
 	ro, wc := a.rolloutOf(cu), a.ClusterOf(cu)
 	s, lasted := a.rolloutSubject(ro), a.observedFor(fleetv1.Instant(cu.Status.Since))
 	switch {
-	case wc == nil, ro.IsRollback(), !s.recovers():
+	case wc == nil, ro.IsRollback(), !recovers(s):
 		return false
 	case len(wc.Status.Holds) > 0 && !isPaused(wc): // The hub's holds stop pools that the owner has not paused.
 		return lasted < unfinishedPatience

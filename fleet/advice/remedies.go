@@ -191,7 +191,7 @@ func unpausePolicy(when, name string) []Step {
 // cancelForNext gives up a release. With patchedBy, a cancellation would stop the minor upgrade until its restart.
 func cancelForNext(s subject) []Step {
 	if p := s.ownPolicy(); hasPatchPolicies(p) {
-		if s.recovers() {
+		if recovers(s) {
 			return []Step{{When: "wait for the next release, with which it continues by itself. See the releases", Verb: "versions", ReadOnly: true}}
 		}
 		return act("cancel it, and restart it once the next release has qualified", "cancel")(s)

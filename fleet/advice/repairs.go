@@ -70,5 +70,5 @@ func (s subject) isBackInService(cu *fleetv1.ClusterUpgrade) bool {
 	if healthy == nil || healthy.Status != metav1.ConditionTrue && s.outlasted(policy.ReasonClusterUnhealthy, healthy.LastTransitionTime.Time) {
 		return false
 	}
-	return s.recovers() && policy.ReasonIs(cu.Status.Reason, policy.Transient) && !meta.IsStatusConditionTrue(conditions, fleetv1.PausedCondition)
+	return recovers(s) && policy.ReasonIs(cu.Status.Reason, policy.Transient) && !meta.IsStatusConditionTrue(conditions, fleetv1.PausedCondition)
 }

@@ -197,7 +197,7 @@ func userWillLift(reason string) bool {
 func (s subject) failureCauses(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUpgrade) []Cause {
 	all := causes(failed)
 	if describes(why, failed) {
-		if !s.recovers() {
+		if !recovers(s) {
 			return nil
 		}
 		all[0].Why = &Why{Reason: all[0].Why.Reason, Since: all[0].Why.Since}

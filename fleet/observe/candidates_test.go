@@ -128,7 +128,7 @@ func TestAMissingFieldSelectsNothing(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			spec := &fleetv1.RolloutPolicySpec{Clusters: c.clusters}
+			spec := &fleetv1.RolloutPolicySpec{Clusters: c.clusters, Recovery: fleetv1.RecoveryManual}
 			in, err := observe.PlanInput(spec, target, fleet())
 			if err != nil {
 				t.Fatal(err)
@@ -203,7 +203,7 @@ func TestCanariesMatchByNameAndLabel(t *testing.T) {
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			in, err := observe.PlanInput(&fleetv1.RolloutPolicySpec{
-				Clusters: fleetv1.ClusterSelection{Selector: selector("tier", "prod")}, Canaries: c.canaries,
+				Clusters: fleetv1.ClusterSelection{Selector: selector("tier", "prod")}, Canaries: c.canaries, Recovery: fleetv1.RecoveryManual,
 			}, target, fleet())
 			if err != nil {
 				t.Fatal(err)
@@ -226,7 +226,7 @@ func TestCanariesMatchByNameAndLabel(t *testing.T) {
 
 func TestWavesMatchByNameAndLabel(t *testing.T) {
 	in, err := observe.PlanInput(&fleetv1.RolloutPolicySpec{
-		Clusters: fleetv1.ClusterSelection{All: new(true)},
+		Clusters: fleetv1.ClusterSelection{All: new(true)}, Recovery: fleetv1.RecoveryManual,
 		Waves: []fleetv1.Wave{
 			{Name: "named", Names: []string{"mgmt-a/shop/a1", "mgmt-a/shop/gone"}},
 			{Name: "labelled", Selector: selector("tier", "prod"), MaxConcurrency: new(intstr.FromString("25%"))},

@@ -92,7 +92,7 @@ func TestCanariesAreNeverSkippedSilently(t *testing.T) {
 	spec := &fleetv1.RolloutPolicySpec{
 		Clusters: fleetv1.ClusterSelection{All: new(true)},
 		Canaries: fleetv1.Canaries{Names: []string{"mgmt-a/shop/can-1"}},
-		Waves:    []fleetv1.Wave{{Name: "rest", Rest: new(true)}},
+		Recovery: fleetv1.RecoveryManual,
 	}
 	fleetOf := func(canary ...func(*fleetv1.WorkloadCluster)) observe.Inventory {
 		inv := clusters(2)

@@ -14,6 +14,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 // planned returns the upgrade of a control plane and a pool with three machines each, two workers at once.
@@ -103,6 +104,7 @@ func TestRemainingWorkUsesTheBestAvailableDuration(t *testing.T) {
 			},
 			cu: planned(func(cu *fleetv1.ClusterUpgrade) {
 				spec := fleetv1.RolloutPolicySpec{Target: fleetv1.Target{ClusterAPI: &fleetv1.ClusterAPITarget{}}}
+				lenient.Spec(&spec)
 				cu.Spec.ClusterAPI, cu.Spec.Upgrade = spec.Target.ClusterAPI, spec.Settings()
 			}),
 			want: []policy.Work{

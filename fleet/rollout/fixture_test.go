@@ -26,6 +26,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
 	"github.com/windlass-dev/windlass/fleet/rollout"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 const namespace = "fleet"
@@ -260,7 +261,7 @@ var (
 
 // newPolicy upgrades all clusters, without canaries, one at a time.
 func newPolicy(name string) *fleetv1.RolloutPolicy {
-	return &fleetv1.RolloutPolicy{
+	return lenient.Policy(&fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID("uid-" + name), Generation: 1},
 		Spec: fleetv1.RolloutPolicySpec{
 			Target: first, Clusters: fleetv1.ClusterSelection{All: new(true)}, AnyTime: new(true),
@@ -269,7 +270,7 @@ func newPolicy(name string) *fleetv1.RolloutPolicy {
 				Name: "rest", Rest: new(true), MaxConcurrency: new(intstr.FromInt32(1)), MaxFailures: new(intstr.FromInt32(1)),
 			}},
 		},
-	}
+	})
 }
 
 // succeed reports a ClusterUpgrade as succeeded and settled.

@@ -51,7 +51,7 @@ func TestATargetCreatesOneRollout(t *testing.T) {
 			Annotations: map[string]string{"argocd.argoproj.io/sync-options": "Prune=false"},
 			Finalizers:  []string{"fleet.windlass.dev/rollout"},
 		},
-		Spec: fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: "k8s", UID: "uid-k8s"}, Target: first, Number: 1},
+		Spec: fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: "k8s", UID: "uid-k8s"}, Target: first, Number: 1, Defaults: true},
 	}}
 	got := h.allRollouts()
 	ignore := cmpopts.IgnoreFields(metav1.ObjectMeta{}, "ResourceVersion")
@@ -201,7 +201,8 @@ func TestThePolicyReportsItsState(t *testing.T) {
 		h.get("k8s", p)
 		want := fleetv1.RolloutPolicyStatus{
 			ObservedGeneration: 1, Target: "channel=1.33-classic/stable", Rollout: ro.Name, Number: 1, Selected: 6,
-			Canaries: 1, Behind: &fleetv1.ClustersBehind{}, Outdated: new(int32(0)), ClusterNames: &fleetv1.ClusterNames{},
+			ObservedSince: new(metav1.NewTime(h.clock.Now())),
+			Canaries:      1, Behind: &fleetv1.ClustersBehind{}, Outdated: new(int32(0)), ClusterNames: &fleetv1.ClusterNames{},
 			Waves: []fleetv1.EffectiveWave{
 				{Name: "canaries", Clusters: 1, MaxConcurrency: 1}, {Name: "rest", Clusters: 2, MaxConcurrency: 2},
 			},

@@ -22,7 +22,7 @@ func TestAFailedClusterIsRolledBack(t *testing.T) {
 		"its machine does not join":             {unchanged, "eu-1 to eu-a"},
 		"the machine may only be late":          {func(f *fixture) { f.lastUpgrade().RetryUntil = ago(-0.1) }, ""},
 		"rollback is Never":                     {func(f *fixture) { f.Settings.RollsBack = false }, ""},
-		"recovery is Manual":                    {func(f *fixture) { f.Policy.Recovers = false }, ""},
+		"an earlier release has created it":     {func(f *fixture) { f.lastRollout().NoRollback = true }, ""},
 		"the policy is paused":                  {func(f *fixture) { f.Policy.Paused = true }, ""},
 		"a user has skipped the cluster":        {func(f *fixture) { f.lastUpgrade().Skip = true }, ""},
 		"a user has retried it":                 {func(f *fixture) { f.lastUpgrade().TriedAgain = true }, ""},

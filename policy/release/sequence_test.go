@@ -142,7 +142,11 @@ func TestABrokenWitnessIsSuspendedAndThenUndone(t *testing.T) {
 		"a user promotes the rollout":             {func(f *fixture) { f.becomeUnhealthy("eu-1", 1); f.watch(1, 0); f.Rollouts[1].UserPromotedAt = noon }, "eu-1 Ended"},
 		"another cluster than a witness breaks":   {func(f *fixture) { f.outage(f.other(), 3, 0) }, "eu-2 Broken"},
 		"the upgrade is older than this sequence": {func(f *fixture) { f.Status.ObservedSince = ago(5); f.outage(f.canary(), 3, 0) }, ""},
-		"recovery is Manual":                      {func(f *fixture) { f.Policy.Recovers = false; f.outage(f.canary(), 3, 0) }, ""},
+		"manual recovery suspends, and undoes nothing": {func(f *fixture) {
+			f.Policy.Recovers = false
+			f.Settings.RollsBack = false
+			f.outage(f.canary(), 3, 0)
+		}, "eu-1 Suspended act; VersionSuspended"},
 		"a stored grace period finishes": {func(f *fixture) {
 			f.addFollower()
 			f.Status.Suspensions = suspended(imageB, "eu-1", 1.4)

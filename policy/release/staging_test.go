@@ -37,7 +37,7 @@ func TestStagingIsObservedUntilProductionHasTheRelease(t *testing.T) {
 			f.Followers[0].Verified = f.Status.Verified
 		}, ""},
 		"production has another image":                   {func(f *fixture) { f.Followers[0].Verified = []release.Verification{verified(v7, "eu-0")} }, "r1-eu-1; r1-eu-2"},
-		"production recovers manually":                   {func(f *fixture) { f.Followers[0].Recovers = false }, ""},
+		"production recovers manually":                   {func(f *fixture) { f.Followers[0].Recovers = false }, "r1-eu-1; r1-eu-2"},
 		"production runs another minor version":          {func(f *fixture) { f.Followers[0].Minors = []int{34} }, ""},
 		"only the last upgrade of a cluster is observed": {func(f *fixture) { f.succeed(v8, "eu-b") }, "r2-eu-1; r2-eu-2"},
 		"a deleted cluster is not observed":              {func(f *fixture) { f.clusters = f.clusters[:1] }, "r1-eu-1"},

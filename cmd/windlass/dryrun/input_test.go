@@ -56,7 +56,7 @@ func TestInvalidPoliciesAreRejectedWithTheHubsMessage(t *testing.T) {
 	for name, tc := range map[string]struct{ before, after, wantText string }{
 		"a misspelt field": {"maxFailures: 1", "maxFailure: 1", "spec.waves[0].maxFailure; did you mean maxFailures?"},
 		"a canary that is not there": {
-			"{names: [mgmt-a/shop/a-1], soak", "{names: [mgmt-a/shop/a-9], soak", "RolloutPolicy small cannot be planned: ClusterNotFound",
+			"canaries: {names: [mgmt-a/shop/a-1]", "recovery: Manual\n  canaries: {names: [mgmt-a/shop/a-9]", "RolloutPolicy small cannot be planned: ClusterNotFound",
 		},
 		"a wave with zero concurrency": {"maxConcurrency: 2", "maxConcurrency: 0", "spec.waves[1].maxConcurrency: Invalid value: 0: "},
 		"a wave that takes no cluster": {"rest: true", "names: [mgmt-b/shop/b-1]", "ClustersInNoWave"},

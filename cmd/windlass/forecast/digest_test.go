@@ -26,7 +26,7 @@ var digestEdits = map[string]string{
 	"anyTime": "false", "calendarsByCluster": "[eu]", "calendars": "[nights]", "failureBudget": "Reserved", "priority": "5", "patchedBy": "[patches]",
 	"canaries.approval.count": "1", "canaries.deadline": "1h", "canaries.soakDuration": "1h",
 	"catchUp.until": "1h", "change.requestedBy": "someone", "deferral.max": "1h",
-	"checks[].at": "Soak", "checks[].name": "b", "checks[].waves": "[rest]", "limits[].max": "2", "limits[].perLabel": "zone",
+	"checkWorkloads": "false", "checks[].at": "Soak", "checks[].name": "b", "checks[].waves": "[rest]", "limits[].max": "2", "limits[].perLabel": "zone",
 	"unreachable.beforeStart": "Fail", "unreachable.grace": "9h", "unreachable.maxUnknown": "9",
 	"upgrade.managedTopology": "Allow", "upgrade.maxConcurrentMachines": "2", "upgrade.order": "ControlPlaneOnly", "upgrade.singleControlPlane": "Allow",
 	"waves[].approval.count": "1", "waves[].deadline": "1h", "waves[].maxConcurrency": "2", "waves[].maxFailures": "1", "waves[].name": "other",
@@ -45,6 +45,7 @@ var exemptFields = map[string][]string{
 	},
 	"does only what an editor may do without an approval": {"paused", "recovery"},
 	"creates Rollouts with digests of their own":          {"rollback"},
+	"cannot be set in a policy":                           {"checks[].default"},
 	"has one value, which is the absence of perLabel":     {"limits[].per"},
 	"has no effect on upgrades":                           {"announce", "change.reference", "historyLimit", "catchUp.drift", "catchUp.lateJoiners"},
 }

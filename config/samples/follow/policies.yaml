@@ -10,14 +10,10 @@ apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
 metadata: {name: staging, namespace: fleet}
 spec:
-  target: {follow: {catalog: snap}, channel: "${minor}-classic/stable"}
+  target: {follow: {catalog: snap, minAge: 0s}, channel: "${minor}-classic/stable"}
   clusters: {names: [mgmt-eu-1/prod/eu-1-01-shop, mgmt-eu-1/prod/eu-1-02-shop]}
   canaries: {names: [mgmt-eu-1/prod/eu-1-01-shop], soakDuration: 48h}
-  waves: [{name: rest, rest: true}]
   anyTime: true
-  catchUp: {behind: Upgrade}
-  recovery: Automatic
-  rollback: Patches
 ---
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
@@ -28,6 +24,3 @@ spec:
   canaries: {none: true}
   waves: [{name: rest, rest: true, maxConcurrency: 10}]
   anyTime: true
-  catchUp: {behind: Upgrade}
-  recovery: Automatic
-  rollback: Patches

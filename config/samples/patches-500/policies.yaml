@@ -14,10 +14,7 @@ spec:
   waves:
   - {name: rest, rest: true, maxConcurrency: 2, soakDuration: 24h}
   upgrade: {machine: {expected: 10m}}
-  recovery: Automatic
   anyTime: true
-  catchUp: {behind: Upgrade}
-  rollback: Patches
 ---
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
@@ -36,6 +33,3 @@ spec:
   - {per: ManagementCluster, max: 3}
   calendars: [weeknights]
   upgrade: {machine: {expected: 10m}}
-  recovery: Automatic
-  catchUp: {behind: Upgrade}
-  rollback: Patches

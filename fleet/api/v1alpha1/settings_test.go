@@ -18,7 +18,7 @@ import (
 
 func TestSettings(t *testing.T) {
 	defaults := fleetv1.UpgradeSettings{
-		Order: fleetv1.OrderControlPlaneFirst, MaxConcurrentMachines: 1, SingleControlPlane: fleetv1.SingleControlPlaneRefuse,
+		Order: fleetv1.OrderControlPlaneFirst, MaxConcurrentMachines: 1, SingleControlPlane: fleetv1.SingleControlPlaneAllowMarked,
 		Machine: fleetv1.MachineSettings{
 			Timeout: metav1.Duration{Duration: 30 * time.Minute}, MaxAttempts: 3, Backoff: metav1.Duration{Duration: time.Minute},
 		},
@@ -83,6 +83,7 @@ func TestSettingsOfAPolicy(t *testing.T) {
 		s := (*fleetv1.PolicyUpgrade)(nil).Settings()
 		s.BeforeStart, s.DeferralMax = fleetv1.BeforeStartCatchUp, long
 		s.Machine.StopAfterUndo = true
+		s.FinishInWindow = true
 		edit(&s)
 		return s
 	}
@@ -102,13 +103,14 @@ func TestSettingsOfAPolicy(t *testing.T) {
 				Deferral:    &fleetv1.Deferral{Max: short},
 				Upgrade: &fleetv1.PolicyUpgrade{
 					ProgressDeadline: long, Machine: &fleetv1.PolicyMachine{Expected: short},
-					SingleControlPlane: fleetv1.SingleControlPlaneAllowMarked,
+					SingleControlPlane: fleetv1.SingleControlPlaneRefuse, FinishInWindow: new(false),
 				},
 			},
 			want: with(func(s *fleetv1.UpgradeSettings) {
 				s.RefreshedAfter, s.BeforeStart, s.DeferralMax = &after, fleetv1.BeforeStartWait, short
 				s.ProgressDeadline, s.Machine.Expected = long, short
-				s.SingleControlPlane = fleetv1.SingleControlPlaneAllowMarked
+				s.SingleControlPlane = fleetv1.SingleControlPlaneRefuse
+				s.FinishInWindow = false
 			}),
 		},
 		"the default number of attempts, if it is set, also applies after an undo": {

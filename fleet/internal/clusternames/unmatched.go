@@ -36,7 +36,7 @@ type entry struct {
 
 // Find reads only spec.clusters.except without automatic recovery, where any other absent name prevents the plan.
 func Find(s observe.Series) Unmatched {
-	if !s.Policy.RecoversAutomatically(nil) && s.Policy.Spec.Clusters.Except == nil {
+	if !s.Policy.Spec.RecoversAutomatically(nil) && s.Policy.Spec.Clusters.Except == nil {
 		return Unmatched{}
 	}
 	record, spec := Record(s), &s.Policy.Spec
@@ -58,7 +58,7 @@ func Find(s observe.Series) Unmatched {
 	if except := record.Except; except != nil {
 		add(exceptField(spec), sets.New(except.Matched...), sets.New(except.Unknown...))
 	}
-	if s.Policy.RecoversAutomatically(nil) {
+	if s.Policy.Spec.RecoversAutomatically(nil) {
 		matched, wasUnknown := sets.New(record.Matched...), sets.New(record.Unknown...)
 		for _, f := range fieldsOf(spec) {
 			add(f, matched, wasUnknown)

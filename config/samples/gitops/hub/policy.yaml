@@ -19,8 +19,6 @@ spec:
   clusters: {all: true}
   canaries: {names: [mgmt/shop/eu-1], soakDuration: 30m}
   waves: [{name: rest, rest: true}]
-  recovery: Automatic
-  rollback: Patches
   catchUp: {behind: Upgrade}
   anyTime: true
   change: {reference: CHG0042}
