@@ -18,6 +18,7 @@ import (
 const demandingFleet = `
 policy:
   spec:
+    rollback: Never
     target: {clusterAPI: {variables: [{name: amiID, value: a}], images: [{value: "${values.image}"}]}}
     checks: [{name: workloads, at: AfterCluster}]
 cluster:

@@ -28,7 +28,7 @@ func (f *fixture) requestRollback(cluster, want string) {
 }
 
 func hasDefaults(s *fleetv1.RolloutPolicySpec) {
-	s.Recovery = ""
+	s.Recovery = fleetv1.RecoveryManual
 	s.Rollback = ""
 }
 

@@ -80,7 +80,7 @@ func (f revisionFleet) unreadyNode() string {
 	return unready[0]
 }
 
-func manualRecovery(s *fleetv1.RolloutPolicySpec) { s.Recovery = "" }
+func manualRecovery(s *fleetv1.RolloutPolicySpec) { s.Recovery = fleetv1.RecoveryManual }
 
 func drainsNodes(s *fleetv1.RolloutPolicySpec) {
 	s.Upgrade.Drain = &fleetv1.Drain{}

@@ -64,7 +64,7 @@ func TestFind(t *testing.T) {
 			},
 			never("spec.waves[0].names: m/shop/eu-2 exists, but spec.clusters does not select it"),
 		},
-		"manual recovery": {typo, func(s *observe.Series) { s.Policy.Spec.Recovery = "" }, clusternames.Unmatched{}},
+		"manual recovery": {typo, func(s *observe.Series) { s.Policy.Spec.Recovery = fleetv1.RecoveryManual }, clusternames.Unmatched{}},
 		"a name that has matched": {
 			typo, func(s *observe.Series) { s.Policy.Status.ClusterNames = &fleetv1.ClusterNames{Matched: []string{typo}} }, clusternames.Unmatched{},
 		},
