@@ -84,7 +84,7 @@ var requestedRollbackScenarios = map[string]func(*fixture){
 		f.requestRollback("eu", "^Done")
 		f.Run(10 * time.Minute)
 		f.wantGroups(oldGroup, oldGroup, oldGroup)
-		if !f.policy(policyName).RecoversAutomatically() {
+		if !f.policy(policyName).RecoversAutomatically(nil) {
 			f.request("cancel", fleetv1.VerbCancel)
 		}
 		f.wantCorrectedRelease(newVersion)

@@ -85,7 +85,7 @@ func (f *randomFleet) drawStaging(p *fleetv1.RolloutPolicy) {
 	p.Spec.Clusters = fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{tierLabel: p.Name}}}
 	if p.Name == productionPolicy && len(p.Spec.Canaries.Names) > 0 {
 		p.Spec.Canaries.Names = []string{"mgmt/shop/" + productionCanary}
-		if p.RecoversAutomatically() && f.oneIn(3, "afterTimeout") {
+		if p.RecoversAutomatically(nil) && f.oneIn(3, "afterTimeout") {
 			p.Spec.Target.Follow.AfterTimeout = &metav1.Duration{Duration: time.Hour}
 		}
 	}

@@ -183,7 +183,7 @@ func (f *randomFleet) failuresElsewhere(ro *fleetv1.Rollout) (names []string) {
 
 func (f *randomFleet) recoversAutomatically(ro *fleetv1.Rollout) bool {
 	return slices.ContainsFunc(virtual.List[*fleetv1.RolloutPolicy](f.Env), func(p *fleetv1.RolloutPolicy) bool {
-		return p.UID == ro.Spec.Policy.UID && p.RecoversAutomatically()
+		return p.UID == ro.Spec.Policy.UID && p.RecoversAutomatically(nil)
 	})
 }
 
