@@ -43,6 +43,7 @@ var otherPhrases = map[string]string{
 	"PoolHeld":            "a pool is still on hold",
 	"ClusterFailed":       "an upgrade has failed",
 	"ClusterBroken":       "an upgrade has broken a cluster",
+	"ClusterOmitted":      "a tool would undo its upgrade",
 	"LeftBehind":          "a release was missed",
 	"PartiallyUpgraded":   "an upgrade has stopped halfway",
 	"PatchOverdue":        "a patch is overdue",

@@ -220,7 +220,7 @@ var (
 		"an Upgrade of k8sd in the workload cluster is open, must be deleted first, or cannot be read; if action is required, the message has the command",
 		event("k8sd"), ReleasesSlot, ForWorkload)
 	ReasonNoCalendar = declare(OfCluster, "NoCalendar", "has no maintenance calendar", ByPerson,
-		"none of `calendarsByCluster` selects the cluster: correct its labels or the `clusterSelector` of a calendar", ReleasesSlot, SharedCause)
+		"the policy has a calendar for each group of clusters, and none selects this one: correct its labels or the `clusterSelector` of a calendar", ReleasesSlot, SharedCause)
 	ReasonMinorUpgradeUnfinished = declare(OfCluster, "MinorUpgradeUnfinished", "its minor upgrade is not finished", ByEvent,
 		"another policy has started a minor upgrade there, so it gets no patch until that is finished or accepted", event("its turn"), ReleasesSlot, Covered, SitsOut, NamesEffect)
 	ReasonPartnerBroken = declare(OfCluster, "PartnerBroken", "a cluster of the same group is broken", ByEvent,
@@ -263,7 +263,8 @@ var (
 			"upgraded in place: upgrade it through `spec.topology.version` of its Cluster, or set "+
 			"`upgrade.managedTopology: Allow`", ReleasesSlot)
 	ReasonDrainNotPermitted = declare(OfIneligible, "DrainNotPermitted", "the hub may not drain its nodes", ByPerson,
-		"the policy requires drains, and the hub may not read kubeconfig Secrets: run `windlass register --drain`, or remove `upgrade.drain`")
+		"the upgrade drains nodes, and the hub may not read kubeconfig Secrets: run `windlass register --drain`, or set `upgrade.noDrain`",
+		ReleasesSlot)
 	ReasonEarlierStepUnfinished = declare(OfIneligible, "EarlierStepUnfinished", "has not finished an earlier upgrade", NoWait,
 		"it failed, was skipped or was left behind in the step to its current minor version, or must finish an earlier patch", Transient)
 	ReasonNoVersion = declare(OfIneligible, "NoVersion", "its minor version has no release", NoWait,

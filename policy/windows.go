@@ -183,7 +183,7 @@ func (f *Fleet) lacksCalendar() bool {
 	return lacks
 }
 
-// noCalendar returns a wait if none of calendarsByCluster selects a cluster. Unlike a closed calendar, that defers it.
+// noCalendar returns a wait if a cluster needs a calendar that selects it, and has none. Unlike a closed calendar, that defers it.
 func (sc *scheduleCache) noCalendar(c *Cluster) *Waiting {
 	if why := sc.of(c).problem; why != nil && why.Reason == ReasonNoCalendar {
 		return why

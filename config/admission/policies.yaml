@@ -906,7 +906,7 @@ spec:
   - expression: variables.spec_upgrade == ""
     messageExpression: '"spec.upgrade: unknown field " + variables.spec_upgrade +
       "; known fields: drain, finishInWindow, hostedTimeout, imageCheck, machine,
-      managedTopology, maxConcurrentMachines, order, progressDeadline, singleControlPlane,
+      managedTopology, maxConcurrentMachines, noDrain, order, progressDeadline, singleControlPlane,
       workersWithin"'
   - expression: variables.spec_upgrade_drain == ""
     messageExpression: '"spec.upgrade.drain: unknown field " + variables.spec_upgrade_drain
@@ -1053,7 +1053,7 @@ spec:
     name: spec_unreachable
   - expression: 'has(object.spec.upgrade) ? dyn(object.spec.upgrade).map(k, !(k in
       ["drain", "finishInWindow", "hostedTimeout", "imageCheck", "machine", "managedTopology",
-      "maxConcurrentMachines", "order", "progressDeadline", "singleControlPlane",
+      "maxConcurrentMachines", "noDrain", "order", "progressDeadline", "singleControlPlane",
       "workersWithin"]), "\"" + k + "\"").join(", ") : ""'
     name: spec_upgrade
   - expression: 'has(object.spec.upgrade) && has(object.spec.upgrade.drain) ? dyn(object.spec.upgrade.drain).map(k,

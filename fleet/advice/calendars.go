@@ -14,9 +14,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// withoutCalendar returns an item for the clusters that none of the calendarsByCluster of a policy selects, even before a release waits.
+// withoutCalendar returns an item for the clusters of a policy that lack a calendar, even before a release waits.
 func (a advisor) withoutCalendar(p *fleetv1.RolloutPolicy, listed []Item) []Item {
-	if len(p.Spec.CalendarsByCluster) == 0 || a.Unread["MaintenanceCalendar"] != nil {
+	if a.Unread["MaintenanceCalendar"] != nil {
 		return nil
 	}
 	s, calendars := a.subjectOf(p), a.CalendarsIn(p.Namespace)

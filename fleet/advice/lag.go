@@ -82,7 +82,7 @@ func (s subject) longLags(listed []Item) []observe.ClusterLag {
 	}
 	minAges := s.minAges()
 	return slices.DeleteFunc(s.Series(s.ownPolicy()).Lags(s.now), func(l observe.ClusterLag) bool {
-		return !l.Exceeds(minAges, s.now) || l.Cluster.Status.Unsupported != "" || isListed(l.Cluster, listed) || isDeferredToADate(s, l)
+		return !l.Exceeds(minAges, s.now) || l.Cluster.Status.Unsupported != "" || isListed(l.Cluster, listed) || isPostponedByOwner(s, l)
 	})
 }
 
@@ -112,7 +112,7 @@ func (s subject) overdueItems(reason string, lags []observe.ClusterLag) []Item {
 		message = fmt.Sprintf("VersionCatalog %s replaces each image before it qualifies for %s", s.catalogName(), policy.JoinNames(paths))
 	}
 	target := s.ownPolicy().Spec.Target
-	if why := observe.WhyByChannel(target, lags[0].Cluster); why != "" && target.Channel != nil && lags[0].Missed > 1 {
+	if why := s.Series(s.ownPolicy()).WhyByChannel("", lags[0].Cluster); why != "" && target.Channel != nil && lags[0].Missed > 1 {
 		message += "; the channel keeps moving first. Shorten minAge, add maintenance windows, or refresh by revision, which is not possible because " + why
 	}
 	s.lagging = paths[0]
@@ -158,8 +158,8 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 	keep := s.Catalog(s.namespace, s.catalogName()).Spec.KeepValuesFor
 	c := release.Circumstances{MinAges: s.minAges()}
 	c.KeepsValues = keep != nil && keep.Duration >= c.MinAges
-	if s.follow().Revisions { // A channel keeps nothing, but one bad revision and its correction must not require action.
-		c.KeepsValues = observe.WhyByChannel(s.ownPolicy().Spec.Target, l.Cluster) == "" || !l.Exceeds(c.MinAges+release.LagGrace, s.now)
+	if series := s.Series(s.ownPolicy()); series.FollowsRevisions() { // A channel keeps nothing, but one bad revision and its correction must not require action.
+		c.KeepsValues = series.WhyByChannel("", l.Cluster) == "" || !l.Exceeds(c.MinAges+release.LagGrace, s.now)
 	}
 	own := stepOf(s.ownPolicy(), l)
 	if cu := s.upgradeIn(own.Rollout, l.Cluster); isLeftOut(cu) {

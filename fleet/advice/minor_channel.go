@@ -109,7 +109,7 @@ func (r *replay) reachesAll() bool {
 			continue
 		}
 		ready := policy.Later(r.published.Add(r.minAgeOf(r.object)), r.passedBefore(p))
-		for _, t := range r.timetables(own, slices.Concat(p.Spec.Calendars, r.object.Spec.Calendars)) {
+		for _, t := range r.timetables(own, p, r.object) {
 			if r.finish(t, ready).After(r.replaced) {
 				r.addWindow(t, ready)
 			}
@@ -132,7 +132,7 @@ func (r *replay) passedBefore(p *fleetv1.RolloutPolicy) time.Time {
 	passed := r.published
 	for _, stage := range stages[:len(stages)-1] {
 		ready := passed.Add(r.minAgeOf(stage))
-		for _, t := range r.timetables(r.Series(stage).Selected(), stage.Spec.Calendars) {
+		for _, t := range r.timetables(r.Series(stage).Selected(), stage) {
 			if r.hurriesStaging {
 				r.addWindow(t, ready)
 			}
@@ -154,8 +154,12 @@ func soaksOf(p *fleetv1.RolloutPolicy) (sum time.Duration) {
 	return sum
 }
 
-// timetables returns the distinct ones of some clusters, whose policies name some calendars.
-func (r *replay) timetables(clusters []*fleetv1.WorkloadCluster, named []string) (all []timetable) {
+// timetables returns the distinct ones of some clusters, to which the calendars of some policies apply.
+func (r *replay) timetables(clusters []*fleetv1.WorkloadCluster, policies ...*fleetv1.RolloutPolicy) (all []timetable) {
+	var named []string
+	for _, p := range policies {
+		named = append(named, observe.CommonCalendars(p, r.CalendarsIn(r.namespace))...)
+	}
 	distinct := map[string]timetable{}
 	for i, selecting := range observe.SelectingCalendars(r.CalendarsIn(r.namespace), clusters) {
 		t := timetable{calendars: union(selecting, named...)}

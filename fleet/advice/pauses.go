@@ -16,7 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// With automatic recovery, a pause or a deferral by the cluster owner requires action only when the patch lag is overdue.
+// With automatic recovery, a pause or a deferral by the cluster owner requires action only when the patch lag is overdue. A deferral
+// that the hub never overrules requires action after policy.DeferralPatience instead, whatever the recovery.
 
 // isOwnerStop reports whether a reason is a pause or a deferral by the cluster owner.
 func isOwnerStop(reason string) bool {
@@ -44,6 +45,8 @@ func (a advisor) awaitsOwner(cu *fleetv1.ClusterUpgrade) bool {
 		return false
 	case len(wc.Status.Holds) > 0 && !isPaused(wc): // The hub's holds stop pools that the owner has not paused.
 		return lasted < unfinishedPatience
+	case cu.Status.Reason == policy.ReasonDeferredByOwner && !policy.LimitsDeferral(s.Fleet(ro).DeferralMax):
+		return cu.Status.Until != fleetv1.UntilAct
 	}
 	if lasted < release.LagGrace {
 		return true
@@ -98,17 +101,18 @@ func endOwnerStop(wc *fleetv1.WorkloadCluster) remedy {
 	}
 }
 
-// isDeferredToADate reports whether the owner defers a cluster to a date, which postpones PatchOverdue by at most deferral.max. That counts
-// from the first deferral of the lag, since an owner who renews the date for each release would otherwise hide it for ever.
-func isDeferredToADate(s subject, l observe.ClusterLag) bool {
+// isPostponedByOwner reports whether a deferral postpones PatchOverdue. One to a date does so by at most deferral.max, and without that
+// limit any does so until it has lasted for policy.DeferralPatience. Both count from the first deferral of the lag, since an owner who
+// defers each release again would otherwise hide it for ever.
+func isPostponedByOwner(s subject, l observe.ClusterLag) bool {
 	wc := l.Cluster
-	if wc.Status.Hold != "" || isPaused(wc) || !observe.OwnerDefers(wc, s.now) {
+	if isPaused(wc) || !observe.OwnerDefers(wc, s.now) {
 		return false
 	}
 	var limit time.Duration
 	first := s.now
 	for _, cu := range s.reportedUpgrades(wc) {
-		if since := fleetv1.Instant(cu.Status.DeferredSince); since.After(l.Since) {
+		if since := fleetv1.Instant(cu.Status.DeferredSince); !since.Before(l.Since) {
 			first = policy.Earlier(first, since)
 		}
 		if ro := s.rolloutOf(cu); cu.Status.Reason == policy.ReasonDeferredByOwner && s.IsCurrent(ro) {
@@ -116,6 +120,12 @@ func isDeferredToADate(s subject, l observe.ClusterLag) bool {
 		}
 	}
 	due := policy.Later(first, l.Since.Add(s.minAges()+release.LagGrace))
+	if !policy.LimitsDeferral(limit) {
+		due = first
+		limit = policy.DeferralPatience
+	} else if wc.Status.Hold != "" {
+		return false
+	}
 	// The upgrades that show an earlier deferral may have been deleted with their rollouts.
 	return limit > 0 && s.now.Before(due.Add(limit)) && !l.Exceeds(limit+releaseInterval, s.now)
 }

@@ -174,6 +174,12 @@ func allowInNextRollout(field string) remedy {
 	}
 }
 
+// turnOffDrain is allowInNextRollout for upgrade.noDrain.
+func turnOffDrain(s subject) []Step {
+	change := kubectl("to upgrade without a drain, set upgrade.noDrain: true in place of upgrade.drain", "edit", []string{"rolloutpolicy", s.policyName})
+	return append(change, applyEditToRollout(s)...)
+}
+
 func applyEditToRollout(s subject) []Step {
 	return act("That applies only to a new rollout, so cancel this one, and then repeat the command with restart in place of cancel", "cancel")(s)
 }

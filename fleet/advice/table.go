@@ -19,6 +19,7 @@ const (
 	poolHeld           = "PoolHeld"
 	clusterFailed      = "ClusterFailed"
 	clusterBroken      = "ClusterBroken"
+	clusterOmitted     = "ClusterOmitted"
 	leftBehind         = "LeftBehind"
 	partiallyUpgraded  = "PartiallyUpgraded"
 	patchOverdue       = "PatchOverdue"
@@ -45,12 +46,13 @@ var table = byReason(
 	on(fleetv1.TooManyClustersReason, fleetv1.NotAManagementClusterReason, fleetv1.DuplicateReason, fleetv1.IdentityChangedReason, fleetv1.NotObservedReason).offer(describe),
 	on(policy.ReasonProviderAbsent).offer(register("start the providers, or let the hub call k8sd directly", "--refresh=K8sd", "--namespaces=…"), skip),
 	on(policy.ReasonAccessReadOnly).offer(grantAccess, skip),
-	on(policy.ReasonDrainNotPermitted).offer(register("allow drains", "--drain", "--namespaces=…"), edit),
+	on(policy.ReasonDrainNotPermitted).offer(register("allow drains", "--drain", "--namespaces=…"), turnOffDrain),
 
 	// Policies, catalogs and Checks.
 	on(notDecoded).offer(showManifest),
 	on(policy.ReasonInvalid, policy.ReasonUnknownField, policy.ReasonClusterNotFound, policy.ReasonCanaryIneligible, policy.ReasonClustersInNoWave).offer(
 		applyMissingPolicies, edit, plan),
+	on(clusterOmitted).offer(connectRepository, acceptOmission),
 	on(policy.ReasonNoClusters).offer(addFirstReleasesOrEdit),
 	on(fleetv1.SourceUnavailableReason, fleetv1.SourceWentBackwardsReason).offer(edit),
 	on(policy.ReasonCatalogNotReady).offer(editCatalog("correct its catalog")),

@@ -92,6 +92,8 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 		ClassVersions: classVersions(&w),
 		Variables:     variables(&w),
 
+		ClassReadsAnnotations: w.ClassReadsAnnotations,
+
 		PreviousValues:  w.PreviousValues(),
 		FailedArtifacts: workload.FailedArtifacts(w.Cluster),
 		MinorUpgrade:    workload.MinorUpgrade(w.Cluster),

@@ -118,15 +118,21 @@ func (f *Finder) upgradesBy(p *policyView, wc *fleetv1.WorkloadCluster) (all []*
 }
 
 // Announced is Of for a cluster whose upgrades a policy announces, and otherwise nil. Its team also has to know those of other policies.
-func (f *Finder) Announced(wc *fleetv1.WorkloadCluster) *Upgrade {
+// annotate reports whether one of those policies lets the hub write that to the Cluster.
+func (f *Finder) Announced(wc *fleetv1.WorkloadCluster) (u *Upgrade, annotate bool) {
 	plans := func(r *rollout) bool { return r.clusters[wc.Path()] != nil }
+	mc, isAnnounced := f.state.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster), false
 	for _, p := range f.policies {
-		if !p.Spec.Announce || p.Namespace != wc.Namespace {
+		if p.Namespace != wc.Namespace || !p.Spec.AnnouncesIn(mc) {
 			continue
 		}
 		if p.selected()[wc.Name] != nil || slices.ContainsFunc(p.running(), plans) {
-			return f.Of(wc)
+			isAnnounced = true
+			annotate = annotate || p.Spec.Annotates(wc)
 		}
 	}
-	return nil
+	if !isAnnounced {
+		return nil, false
+	}
+	return f.Of(wc), annotate
 }

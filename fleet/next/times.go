@@ -56,6 +56,9 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	}
 	u.ValidUntil = policy.Earlier(u.ValidUntil, r.timetable.Window(c, u.NotBefore).End)
 	u.Delays = r.openEndedWaits(c)
+	if r.isHeld(cu, wc) {
+		u.Delays = append(u.Delays, "its owner to remove the hold")
+	}
 	u.stopped = r.stopped
 	if !r.likelyFrom.IsZero() {
 		u.likely = r.timetable.NotBefore(c, policy.Later(u.NotBefore, r.likelyFrom))
@@ -70,12 +73,18 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	for _, wave := range u.unapproved {
 		u.Delays = append(u.Delays, "the approval of wave "+wave)
 	}
-	u.OverrulesDeferral = observe.OwnerDefers(wc, cmp.Or(u.Expected, u.NotBefore)) && !observe.Bypasses(cu, fleetv1.BypassDeferral, r.now)
-	if u.OverrulesDeferral {
-		u.Warnings = append(u.Warnings, OverruledDeferral(wc, u.Policy, r.fleet.DeferralMax, cmp.Or(u.Expected, u.NotBefore)))
-	}
+	r.addOverruling(u, cu, wc)
 	u.Warnings = append(u.Warnings, r.poolWarnings(u, c)...)
 	return u
+}
+
+// addOverruling warns if an upgrade starts against the request of the cluster owner, because deferral.max has passed by then.
+func (r *rollout) addOverruling(u *Upgrade, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) {
+	start, limit := cmp.Or(u.Expected, u.NotBefore), r.fleet.DeferralMax
+	u.OverrulesDeferral = policy.LimitsDeferral(limit) && observe.OwnerDefers(wc, start) && !observe.Bypasses(cu, fleetv1.BypassDeferral, r.now)
+	if u.OverrulesDeferral {
+		u.Warnings = append(u.Warnings, OverruledDeferral(wc, u.Policy, limit, start))
+	}
 }
 
 // predictionOf returns the prediction for an upgrade that has not started, or the zero value if the end of a delay is unknown.
@@ -141,10 +150,15 @@ func (r *rollout) deferralEnd(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCl
 		return time.Time{}
 	}
 	limit := cmp.Or(fleetv1.Instant(cu.Status.DeferredSince), r.from).Add(r.fleet.DeferralMax)
-	if observe.OwnerDefers(wc, limit) {
+	if policy.LimitsDeferral(r.fleet.DeferralMax) && observe.OwnerDefers(wc, limit) {
 		return limit
 	}
-	return wc.Status.DeferUntil.Time
+	return fleetv1.Instant(wc.Status.DeferUntil)
+}
+
+// isHeld reports whether only the cluster owner can end its hold.
+func (r *rollout) isHeld(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
+	return wc.Status.Hold != "" && !policy.LimitsDeferral(r.fleet.DeferralMax) && !observe.Bypasses(cu, fleetv1.BypassDeferral, r.now)
 }
 
 // openEndedWaits returns the delays with which a cluster has no expected time.

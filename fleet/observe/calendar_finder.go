@@ -17,16 +17,15 @@ import (
 
 // calendarFinder finds the calendars of each cluster: those that the policy names, and those that select the cluster.
 type calendarFinder struct {
-	hub           *Hub
-	byName        map[string]*fleetv1.MaintenanceCalendar
-	namedByPolicy []string
-	// byCluster is calendarsByCluster of the policy.
-	byCluster []string
+	hub    *Hub
+	byName map[string]*fleetv1.MaintenanceCalendar
+	own    namedCalendars
+	// ofStages has the calendars of each policy in patchedBy, by its name. It is empty while patchedBy is invalid. The rollout is then
+	// paused, and must not defer its clusters past their waves.
+	ofStages  map[string]namedCalendars
 	selecting []selectingCalendar
 	// stageOf returns the policy in patchedBy whose calendars a cluster keeps.
 	stageOf func(*fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy
-	// stages is empty while patchedBy is invalid. The rollout is then paused, and must not defer its clusters past their waves.
-	stages []patchPolicy
 	// all are the calendars that apply to at least one cluster, by key.
 	all map[string]policy.Calendar
 	// shared are the lists of keys that were returned, so that clusters with the same calendars share one list.
@@ -43,17 +42,20 @@ type selectingCalendar struct {
 func newCalendarFinder(h *Hub) *calendarFinder {
 	x := &calendarFinder{
 		hub: h, byName: ByName(h.Calendars), all: map[string]policy.Calendar{}, shared: map[string][]string{}, stageOf: h.stageFinder(),
+		ofStages: map[string]namedCalendars{},
 	}
 	if h.Policy == nil {
 		return x // The rollout is cancelled.
 	}
-	x.stages, _ = patchPoliciesOf(&h.Policy.Spec, h.Policies)
-	x.namedByPolicy = h.Policy.Spec.Calendars
-	x.byCluster = h.Policy.Spec.CalendarsByCluster
-	if len(x.namedByPolicy)+len(x.byCluster) == 0 && !value(h.Policy.Spec.AnyTime) && !hasPatchPolicies(h.Policy) {
+	stages, _ := patchPoliciesOf(&h.Policy.Spec, h.Policies)
+	for _, p := range stages {
+		x.ofStages[p.Name] = namedBy(p.RolloutPolicy, h.Rollout, h.Calendars)
+	}
+	x.own = namedBy(h.Policy, h.Rollout, h.Calendars)
+	if len(h.Policy.Spec.Calendars)+len(x.own.byCluster) == 0 && !value(h.Policy.Spec.AnyTime) && !hasPatchPolicies(h.Policy) {
 		// The API server rejects a policy with neither. If one exists, it never opens
 		// (invariant "No implicit widening").
-		x.namedByPolicy = []string{""}
+		x.own.common = []string{""}
 		x.all[""] = policy.Calendar{Message: noCalendar}
 	}
 	for _, cal := range h.Calendars {
@@ -74,14 +76,14 @@ func (x *calendarFinder) of(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 		x.all[policy.NoCalendar] = policy.Calendar{Message: why}
 		return []string{policy.NoCalendar}
 	}
-	names := slices.Concat(x.namedByPolicy, selecting)
+	names := slices.Concat(x.own.common, selecting)
 	if stage != nil {
-		names = append(names, stage.Spec.Calendars...)
+		names = append(names, x.ofStages[stage.Name].common...)
 	}
 	if wc == nil { // Its labels are unknown.
-		names = append(names, x.byCluster...)
-		for _, p := range x.stages {
-			names = slices.Concat(names, p.Spec.Calendars, p.Spec.CalendarsByCluster)
+		names = slices.Concat(names, x.own.regional, x.own.byCluster)
+		for _, n := range x.ofStages {
+			names = slices.Concat(names, n.common, n.regional, n.byCluster)
 		}
 	}
 	if len(names) == 0 {
@@ -112,19 +114,14 @@ func (x *calendarFinder) selectors(wc *fleetv1.WorkloadCluster) (names []string)
 // whyNone returns why a cluster lacks a calendar that it needs, or an empty string. stage is its policy in patchedBy, or nil.
 func (x *calendarFinder) whyNone(stage *fleetv1.RolloutPolicy, selecting []string) string {
 	switch {
-	case !covers(x.byCluster, selecting):
-		return WhyNoCalendar(x.hub.Policy, x.hub.Calendars)
-	case stage != nil && !covers(stage.Spec.CalendarsByCluster, selecting):
-		return WhyNoCalendar(stage, x.hub.Calendars)
-	case stage == nil && len(x.stages) > 0:
+	case !x.own.cover(selecting):
+		return x.own.whyUncovered(x.hub.Calendars)
+	case stage != nil && !x.ofStages[stage.Name].cover(selecting):
+		return x.ofStages[stage.Name].whyUncovered(x.hub.Calendars)
+	case stage == nil && len(x.ofStages) > 0:
 		return "no policy of patchedBy selects it any more, so it has no maintenance window"
 	}
 	return ""
-}
-
-// covers reports whether the calendars that select a cluster satisfy calendarsByCluster.
-func covers(byCluster, selecting []string) bool {
-	return len(byCluster) == 0 || slices.ContainsFunc(selecting, func(name string) bool { return slices.Contains(byCluster, name) })
 }
 
 // add adds a calendar in the time zone of a cluster, and returns its key.

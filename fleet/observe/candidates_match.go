@@ -36,7 +36,7 @@ func newMatcher(spec *fleetv1.RolloutPolicySpec, policies []*fleetv1.RolloutPoli
 		all: spec.Clusters.All != nil && *spec.Clusters.All, names: set(spec.Clusters.Names),
 		canaryNames: set(spec.Canaries.Names), namedWaves: map[string][]int{},
 	}
-	m.omitsApplied = spec.Clusters.ContinuouslyApplied == fleetv1.ContinuouslyAppliedOmit && Method(spec.Target.ClusterAPI).Traits().WritesVersion
+	m.omitsApplied = spec.OmitsContinuouslyApplied()
 	var err error
 	if m.clusters, err = selectorOf("spec.clusters.selector", spec.Clusters.Selector, m.all); err != nil {
 		return nil, err

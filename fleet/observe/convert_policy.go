@@ -26,7 +26,7 @@ func policyOf(object *fleetv1.RolloutPolicy, catalog *fleetv1.VersionCatalog) re
 		UpgradesBehind:   spec.UpgradesBehind(),
 	}
 	if f := spec.Target.Follow; f != nil {
-		p.Following = &plan.Following{After: f.After, MinAge: spec.MinAge(catalog), OnlyNewest: onlyNewest(spec.Target) && !f.Revisions}
+		p.Following = &plan.Following{After: f.After, MinAge: spec.MinAge(catalog), OnlyNewest: onlyNewest(spec.Target)}
 	}
 	return p
 }
@@ -34,10 +34,6 @@ func policyOf(object *fleetv1.RolloutPolicy, catalog *fleetv1.VersionCatalog) re
 // onlyNewest reports whether a target installs whatever is the newest release of a minor version.
 func onlyNewest(t fleetv1.Target) bool {
 	return t.Channel != nil && !strings.Contains(*t.Channel, "${version}")
-}
-
-func followsRevisions(p *fleetv1.RolloutPolicy) bool {
-	return value(p.Spec.Target.Follow).Revisions
 }
 
 func settingsOf(p *fleetv1.RolloutPolicy) release.Settings {
@@ -49,8 +45,7 @@ func settingsOf(p *fleetv1.RolloutPolicy) release.Settings {
 		s.Versions = []string{resolved.Version}
 	}
 	s.OnlyNewest = onlyNewest(*t)
-	s.FollowsRevisions = followsRevisions(p)
-	s.UsesValues = s.FollowsRevisions || len(t.ClusterAPI.ValueNames()) > 0
+	s.UsesValues = len(t.ClusterAPI.ValueNames()) > 0
 	s.InstallsSnap = Method(t.ClusterAPI).Traits().InstallsSnap
 	s.Order = policy.Order(p.Spec.Upgrade.Settings().Order)
 	s.HasCanaries = !value(p.Spec.Canaries.None)

@@ -31,6 +31,7 @@ func (c *converter) target(t fleetv1.Target) release.Target {
 	r.history = sync.OnceValue(func() []release.Edition { return c.editions(t) })
 	converted := plainTarget(t)
 	converted.Resolver = r
+	converted.RevisionsByDefault = value(c.series.Policy.Spec.Target.Follow).Revisions == nil
 	return converted
 }
 
@@ -68,7 +69,7 @@ func revisionsOf(snap *fleetv1.SnapTarget) release.Revisions {
 
 // withCurrentValues returns a target with the current values or revisions of its version.
 func (c *converter) withCurrentValues(t fleetv1.Target) fleetv1.Target {
-	if catalog := c.series.Catalog; catalog != nil && followsRevisions(c.series.Policy) {
+	if catalog := c.series.Catalog; catalog != nil && c.state.Settings.FollowsRevisions {
 		return withRevisions(t, catalog.RevisionsOf(t.Version))
 	}
 	return withValues(t, c.series.Catalog)
@@ -85,7 +86,7 @@ func (c *converter) editions(t fleetv1.Target) (all []release.Edition) {
 		return nil
 	}
 	history, with := seen.History, fleetv1.Target.WithValues
-	if followsRevisions(c.series.Policy) {
+	if c.state.Settings.FollowsRevisions {
 		history, with = seen.RevisionHistory, withRevisions
 	}
 	for _, p := range history(c.series.Catalog, t.Version) {

@@ -9,6 +9,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
 // OwnerDefers reports whether the owner of a cluster asks for no upgrade at a time. wc may be nil.
@@ -28,6 +29,13 @@ func AddDeferrals(f *policy.Fleet, h Hub, now time.Time) {
 		if after := fleetv1.Instant(cu.Spec.Upgrade.RefreshedAfter); now.Before(after) && cu.Spec.Ineligible == nil {
 			c.Reason = policy.ReasonWaiting
 			c.Until = after
+		}
+		// An inventory from files does not show the permissions.
+		if mc := h.Members[cu.Spec.ManagementCluster]; cu.Spec.Ineligible == nil && LacksDrainPermission(cu, mc) && mc.Status.Engine != nil {
+			c.Phase = policy.Deferred
+			c.Reason = policy.ReasonDrainNotPermitted
+			c.Message = cluster.DrainNotPermitted
+			c.Since = now
 		}
 		wc := clusters[cu.Spec.WorkloadCluster.Name]
 		if f.DeferralMax == 0 || !OwnerDefers(wc, now) {

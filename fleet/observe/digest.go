@@ -54,9 +54,11 @@ func Settings(h Hub, f policy.Fleet) plan.Settings {
 	}
 	spec := &h.Policy.Spec
 	s.AnyTime, s.Priority = value(spec.AnyTime) && len(spec.Calendars) == 0, int(value(spec.Priority))
-	s.ByCluster = slices.Sorted(slices.Values(spec.CalendarsByCluster))
+	own := namedBy(h.Policy, h.Rollout, h.Calendars)
+	s.ByCluster = slices.Sorted(slices.Values(own.byCluster))
+	s.Regional = slices.Sorted(slices.Values(own.regional))
 	s.PatchedBy = spec.PatchedBy
-	s.Calendars, s.Checks = calendarSettings(h, f), checkSettings(h)
+	s.Calendars, s.Checks = calendarSettings(h, f, own.common), checkSettings(h)
 	if inherited, _ := (approvalInputs{h, f}).inheritedCalendars(); inherited != nil {
 		s.CalendarChanges, s.LastCalendarChange = int(inherited.Changes), inherited.LastChange
 	}
@@ -81,8 +83,8 @@ func planned(h Hub) fleetv1.UpgradeSettings {
 	return h.Policy.Spec.Settings()
 }
 
-// calendarSettings returns the calendars that the policy names, and those that select clusters of the rollout.
-func calendarSettings(h Hub, f policy.Fleet) []plan.CalendarSettings {
+// calendarSettings returns the common calendars of the policy, and those that select clusters of the rollout.
+func calendarSettings(h Hub, f policy.Fleet, common []string) []plan.CalendarSettings {
 	byName := ByName(h.Calendars)
 	settings := func(name string, bound bool) plan.CalendarSettings {
 		s := plan.CalendarSettings{Name: name, BySelector: bound}
@@ -94,12 +96,12 @@ func calendarSettings(h Hub, f policy.Fleet) []plan.CalendarSettings {
 		return s
 	}
 	var list []plan.CalendarSettings
-	for _, name := range h.Policy.Spec.Calendars {
+	for _, name := range common {
 		list = append(list, settings(name, false))
 	}
 	bound := map[string]bool{}
 	for _, c := range f.Calendars {
-		bound[c.Name] = c.Name != "" && !slices.Contains(h.Policy.Spec.Calendars, c.Name)
+		bound[c.Name] = c.Name != "" && !slices.Contains(common, c.Name)
 	}
 	for _, name := range slices.Sorted(maps.Keys(bound)) {
 		if bound[name] {

@@ -60,7 +60,7 @@ func (o Outlook) AbandonsNewest(wc *fleetv1.WorkloadCluster, v string) bool {
 	if !found {
 		return true
 	}
-	keepsItsOwn := wanted.Name() != o.converter.state.Target(v).Name() && wanted.Resolver.Installed(w) && wanted.Revisions.InstalledIn(v, w.Groups)
+	keepsItsOwn := wanted.Name() != o.converter.state.Target(v).Name() && wanted.Resolver.Installed(w) && wanted.HasRevisions(w.Groups)
 	return keepsItsOwn || o.rules().AbandonsVersion(w, v)
 }
 

@@ -55,17 +55,16 @@ func TestAClusterGoesByRevisionOnlyIfThatIsSafe(t *testing.T) {
 		controlPlane, pool fleetv1.SnapStatus
 	}
 	for want, change := range map[string]func(*input){
-		"":                                   func(*input) {},
-		"target.follow.revisions is not set": func(in *input) { in.target.Follow = &fleetv1.Follow{} },
-		"the release has no revisions":       func(in *input) { in.target.Values = nil },
-		"target.snapsHeld is not set":        func(in *input) { in.target.SnapsHeld = false },
+		"":                                     func(*input) {},
+		"the policy does not follow revisions": func(in *input) { in.target.Follow.Revisions = new(false) },
+		"target.snapsHeld is not set":          func(in *input) { in.target.SnapsHeld = false },
 		"a bootstrap configuration does not hold the snap": func(in *input) { in.pool.Hold = fleetv1.SnapNotHeld },
 		"a bootstrap configuration could not be read":      func(in *input) { in.pool.Hold = fleetv1.SnapHoldUnknown },
 		"no revisions were read from the Nodes":            func(in *input) { in.controlPlane.NodesRead = false },
 		"the minor version changes":                        func(in *input) { in.target.Version = "v1.34.1" },
 	} {
 		in := input{
-			fleetv1.Target{Channel: new("1.33/stable"), Version: "v1.33.5", SnapsHeld: true, Values: []fleetv1.ReleaseValue{fleetv1.RevisionValue("amd64", "2")}},
+			fleetv1.Target{Channel: new("1.33/stable"), Version: "v1.33.5", SnapsHeld: true, Follow: &fleetv1.Follow{Revisions: new(true)}},
 			fleetv1.SnapStatus{Hold: fleetv1.SnapHeld, NodesRead: true, Revisions: []fleetv1.RevisionCount{{Revision: "1"}}},
 			fleetv1.SnapStatus{Hold: fleetv1.SnapHeld},
 		}
@@ -74,7 +73,8 @@ func TestAClusterGoesByRevisionOnlyIfThatIsSafe(t *testing.T) {
 			ControlPlane: &fleetv1.OwnerStatus{Snap: &in.controlPlane, ByKubelet: []fleetv1.VersionCount{{Name: "v1.33.4"}}},
 			Pools:        []fleetv1.OwnerStatus{{Snap: &in.pool}},
 		}}
-		if got, _, _ := strings.Cut(observe.WhyByChannel(in.target, wc), ","); got != want {
+		s := observe.Series{Policy: &fleetv1.RolloutPolicy{Spec: fleetv1.RolloutPolicySpec{Target: in.target}}}
+		if got, _, _ := strings.Cut(s.WhyByChannel(in.target.Version, wc), ","); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

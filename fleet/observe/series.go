@@ -53,7 +53,7 @@ func (n Namespace) Series(p *fleetv1.RolloutPolicy) Series {
 	s := Series{
 		Policy: p, Catalog: named(n.Catalogs, p.Spec.Target.Catalog()), After: named(n.Policies, value(p.Spec.Target.Follow).After),
 		Inventory: n.Inventory, Checks: n.Checks, CheckRuns: n.CheckRuns,
-		Stages: Stages{Policies: n.Policies, Rollouts: n.Rollouts, Freezes: n.Freezes, RunningSince: n.RunningSince},
+		Stages: Stages{Policies: n.Policies, Catalogs: n.Catalogs, Rollouts: n.Rollouts, Freezes: n.Freezes, RunningSince: n.RunningSince},
 	}
 	if p.Name != "" {
 		s.Followers = Followers(p.Name, n.Policies)
@@ -91,6 +91,7 @@ func (h Hub) series(inv Inventory) Series {
 	}
 	s := Namespace{Inventory: inv, Policies: h.Policies, Rollouts: h.Rollouts, Checks: h.Checks, CheckRuns: h.CheckRuns, Freezes: h.Freezes}.Series(p)
 	s.Catalog = h.Catalog // Callers may set it without Catalogs.
+	s.Stages.Catalogs = slices.DeleteFunc(slices.Clone(h.Catalogs), func(c *fleetv1.VersionCatalog) bool { return c.Namespace != p.Namespace })
 	return s
 }
 

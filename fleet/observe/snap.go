@@ -12,23 +12,39 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// WhyByChannel returns why the target of a policy or of a Rollout refreshes a cluster by channel. It is empty if the cluster is
-// refreshed by revision.
-func WhyByChannel(t fleetv1.Target, wc *fleetv1.WorkloadCluster) string {
-	switch {
-	case t.Follow != nil && !t.Follow.Revisions:
-		return "target.follow.revisions is not set"
-	case t.Follow == nil && t.Snap() == nil:
-		return "the release has no revisions"
+// FollowsRevisions reports whether each revision of the snap is a release of the policy.
+func (s Series) FollowsRevisions() bool { return s.followsRevisions(s.Policy) }
+
+// followsRevisions is FollowsRevisions for any policy of the namespace.
+func (s Series) followsRevisions(p *fleetv1.RolloutPolicy) bool {
+	catalogs := s.Stages.Catalogs
+	if s.Catalog != nil { // Callers may set it without the others.
+		catalogs = append(slices.Clip(catalogs), s.Catalog)
 	}
+	return p.Spec.FollowsRevisions(s.Stages.Policies, catalogs)
+}
+
+// WhyByChannel returns why the policy, which has follow, refreshes a cluster by channel. It is empty if the cluster is refreshed by
+// revision. v is the version to install, or empty for the next patch.
+func (s Series) WhyByChannel(v string, wc *fleetv1.WorkloadCluster) string {
+	if !s.FollowsRevisions() {
+		return "the policy does not follow revisions"
+	}
+	t := s.Policy.Spec.Target
+	t.Version = v
 	return release.WhyByChannel(plainTarget(t), machinesOf(wc))
+}
+
+// WhyByChannel is Series.WhyByChannel for the version of the Rollout.
+func (h Hub) WhyByChannel(wc *fleetv1.WorkloadCluster) string {
+	return h.series(h.inventory()).WhyByChannel(h.Rollout.Spec.Target.Version, wc)
 }
 
 // snapTarget returns ClusterUpgradeSpec.Snap. It has all architectures, since a node group may get its first machine later.
 func snapTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) *fleetv1.SnapTarget {
 	snap := t.Snap()
 	if snap != nil {
-		snap.ByRevision = WhyByChannel(t, wc) == ""
+		snap.ByRevision = release.WhyByChannel(plainTarget(t), machinesOf(wc)) == ""
 	}
 	return snap
 }

@@ -16,8 +16,9 @@ import (
 
 // Stages are the objects that show what the policies along follow.after are doing.
 type Stages struct {
-	// Policies and Rollouts cover the whole namespace. Freezes also covers the hub's own namespace.
+	// Policies, Catalogs and Rollouts cover the whole namespace. Freezes also covers the hub's own namespace.
 	Policies []*fleetv1.RolloutPolicy
+	Catalogs []*fleetv1.VersionCatalog
 	Rollouts []*fleetv1.Rollout
 	Freezes  []*fleetv1.Freeze
 	// RunningSince is when the hub has started, or zero for one that has always run.

@@ -57,6 +57,11 @@ func (s Series) convert() *converter {
 	c.state = &release.State{
 		Policy: policyOf(s.Policy, s.Catalog), Settings: settingsOf(s.Policy), Catalog: policyCatalog(s.Policy, s.Catalog), Status: statusOf(s.Policy), Fleet: c,
 	}
+	if s.FollowsRevisions() {
+		c.state.Settings.FollowsRevisions = true
+		c.state.Settings.UsesValues = true
+		c.state.Policy.Following.OnlyNewest = false // Each release of the channel is compared with its revisions instead.
+	}
 	if resolved, err := PolicyTarget(s.Policy.Spec.Target, s.Catalog); c.state.Policy.OneVersion && err == nil {
 		c.state.Status.HadTarget = HadRollout(s.Policy, resolved)
 	}

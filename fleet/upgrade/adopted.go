@@ -33,7 +33,7 @@ func (s *clusterSnapshot) refuseAdopted(ctx context.Context, hub client.Reader, 
 	}
 	p, wc := &fleetv1.RolloutPolicy{}, &fleetv1.WorkloadCluster{}
 	err := hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: ro.Spec.Policy.Name}, p)
-	if err != nil || p.Spec.Clusters.ContinuouslyApplied != fleetv1.ContinuouslyAppliedOmit {
+	if err != nil || !p.Spec.OmitsContinuouslyApplied() {
 		return s, client.IgnoreNotFound(err)
 	}
 	if err := hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, wc); client.IgnoreNotFound(err) != nil {

@@ -94,6 +94,7 @@ func (s *clusterSnapshot) setObservation(unjoined string) {
 	cu, w := s.Object, &s.State
 	s.Observation = baseObservation(cu, s.reach, w)
 	s.Observation.Unjoined = unjoined
+	s.Observation.DrainNotPermitted = s.reach.drainNotPermitted
 	if w.Present {
 		s.Observation.Deferral.OwnerRequest = cluster.ReadOwnerRequest(w.Cluster.Annotations, fleetv1.DeferUntilAnnotation, fleetv1.HoldAnnotation)
 		remaining := w.WithoutDeletedPools()

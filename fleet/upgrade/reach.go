@@ -38,6 +38,8 @@ type Reach struct {
 	ProviderAbsent bool
 	// EngineAbsent means that windlass-engine should run there, and does not.
 	EngineAbsent bool
+	// drainNotPermitted means that the upgrade drains nodes, and the hub may not do so there.
+	drainNotPermitted bool
 	// batches means that a check runs between machines, and oldAgent that windlass-engine cannot wait for it.
 	batches, oldAgent bool
 	// WorkloadAccess means that the hub may read the workload cluster. It is false if neverReached, since the upgrade would otherwise

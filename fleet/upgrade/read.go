@@ -15,6 +15,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/member"
+	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
 )
 
 // readMember builds a snapshot from the management cluster and the related hub objects.
@@ -33,6 +34,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	}
 	reach.SilentSince = unreachableSince(mc, cu)
 	reach.ProviderAbsent, reach.EngineAbsent = providerAbsent(mc), engineAbsent(mc)
+	reach.drainNotPermitted = hubobserve.LacksDrainPermission(cu, mc)
 	if mc.Spec.Engine != fleetv1.EngineAgent {
 		reach.Hub = r.HubID
 	}

@@ -51,7 +51,7 @@ type Deferral struct {
 
 	// Since is the stored time from which Max is measured (see Step.DeferralCounts). It is zero until then.
 	Since time.Time
-	// Max limits how long the request is honored. Zero means that it is ignored.
+	// Max limits how long the request is honored. Zero means that it is ignored, and policy.UnlimitedDeferral that it has no limit.
 	Max time.Duration
 }
 
@@ -60,12 +60,20 @@ func (d Deferral) requested(now time.Time) bool {
 	return d.Hold || d.Problem != "" || now.Before(d.DeferUntil)
 }
 
-// end returns when Max is exhausted, or zero if time does not count yet.
+// end returns when Max is exhausted, or zero if time does not count yet or there is no limit.
 func (d Deferral) end() time.Time {
-	if d.Since.IsZero() {
+	if d.Since.IsZero() || !policy.LimitsDeferral(d.Max) {
 		return time.Time{}
 	}
 	return d.Since.Add(d.Max)
+}
+
+// overdueAt returns when a request without a limit requires action, or zero if it has one or time does not count yet.
+func (d Deferral) overdueAt() time.Time {
+	if d.Since.IsZero() || policy.LimitsDeferral(d.Max) {
+		return time.Time{}
+	}
+	return d.Since.Add(policy.DeferralPatience)
 }
 
 // honored reports whether the request currently blocks the upgrade.
@@ -92,6 +100,18 @@ func (d Deferral) wait(now time.Time, waveOpen bool) policy.Waiting {
 		why = cmp.Or(d.Problem, why)
 	}
 	message += ": " + cmp.Or(why, "no reason was given")
+	if policy.LimitsDeferral(d.Max) {
+		return d.limitedWait(message, until, now, waveOpen)
+	}
+	isOverdue := reached(d.overdueAt(), now)
+	if isOverdue {
+		message += "; this has lasted for more than " + text.Duration(policy.DeferralPatience)
+	}
+	return policy.Waiting{Reason: policy.ReasonDeferredByOwner, Message: message, Until: until, NeedsPerson: isOverdue}
+}
+
+// limitedWait adds Max to the message of a request. until is when the request ends, or zero if that is unknown.
+func (d Deferral) limitedWait(message string, until, now time.Time, waveOpen bool) policy.Waiting {
 	mayOutlast := until.IsZero() || now.Before(until.Add(-d.Max))
 	if d.Since.IsZero() && mayOutlast {
 		message += "; the deferral applies for at most " + text.Setting(d.Max) + " from the start of its wave (deferral.max)"

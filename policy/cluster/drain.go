@@ -84,3 +84,7 @@ func (d Drain) step() Step {
 		Message: fmt.Sprintf("%s; its nodeDrainTimeoutSeconds allows that until %s", d.Message, d.EndsAt.UTC().Format(time.RFC3339)),
 	}
 }
+
+// DrainNotPermitted is the message of an upgrade in place that waits with policy.ReasonDrainNotPermitted.
+const DrainNotPermitted = "its nodes must be drained, and the hub may not read the kubeconfig Secrets of its management cluster: " +
+	"run windlass register --drain"

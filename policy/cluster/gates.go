@@ -90,7 +90,8 @@ var blockers = []blocker{
 		Gate: gate.Gate{
 			Name: "its upgrade method can work",
 			Reasons: []string{
-				policy.ReasonProviderAbsent, policy.ReasonEngineAbsent, policy.ReasonControlPlaneStuck, policy.ReasonClusterUnhealthy,
+				policy.ReasonProviderAbsent, policy.ReasonEngineAbsent, policy.ReasonDrainNotPermitted,
+				policy.ReasonControlPlaneStuck, policy.ReasonClusterUnhealthy,
 				policy.ReasonVersionRefused, policy.ReasonCommitRefused, policy.ReasonRepositoryRefused, policy.ReasonRepositoryUnreachable,
 				policy.ReasonReadingRepository, policy.ReasonSyncBlocked, policy.ReasonPushRejected,
 			},

@@ -40,6 +40,8 @@ func (inPlace) methodBlocker(s *clusterSnapshot) policy.Waiting {
 	case s.EngineAbsent:
 		return waiting(policy.ReasonEngineAbsent,
 			"windlass-engine is not running in the management cluster: start it there, or set engine: Hub")
+	case s.DrainNotPermitted:
+		return waiting(policy.ReasonDrainNotPermitted, "%s", DrainNotPermitted)
 	}
 	return policy.Waiting{}
 }

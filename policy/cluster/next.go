@@ -238,7 +238,7 @@ func (s *clusterSnapshot) wait(w policy.Waiting) Step {
 
 // recheck returns the earlier of first and the next time at which the step may change without an event.
 func (s *clusterSnapshot) recheck(first time.Time) time.Time {
-	times := append(make([]time.Time, 0, 8), s.Deferral.end(), s.Deferral.DeferUntil, s.Drain.EndsAt, s.illHealthOverdueAt())
+	times := append(make([]time.Time, 0, 9), s.Deferral.end(), s.Deferral.overdueAt(), s.Deferral.DeferUntil, s.Drain.EndsAt, s.illHealthOverdueAt())
 	if s.Deferral.Since.IsZero() {
 		times = append(times, s.Deferral.DeferUntil.Add(-s.Deferral.Max)) // Its message no longer names the limit.
 	}

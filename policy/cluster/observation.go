@@ -109,6 +109,8 @@ type Observation struct {
 	ProviderAbsent bool
 	// EngineAbsent means that engine is Agent and no engine is running in the management cluster.
 	EngineAbsent bool
+	// DrainNotPermitted means that the upgrade drains nodes, and the engine lacks the permission for that.
+	DrainNotPermitted bool
 
 	// Present means that the Cluster with this UID exists.
 	Present bool

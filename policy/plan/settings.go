@@ -31,6 +31,8 @@ type Settings struct {
 	AnyTime bool `json:"anyTime,omitempty"`
 	// ByCluster is the sorted calendarsByCluster of the policy. Those that select a cluster are also in Calendars.
 	ByCluster []string `json:"byCluster,omitempty"`
+	// Regional is the same for those of its calendars that apply only to the clusters that they select.
+	Regional []string `json:"regional,omitempty"`
 	// PatchedBy is copied from the policy. The calendars of the policies that it names are in Calendars.
 	PatchedBy []string `json:"patchedBy,omitempty"`
 	// Calendars lists the calendars that apply to the rollout, in any order. A calendar with several time zones appears once.

@@ -115,18 +115,14 @@ func (d *settingsDiff) limits() {
 // calendars reports calendars that were removed, narrowed or edited in any way. An added or invalid calendar only restricts the rollout.
 func (d *settingsDiff) calendars() {
 	unspecified := func(c canonical) bool {
-		return !c.AnyTime && !hasPolicyCalendar(c.Calendars) && len(c.ByCluster)+len(c.PatchedBy) == 0
+		return !c.AnyTime && !hasPolicyCalendar(c.Calendars) && len(c.ByCluster)+len(c.Regional)+len(c.PatchedBy) == 0
 	}
 	d.addIf(unspecified(d.previous) || unspecified(d.current), "neither calendars nor anyTime is set")
 	d.addIf(!slices.Equal(d.previous.PatchedBy, d.current.PatchedBy), "patchedBy was changed")
 	isChanged := d.previous.CalendarChanges != d.current.CalendarChanges || d.previous.LastCalendarChange != d.current.LastCalendarChange
 	d.addIf(isChanged, "%s", d.current.LastCalendarChange)
-	if len(d.previous.ByCluster) > 0 { // Either change opens clusters that had no calendar.
-		d.addIf(len(d.current.ByCluster) == 0, "calendarsByCluster was removed")
-		for _, name := range d.current.ByCluster {
-			d.addIf(!slices.Contains(d.previous.ByCluster, name), "calendar %s was added to calendarsByCluster", name)
-		}
-	}
+	d.coverage("calendarsByCluster", "was removed", d.previous.ByCluster, d.current.ByCluster)
+	d.coverage("calendars", "no longer has several calendars with selectors", d.previous.Regional, d.current.Regional)
 	for _, previous := range d.previous.Calendars {
 		if slices.ContainsFunc(d.current.Calendars, func(current CalendarSettings) bool { return current.restricts(previous) }) {
 			continue
@@ -140,6 +136,17 @@ func (d *settingsDiff) calendars() {
 		default:
 			d.addIf(true, "calendar %s was edited", previous.Name)
 		}
+	}
+}
+
+// coverage compares a list of calendars of which one must select a cluster. A longer list, and none, open clusters that had no calendar.
+func (d *settingsDiff) coverage(field, removal string, previous, current []string) {
+	if len(previous) == 0 {
+		return
+	}
+	d.addIf(len(current) == 0, "%s %s", field, removal)
+	for _, name := range current {
+		d.addIf(!slices.Contains(previous, name), "calendar %s was added to %s", name, field)
 	}
 }
 

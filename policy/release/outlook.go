@@ -38,7 +38,7 @@ func (o *Outlook) Newest(v string) (Target, bool) {
 
 // Wanted returns the release with which a cluster that runs a version is compared: the newest that it has, or that is not abandoned.
 func (o *Outlook) Wanted(w *Workload, v string) (Target, bool) {
-	has := func(t Target) bool { return t.Resolver.Installed(w) && t.Revisions.InstalledIn(v, w.Groups) }
+	has := func(t Target) bool { return t.Resolver.Installed(w) && t.HasRevisions(w.Groups) }
 	wanted := lists.First(o.releasesOf(v), func(t Target) bool { return !o.isAbandoned(w, t) || has(t) })
 	return wanted, wanted.Resolver != nil
 }

@@ -122,7 +122,7 @@ func (p publication) isInstalled(w *Workload, history timeline, order policy.Ord
 	if last != nil && !last.succeeded() {
 		return t.Revisions.Unverified(t.Version, w.Included(order)) == 0
 	}
-	return t.Revisions.InstalledIn(t.Version, w.Included(order))
+	return t.HasRevisions(w.Included(order))
 }
 
 // ClusterLag is a cluster that lacks a release.

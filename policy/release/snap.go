@@ -67,6 +67,15 @@ func (want Revisions) InstalledIn(wantVersion string, groups []NodeGroup) bool {
 	return c.older == 0 && (c.current > 0 || c.unknown == 0)
 }
 
+// HasRevisions is InstalledIn for the revisions of a target. Unless a user has asked for them, only a machine that is known to run an
+// older one lacks them: a new policy would otherwise refresh a whole fleet that may be up to date.
+func (t Target) HasRevisions(groups []NodeGroup) bool {
+	if t.RevisionsByDefault {
+		return t.Revisions.compare(t.Version, groups).older == 0
+	}
+	return t.Revisions.InstalledIn(t.Version, groups)
+}
+
 // isOlderRevision is false unless both revisions are known. The store numbers them in the order of their uploads. That of a local
 // file, such as x1, counts as older.
 func isOlderRevision(a, b string) bool {
@@ -103,7 +112,7 @@ func (t Target) lacksSnap(groups []NodeGroup) bool {
 		groups[i].Kubelets = withoutUnreported(groups[i].Kubelets)
 	}
 	if t.identifiedByVersion() {
-		return !t.Revisions.InstalledIn(t.Version, groups)
+		return !t.HasRevisions(groups)
 	}
 	first := slices.IndexFunc(groups, func(g NodeGroup) bool { return slices.Contains(g.Refreshes, t.Plan.Text) })
 	return slices.ContainsFunc(groups, func(g NodeGroup) bool {

@@ -26,7 +26,9 @@ type Target struct {
 	Channel, Revision string
 	// Revisions is nil unless its values are snap revisions.
 	Revisions Revisions
-	SnapsHeld bool
+	// RevisionsByDefault means that its policy does not write follow.revisions.
+	RevisionsByDefault bool
+	SnapsHeld          bool
 
 	Resolver Resolver
 }

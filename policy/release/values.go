@@ -53,7 +53,7 @@ func (s *State) MissingValues(v string) ([]string, policy.Waiting) {
 // for other clusters do not count, so that they start no cancelled rollout again.
 func (s *State) ValuesChanged(last Target) bool {
 	current := last.Resolver.Current()
-	if current.Fingerprint == last.Fingerprint {
+	if current.Fingerprint == last.Fingerprint || s.hasTriedRevisions(last, current) {
 		return false
 	}
 	return slices.ContainsFunc(s.inputFor(s.Target(last.Version)).Candidates, func(c plan.Candidate) bool {
@@ -63,6 +63,19 @@ func (s *State) ValuesChanged(last Target) bool {
 		}
 		return last.Resolver.Changes(w) != current.Resolver.Changes(w)
 	})
+}
+
+// hasTriedRevisions reports whether an incomplete rollout without revisions has installed the current ones from its channel. Its policy
+// has come to follow revisions without an edit, which must not start a cancelled or halted release again.
+func (s *State) hasTriedRevisions(last, current Target) bool {
+	if !current.RevisionsByDefault || current.Revisions == nil || last.Revisions != nil {
+		return false
+	}
+	r, history := lists.First(s.releases(), func(r *Record) bool { return r.Version == last.Version }), current.Resolver.History()
+	if r == nil || r.Target.Revisions != nil || r.completed() || len(history) == 0 {
+		return false
+	}
+	return !history[len(history)-1].Since.After(r.CreatedAt)
 }
 
 // ValuesRecalled reports whether the catalog has replaced the values of a rollout, and does not retain them.

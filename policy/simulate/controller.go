@@ -17,8 +17,6 @@ const (
 	// target and kubelet are placeholders for the release and version of an upgraded machine. Real values are not needed, because
 	// the fleet contains only eligible clusters.
 	target, kubelet = "target", "v1.0"
-	// deferralMax is the default of Input.MaxDeferral.
-	deferralMax = 365 * 24 * time.Hour
 )
 
 // observe builds the input of cluster.Next from the simulated state.
@@ -42,7 +40,7 @@ func (rc *rolloutCluster) observe() cluster.Observation {
 		o.Intent = policy.Wait
 		o.Hold = reportedWait(*rc.blocked)
 	}
-	o.Deferral.OwnerRequest, o.Deferral.Max = rc.ownerRequest, cmp.Or(rc.in.MaxDeferral, deferralMax)
+	o.Deferral.OwnerRequest, o.Deferral.Max = rc.ownerRequest, cmp.Or(rc.in.MaxDeferral, policy.UnlimitedDeferral)
 	o.Health.Status = cluster.Status(rc.health)
 	o.Method, o.Replacement.StableHealth = rc.fleet.Method, o.Health
 	o.StartBefore, o.Owners, o.Checks = rc.startBefore, rc.owners(), rc.upgradeChecks()

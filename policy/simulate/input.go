@@ -38,7 +38,7 @@ type Input struct {
 	Details map[string]Details
 	// MaxAttempts is how often a machine that fails is refreshed. The default is 3.
 	MaxAttempts int
-	// MaxDeferral is how long a cluster owner's deferral is honored. The default is one year.
+	// MaxDeferral is how long a cluster owner's deferral is honored. By default there is no limit.
 	MaxDeferral time.Duration
 	// Approved gives every approval as soon as it is needed.
 	Approved bool

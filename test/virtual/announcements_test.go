@@ -23,7 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-func announces(s *fleetv1.RolloutPolicySpec) { s.Announce = true }
+func announces(s *fleetv1.RolloutPolicySpec) { s.Announce = new(true) }
 
 func (f *fixture) wantAnnotation(cluster, want string) {
 	f.t.Helper()
@@ -78,7 +78,7 @@ func TestAnEarlierWindowIsAnnouncedAgain(t *testing.T) {
 	f.Owner(mgmt, "us1").SetLabel("region", "eu")
 	f.Run(3 * time.Minute)
 	f.wantNotices("Thu 2026-09-03 02:00 UTC .* earlier than announced")
-	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Announce = false })
+	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Announce = new(false) })
 	f.StartHub()
 	f.Run(time.Minute)
 	f.wantAnnotation("us1", "")

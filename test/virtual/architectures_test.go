@@ -71,9 +71,9 @@ func TestALateBuildDelaysOnlyPoliciesThatNeedItsArchitecture(t *testing.T) {
 			f := unreadyFleet(t, virtual.ManagementCluster{}, 1)
 			f.AddCluster(mgmt, virtual.Cluster{Name: "c", Version: oldRelease, Kind: virtual.Canonical, ControlPlane: 1, Snap: &virtual.Snap{Held: true}})
 			f.SetWorkloads(mgmt, "c", virtual.WorkloadsAvailable)
-			f.followSnap(policyName, fleetv1.Follow{Revisions: true}, test.own...)
+			f.followSnap(policyName, fleetv1.Follow{Revisions: new(true)}, test.own...)
 			if test.followers != nil {
-				f.followSnap("production", fleetv1.Follow{Revisions: true, After: policyName}, test.followers...)
+				f.followSnap("production", fleetv1.Follow{Revisions: new(true), After: policyName}, test.followers...)
 			}
 			f.Run(time.Hour)
 			next := oldRelease + "0"

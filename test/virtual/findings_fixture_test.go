@@ -95,7 +95,7 @@ func (f *routedFleet) followCatalog() fleetv1.Target {
 	case viaSnap:
 		spec.Target.Channel = new("${minor}-classic/stable")
 		spec.Target.SnapsHeld = true
-		spec.Target.Follow.Revisions = true
+		spec.Target.Follow.Revisions = new(true)
 		f.Create(&fleetv1.VersionCatalog{
 			ObjectMeta: metav1.ObjectMeta{Name: "upstream"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(f.t)},
 		})

@@ -50,6 +50,8 @@ type ManagementCluster struct {
 	WithoutCanonicalControllers bool
 	// OldAgent reports that agent as too old for a check between machines.
 	OldAgent bool
+	// DeniesDrains is a registration that does not let the hub drain nodes.
+	DeniesDrains bool
 	// ProviderWinsRace makes the provider repeat each failed refresh, even if its request is removed at once.
 	ProviderWinsRace bool
 	// OldPermissions is a registration whose role and admission policy allow neither to annotate a MachineDeployment as paused nor to
@@ -102,6 +104,14 @@ func (e *Env) SetUnreachable(name, err string) {
 	e.probe(name)
 }
 
+// AllowDrains ends DeniesDrains.
+func (e *Env) AllowDrains(name string) {
+	mc := e.members[name]
+	mc.DeniesDrains = false
+	e.members[name] = mc
+	e.probe(name)
+}
+
 // probe writes the status of a ManagementCluster, as its controller would.
 func (e *Env) probe(name string) {
 	err, now := e.members[name].Unreachable, metav1.NewTime(e.Clock.Now().Truncate(time.Second))
@@ -109,7 +119,7 @@ func (e *Env) probe(name string) {
 		s := &mc.Status
 		s.ObservedGeneration, s.ClusterID = mc.Generation, "uid-"+name
 		s.ClusterAPIRelease, s.Fingerprints = cmp.Or(e.members[name].ClusterAPI, "v1.14.2"), fingerprintsOf(name)
-		s.Engine = &fleetv1.EngineStatus{ProviderPresent: mc.Spec.Refresh == fleetv1.RefreshProvider, AgentPresent: e.members[name].Agent, Drain: true}
+		s.Engine = &fleetv1.EngineStatus{ProviderPresent: mc.Spec.Refresh == fleetv1.RefreshProvider, AgentPresent: e.members[name].Agent, Drain: !e.members[name].DeniesDrains}
 		s.Engine.AgentLacksBatches = e.members[name].OldAgent
 		for _, c := range []metav1.Condition{
 			{Type: fleetv1.ReachableCondition, Reason: fleetv1.ReachableReason}, {Type: fleetv1.ReadyCondition, Reason: fleetv1.AvailableReason},
@@ -150,6 +160,11 @@ func (e *Env) AddImage(managementCluster, name string, image Image) {
 	template.Object["realImage"] = name
 	e.create(managementCluster, template)
 	e.create(managementCluster, object(classKind, name, nil, fields{"broken": image.BrokenClass}))
+}
+
+// SetClassPatch makes a patch, in YAML, the only one of a ClusterClass.
+func (e *Env) SetClassPatch(managementCluster, class, patch string) {
+	e.SetField(managementCluster, classKind.Kind, class, e.parse("{patches: [" + patch + "]}")["patches"], "spec", "patches")
 }
 
 // Cluster describes a workload cluster. Its control plane is <name>-cp, and its pools are <name>-md, <name>-md2 and so on. Machines are

@@ -169,7 +169,7 @@ func (h *Hub) runRecorderWatches() {
 func (h *Hub) triggerAnnouncer(k key, o client.Object) {
 	switch o := o.(type) {
 	case *fleetv1.RolloutPolicy:
-		h.announces = h.announces || o.Spec.Announce
+		h.announces = h.announces || o.Spec.Announces()
 	case *unstructured.Unstructured:
 		if h.announces || k.kind != "Cluster" {
 			return

@@ -62,7 +62,7 @@ func (f canonicalFleet) follow(byRevision bool) {
 		ObjectMeta: metav1.ObjectMeta{Name: "snap"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(f.t)},
 	})
 	f.apply(fleetv1.Target{
-		Channel: new("${minor}-classic/stable"), SnapsHeld: byRevision, Follow: &fleetv1.Follow{Catalog: "snap", Revisions: true},
+		Channel: new("${minor}-classic/stable"), SnapsHeld: byRevision, Follow: &fleetv1.Follow{Catalog: "snap", Revisions: new(true)},
 	})
 }
 

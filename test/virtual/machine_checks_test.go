@@ -50,7 +50,7 @@ func (f *storageFleet) breakOn(revisions ...string) {
 func (f *storageFleet) rollOut(edits ...func(*fleetv1.RolloutPolicySpec)) {
 	f.PublishSnap(oldRelease)
 	f.Run(time.Minute)
-	f.followSnap(policyName, fleetv1.Follow{Revisions: true}, "a", "b")
+	f.followSnap(policyName, fleetv1.Follow{Revisions: new(true)}, "a", "b")
 	f.edit(func(s *fleetv1.RolloutPolicySpec) {
 		s.Checks = []fleetv1.PolicyCheck{{Name: "gate", At: fleetv1.AfterMachine}}
 	})

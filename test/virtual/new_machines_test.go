@@ -87,7 +87,7 @@ func (f *growingCluster) wantNothingBehind() {
 }
 
 func stableSnaps(revisions bool) fleetv1.Target {
-	return fleetv1.Target{Channel: new("${minor}-classic/stable"), Follow: &fleetv1.Follow{Catalog: "snap", Revisions: revisions}}
+	return fleetv1.Target{Channel: new("${minor}-classic/stable"), Follow: &fleetv1.Follow{Catalog: "snap", Revisions: new(revisions)}}
 }
 
 func upgradesBehind(s *fleetv1.RolloutPolicySpec) {

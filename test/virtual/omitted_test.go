@@ -58,8 +58,34 @@ func TestAnAdoptedClusterContinuesOnceItsToolIgnoresTheVersion(t *testing.T) {
 	f.wantOldest(newVersion, newVersion)
 }
 
-func TestAPolicyWithoutTheFieldUpgradesAnAdoptedCluster(t *testing.T) {
-	newAdoptionFixture(t, "").wantOldest(newVersion, newVersion)
+func TestAPolicyWithIncludeUpgradesAnAdoptedCluster(t *testing.T) {
+	newAdoptionFixture(t, fleetv1.ContinuouslyAppliedInclude).wantOldest(newVersion, newVersion)
+}
+
+func TestAClusterThatIsOmittedByDefaultRequiresAction(t *testing.T) {
+	t.Parallel()
+	for name, decide := range map[string]func(gitFixture){
+		"the policy writes Omit": func(f gitFixture) {
+			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Clusters.ContinuouslyApplied = fleetv1.ContinuouslyAppliedOmit })
+		},
+		"another policy includes it": func(f gitFixture) {
+			other := &fleetv1.RolloutPolicy{Spec: f.policy(policyName).Spec}
+			other.Name = "other"
+			other.Spec.Clusters.ContinuouslyApplied = fleetv1.ContinuouslyAppliedInclude
+			f.Create(other)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newAdoptionFixture(t, "")
+			f.wantAfter(5*time.Minute, "CommitRefused")
+			f.cancelAndRestart()
+			f.wantOldest(virtual.InitialVersion, newVersion)
+			f.wantAdvice(`^ClusterOmitted; kustomize-controller keeps applying .*; windlass explain mgmt/shop/eu .*; kubectl patch rp .*"Omit"}}}'$`)
+			decide(f)
+			f.Run(3 * time.Hour)
+			f.wantAdvice("^$")
+		})
+	}
 }
 
 func TestTheLabelsOfAClusterOutlastAMissingTemplate(t *testing.T) {

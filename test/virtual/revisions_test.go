@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -49,11 +50,12 @@ func newRevisionFleet(t *testing.T, names ...string) revisionFleet {
 
 func (f revisionFleet) followSnap(name string, follow fleetv1.Follow, clusters ...string) {
 	follow.Catalog = "snap"
+	follow.Revisions = new(ptr.Deref(follow.Revisions, false))
 	f.follow(name, follow, func(s *fleetv1.RolloutPolicySpec) {
-		s.Target = fleetv1.Target{Follow: &follow, Channel: new("${minor}-classic/stable"), SnapsHeld: follow.Revisions}
+		s.Target = fleetv1.Target{Follow: &follow, Channel: new("${minor}-classic/stable"), SnapsHeld: *follow.Revisions}
 		s.Upgrade = &fleetv1.PolicyUpgrade{SingleControlPlane: fleetv1.SingleControlPlaneAllow}
 		s.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade}
-		if follow.Revisions {
+		if *follow.Revisions {
 			s.Recovery = fleetv1.RecoveryAutomatic
 		}
 	}, clusters...)
@@ -87,7 +89,7 @@ func TestARevisionIsAReleaseOnlyForPoliciesThatAskForIt(t *testing.T) {
 	f := newRevisionFleet(t, "a", "seen-arm")
 	f.followSnap(policyName, fleetv1.Follow{MinAge: minutes(120)}, "a", "seen-arm")
 	f.wantRevisions(3*time.Hour, 0, "4000 4000 4000 4001")
-	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.Revisions = true })
+	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.Revisions = new(true) })
 	f.wantRevisions(time.Hour, 1, "4002 4002 4002 4003")
 	if cu := f.upgrade("seen-arm"); !cu.Spec.Trial || cu.Spec.Artifact != "v1.33.4 with revisionAmd64=4002, revisionArm64=4003" {
 		t.Errorf("the first cluster with arm64 has %+v", cu.Spec)
@@ -125,8 +127,8 @@ func TestProductionDoesNotInstallWhatTheChannelGotWhileItWaited(t *testing.T) {
 				Scope: fleetv1.FreezeScope{Policies: []string{policyName}}, By: f.User, Reason: "test",
 			}}
 			f.Create(freeze)
-			f.followSnap("staging", fleetv1.Follow{Revisions: true}, "a")
-			f.followSnap(policyName, fleetv1.Follow{After: "staging", Revisions: tc.revisions}, tc.production)
+			f.followSnap("staging", fleetv1.Follow{Revisions: new(true)}, "a")
+			f.followSnap(policyName, fleetv1.Follow{After: "staging", Revisions: new(tc.revisions)}, tc.production)
 			f.wantRevisions(30*time.Minute, 2, "4004 4004 4000 4000")
 			f.BreakSnap(f.PublishSnap(tc.bad), virtual.RefreshFails)
 			f.Run(2 * time.Hour)
@@ -145,7 +147,7 @@ func TestProductionDoesNotInstallWhatTheChannelGotWhileItWaited(t *testing.T) {
 func TestAClusterDoesNotContinueAfterItsChannelHasMoved(t *testing.T) {
 	t.Parallel()
 	f := newRevisionFleet(t, "seen")
-	f.followSnap(policyName, fleetv1.Follow{Revisions: true, MinAge: minutes(180)}, "seen")
+	f.followSnap(policyName, fleetv1.Follow{Revisions: new(true), MinAge: minutes(180)}, "seen")
 	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target.SnapsHeld = false })
 	f.await(4*time.Hour, "seen", "Progressing")
 	f.Run(10 * time.Second)
@@ -195,7 +197,7 @@ func TestOnMovedContinueFollowsTheChannelUnlessItsReleaseIsBlocked(t *testing.T)
 			f := newRevisionFleet(t, "z", "a")
 			f.PublishSnap(newRelease)
 			f.Run(3 * time.Hour)
-			f.followSnap(policyName, fleetv1.Follow{Revisions: tc.revisions, MinAge: minutes(120)}, "z", "a")
+			f.followSnap(policyName, fleetv1.Follow{Revisions: new(tc.revisions), MinAge: minutes(120)}, "z", "a")
 			f.edit(func(s *fleetv1.RolloutPolicySpec) {
 				s.Target.OnMoved = fleetv1.OnMovedContinue
 				s.Canaries = fleetv1.Canaries{Names: []string{path("z")}, SoakDuration: minutes(60)}
@@ -221,7 +223,7 @@ func TestAMovedChannelDoesNotDelayTheClustersThatGoByRevision(t *testing.T) {
 	t.Parallel()
 	f := newRevisionFleet(t, "seen1", "a", "seen2")
 	freeze := f.freeze()
-	f.followSnap(policyName, fleetv1.Follow{Revisions: true, MinAge: minutes(120)}, "seen1", "a", "seen2")
+	f.followSnap(policyName, fleetv1.Follow{Revisions: new(true), MinAge: minutes(120)}, "seen1", "a", "seen2")
 	f.Run(130 * time.Minute)
 	f.PublishSnap(oldRelease)
 	f.Run(10 * time.Minute)
@@ -242,7 +244,7 @@ func TestARequestNamesTheTargetOfItsMachines(t *testing.T) {
 		"a":    "CK8sControlPlane/a-cp to channel=" + channel,
 	} {
 		f := newRevisionFleet(t, cluster)
-		f.followSnap(policyName, fleetv1.Follow{Revisions: true}, cluster)
+		f.followSnap(policyName, fleetv1.Follow{Revisions: new(true)}, cluster)
 		var got string
 		f.RunUntil(time.Hour, func() bool {
 			for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
@@ -272,7 +274,7 @@ func TestARecalledRevisionIsNotInstalled(t *testing.T) {
 			f.PublishSnap(oldRelease)
 			f.Run(3 * time.Hour)
 			freeze := f.freeze()
-			f.followSnap(policyName, fleetv1.Follow{Revisions: true, MinAge: minutes(60)}, "seen")
+			f.followSnap(policyName, fleetv1.Follow{Revisions: new(true), MinAge: minutes(60)}, "seen")
 			f.Run(time.Minute)
 			recall(f, previous)
 			f.Run(10 * time.Minute)
@@ -291,7 +293,7 @@ func TestARecalledRevisionIsNotInstalled(t *testing.T) {
 func TestAChannelThatOutpacesMinAgeRequiresAction(t *testing.T) {
 	t.Parallel()
 	f := newRevisionFleet(t, "a")
-	f.followSnap(policyName, fleetv1.Follow{Revisions: true, MinAge: minutes(8 * 24 * 60)}, "a")
+	f.followSnap(policyName, fleetv1.Follow{Revisions: new(true), MinAge: minutes(8 * 24 * 60)}, "a")
 	for range 4 {
 		f.wantAdvice("^$")
 		f.PublishSnap(oldRelease)

@@ -157,7 +157,7 @@ func (s *season) setUp() {
 			c.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.20.0"}} // A catalog without a source must list one.
 		}
 		for _, p := range drafted.Policies {
-			p.Spec.Target.Follow.Revisions = false // The catalog lists none. See snapSeason.
+			p.Spec.Target.Follow.Revisions = new(false) // The catalog lists none. See snapSeason.
 		}
 	})
 }

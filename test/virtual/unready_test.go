@@ -46,7 +46,7 @@ func (f revisionFleet) breakNode(architecture string, edits ...func(*fleetv1.Rol
 	release.Revisions = map[string]string{architecture: release.Revisions[architecture]}
 	f.BreakSnap(release, virtual.NodeNeverReady)
 	f.Run(time.Minute)
-	f.followSnap(policyName, fleetv1.Follow{Revisions: true, MinAge: minutes(6 * 60)}, "a", "b")
+	f.followSnap(policyName, fleetv1.Follow{Revisions: new(true), MinAge: minutes(6 * 60)}, "a", "b")
 	for _, edit := range edits {
 		f.edit(edit)
 	}
@@ -182,7 +182,7 @@ var unreadyScenarios = map[string]func(revisionFleet){
 		f.PublishSnap(oldRelease)
 		node := f.Nodes()[0]
 		f.Run(time.Minute)
-		f.followSnap(policyName, fleetv1.Follow{Revisions: true}, "a", "b")
+		f.followSnap(policyName, fleetv1.Follow{Revisions: new(true)}, "a", "b")
 		f.RunUntil(time.Hour, func() bool { return f.NodeState(node).Revision == "4002" && f.NodeState(node).Ready })
 		f.Run(30 * time.Second)
 		f.EditNode(node, func(n *virtual.Node) { n.NotReady = true })

@@ -231,6 +231,6 @@ func (s *hubView) imageOf(p *fleetv1.RolloutPolicy, v string) string {
 	if c == nil {
 		return ""
 	}
-	newest, _ := observe.Namespace{Catalogs: []*fleetv1.VersionCatalog{c}}.Series(p).Outlook().Newest(v)
+	newest, _ := observe.Namespace{Catalogs: []*fleetv1.VersionCatalog{c}, Policies: s.Series(p).Stages.Policies}.Series(p).Outlook().Newest(v)
 	return images.Label(newest)
 }

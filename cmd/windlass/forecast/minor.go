@@ -9,8 +9,10 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // revisionInterval is assumed for a channel with too little history.
@@ -25,9 +27,10 @@ func patchPolicies(p *fleetv1.RolloutPolicy, all []*fleetv1.RolloutPolicy) []*fl
 
 // namedCalendars returns the calendars that apply because a policy names them, and not through their selectors.
 func (r *Rollout) namedCalendars() []string {
-	names := r.Policy.Spec.Calendars
+	names, _ := r.Policy.Spec.CalendarsOf(r.Hub.Rollout, r.Hub.Calendars)
 	for _, p := range patchPolicies(r.Policy, r.Hub.Policies) {
-		names = slices.Concat(names, p.Spec.Calendars)
+		common, _ := p.Spec.CalendarsOf(r.Hub.Rollout, r.Hub.Calendars)
+		names = slices.Concat(names, common)
 	}
 	return names
 }
@@ -50,13 +53,15 @@ func addEarlierPasses(s *Series, r *Rollout) {
 	}
 }
 
-// missingDrain warns of a minor upgrade in place that does not drain.
+// missingDrain warns of the upgrades that wait for the permission to drain.
 func (r *Rollout) missingDrain() []string {
-	raisesMinor := r.Plan.Minor > 0 && r.Hub.Rollout.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow
-	if !raisesMinor || r.Fleet.Method.Traits().AlwaysDrains || r.Policy.Spec.Settings().Drain != nil {
-		return nil
+	var found warnings.ByText
+	for i := range r.Fleet.Clusters {
+		if c := &r.Fleet.Clusters[i]; c.Reason == policy.ReasonDrainNotPermitted {
+			found.Add(c.Path, "the upgrade waits, because "+c.Message)
+		}
 	}
-	return []string{"nodes are not drained, which Kubernetes requires before a minor upgrade of a kubelet. Set upgrade.drain: {}, and register with --drain"}
+	return found.Lines()
 }
 
 // outrunByChannel warns if the next revision of the snap may replace each one before it reaches all clusters of a minor upgrade.

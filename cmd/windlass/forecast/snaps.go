@@ -51,19 +51,17 @@ func unheldSnaps(p *fleetv1.RolloutPolicy, clusters []*fleetv1.WorkloadCluster) 
 
 // refreshes states which clusters are refreshed by revision, and why the others are not. Only a followed channel has that choice.
 func (r *Rollout) refreshes() []string {
-	target := r.Policy.Spec.Target
-	if !followsChannel(target) {
+	if !followsChannel(r.Policy.Spec.Target) {
 		return nil
 	}
-	target.Version = r.Hub.Rollout.Spec.Target.Version
 	var found warnings.ByText
 	for cu, wc := range r.inPlace {
 		cause := ""
 		switch {
 		case cu.Spec.Snap == nil:
-			cause = cmp.Or(observe.WhyByChannel(target, wc), "the revisions of this release have not been read from the snap store")
+			cause = cmp.Or(r.Hub.WhyByChannel(wc), "the revisions of this release have not been read from the snap store")
 		case !cu.Spec.Snap.ByRevision:
-			cause = cmp.Or(observe.WhyByChannel(target, wc), "the running rollout was planned that way")
+			cause = cmp.Or(r.Hub.WhyByChannel(wc), "the running rollout was planned that way")
 		}
 		found.Add(wc.Path(), describeRefresh(cause))
 	}
@@ -79,7 +77,7 @@ func (s *Series) nextRefreshes() []string {
 	var found warnings.ByText
 	for _, wc := range s.seriesOf(p).Selected() {
 		if observe.SupportsInPlace(wc) {
-			found.Add(wc.Path(), describeRefresh(observe.WhyByChannel(p.Spec.Target, wc)))
+			found.Add(wc.Path(), describeRefresh(s.seriesOf(p).WhyByChannel("", wc)))
 		}
 	}
 	return append(found.Lines(), snaps.OtherChannels(s.seriesOf(p).Selected(), *p.Spec.Target.Channel)...)

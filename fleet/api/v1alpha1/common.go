@@ -56,10 +56,10 @@ const (
 	// TimeZoneAnnotation holds a region, for calendars with `timeZoneFrom: Cluster`.
 	// +windlass:annotation=users;Cluster, ManagementCluster
 	TimeZoneAnnotation = "fleet.windlass.dev/time-zone"
-	// DeferUntilAnnotation holds `<time or date>; <reason>`, which defers the upgrade for at most `deferral.max`.
+	// DeferUntilAnnotation holds `<time or date>; <reason>`, which defers the upgrade until then.
 	// +windlass:annotation=users;Cluster
 	DeferUntilAnnotation = "fleet.windlass.dev/defer-until"
-	// HoldAnnotation holds a reason, which defers the upgrade for at most `deferral.max`.
+	// HoldAnnotation holds a reason, which defers the upgrade until it is removed.
 	// +windlass:annotation=users;Cluster
 	HoldAnnotation = "fleet.windlass.dev/hold"
 	// ContactAnnotation holds the team or person to contact about the cluster, as text of up to 128 characters.

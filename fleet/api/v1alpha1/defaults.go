@@ -6,8 +6,10 @@ package v1alpha1
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
@@ -175,4 +177,103 @@ func (s *RolloutPolicySpec) imageCheck() ImageCheck {
 
 func (s *RolloutPolicySpec) finishesInWindow() bool {
 	return s.Upgrade == nil || s.Upgrade.FinishInWindow == nil || *s.Upgrade.FinishInWindow
+}
+
+// CalendarsOf divides spec.calendars for a Rollout. The common ones apply to each cluster. If the policy names several with a
+// clusterSelector, those are regional: they work like calendarsByCluster. calendars are the MaintenanceCalendars of the namespace.
+func (s *RolloutPolicySpec) CalendarsOf(ro *Rollout, calendars []*MaintenanceCalendar) (common, regional []string) {
+	for _, name := range s.Calendars {
+		hasSelector := func(c *MaintenanceCalendar) bool { return c.Name == name && c.Spec.ClusterSelector != nil }
+		if slices.ContainsFunc(calendars, hasSelector) {
+			regional = append(regional, name)
+		} else {
+			common = append(common, name)
+		}
+	}
+	if len(regional) <= 1 || !ro.hasDefaults() {
+		return s.Calendars, nil
+	}
+	return common, regional
+}
+
+// FollowsRevisions reports whether each revision of the snap is a release. By default it is if the catalog reads the revisions of the
+// policy's channel, and the policies whose results it waits for verify revisions too. policies and catalogs are those of the namespace.
+func (s *RolloutPolicySpec) FollowsRevisions(policies []*RolloutPolicy, catalogs []*VersionCatalog) bool {
+	f := s.Target.Follow
+	if f == nil {
+		return false
+	}
+	if f.Revisions != nil {
+		return *f.Revisions
+	}
+	isStable := s.Target.Channel != nil && strings.TrimSuffix(*s.Target.Channel, "/stable") == "${minor}-classic"
+	readsStore := func(c *VersionCatalog) bool { return c.Name == f.Catalog && c.Spec.Source == SourceSnap }
+	if !isStable || !slices.ContainsFunc(catalogs, readsStore) {
+		return false
+	}
+	earlier := s.PatchedBy
+	if f.After != "" {
+		earlier = []string{f.After}
+	}
+	for _, name := range earlier {
+		i := slices.IndexFunc(policies, func(p *RolloutPolicy) bool { return p.Name == name })
+		// The policies may form a cycle, so each is asked once.
+		if i < 0 || !policies[i].Spec.FollowsRevisions(slices.Concat(policies[:i], policies[i+1:]), catalogs) {
+			return false
+		}
+	}
+	return true
+}
+
+// Announces reports whether the hub announces the upgrades of the policy's clusters.
+func (s *RolloutPolicySpec) Announces() bool { return s.Announce == nil || *s.Announce }
+
+// AnnouncesIn is Announces for the clusters of a management cluster. By default, one that the hub may not upgrade gets no announcement.
+func (s *RolloutPolicySpec) AnnouncesIn(mc *ManagementCluster) bool {
+	if s.Announce != nil {
+		return *s.Announce
+	}
+	return mc != nil && mc.WhyReadOnly(s.Target.ClusterAPI) == ""
+}
+
+// Annotates reports whether an announcement may change the annotations of a Cluster. If its ClusterClass reads them, each change replaces
+// machines. If the hub cannot rule that out, a user does so by writing announce.
+func (s *RolloutPolicySpec) Annotates(wc *WorkloadCluster) bool {
+	switch reads := wc.Status.ClassReadsAnnotations; {
+	case wc.Status.ClusterClass == "":
+		return s.Announces()
+	case reads == nil:
+		return s.Announce != nil && *s.Announce
+	default:
+		return s.Announces() && !*reads
+	}
+}
+
+// deferralMax returns deferral.max. Its default sets no limit.
+func (s *RolloutPolicySpec) deferralMax() *metav1.Duration {
+	return cmp.Or(cmp.Or(s.Deferral, &Deferral{}).Max, &metav1.Duration{Duration: UnlimitedDeferral})
+}
+
+// DrainOf returns the drain before each refresh in a cluster, or nil if there is none. Kubernetes requires one before a kubelet
+// changes its minor version, but the Pods of an only node have nowhere to go.
+func (s *RolloutPolicySpec) DrainOf(wc *WorkloadCluster, changesMinor bool) *Drain {
+	if written := s.Upgrade.Settings().Drain; written != nil {
+		return written
+	}
+	if !changesMinor || s.Target.ClusterAPI != nil || cmp.Or(s.Upgrade, &PolicyUpgrade{}).NoDrain {
+		return nil
+	}
+	nodes := cmp.Or(wc.Status.ControlPlane, &OwnerStatus{}).Replicas
+	for i := range wc.Status.Pools {
+		nodes += wc.Status.Pools[i].Replicas
+	}
+	if nodes <= 1 {
+		return nil
+	}
+	return &Drain{Timeout: &metav1.Duration{Duration: DefaultDrainTimeout}}
+}
+
+// OmitsContinuouslyApplied reports whether the policy omits the clusters in which a tool would undo its upgrade. No tool undoes a refresh.
+func (s *RolloutPolicySpec) OmitsContinuouslyApplied() bool {
+	return s.Target.ClusterAPI != nil && s.Clusters.ContinuouslyApplied != ContinuouslyAppliedInclude
 }

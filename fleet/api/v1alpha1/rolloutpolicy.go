@@ -79,7 +79,7 @@ const (
 // +kubebuilder:validation:XValidation:rule=`!has(self.calendars) || !has(self.anyTime)`,message="spec.calendars: cannot be combined with anyTime",fieldPath=".calendars",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.calendarsByCluster) || !has(self.anyTime)`,message="spec.calendarsByCluster: cannot be combined with anyTime",fieldPath=".calendarsByCluster",reason=FieldValueForbidden
 //
-// +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade) || !(has(self.upgrade.order) || has(self.upgrade.maxConcurrentMachines) || has(self.upgrade.drain) || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline) || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))`,message="spec.upgrade: order, maxConcurrentMachines, drain, managedTopology, progressDeadline, machine.maxAttempts and machine.backoff apply only to in-place upgrades; omit them with target.clusterAPI, where machine.timeout is the longest time in which no machine is replaced",fieldPath=".upgrade",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade) || !(has(self.upgrade.order) || has(self.upgrade.maxConcurrentMachines) || has(self.upgrade.drain) || has(self.upgrade.noDrain) || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline) || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))`,message="spec.upgrade: order, maxConcurrentMachines, drain, noDrain, managedTopology, progressDeadline, machine.maxAttempts and machine.backoff apply only to in-place upgrades; omit them with target.clusterAPI, where machine.timeout is the longest time in which no machine is replaced",fieldPath=".upgrade",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.checks) || self.checks.all(c, !has(c.waves) || c.waves.all(name, name == 'canaries' || (has(self.waves) && size(self.waves) > 0 ? self.waves.exists(w, w.name == name) : name == 'rest')))`,message="spec.checks: each of waves must be canaries or the name of a wave, for example waves: [canaries]",fieldPath=".checks"
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.values)`,message="target.values: cannot be set in a policy; list the values in a VersionCatalog, and write, for example, valuesFrom: upstream",fieldPath=".target.values",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.checks) || self.checks.all(c, !has(c.default))`,message="spec.checks: default is set only by the hub; omit it, and write, for example, {name: workloads, at: AfterCluster}",fieldPath=".checks",reason=FieldValueForbidden
@@ -133,7 +133,8 @@ type RolloutPolicySpec struct {
 	// +optional
 	FailureBudget FailureBudget `json:"failureBudget,omitempty"`
 	// calendars names MaintenanceCalendars of this namespace. Machines start only while all are open. A missing or invalid calendar is
-	// closed.
+	// closed. If several have a clusterSelector, each of those applies only to its own clusters, and a cluster that none of them selects
+	// is not upgraded, and requires action.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=10
@@ -152,9 +153,10 @@ type RolloutPolicySpec struct {
 	CalendarsByCluster []string `json:"calendarsByCluster,omitempty"`
 
 	// announce keeps the next upgrade of each cluster in the annotation windlass.dev/next-upgrade of its Cluster, and notifies webhooks
-	// about a day ahead. Default: false.
+	// about a day ahead. A Cluster is never annotated if its ClusterClass reads its annotations. If the class has an external patch or
+	// cannot be read, that requires writing true. Default: true.
 	// +optional
-	Announce bool `json:"announce,omitempty"`
+	Announce *bool `json:"announce,omitempty"`
 
 	// anyTime allows upgrades without a calendar of the policy. One whose clusterSelector matches a cluster still applies.
 	// It cannot be combined with calendars or calendarsByCluster.
@@ -353,8 +355,9 @@ type ClusterSelection struct {
 	// except omits some of the selected clusters.
 	// +optional
 	Except *ClusterExceptions `json:"except,omitempty"`
-	// continuouslyApplied selects whether to Include (default) or Omit the clusters whose version Flux, Argo CD or an operator keeps
-	// applying, unless a ClusterRepository declares them. It has no effect on upgrades in place.
+	// continuouslyApplied selects whether to Omit (default) or Include the clusters whose version Flux, Argo CD or an operator keeps
+	// applying, unless a ClusterRepository declares them. An omitted cluster requires action, unless this is written as Omit or another
+	// policy includes it. It has no effect on upgrades in place.
 	// +optional
 	ContinuouslyApplied ContinuouslyApplied `json:"continuouslyApplied,omitempty"`
 }

@@ -61,7 +61,9 @@ const (
 const (
 	// DefaultUnreachableGrace is how long an unreachable cluster in progress keeps its slot in the wave.
 	DefaultUnreachableGrace = 10 * time.Minute
-	// DefaultDeferralMax is how long a cluster owner can defer an upgrade.
+	// UnlimitedDeferral is the value of deferral.max with which the hub never overrules a cluster owner.
+	UnlimitedDeferral = 8760 * time.Hour
+	// DefaultDeferralMax applies to a ClusterUpgrade without deferralMax.
 	DefaultDeferralMax = 168 * time.Hour
 	// DefaultCatchUpUntil is how long catch-up continues after the last wave.
 	DefaultCatchUpUntil = 720 * time.Hour
@@ -89,7 +91,8 @@ type Unreachable struct {
 
 // Deferral limits how long the annotations defer-until and hold of a Cluster are honored.
 type Deferral struct {
-	// max is the longest wait; 0s disables deferrals. Default 168h.
+	// max is the time after which the hub upgrades the cluster anyway; 0s disables deferrals. By default, and with 8760h, it never
+	// does, and a deferral requires action after 14 days.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32

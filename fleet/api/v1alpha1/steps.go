@@ -52,9 +52,10 @@ type Follow struct {
 	MaxMinorsBehind *int32 `json:"maxMinorsBehind,omitempty"`
 
 	// revisions makes each revision of the snap a release, also one that keeps its Kubernetes version. It requires channel.
-	// Default: false.
+	// Default: true with source: Snap and the channel ${minor}-classic/stable, if the policies in after and patchedBy follow
+	// revisions too. Only a written true starts a rollout for a cluster whose version is current and whose revision is unknown.
 	// +optional
-	Revisions bool `json:"revisions,omitempty"`
+	Revisions *bool `json:"revisions,omitempty"`
 }
 
 // HasSteps reports whether a target has several versions, each of which gets its own Rollout.

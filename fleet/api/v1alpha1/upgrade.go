@@ -77,6 +77,8 @@ const (
 )
 
 // PolicyUpgrade configures the upgrade of each cluster. Omitted fields have the most cautious value.
+//
+// +kubebuilder:validation:XValidation:rule=`!has(self.drain) || !has(self.noDrain) || !self.noDrain`,message="upgrade.noDrain: cannot be combined with drain; write one of them, for example noDrain: true",fieldPath=".noDrain",reason=FieldValueForbidden
 type PolicyUpgrade struct {
 	// order selects which node groups are upgraded, and in which order. Default: ControlPlaneFirst.
 	// +optional
@@ -90,9 +92,13 @@ type PolicyUpgrade struct {
 	// +optional
 	Machine *PolicyMachine `json:"machine,omitempty"`
 	// drain cordons and drains each node before its machine is refreshed, and uncordons it afterwards. The hub or the agent must
-	// be allowed to read the kubeconfig Secrets of the workload clusters. Default: no drain.
+	// be allowed to read the kubeconfig Secrets of the workload clusters. By default, only a cluster with several nodes is drained, and
+	// only when its minor version changes.
 	// +optional
 	Drain *Drain `json:"drain,omitempty"`
+	// noDrain turns off the default drain, although Kubernetes requires it. Default: false.
+	// +optional
+	NoDrain bool `json:"noDrain,omitempty"`
 	// progressDeadline is how long a cluster may run without finishing a machine. Default: 4h, or the time of all attempts on one
 	// machine if that is longer.
 	// +optional
@@ -214,7 +220,7 @@ type UpgradeSettings struct {
 	// beforeStart handles the cluster if it is unreachable at its turn. Default: CatchUp.
 	// +optional
 	BeforeStart BeforeStart `json:"beforeStart,omitempty"`
-	// deferralMax is how long the cluster owner can defer the upgrade; 0s disables deferrals. Default 168h.
+	// deferralMax is how long the cluster owner can defer the upgrade; 0s disables deferrals, and 8760h sets no limit. Default 168h.
 	// +optional
 	DeferralMax *metav1.Duration `json:"deferralMax,omitempty"`
 	// refreshedAfter requires each machine to be refreshed after this time.
@@ -285,12 +291,10 @@ func (u *PolicyUpgrade) Settings() UpgradeSettings {
 // Settings returns the upgrade settings of the policy with all defaults applied, as they are stored at planning.
 func (s *RolloutPolicySpec) Settings() UpgradeSettings {
 	settings := s.Upgrade.Settings()
-	settings.BeforeStart, settings.DeferralMax = BeforeStartCatchUp, &metav1.Duration{Duration: DefaultDeferralMax}
+	settings.DeferralMax = s.deferralMax()
+	settings.BeforeStart = BeforeStartCatchUp
 	if u := s.Unreachable; u != nil && u.BeforeStart != "" {
 		settings.BeforeStart = u.BeforeStart
-	}
-	if d := s.Deferral; d != nil && d.Max != nil {
-		settings.DeferralMax = d.Max
 	}
 	settings.FinishInWindow = s.finishesInWindow()
 	settings.ImageCheck = s.imageCheck()

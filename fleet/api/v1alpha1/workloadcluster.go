@@ -195,6 +195,10 @@ type WorkloadClusterStatus struct {
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MaxLength=512
 	ClassVersions []string `json:"classVersions,omitempty"`
+	// classReadsAnnotations is true if a patch of that ClusterClass reads the annotations of the Cluster. It is absent if that is
+	// unknown, because the class was not read or has an external patch.
+	// +optional
+	ClassReadsAnnotations *bool `json:"classReadsAnnotations,omitempty"`
 	// variables are the strings in the variables and overrides of the Cluster that its ManagementCluster allows to change, and
 	// the plain names that look like a node image. Others are omitted, because they may be secret.
 	// +optional

@@ -52,6 +52,8 @@ type Notice struct {
 type entry struct {
 	cluster *fleetv1.WorkloadCluster
 	upgrade *next.Upgrade
+	// annotate is false if only webhooks may get it.
+	annotate bool
 }
 
 // String returns the message about all clusters.
@@ -106,8 +108,11 @@ func (n *Notice) For(selector labels.Selector) string {
 	if n.deferral == 0 {
 		return message + ". The policy allows no deferral"
 	}
-	return message + fmt.Sprintf(". To defer a cluster for up to %s, annotate it in its management cluster: %s",
-		text.Setting(n.deferral), deferCommand(waiting, first.Add(min(n.deferral, day))))
+	message += ". To defer a cluster"
+	if policy.LimitsDeferral(n.deferral) {
+		message += " for up to " + text.Setting(n.deferral)
+	}
+	return message + ", annotate it in its management cluster: " + deferCommand(waiting, first.Add(min(n.deferral, day)))
 }
 
 // proposalText returns a message suffix if some of the clusters of a notice start with a pull request.

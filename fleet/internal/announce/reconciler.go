@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -62,15 +63,14 @@ type memory struct {
 	promises  promises
 	// values has the annotation that this hub last wanted and saw on each cluster.
 	values map[types.UID]string
-	// isClean means that no policy announces, and that no annotation is left.
+	// isClean means that there was nothing to announce, and that no annotation is left.
 	isClean bool
 }
 
 // Reconcile sends the notices that are due, and then updates the annotations.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	m, now := r.memoryOf(req.Namespace), r.Clock.Now()
-	policies, err := objects.Shared[fleetv1.RolloutPolicy](ctx, r.Hub, req.Namespace)
-	announces := slices.ContainsFunc(policies, func(p *fleetv1.RolloutPolicy) bool { return p.Spec.Announce })
+	announces, err := r.mayAnnounce(ctx, req.Namespace)
 	switch {
 	case err != nil, m.isClean && !announces:
 		return reconcile.Result{}, err
@@ -91,6 +91,24 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		retry = ratelimit.Soonest(retry, recheck.Sub(now))
 	}
 	return reconcile.Result{RequeueAfter: retry}, nil
+}
+
+// mayAnnounce reports whether a namespace may have an upgrade to announce. It is cheap, so that an idle hub, or one that only reads,
+// computes nothing for each change of a cluster.
+func (r *Reconciler) mayAnnounce(ctx context.Context, namespace string) (bool, error) {
+	policies, policiesErr := objects.Shared[fleetv1.RolloutPolicy](ctx, r.Hub, namespace)
+	members, membersErr := objects.Shared[fleetv1.ManagementCluster](ctx, r.Hub, namespace)
+	rollouts, rolloutsErr := objects.Shared[fleetv1.Rollout](ctx, r.Hub, namespace)
+	announces := func(p *fleetv1.RolloutPolicy) bool { return slices.ContainsFunc(members, p.Spec.AnnouncesIn) }
+	isOpen := func(ro *fleetv1.Rollout) bool { return ro.Status.EndedAt == nil }
+	isBusy := slices.ContainsFunc(rollouts, isOpen) || slices.ContainsFunc(policies, awaitsRollout)
+	return isBusy && slices.ContainsFunc(policies, announces), cmp.Or(policiesErr, membersErr, rolloutsErr)
+}
+
+// awaitsRollout reports whether a policy has a release that has not started, or clusters that may get a catch-up.
+func awaitsRollout(p *fleetv1.RolloutPolicy) bool {
+	hasNext := slices.ContainsFunc(p.Status.Steps, func(step fleetv1.PolicyStep) bool { return step.Next != "" })
+	return hasNext || ptr.Deref(p.Status.Behind, fleetv1.ClustersBehind{}).Count > 0
 }
 
 // send sends the results and the notices that are due, and returns when the next one may be.
@@ -132,7 +150,7 @@ func entriesOf(s *hubstate.State, finder *next.Finder, announces bool) (all []en
 	for _, wc := range s.WorkloadClusters {
 		e := entry{cluster: wc}
 		if announces {
-			e.upgrade = finder.Announced(wc)
+			e.upgrade, e.annotate = finder.Announced(wc)
 		}
 		if e.upgrade != nil {
 			recheck = policy.Earlier(recheck, e.upgrade.ValidUntil)
@@ -147,8 +165,12 @@ func (r *Reconciler) annotateAll(ctx context.Context, s *hubstate.State, m *memo
 	values, timedOut := map[types.UID]string{}, map[string]bool{}
 	for _, e := range entries {
 		mc := s.ManagementCluster(e.cluster.Namespace, e.cluster.Spec.ManagementCluster)
-		if mc == nil || mc.WhyReadOnly(nil) != "" || timedOut[mc.Name] {
+		replacesMachines := ptr.Deref(e.cluster.Status.ClassReadsAnnotations, false) // Even the removal of an annotation would.
+		if mc == nil || mc.WhyReadOnly(nil) != "" || timedOut[mc.Name] || replacesMachines {
 			continue
+		}
+		if !e.annotate {
+			e.upgrade = nil
 		}
 		last, isKnown := m.values[e.cluster.UID]
 		if isKnown && last == "" && e.upgrade == nil {

@@ -36,6 +36,8 @@ type Facts struct {
 	Pinned string
 	// Versions are the kubernetesVersions of a ClusterClass.
 	Versions []string
+	// ReadsAnnotations says whether a ClusterClass reads the annotations of its Clusters. It is nil if that is unknown.
+	ReadsAnnotations *bool
 
 	// previousVersion is KubeletSource.PreviousVersion.
 	previousVersion string
@@ -63,7 +65,10 @@ func Read(o *unstructured.Unstructured, named []fleetv1.TemplateImage) Facts {
 		return Facts{}
 	case o.GetKind() == "ClusterClass":
 		versions, _, _ := unstructured.NestedStringSlice(o.Object, "spec", "kubernetesVersions")
-		return Facts{Found: true, Versions: versions, versioned: versionedKinds(o), inputs: patchInputs(o), apiVersions: apiVersions(o)}
+		return Facts{
+			Found: true, Versions: versions, ReadsAnnotations: readsClusterAnnotations(o),
+			versioned: versionedKinds(o), inputs: patchInputs(o), apiVersions: apiVersions(o),
+		}
 	case o.GetKind() == capi.SnapConfigKind:
 		return Facts{Found: true, Snap: capi.ParseSnapConfig(o), Pinned: capi.PinnedVersion(o)}
 	case MayBeAirGapped(o.GetKind()):

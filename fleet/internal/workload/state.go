@@ -30,6 +30,8 @@ type ClusterState struct {
 	ExcludedMachines []capi.Machine
 	// ClassVersions are the versions that its ClusterClass admits. They are empty if it admits all, and before ReadUnwatched.
 	ClassVersions []string
+	// ClassReadsAnnotations is nodeimage.Facts.ReadsAnnotations of that class. It is nil before ReadUnwatched.
+	ClassReadsAnnotations *bool
 	// MachinePoolsUnread means that the hub may not list MachinePools.
 	MachinePoolsUnread bool
 	// WorkloadAccess means that the hub may read the workload cluster.

@@ -50,6 +50,7 @@ func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) n
 		return object(cmp.Or(c.ClassNamespace, c.Namespace), capi.Ref{Group: capi.Group, Kind: "ClusterClass", Name: c.Class})
 	}
 	w.ClassVersions = class().Versions
+	w.ClassReadsAnnotations = class().ReadsAnnotations
 	w.Owners = slices.Clone(w.Owners)
 	for i := range w.Owners {
 		g := &w.Owners[i]

@@ -83,7 +83,7 @@ func (u Usage) Reach(release string, index int) Reach {
 	entry := values[index]
 	none := func(c cause, why string) Reach { return Reach{entry: entry, cause: c, why: why} }
 	policies := filter(u.policies, func(p *fleetv1.RolloutPolicy) bool {
-		if f := p.Spec.Target.Follow; f != nil && f.Revisions {
+		if p.Spec.FollowsRevisions(u.policies, []*fleetv1.VersionCatalog{u.catalog}) {
 			return u.catalog.Spec.Source == "" && len(fleetv1.RevisionsIn(values[index:index+1])) > 0
 		}
 		return slices.Contains(p.Spec.Target.ClusterAPI.ValueNames(), entry.Name)

@@ -26,7 +26,7 @@ func regionalCalendars(s observe.Series, calendars []*fleetv1.MaintenanceCalenda
 	var overridden, uncovered []string
 	for _, cal := range calendars {
 		omitsCluster := slices.ContainsFunc(selecting, func(names []string) bool { return !slices.Contains(names, cal.Name) })
-		if cal.Spec.ClusterSelector != nil && slices.Contains(spec.Calendars, cal.Name) && omitsCluster {
+		if cal.Spec.ClusterSelector != nil && slices.Contains(observe.CommonCalendars(s.Policy, calendars), cal.Name) && omitsCluster {
 			overridden = append(overridden, cal.Name)
 		}
 	}

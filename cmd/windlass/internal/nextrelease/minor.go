@@ -41,7 +41,7 @@ func NewRoute(s observe.Series, waiting []*fleetv1.WorkloadCluster, calendars []
 	left.Clusters = waiting
 	for _, p := range s.Stages.Policies {
 		if slices.Contains(s.Policy.Spec.PatchedBy, p.Name) {
-			r.stages[p.Name] = stage{p, windowsOf(p, s.Inventory, calendars, nil), windowsOf(p, left, calendars, s.Policy.Spec.Calendars)}
+			r.stages[p.Name] = stage{p, windowsOf(p, s.Inventory, calendars, nil), windowsOf(p, left, calendars, observe.CommonCalendars(s.Policy, calendars))}
 		}
 	}
 	return r
@@ -52,7 +52,7 @@ func NewRoute(s observe.Series, waiting []*fleetv1.WorkloadCluster, calendars []
 func windowsOf(p *fleetv1.RolloutPolicy, inv observe.Inventory, calendars []*fleetv1.MaintenanceCalendar, further []string) (all []window.Set) {
 	clusters, seen := observe.Namespace{Inventory: inv}.Series(p).Selected(), map[string]bool{}
 	for i, selecting := range observe.SelectingCalendars(calendars, clusters) {
-		names, zone := slices.Concat(selecting, p.Spec.Calendars, further), observe.Zone(clusters[i], inv.Members[clusters[i].Spec.ManagementCluster])
+		names, zone := slices.Concat(selecting, observe.CommonCalendars(p, calendars), further), observe.Zone(clusters[i], inv.Members[clusters[i].Spec.ManagementCluster])
 		key := fmt.Sprint(names, zone)
 		if seen[key] {
 			continue

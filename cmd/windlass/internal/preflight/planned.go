@@ -47,7 +47,7 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (map[string]Upgrade, error)
 		default:
 			continue
 		}
-		u.NoDrain = u.InPlace && p.Spec.Upgrade.Settings().Drain == nil
+		u.NoDrain = u.InPlace && p.Spec.DrainOf(wc, version.LaterMinor(u.Target, observe.StepMinor(wc))) == nil
 		upgrades[wc.Name] = u
 	}
 	return upgrades, nil

@@ -41,7 +41,7 @@ func (f *stagedFleet) stopOlderRollout() {
 
 func TestAnExpeditedPatchOvertakesAnOlderRollout(t *testing.T) {
 	onRoutes(t, routes, func(f *stagedFleet) {
-		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Announce = true })
+		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Announce = new(true) })
 		f.stopOlderRollout()
 		f.publish(urgentPatch)
 		f.want(expedite+" --dry-run=server", "expires before these have it", "--bypass calendar ignores")

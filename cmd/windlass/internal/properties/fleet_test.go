@@ -290,7 +290,7 @@ func (f *randomFleet) addPolicy() {
 // createPolicy draws the other settings of a policy.
 func (f *randomFleet) createPolicy(name string, target fleetv1.Target, patchedBy ...string) {
 	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.RolloutPolicySpec{
-		PatchedBy: patchedBy, Announce: f.settings.announce,
+		PatchedBy: patchedBy, Announce: new(f.settings.announce),
 		Target: target, Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
 		Waves:  []fleetv1.Wave{{Name: "rest", Rest: new(true), MaxFailures: new(intstr.FromInt(oneOf(f, "maxFailures", 0, 1)))}},
 		Checks: f.checks, Priority: new(oneOf[int32](f, "priority", 0, 1, 2)),

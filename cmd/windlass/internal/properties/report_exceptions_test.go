@@ -77,7 +77,7 @@ func TestTheReportRemembersAHoldAndHasTheFiguresOfAPastPeriod(t *testing.T) {
 func TestTheReportNamesTheClustersThatWereExpeditedOutsideTheirWindow(t *testing.T) {
 	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
 		f.weekly("production", f.Clock.Now().Add(72*time.Hour), 4*time.Hour)
-		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Announce = true })
+		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Announce = new(true) })
 		f.publish(urgentPatch)
 		f.Run(time.Hour)
 		f.want(expedite + " --bypass=calendar")

@@ -963,7 +963,8 @@ spec:
                     type: string
                   deferralMax:
                     description: deferralMax is how long the cluster owner can defer
-                      the upgrade; 0s disables deferrals. Default 168h.
+                      the upgrade; 0s disables deferrals, and 8760h sets no limit.
+                      Default 168h.
                     type: string
                   drain:
                     description: drain configures the drain before each refresh. If

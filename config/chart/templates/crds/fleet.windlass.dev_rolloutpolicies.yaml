@@ -83,7 +83,8 @@ spec:
               announce:
                 description: |-
                   announce keeps the next upgrade of each cluster in the annotation windlass.dev/next-upgrade of its Cluster, and notifies webhooks
-                  about a day ahead. Default: false.
+                  about a day ahead. A Cluster is never annotated if its ClusterClass reads its annotations. If the class has an external patch or
+                  cannot be read, that requires writing true. Default: true.
                 type: boolean
               anyTime:
                 description: |-
@@ -96,7 +97,8 @@ spec:
               calendars:
                 description: |-
                   calendars names MaintenanceCalendars of this namespace. Machines start only while all are open. A missing or invalid calendar is
-                  closed.
+                  closed. If several have a clusterSelector, each of those applies only to its own clusters, and a cluster that none of them selects
+                  is not upgraded, and requires action.
                 items:
                   maxLength: 253
                   type: string
@@ -390,8 +392,9 @@ spec:
                       rule: self
                   continuouslyApplied:
                     description: |-
-                      continuouslyApplied selects whether to Include (default) or Omit the clusters whose version Flux, Argo CD or an operator keeps
-                      applying, unless a ClusterRepository declares them. It has no effect on upgrades in place.
+                      continuouslyApplied selects whether to Omit (default) or Include the clusters whose version Flux, Argo CD or an operator keeps
+                      applying, unless a ClusterRepository declares them. An omitted cluster requires action, unless this is written as Omit or another
+                      policy includes it. It has no effect on upgrades in place.
                     enum:
                     - Include
                     - Omit
@@ -620,8 +623,9 @@ spec:
                   upgrade.
                 properties:
                   max:
-                    description: max is the longest wait; 0s disables deferrals. Default
-                      168h.
+                    description: |-
+                      max is the time after which the hub upgrades the cluster anyway; 0s disables deferrals. By default, and with 8760h, it never
+                      does, and a deferral requires action after 14 days.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1017,7 +1021,8 @@ spec:
                       revisions:
                         description: |-
                           revisions makes each revision of the snap a release, also one that keeps its Kubernetes version. It requires channel.
-                          Default: false.
+                          Default: true with source: Snap and the channel ${minor}-classic/stable, if the policies in after and patchedBy follow
+                          revisions too. Only a written true starts a rollout for a cluster whose version is current and whose revision is unknown.
                         type: boolean
                       upTo:
                         description: 'upTo is the highest minor version to which clusters
@@ -1334,7 +1339,8 @@ spec:
                   drain:
                     description: |-
                       drain cordons and drains each node before its machine is refreshed, and uncordons it afterwards. The hub or the agent must
-                      be allowed to read the kubeconfig Secrets of the workload clusters. Default: no drain.
+                      be allowed to read the kubeconfig Secrets of the workload clusters. By default, only a cluster with several nodes is drained, and
+                      only when its minor version changes.
                     properties:
                       timeout:
                         description: timeout limits the drain of one node. Exceeding
@@ -1449,6 +1455,10 @@ spec:
                     - message: 'upgrade.maxConcurrentMachines: must be 1 to 1000,
                         for example 1'
                       rule: self >= 1 && self <= 1000
+                  noDrain:
+                    description: 'noDrain turns off the default drain, although Kubernetes
+                      requires it. Default: false.'
+                    type: boolean
                   order:
                     description: 'order selects which node groups are upgraded, and
                       in which order. Default: ControlPlaneFirst.'
@@ -1491,6 +1501,12 @@ spec:
                         && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-validations:
+                - fieldPath: .noDrain
+                  message: 'upgrade.noDrain: cannot be combined with drain; write
+                    one of them, for example noDrain: true'
+                  reason: FieldValueForbidden
+                  rule: '!has(self.drain) || !has(self.noDrain) || !self.noDrain'
               waves:
                 description: |-
                   waves are upgraded in order. Each selected cluster that is not a canary belongs to the first wave that matches it.
@@ -1786,16 +1802,16 @@ spec:
               reason: FieldValueForbidden
               rule: '!has(self.calendarsByCluster) || !has(self.anyTime)'
             - fieldPath: .upgrade
-              message: 'spec.upgrade: order, maxConcurrentMachines, drain, managedTopology,
-                progressDeadline, machine.maxAttempts and machine.backoff apply only
-                to in-place upgrades; omit them with target.clusterAPI, where machine.timeout
-                is the longest time in which no machine is replaced'
+              message: 'spec.upgrade: order, maxConcurrentMachines, drain, noDrain,
+                managedTopology, progressDeadline, machine.maxAttempts and machine.backoff
+                apply only to in-place upgrades; omit them with target.clusterAPI,
+                where machine.timeout is the longest time in which no machine is replaced'
               reason: FieldValueForbidden
               rule: '!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade)
                 || !(has(self.upgrade.order) || has(self.upgrade.maxConcurrentMachines)
-                || has(self.upgrade.drain) || has(self.upgrade.managedTopology) ||
-                has(self.upgrade.progressDeadline) || has(self.upgrade.machine) &&
-                (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))'
+                || has(self.upgrade.drain) || has(self.upgrade.noDrain) || has(self.upgrade.managedTopology)
+                || has(self.upgrade.progressDeadline) || has(self.upgrade.machine)
+                && (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))'
             - fieldPath: .checks
               message: 'spec.checks: each of waves must be canaries or the name of
                 a wave, for example waves: [canaries]'

@@ -613,7 +613,8 @@ spec:
                       revisions:
                         description: |-
                           revisions makes each revision of the snap a release, also one that keeps its Kubernetes version. It requires channel.
-                          Default: false.
+                          Default: true with source: Snap and the channel ${minor}-classic/stable, if the policies in after and patchedBy follow
+                          revisions too. Only a written true starts a rollout for a cluster whose version is current and whose revision is unknown.
                         type: boolean
                       upTo:
                         description: 'upTo is the highest minor version to which clusters

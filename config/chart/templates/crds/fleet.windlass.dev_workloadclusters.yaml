@@ -120,6 +120,11 @@ spec:
                 description: claimedBy is the rollout that holds the claim, as "<hub>/<namespace>/<rollout>".
                 maxLength: 512
                 type: string
+              classReadsAnnotations:
+                description: |-
+                  classReadsAnnotations is true if a patch of that ClusterClass reads the annotations of the Cluster. It is absent if that is
+                  unknown, because the class was not read or has an external patch.
+                type: boolean
               classVersions:
                 description: classVersions are the kubernetesVersions of that ClusterClass,
                   from the current one on. They are absent if it admits any version.
