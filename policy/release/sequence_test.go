@@ -146,7 +146,7 @@ func TestABrokenWitnessIsSuspendedAndThenUndone(t *testing.T) {
 			f.Policy.Recovers = false
 			f.Settings.RollsBack = false
 			f.outage(f.canary(), 3, 0)
-		}, "eu-1 Suspended act; VersionSuspended"},
+		}, "eu-1 Suspended, action; VersionSuspended"},
 		"a stored grace period finishes": {func(f *fixture) {
 			f.addFollower()
 			f.Status.Suspensions = suspended(imageB, "eu-1", 1.4)

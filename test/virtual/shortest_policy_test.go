@@ -177,7 +177,7 @@ func TestManualRecoverySuspendsABadImageUntilItsClusterRecovers(t *testing.T) {
 	f.Delete(freeze)
 	f.wantFleet(12*time.Hour, 1, "new", initial, initial, initial)
 	f.wantIncident("Suspended/")
-	f.wantAdvice("^ClusterBroken")
+	f.wantAdvice("^VersionSuspended.*windlass cancel.*ClusterBroken")
 	f.SetWorkloads(mgmt, "a", virtual.WorkloadsAvailable)
 	f.wantFleet(7*time.Hour, 1, "new", "new", "new", "new")
 	f.wantAdvice("^$")

@@ -83,6 +83,11 @@ func ImageVersions(name string) []string {
 	return slices.DeleteFunc(versionsIn(name), func(v string) bool { return !hasPatch(v) })
 }
 
+// NamesVersion reports whether the name of an image has a version, or only its minor version.
+func NamesVersion(name, version string) bool {
+	return slices.ContainsFunc(versionsIn(name), func(v string) bool { return slices.Contains(spellings(version), v) })
+}
+
 func hasPatch(version string) bool { return strings.Count(version, ".") > 1 }
 
 // WrongImageVersion checks a new image for a target version against the current image of the running version. If the current one names

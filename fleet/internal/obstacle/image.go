@@ -16,7 +16,8 @@ import (
 
 // These facts check a new node image against the one that it replaces. They go by names, so a cluster waits only if its policy asks for that.
 
-// wrongImageVersion finds a new image that does not name the target where the current one names the running version.
+// wrongImageVersion finds a new image that does not name the target where the current one names the running version, or that
+// names an earlier version.
 func wrongImageVersion(s subject) (all []match) {
 	source := cmp.Or(s.group.KubeletSource, &fleetv1.KubeletSource{})
 	if source.Type == fleetv1.KubeletDownload || source.Type == fleetv1.KubeletScript {
@@ -30,9 +31,28 @@ func wrongImageVersion(s subject) (all []match) {
 		if named := fleetv1.WrongImageVersion(c.From, running, c.To, target); named != "" {
 			text := fmt.Sprintf("names %s where %s names the running version", named, c.From)
 			all = append(all, match{object: "the new image " + c.To, text: text, onRequest: true})
+		} else if named := earlierVersionIn(c.To, target); named != "" {
+			all = append(all, match{object: "the new image " + c.To, text: "names " + named, onRequest: true})
 		}
 	}
 	return all
+}
+
+// earlierVersionIn returns the version that an image names instead of the target, if that is an earlier one of the same or the previous
+// minor version. Without a current image to compare with, any other number may be the version of the operating system.
+func earlierVersionIn(image, target string) string {
+	wanted, err := version.Parse(target)
+	if err != nil || fleetv1.NamesVersion(image, target) {
+		return ""
+	}
+	for _, named := range fleetv1.ImageVersions(image) {
+		minor := version.MinorOf(named)
+		isNear := minor == version.MinorOf(target) || minor == wanted.Minor(-1)
+		if isNear && version.Newer(target, named) {
+			return named
+		}
+	}
+	return ""
 }
 
 // otherImageFamily finds a current image that is unlike those which the new one replaces in other clusters.
