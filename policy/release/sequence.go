@@ -50,6 +50,9 @@ func (o *observer) next(x Incident) Incident { //nolint:cyclop,funlen // The cas
 	}
 	if x.IsOpen() && u != nil && u.Artifact == x.Artifact && !x.isOf(u) {
 		// The cluster tries the same artifact again, so the results of the earlier attempt no longer apply.
+		if x.State == IncidentSuspended && o.rollout(u.Rollout).Restart {
+			x.Suspensions-- // A fault that outlasts a user's restart has not broken the cluster another time.
+		}
 		x = o.enter(x, IncidentSoaking)
 		x.Upgrade = u.Name
 		x.Retries = u.Retries
