@@ -25,11 +25,13 @@ func Spec(s *fleetv1.RolloutPolicySpec) {
 	s.Recovery = cmp.Or(s.Recovery, fleetv1.RecoveryManual)
 	s.Rollback = cmp.Or(s.Rollback, fleetv1.RollbackNever)
 	s.CheckWorkloads = cmp.Or(s.CheckWorkloads, new(false))
+	s.Announce = cmp.Or(s.Announce, new(false))
 	if s.Canaries.None == nil {
 		s.Canaries.SoakDuration = cmp.Or(s.Canaries.SoakDuration, &metav1.Duration{})
 	}
 	if f := s.Target.Follow; f != nil {
 		f.MinAge = cmp.Or(f.MinAge, &metav1.Duration{})
+		f.Revisions = cmp.Or(f.Revisions, new(false))
 		s.CatchUp = cmp.Or(s.CatchUp, &fleetv1.CatchUp{})
 		s.CatchUp.Behind = cmp.Or(s.CatchUp.Behind, fleetv1.BehindReport)
 	}
@@ -37,5 +39,6 @@ func Spec(s *fleetv1.RolloutPolicySpec) {
 	s.Upgrade.FinishInWindow = cmp.Or(s.Upgrade.FinishInWindow, new(false))
 	if s.Target.ClusterAPI != nil {
 		s.Upgrade.ImageCheck = cmp.Or(s.Upgrade.ImageCheck, fleetv1.ImageCheckWarn)
+		s.Clusters.ContinuouslyApplied = cmp.Or(s.Clusters.ContinuouslyApplied, fleetv1.ContinuouslyAppliedInclude)
 	}
 }

@@ -17,6 +17,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -282,7 +283,7 @@ func (f *fixture) follow(name string, follow fleetv1.Follow, edit func(*fleetv1.
 		p.Spec.Clusters.Names = append(p.Spec.Clusters.Names, path(c))
 	}
 	edit(&p.Spec)
-	f.Create(p)
+	f.Create(lenient.Policy(p))
 }
 
 func (f *fixture) publish(versions ...string) {

@@ -5,7 +5,6 @@ package virtual
 
 import (
 	"errors"
-	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -178,13 +177,8 @@ func (e *Env) servesObservation(run *fleetv1.CheckRun) bool {
 	if ended == nil {
 		return false
 	}
-	// A policy with automatic recovery also has its staging policy observed.
-	own := cu.Labels["fleet.windlass.dev/policy"]
-	observes := func(p *fleetv1.RolloutPolicy) bool {
-		follows := p.Spec.Target.Follow != nil && p.Spec.Target.Follow.After == own
-		return p.Spec.Recovery == fleetv1.RecoveryAutomatic && (p.Name == own || follows)
-	}
-	return slices.ContainsFunc(List[*fleetv1.RolloutPolicy](e), observes) && e.Clock.Since(ended.Time) < 73*time.Hour
+	hasPolicy := e.objects.get(key{hubServer, "RolloutPolicy", cu.Namespace, cu.Labels["fleet.windlass.dev/policy"]}) != nil
+	return hasPolicy && e.Clock.Since(ended.Time) < 73*time.Hour
 }
 
 // SetDaemonPods gives a workload cluster the DaemonSet shop/storage, with some of its Pods available.
