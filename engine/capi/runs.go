@@ -50,6 +50,8 @@ func (m Machine) Runs(want Want, nodeRevision string) Verdict {
 	switch {
 	case m.refreshUnfinished():
 		return bad("the last refresh of machine %s has not completed", m.Name)
+	case m.DowngradedFrom(want) != "":
+		return bad("%s has downgraded machine %s from %s to %s", want.Target, m.Name, installed.From, m.KubeletVersion)
 	case want.Refresh && !refreshed:
 	case want.ExpectedRevision() != "":
 		return m.runsRevision(want, cmp.Or(nodeRevision, installed.Revision))
@@ -57,6 +59,22 @@ func (m Machine) Runs(want Want, nodeRevision string) Verdict {
 		return Verdict{Status: True}
 	}
 	return bad("machine %s has not been refreshed to %s", m.Name, want.Target)
+}
+
+// HasPatch reports whether the patch version that the target installs is known in advance.
+func (w Want) HasPatch() bool { return w.Version != "" && !version.OnlyMinor(w.Version) }
+
+// DowngradedFrom returns the kubelet version that the machine has lost by its refresh to the target; empty if it has lost none. It is
+// also empty if the request names a patch version, which then decides alone.
+func (m Machine) DowngradedFrom(want Want) string {
+	if want.HasPatch() {
+		return ""
+	}
+	installed := protocol.ReadInstalled(m.Annotations)
+	if installed.Target != want.Target || !version.Downgrades(installed.From, m.KubeletVersion) {
+		return ""
+	}
+	return installed.From
 }
 
 // Verify checks that a machine runs the target and is healthy (invariant "Unknown is never success").
@@ -80,7 +98,7 @@ func (m Machine) runsRevision(want Want, revision string) Verdict {
 
 // identifiedByVersion reports whether the kubelet version is enough to recognize the target.
 func (w Want) identifiedByVersion() bool {
-	return strings.HasPrefix(w.Target, string(protocol.Channel)+"=") && w.Version != "" && !version.OnlyMinor(w.Version)
+	return strings.HasPrefix(w.Target, string(protocol.Channel)+"=") && w.HasPatch()
 }
 
 // hasOtherSource reports whether the machine may have its current version from the channel or file of a record that is not the target's. A

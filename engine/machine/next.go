@@ -17,7 +17,13 @@ import (
 )
 
 // Next decides the next step for a machine. It returns a step for every observation.
-func Next(o Observation, now time.Time) Step { return o.releaseCordon(o.next(now), now) }
+func Next(o Observation, now time.Time) Step {
+	step := o.next(now)
+	if step.Succeeds {
+		step = versionTest{o}.review(step, now)
+	}
+	return o.releaseCordon(step, now)
+}
 
 func (o Observation) next(now time.Time) Step {
 	switch {

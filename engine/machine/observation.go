@@ -74,7 +74,9 @@ type Observation struct {
 
 	// refusal explains VersionRefused.
 	refusal string
-	peers   peerState
+	// untested means that the target may install any minor version, and that no machine of the cluster has shown which one.
+	untested bool
+	peers    peerState
 }
 
 // Answer is the result of polling a change.
@@ -172,4 +174,6 @@ type Step struct {
 	// Target and Attempt are set for Send.
 	Target  protocol.Target
 	Attempt protocol.Attempt
+	// Succeeds means that the step reports a refresh as successful.
+	Succeeds bool
 }

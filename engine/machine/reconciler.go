@@ -194,12 +194,19 @@ func (r *Reconciler) observeCluster(ctx context.Context, from client.Reader, m c
 	if o.Withdrawn, err = r.withdrawn(ctx, from, m, c); err != nil {
 		return o, err
 	}
-	if !o.Marks.HasTo || o.Marks.InFlight(o.Attempt) { // no attempt is due
+	want := capi.Want{Target: o.sentTarget(), Version: o.Plan.ExpectedVersion}
+	isDue := o.Marks.HasTo && !o.Marks.InFlight(o.Attempt)
+	mayBeFirst := want.Target != "" && guard.Untested(want, nil)
+	if !isDue && !mayBeFirst {
 		return o, nil
 	}
 	machines, err := r.Member.Machines(ctx, from, clusterOf(m))
 	if err != nil {
 		return o, err
+	}
+	o.untested = guard.Untested(want, machines)
+	if !isDue {
+		return o, nil
 	}
 	o.refusal = guard.Check(m, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, machines).Message
 	o.VersionRefused = o.refusal != ""

@@ -107,10 +107,12 @@ func (o Observation) installed() protocol.Installed {
 	record := protocol.Installed{Target: o.sentTarget(), Revision: cmp.Or(o.Revision.Node, o.want().ExpectedRevision())}
 	record.Undone = o.lastingUndo()
 	// Without an expected patch, a refresh can end before the Machine shows its version.
-	expected := o.plan().ExpectedVersion
-	confirmed := expected != "" && !version.OnlyMinor(expected)
+	confirmed := capi.Want{Version: o.Plan.ExpectedVersion}.HasPatch()
 	if confirmed || o.KubeletVersion != o.Attempt.From {
 		record.Version = o.KubeletVersion
+	}
+	if !confirmed && !o.NoChange && !version.Newer(o.KubeletVersion, o.Attempt.From) {
+		record.From = o.Attempt.From
 	}
 	return record
 }

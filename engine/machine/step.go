@@ -33,6 +33,7 @@ func (o Observation) poll(now time.Time, fallback Reason) Step {
 func (o Observation) markDone() Step {
 	s := write(member.Patch{keys.Status: protocol.StatusDone})
 	s.Events = []member.Event{o.doneEvent()}
+	s.Succeeds = true
 	return s
 }
 
@@ -40,6 +41,7 @@ func (o Observation) markDone() Step {
 func (o Observation) succeed() Step {
 	s := o.finish()
 	s.Events = []member.Event{o.doneEvent()}
+	s.Succeeds = s.Action == Write
 	return s
 }
 

@@ -49,7 +49,7 @@ func TestASuccessfulUpgradeFollowsTheProtocol(t *testing.T) {
 	}, w.trace)
 	same(t, "events", []string{began, ended}, w.NewEvents())
 	same(t, "annotations", map[string]string{
-		keys.Status: "done", keys.Release: target, protocol.InstalledKey: `{"target":"` + target + `"}`,
+		keys.Status: "done", keys.Release: target, protocol.InstalledKey: `{"target":"` + target + `","from":"v1.33.4"}`,
 	}, w.machine().GetAnnotations())
 	same(t, "refreshes", 1, w.node.posts)
 	same(t, "polls", 3, w.node.polls)

@@ -180,6 +180,28 @@ func (o Observation) checkVersions(m Machine) (Step, bool) {
 	return wait(Reason(refusal.Reason), "%s", refusal.Message), true
 }
 
+// downgraded precedes the waits for health, which a downgrade may be the cause of.
+func downgraded(o Observation, _ time.Time) (Step, bool) {
+	refusal := guard.Downgraded(capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, o.ClusterMachines)
+	return wait(WouldDowngrade, "%s", refusal.Message), refusal.Reason != ""
+}
+
+// awaitsFirstMachine lets only one machine of a cluster try a target of unknown version, whatever the concurrency of its node groups.
+func awaitsFirstMachine(o Observation, now time.Time) (Step, bool) {
+	if !guard.Untested(capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, o.ClusterMachines) {
+		return Step{}, false
+	}
+	for _, m := range o.ClusterMachines {
+		first := o.machine(m, true)
+		if first.Marks.To == o.Marks.To && !first.Quarantined() && !m.Deleting {
+			step := wait(MachineInFlight, "machine %s goes first, to show which version %s installs", m.Name, o.Marks.To)
+			step.Recheck = now.Add(nodeCheckInterval) // It may belong to another node group.
+			return step, true
+		}
+	}
+	return Step{}, false
+}
+
 // versionRefused reports why the machine reconciler does not refresh a machine that was already selected.
 func versionRefused(o Observation, _ time.Time) (Step, bool) {
 	for _, m := range o.Machines {

@@ -24,6 +24,7 @@ var requestedRules = [...]rule{
 	invalid,             // never copy an invalid target or plan to machines
 	updateMachines,      // update the annotations of machines that are done or have an older target
 	failed,              // fail the node group if a machine has used up its attempts
+	downgraded,          // fail the node group if the target has downgraded a machine
 	showProgress,        // show on the node group that the upgrade is in progress
 	rollingOut,          // wait while the node group replaces its machines
 	done,                // finish when all machines are verified
@@ -31,6 +32,7 @@ var requestedRules = [...]rule{
 	retryNotPermitted,   // wait for the permission to retry a machine
 	awaitsPeers,         // report a selected control plane machine that waits for another member
 	atConcurrencyLimit,  // wait while the maximum number of machines is busy
+	awaitsFirstMachine,  // wait until one machine has shown which version the target installs
 	notVerified,         // wait until earlier machines are healthy and verified
 	notReady,            // wait until the control plane is ready and can lose one machine
 	notPermitted,        // wait for the permission to start

@@ -148,7 +148,8 @@ const (
 	ForeignUpgrade Reason = "ForeignUpgrade"
 	// RolloutRunning means that the node group is replacing its machines.
 	RolloutRunning Reason = "RolloutRunning"
-	// WouldDowngrade means that a machine runs a newer version than the target is known to install. It is not refreshed.
+	// WouldDowngrade means that a machine runs a newer version than the target is known to install, or that the target has downgraded
+	// one. No refresh is sent.
 	WouldDowngrade Reason = protocol.WaitingWouldDowngrade
 	// VersionSkew means that a control plane would skip a minor version, or a worker would be newer than its control plane.
 	VersionSkew Reason = protocol.WaitingVersionSkew

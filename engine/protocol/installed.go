@@ -9,7 +9,8 @@ import (
 )
 
 // InstalledKey holds JSON: the `target` of the last completed refresh, and the kubelet `version` and snap `revision` after it if they
-// are known; `undone` if snapd has undone a later one. It stays after the upgrade.
+// are known; `from`, the version before it, unless that was seen to rise; `undone` if snapd has undone a later one. It stays after the
+// upgrade.
 // +windlass:annotation=Windlass;Machine
 const InstalledKey = "windlass.dev/installed"
 
@@ -20,6 +21,10 @@ type Installed struct {
 	Target string `json:"target,omitempty"`
 	// Version is the kubelet version after the refresh, if it was known by then.
 	Version string `json:"version,omitempty"`
+	// From is the kubelet version before a refresh that may be a downgrade: no patch version was expected, and no newer one was seen.
+	From string `json:"from,omitempty"`
+	// EndedAt is when snapd ended a refresh whose kubelet version is still awaited. The record has no Target until then.
+	EndedAt time.Time `json:"endedAt,omitzero"`
 	// Revision is the snap revision that the Node reported, or else the one that the target was expected to install, if any.
 	Revision string `json:"revision,omitempty"`
 	// Undone is set if snapd has undone a refresh, and has completed none since.

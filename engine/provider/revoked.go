@@ -10,6 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 const (
@@ -65,7 +66,7 @@ func followRevoked(m capi.Machine, retries bool, now time.Time) (member.Patch, t
 		request.Repeated, request.RepeatUntil, request.From = true, now.Add(timeout(m.Annotations)).UTC(), ""
 		return member.Patch{protocol.RequestKey: request.Format(), providerKeys.Release: nil}, time.Time{}
 	case request.Repeated && !running, !now.Before(end):
-		return endRevoked(request, marks, m.KubeletVersion), time.Time{}
+		return endRevoked(request, marks, m), time.Time{}
 	case running && !retries && !marks.HasTo:
 		return member.Patch{providerKeys.To: protocol.PollOnly}, time.Time{}
 	}
@@ -74,7 +75,7 @@ func followRevoked(m capi.Machine, retries bool, now time.Time) (member.Patch, t
 
 // endRevoked removes the annotations that result from following a revoked request, and records the node's release if it is
 // known. A change that is still running is kept for the next request.
-func endRevoked(request protocol.Request, marks protocol.Marks, kubelet string) member.Patch {
+func endRevoked(request protocol.Request, marks protocol.Marks, m capi.Machine) member.Patch {
 	p := member.Patch{providerKeys.To: nil, providerKeys.LastFailed: nil}
 	if !marks.ChangeOpen() && marks.Status != protocol.StatusDone {
 		p[providerKeys.Status], p[providerKeys.ChangeID] = nil, nil
@@ -82,10 +83,14 @@ func endRevoked(request protocol.Request, marks protocol.Marks, kubelet string) 
 	switch {
 	case request.Repeated && marks.Succeeded(), marks.HasChangeID && marks.ChangeID == "": // it succeeded, or there was nothing to do
 		p[providerKeys.Release] = request.Target
-		p[protocol.InstalledKey] = protocol.Installed{Target: request.Target, Revision: protocol.RevisionOf(request.Target)}.Format()
+		record := protocol.Installed{Target: request.Target, Revision: protocol.RevisionOf(request.Target)}
+		if attempt, _ := member.Attempt(m); request.Repeated && !version.Newer(m.KubeletVersion, attempt.From) {
+			record.From = attempt.From
+		}
+		p[protocol.InstalledKey] = record.Format()
 		p[protocol.RequestKey] = nil
 		return p
-	case marks.ChangeOpen(), marks.Release != "" && kubelet != request.From:
+	case marks.ChangeOpen(), marks.Release != "" && m.KubeletVersion != request.From:
 		request.Release, p[providerKeys.Release] = "", nil
 	}
 	request.Repeated, request.RepeatUntil, request.From = false, time.Time{}, ""

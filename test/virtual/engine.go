@@ -74,6 +74,7 @@ func (e *Env) newEngine(server, hub string, p *Process, mayStart func(types.Name
 		K8sd:                        func(client.Reader) machine.Refresher { return k8sdClient{p} },
 		Drain:                       func(client.Reader, func() error) engine.Drainer { return drainer{e} },
 		WithoutCanonicalControllers: mc.WithoutCanonicalControllers,
+		SnapFolders:                 mc.SnapFolders,
 	})
 	e.cached.each(running.notify)
 	running.Sync(running.Unseen())

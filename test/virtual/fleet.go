@@ -48,6 +48,8 @@ type ManagementCluster struct {
 	Agent bool
 	// WithoutCanonicalControllers is that flag of the agent. It then answers Canonical's key.
 	WithoutCanonicalControllers bool
+	// SnapFolders is that flag of its engine.
+	SnapFolders []string
 	// OldAgent reports that agent as too old for a check between machines.
 	OldAgent bool
 	// DeniesDrains is a registration that does not let the hub drain nodes.

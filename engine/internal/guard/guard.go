@@ -33,11 +33,14 @@ func ExpectedVersion(target, planned string) (string, error) {
 	return cmp.Or(planned, ofChannel), nil
 }
 
-// Check decides about the refresh of a machine to a target, given all machines of its cluster. Without an ExpectedVersion nothing is
-// known about the target, and a machine without a kubelet version waits for another reason.
+// Check decides about the refresh of a machine to a target, given all machines of its cluster. A machine without a kubelet version
+// waits for another reason.
 func Check(m capi.Machine, want capi.Want, cluster []capi.Machine) Refusal {
 	if want.Version == "" {
 		want.Version, _ = ExpectedVersion(want.Target, "") // Nothing can contradict the channel.
+	}
+	if refusal := checkResults(m, want, cluster); refusal.Reason != "" {
+		return refusal
 	}
 	if want.Version == "" || m.KubeletVersion == "" {
 		return Refusal{}

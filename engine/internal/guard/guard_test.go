@@ -31,6 +31,33 @@ func controlPlane(kubelet string) capi.Machine {
 	return m
 }
 
+func TestCheckGoesByWhatATargetHasInstalled(t *testing.T) {
+	const allowed, downgrade, revision = "", protocol.WaitingWouldDowngrade, "revision=4100"
+	got := func(target, from, kubelet string) capi.Machine {
+		return worker(kubelet, protocol.InstalledKey, protocol.Installed{Target: target, From: from}.Format())
+	}
+	for name, c := range map[string]struct {
+		kubelet string
+		request capi.Want
+		peer    capi.Machine
+		want    string
+	}{
+		"nothing is known":                 {"v1.34.3", capi.Want{Target: revision}, worker("v1.33.7"), allowed},
+		"a peer got an earlier minor":      {"v1.34.3", capi.Want{Target: revision}, got(revision, "", "v1.33.7"), downgrade},
+		"a peer got an earlier patch":      {"v1.33.8", capi.Want{Target: revision, Version: "v1.33"}, got(revision, "", "v1.33.7"), downgrade},
+		"a peer got the same version":      {"v1.33.7", capi.Want{Target: revision}, got(revision, "v1.33.7", "v1.33.7"), allowed},
+		"a peer got another revision":      {"v1.34.3", capi.Want{Target: revision}, got("revision=1", "v1.34.3", "v1.33.7"), allowed},
+		"an older machine after a failure": {"v1.33.4", capi.Want{Target: revision}, got(revision, "v1.34.3", "v1.33.7"), downgrade},
+		"the user names the patch version": {"v1.33.4", capi.Want{Target: revision, Version: "v1.33.7"}, got(revision, "v1.34.3", "v1.33.7"), allowed},
+		"a channel may have moved since":   {"v1.33.8", capi.Want{Target: target}, got(target, "", "v1.33.7"), allowed},
+		"a channel has lowered the patch":  {"v1.33.8", capi.Want{Target: target}, got(target, "v1.33.8", "v1.33.7"), downgrade},
+	} {
+		if got := guard.Check(worker(c.kubelet), c.request, []capi.Machine{c.peer}); got.Reason != c.want {
+			t.Errorf("%s: got %+v, want the reason %q", name, got, c.want)
+		}
+	}
+}
+
 func TestCheck(t *testing.T) {
 	const allowed, downgrade, skew = "", protocol.WaitingWouldDowngrade, protocol.WaitingVersionSkew
 	const record, cleared = protocol.InstalledKey, protocol.ClearedReleaseKey
