@@ -135,11 +135,11 @@ func (d *pipelineDraft) applyCatalog(ctx context.Context) {
 
 // publishWithKubectl sends the requests of the guide's command. After its apply, kubectl tries to move the fields of a client-side
 // apply to its own manager, and then applies again.
-func publishWithKubectl(ctx context.Context, version, image string) error {
+func publishWithKubectl(ctx context.Context, user, version, image string) error {
 	GinkgoHelper()
 	text := strings.NewReplacer("$VERSION", version, "$IMAGE", image).Replace(readPage("docs/platforms/node-images.md"))
 	command := submatches(text, `(?s)kubectl apply --server-side --force-conflicts --field-manager="(\S+)" -f - <<EOF\n(.*?)EOF`)
-	manager, pipeline := command[1], as(pipelineUser)
+	manager, pipeline := command[1], as(user)
 	c := &unstructured.Unstructured{}
 	Expect(yaml.UnmarshalStrict([]byte(command[2]), &c.Object)).To(Succeed())
 	apply := func() error {
@@ -150,7 +150,7 @@ func publishWithKubectl(ctx context.Context, version, image string) error {
 	}
 	migration, err := csaupgrade.UpgradeManagedFieldsPatch(c, sets.New(clientSideManager), manager)
 	Expect(err).NotTo(HaveOccurred())
-	if migration != nil && pipeline.Patch(ctx, c, client.RawPatch(types.JSONPatchType, migration)) == nil { // A refusal is only a warning.
+	if migration != nil && pipeline.Patch(ctx, c, client.RawPatch(types.JSONPatchType, migration), client.FieldOwner(manager)) == nil { // A refusal is only a warning.
 		return apply()
 	}
 	return nil

@@ -13,6 +13,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -85,11 +86,11 @@ var _ = Describe("the account of an image pipeline", Ordered, ContinueOnFailure,
 		drafted := storedCatalog(ctx).Spec
 		publish(ctx, "images v1.36.3 --value image=a")
 		for _, release := range [][2]string{{"v1.36.4", "b"}, {"v1.36.5", "101"}, {"v1.36.3", "c"}} {
-			Expect(publishWithKubectl(ctx, release[0], release[1])).To(Succeed())
+			Expect(publishWithKubectl(ctx, pipelineUser, release[0], release[1])).To(Succeed())
 		}
 		out, err := d.windlass(ctx, "catalog block images v1.36.4")
 		Expect(err).NotTo(HaveOccurred(), out)
-		Expect(publishWithKubectl(ctx, "v1.36.4", "d")).To(Succeed())
+		Expect(publishWithKubectl(ctx, pipelineUser, "v1.36.4", "d")).To(Succeed())
 		c := storedCatalog(ctx)
 		Expect(c.Blocks("v1.36.4")).To(BeTrue())
 		c.Spec.Versions = nil
@@ -97,8 +98,21 @@ var _ = Describe("the account of an image pipeline", Ordered, ContinueOnFailure,
 
 		d.applyCatalog(ctx)
 		publish(ctx, "images v1.36.5 --value image=e -l region=eu")
-		Expect(publishWithKubectl(ctx, "v1.36.5", "f")).To(MatchError(ContainSubstring("cannot remove a value of v1.36.5")))
+		Expect(publishWithKubectl(ctx, pipelineUser, "v1.36.5", "f")).To(MatchError(ContainSubstring("cannot remove a value of v1.36.5")))
 		Expect(published(ctx)).To(ConsistOf("v1.36.3 c", "v1.36.4 d", "v1.36.5 e 101"))
+	})
+
+	It("is not needed to keep that command from removing anything", func(ctx SpecContext) {
+		const admin = "catalog-admin"
+		Eventually(tryCatalogPatch).WithArguments(ctx, admin, "").Should(Succeed())
+		setting := client.RawPatch(types.MergePatchType, asJSON("spec: {source: Kubernetes}"))
+		Expect(strict.Patch(ctx, imagesCatalog(), setting, client.FieldOwner(clientSideManager))).To(Succeed())
+		Expect(publishWithKubectl(ctx, admin, "v1.36.4", "a")).To(Succeed())
+		Expect(storedCatalog(ctx).Spec.Source).To(Equal(fleetv1.SourceKubernetes))
+
+		publish(ctx, "images v1.36.4 --value image=b -l region=eu")
+		Expect(publishWithKubectl(ctx, admin, "v1.36.4", "c")).To(MatchError(ContainSubstring("cannot remove a value of v1.36.4")))
+		Expect(published(ctx)).To(ConsistOf("v1.36.4 b a"))
 	})
 
 	DescribeTable("cannot", func(ctx SpecContext, operations, refusal string) {
@@ -172,7 +186,7 @@ var _ = Describe("the account of an image pipeline", Ordered, ContinueOnFailure,
 		}
 		listVersions(ctx, "["+strings.Join(versions, ", ")+"]")
 		publish(ctx, "images v1.34.0 --value image=b -l region=eu")
-		Expect(publishWithKubectl(ctx, "v1.36.3", "b")).To(Succeed())
+		Expect(publishWithKubectl(ctx, pipelineUser, "v1.36.3", "b")).To(Succeed())
 		Expect(storedCatalog(ctx).Spec.Versions).To(HaveLen(200))
 		Expect(tryCatalogPatch(ctx, pipelineUser, `{op: remove, path: /spec/versions/9/values/2}`)).To(MatchError(ContainSubstring("cannot remove a value")))
 	})

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # RBAC cannot limit a patch to some fields. This policy lets an image pipeline only add values to a VersionCatalog. A pipeline has the
-# verb add-values on that catalog, but not update, as in the Role that windlass policy new prints. Other users are not restricted.
+# verb add-values on that catalog, but not update, as in the Role that windlass policy new prints. A server-side apply with the
+# field manager of a publication is restricted for every user, since it would otherwise remove what its manifest omits.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -17,7 +18,9 @@ spec:
       resources: [versioncatalogs]
   matchConditions:
   - name: by-pipeline
-    expression: authorizer.requestResource.check("add-values").allowed() && !authorizer.requestResource.check("update").allowed()
+    expression: >-
+      dyn(request.options).?fieldManager.orValue("").matches("^pipeline-v[0-9]") ||
+      authorizer.requestResource.check("add-values").allowed() && !authorizer.requestResource.check("update").allowed()
   variables:
   - name: metadata
     expression: dyn(object.metadata)
