@@ -57,6 +57,9 @@ func (s *rolloutSnapshot) approvals(w *wave, gate *Wave) (given []string, why *W
 		if len(given) >= gate.Approvals {
 			why.Message += fmt.Sprintf("; ManagementCluster %s requires %d (minApprovals)", gate.MinApprovalsOf, needed)
 		}
+		if gate.ApprovalsLowered {
+			why.Message += "; the lower count in the policy applies from the next rollout"
+		}
 		if s.Caveat != "" {
 			why.Message += "; warning: " + s.Caveat
 		}

@@ -198,6 +198,8 @@ type Wave struct {
 	CatchUp bool
 	// Approvals is the number of distinct approvers that the policy requires for each start.
 	Approvals int
+	// ApprovalsLowered means that the policy has been edited to require fewer, which applies from the next rollout.
+	ApprovalsLowered bool
 	// MinApprovals is the highest minApprovals among the wave's management clusters, and applies regardless of the policy.
 	// MinApprovalsOf names the management cluster that requires it.
 	MinApprovals   int

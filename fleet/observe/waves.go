@@ -31,6 +31,12 @@ func (b *builder) waves() []policy.Wave {
 	if oneWave := b.hub.Rollout.Spec.Behind || b.hub.Rollout.IsRollback(); oneWave && len(list) > 0 && b.hub.Policy != nil {
 		b.addGatesOfPolicyWaves(&list[0])
 	}
+	for i := range list {
+		if kept := keptApprovals(&b.hub.Rollout.Status, covered, list[i].Name); kept > list[i].Approvals {
+			list[i].Approvals = kept
+			list[i].ApprovalsLowered = true
+		}
+	}
 	if b.hub.Rollout.Status.Plan != nil {
 		list = append(list, b.catchUp(list))
 	}
@@ -154,11 +160,16 @@ func (b *builder) trials(waves []policy.Wave) policy.Trials {
 	if i := slices.IndexFunc(waves, func(w policy.Wave) bool { return w.Name == fleetv1.WaveCanaries }); i >= 0 {
 		return policy.Trials{Enabled: true, Soak: waves[i].Soak, Approvals: waves[i].Approvals}
 	}
-	if b.hub.Policy == nil || value(b.hub.Policy.Spec.Canaries.None) {
+	if b.hub.Policy == nil {
 		return policy.Trials{}
 	}
+	covered, _ := plan.ParseSettings(b.hub.Rollout.Status.Settings) // Invalid settings are treated as empty.
+	kept := keptApprovals(&b.hub.Rollout.Status, covered, fleetv1.WaveCanaries)
 	spec := &b.hub.Policy.Spec
-	return policy.Trials{Enabled: true, Soak: spec.CanarySoak(b.hub.Rollout), Approvals: int(value(spec.Canaries.Approval).Count)}
+	if value(spec.Canaries.None) && kept == 0 {
+		return policy.Trials{}
+	}
+	return policy.Trials{Enabled: true, Soak: spec.CanarySoak(b.hub.Rollout), Approvals: max(kept, int(value(spec.Canaries.Approval).Count))}
 }
 
 // addLimitsOfOwnWaves keeps the gates of a plan in which an earlier release has moved clusters to the front: into the wave

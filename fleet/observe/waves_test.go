@@ -33,12 +33,12 @@ func TestPolicyEditsApplyToWavesImmediately(t *testing.T) {
 		want   policy.Wave
 	}{
 		"a wave with all defaults": {
-			[]fleetv1.Wave{{Name: "early"}}, gone, policy.Wave{Name: "early", Planned: 4, MaxConcurrency: 1},
+			[]fleetv1.Wave{{Name: "early"}}, gone, policy.Wave{Name: "early", Planned: 4, MaxConcurrency: 1, Approvals: 2, ApprovalsLowered: true},
 		},
 		"a percentage refers to the planned clusters": {
 			[]fleetv1.Wave{{Name: "early", MaxConcurrency: &half, MaxFailures: &half}},
 			gone,
-			policy.Wave{Name: "early", Planned: 4, MaxConcurrency: 2, MaxFailures: 2},
+			policy.Wave{Name: "early", Planned: 4, MaxConcurrency: 2, MaxFailures: 2, Approvals: 2, ApprovalsLowered: true},
 		},
 		"soak, deadline and approval": {
 			[]fleetv1.Wave{{
@@ -96,6 +96,41 @@ func TestWavesRequireTheMinApprovalsOfTheirManagementClusters(t *testing.T) {
 	h.Members["bank"].Spec.MinApprovals = 1
 	if lower := observe.Fleet(h); lower.Digest != f.Digest || lower.Waves[1].ApprovalsNeeded() != 1 {
 		t.Errorf("digest %s, was %s; %+v", lower.Digest, f.Digest, lower.Waves[1])
+	}
+}
+
+func TestAWaveKeepsItsHighestApprovalCount(t *testing.T) {
+	for name, c := range map[string]struct {
+		stored fleetv1.RolloutStatus
+		want   int
+	}{
+		"the count was lower":  {fleetv1.RolloutStatus{ApprovalCounts: []fleetv1.ApprovalCount{{Wave: "early", Count: 1}}}, 2},
+		"the count was higher": {fleetv1.RolloutStatus{ApprovalCounts: []fleetv1.ApprovalCount{{Wave: "early", Count: 3}}}, 3},
+		"an earlier release has stored a higher one": {
+			fleetv1.RolloutStatus{Settings: plan.Settings{Waves: []plan.WaveSettings{{Name: "early", Approvals: 3}}}.Text()}, 3,
+		},
+		"an earlier release has applied the lower one": {fleetv1.RolloutStatus{
+			Settings:         plan.Settings{Waves: []plan.WaveSettings{{Name: "early", Approvals: 2}}}.Text(),
+			LoweredApprovals: []fleetv1.LoweredApproval{{Wave: "early", From: 3, To: 2}},
+		}, 2},
+	} {
+		h := hubOf(anyTime(), nil)
+		h.Policy.Spec.Waves = []fleetv1.Wave{{Name: "early", Approval: &fleetv1.ApprovalGate{Count: 2}}}
+		s := &h.Rollout.Status
+		s.ApprovalCounts, s.Settings, s.LoweredApprovals = c.stored.ApprovalCounts, c.stored.Settings, c.stored.LoweredApprovals
+		if diff := cmp.Diff([]fleetv1.ApprovalCount{{Wave: "early", Count: int32(c.want)}}, observe.ApprovalCounts(observe.Fleet(h))); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}
+
+func TestTrialsKeepTheirApprovalsWithoutCanaries(t *testing.T) {
+	h := hubOf(anyTime(), nil)
+	h.Rollout.Status.Waves = h.Rollout.Status.Waves[1:]
+	h.Rollout.Status.ApprovalCounts = []fleetv1.ApprovalCount{{Wave: fleetv1.WaveCanaries, Count: 1}}
+	h.Policy.Spec.Canaries = fleetv1.Canaries{None: new(true)}
+	if got := observe.Fleet(h).Trials; !got.Enabled || got.Approvals != 1 {
+		t.Errorf("got %+v", got)
 	}
 }
 

@@ -75,6 +75,7 @@ func (pl planner) plan(ctx context.Context, h *observe.Hub, inv observe.Inventor
 		return false, err
 	}
 	pl.backlog.of(ro).prediction = prediction{}
+	wanted.Rollout.Status.ApprovalCounts = observe.ApprovalCounts(observe.Fleet(wanted))
 	return true, pl.writer.writeStatus(ctx, ro, wanted.Rollout.Status)
 }
 

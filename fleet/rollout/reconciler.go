@@ -272,7 +272,7 @@ func (r *Reconciler) status(h observe.Hub, f policy.Fleet, d policy.Decision, no
 		return s
 	}
 	s.InheritedCalendars = observe.InheritedCalendars(h, f)
-	s.LoweredApprovals = loweredApprovals(h, covered, now)
+	s.ApprovalCounts = observe.ApprovalCounts(f)
 	if text := covered.Text(); len(text) <= fleetv1.MaxSettings {
 		s.Settings = text // If they do not fit, the next digest covers the settings that are current then.
 	}

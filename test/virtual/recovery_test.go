@@ -87,11 +87,11 @@ func TestAFailedClusterTriesTheNextImageWithTheApprovalsOfItsOwnWave(t *testing.
 	f := recoveringFleet(t, "good", automatic)
 	f.setValues(virtual.InitialVersion, "bad us", "good")
 	f.wantFleet(2*time.Hour, 1, "good", "bad+initial")
-	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1} })
+	f.edit(needsApproval)
 	f.AddImage(mgmt, "worse", virtual.Image{NeverBoots: true})
 	f.setValues(virtual.InitialVersion, "worse us", "good")
 	f.wantFleet(time.Hour, 2, "good", "bad+initial")
-	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = nil })
+	f.approve("rest")
 	f.wantFleet(time.Hour, 2, "good", "initial+worse")
 }
 

@@ -80,13 +80,23 @@ func changedFields(previous, current *fleetv1.RolloutPolicySpec) map[effect][]st
 		isOfOneSide := strings.HasPrefix(name, "waves[") && before[wave+".name"] != after[wave+".name"]
 		switch {
 		case isOfOneSide: // The order of the waves has changed too.
-		case plannedField.MatchString(name):
+		case plannedField.MatchString(name), lowersApproval(name, before[name], after[name]):
 			changed[nextRollout] = append(changed[nextRollout], name)
 		default:
 			changed[atOnce] = append(changed[atOnce], name)
 		}
 	}
 	return changed
+}
+
+// lowersApproval reports whether a field is an approval, and has a lower count after an edit. An absent one has no JSON.
+func lowersApproval(field, before, after string) bool {
+	count := func(text string) int32 {
+		var gate fleetv1.ApprovalGate
+		_ = json.Unmarshal([]byte(text), &gate)
+		return gate.Count
+	}
+	return strings.HasSuffix(field, ".approval") && count(after) < count(before)
 }
 
 // plannedField matches the fields that a rollout reads only for its plan.

@@ -189,7 +189,12 @@ type RolloutStatus struct {
 	// +kubebuilder:validation:MaxItems=20
 	// +kubebuilder:validation:items:MaxLength=256
 	RequestedBy []string `json:"requestedBy,omitempty"`
-	// loweredApprovals are the last edits after which a wave needs fewer approvals, the oldest first.
+	// approvalCounts has the highest approval.count that each wave has had since the plan. A lower one applies from the next rollout.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=22
+	ApprovalCounts []ApprovalCount `json:"approvalCounts,omitempty"`
+	// loweredApprovals are the last edits with which an earlier release let a wave need fewer approvals, the oldest first.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=25

@@ -32,7 +32,20 @@ func (s *RolloutStatus) KeepsRejection(a *Approval) bool {
 	return slices.Contains(s.Waves[i].RejectionList(), a.Name)
 }
 
-// LoweredApproval is an edit of the policy after which a wave needs fewer approvals.
+// ApprovalCount is the number of approvals that a wave needs, whatever its policy has now.
+type ApprovalCount struct {
+	// wave is the name of the wave. The count of the canaries also applies to trials.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	Wave string `json:"wave"`
+	// count is the number of approvals.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Count int32 `json:"count"`
+}
+
+// LoweredApproval is an edit of the policy after which a wave needed fewer approvals. Only earlier releases have applied such edits.
 type LoweredApproval struct {
 	// wave is the name of the wave.
 	// +required

@@ -66,7 +66,7 @@ type WaveStatus struct {
 	// approvals counts the required and the given approvals. It is absent if none is required.
 	// +optional
 	Approvals *WaveApprovals `json:"approvals,omitempty"`
-	// rejections are the names of up to 10 Approvals that block the wave. They keep doing so if the digest changes, or approval is removed.
+	// rejections are the names of up to 10 Approvals that block the wave. They keep doing so if the digest changes.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=10

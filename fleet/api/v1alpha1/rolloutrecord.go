@@ -172,7 +172,7 @@ type RolloutRecordSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=22
 	Waves []WaveStatus `json:"waves,omitempty"`
-	// loweredApprovals are the last edits after which a wave needed fewer approvals, the oldest first.
+	// loweredApprovals are the last edits with which an earlier release let a wave need fewer approvals, the oldest first.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=25

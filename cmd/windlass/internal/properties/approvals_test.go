@@ -67,10 +67,44 @@ func TestARejectionOutlastsTheRemovalOfApproval(t *testing.T) {
 				f.decide("objector", "approve staging", "That withdraws the rejection. Its clusters start in order, at any time")
 				f.await(time.Hour, urgentPatch, "s2")
 				f.Run(time.Hour)
-				f.want("report "+f.rolloutOf("staging").Name, "objector rejected wave rest.* withdrawn on", "editor lowered the approvals of wave rest from 1 to 0")
+				f.want("report "+f.rolloutOf("staging").Name, "objector rejected wave rest.* withdrawn on")
 			})
 		})
 	}
+}
+
+func TestALowerApprovalAppliesFromTheNextRollout(t *testing.T) {
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
+		f.awaitStagingApproval()
+		f.editAs("editor", "staging", removeApproval)
+		f.wantOnly(time.Hour, urgentPatch, "s1")
+		f.want("status", "AwaitingApproval.* 0 of 1 approvals.* the lower count in the policy applies from the next rollout")
+		f.decide("editor", "cancel staging")
+		f.decide("editor", "restart staging")
+		f.await(time.Hour, urgentPatch, "s2")
+	})
+}
+
+func TestARaisedApprovalCannotBeLoweredAgain(t *testing.T) {
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
+		require := func(count int32, paused bool) {
+			f.edit("staging", func(s *fleetv1.RolloutPolicySpec) {
+				s.Waves[0].Approval.Count = count
+				s.Paused = paused
+			})
+			f.Run(time.Minute)
+		}
+		f.awaitStagingApproval()
+		require(1, true)
+		f.decide("approver", "approve staging rest")
+		require(2, false)
+		f.StopHub()
+		require(1, false)
+		f.StartHub()
+		f.wantOnly(time.Hour, urgentPatch, "s1")
+		f.decide("second", "approve staging", "2 of 2 approvals")
+		f.await(time.Hour, urgentPatch, "s2")
+	})
 }
 
 func TestWhatEndsARejectionAfterAnEdit(t *testing.T) {

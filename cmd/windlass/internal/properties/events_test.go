@@ -201,6 +201,7 @@ func (f *randomFleet) operatorEvents() []fleetEvent {
 			f.note("  %s", targetText(target))
 			virtual.Edit(f.Env, name, func(p *fleetv1.RolloutPolicy) { p.Spec.Target = target })
 		})},
+		{"change approval", 3, f.with(f.policies, f.changeApproval)},
 		{"delete a rollout", 1, func() { deleteOne[*fleetv1.Rollout](f) }},
 		{"delete an upgrade", 1, func() { deleteOne[*fleetv1.ClusterUpgrade](f) }},
 		{"recreate a policy", 1, func() { deleteOne[*fleetv1.RolloutPolicy](f); f.addPolicy() }},

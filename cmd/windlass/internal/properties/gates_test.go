@@ -128,6 +128,11 @@ func (f *randomFleet) drawApprovals(p *fleetv1.RolloutPolicySpec) {
 	}
 }
 
+// changeApproval raises, lowers or removes the approvals of a policy. The judge demands the highest count of each rollout.
+func (f *randomFleet) changeApproval(policy string) {
+	virtual.Edit(f.Env, policy, func(p *fleetv1.RolloutPolicy) { f.drawApprovals(&p.Spec) })
+}
+
 // notifyApprovers lets them read the status after their delay.
 func (f *randomFleet) notifyApprovers() {
 	if a := &f.approvers; a.delay > 0 && !a.notified {
