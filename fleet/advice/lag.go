@@ -22,9 +22,6 @@ import (
 // Each wait can look harmless while a cluster still gets no patch for months, for example because every image is replaced before it
 // qualifies. This file is the safety net: it reports a long lag that no other required action explains.
 
-// suggestedRetention is the least spec.keepValuesFor that a step suggests.
-const suggestedRetention = 30 * 24 * time.Hour
-
 // isIntended reports whether a wait is a user's stop, or for a maintenance window.
 func isIntended(reason string) bool {
 	return policy.ReasonIs(reason, policy.UserStop) || policy.ReasonIs(reason, policy.ForWindow)
@@ -155,9 +152,9 @@ func (s subject) minAges() (sum time.Duration) {
 
 // circumstances follows the wait of a cluster back through the policies that have yet to verify its release.
 func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
-	keep := s.Catalog(s.namespace, s.catalogName()).Spec.KeepValuesFor
+	keep := s.Catalog(s.namespace, s.catalogName()).Spec.Retention()
 	c := release.Circumstances{MinAges: s.minAges()}
-	c.KeepsValues = keep != nil && keep.Duration >= c.MinAges
+	c.KeepsValues = keep > 0 && keep >= c.MinAges
 	if series := s.Series(s.ownPolicy()); series.FollowsRevisions() { // A channel keeps nothing, but one bad revision and its correction must not require action.
 		c.KeepsValues = series.WhyByChannel("", l.Cluster) == "" || !l.Exceeds(c.MinAges+release.LagGrace, s.now)
 	}
@@ -250,8 +247,8 @@ func (a advisor) waitsBriefly(ro *fleetv1.Rollout) bool {
 }
 
 func keepValues(s subject) []Step {
-	patch := fmt.Sprintf(`{"spec":{"keepValuesFor":%q}}`, text.Setting(max(suggestedRetention, s.minAges()+release.LagGrace)))
-	when := "set spec.keepValuesFor, so that replaced images stay installable until you block them"
+	patch := fmt.Sprintf(`{"spec":{"keepValuesFor":%q}}`, text.Setting(max(fleetv1.DefaultKeepValuesFor, s.minAges()+release.LagGrace)))
+	when := "raise spec.keepValuesFor, so that a replaced image can still qualify"
 	return kubectl(when, "patch", []string{"versioncatalog", s.catalogName()}, "--type=merge", "-p", patch)
 }
 

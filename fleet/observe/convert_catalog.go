@@ -26,6 +26,7 @@ func catalogOf(c *fleetv1.VersionCatalog) release.Catalog {
 		HasSource: c.Spec.Source != "", FromStore: c.Spec.Source == fleetv1.SourceSnap,
 		ReadAt: fleetv1.Instant(c.Status.ReadAt), Failing: c.Status.Failures > 0,
 		Outdated: hasOutdatedStatus(c), Edited: c.Status.ObservedGeneration != c.Generation,
+		KeepsValuesFor: c.Spec.Retention(), KeepsRevisionsFor: seen.RevisionRetention(c),
 		Listed: make([]release.Listed, 0, len(c.Spec.Versions)), Seen: make([]release.Seen, 0, len(c.Status.Versions)),
 	}
 	for _, v := range c.Spec.Versions {

@@ -39,6 +39,8 @@ type Catalog struct {
 	Failing bool
 	// Outdated means that Seen is from another source, and Edited that it does not reflect the last edit.
 	Outdated, Edited bool
+	// KeepsValuesFor and KeepsRevisionsFor are how long it remembers those that were replaced.
+	KeepsValuesFor, KeepsRevisionsFor time.Duration
 
 	// Listed are the versions in its spec. Seen are all that it has, the newest first.
 	Listed []Listed

@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// If a pipeline publishes an image every day and minAge is three days, the current image never qualifies. With keepValuesFor, a catalog
-// therefore keeps replaced images installable for a while. This file decides which ones.
+// If a pipeline publishes an image every day and minAge is three days, the current image never qualifies. A catalog therefore keeps
+// replaced images for a while. This file decides which ones, and outpaced.go when a policy installs them.
 
 const (
 	// maxPublications and maxPublishedValues limit the history of one version (invariant "Bounded objects and writes").
@@ -26,7 +26,7 @@ type Publication struct {
 	Since, ReplacedAt time.Time
 }
 
-// Retained returns the indexes of the publications that stay installable. The history starts with the oldest, and ends with
+// Retained returns the indexes of the publications that the catalog keeps. The history starts with the oldest, and ends with
 // the current one.
 func Retained(history []Publication, keep time.Duration, now time.Time) []int {
 	current := len(history) - 1

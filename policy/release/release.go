@@ -21,8 +21,8 @@
 // The table in policy/internal/finding says which findings stop a start, a rollback or a recommendation.
 //
 // Four files keep what a decision needs to know about the past: evidence.go and verified.go for a policy's own clusters,
-// incident.go for those that have broken, and history.go for values that a catalog has replaced. lag.go is the safety
-// net: it measures how long each cluster has lacked a release, whatever the cause.
+// incident.go for those that have broken, and history.go for values that a catalog has replaced (see outpaced.go). lag.go is
+// the safety net: it measures how long each cluster has lacked a release, whatever the cause.
 //
 // # Design
 //

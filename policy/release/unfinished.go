@@ -76,7 +76,7 @@ func (s *State) unfinishedReleases(published []plan.Release, now time.Time) (lis
 		}
 		target := s.Target(release.Version)
 		release.ValuesSince = s.Catalog.valuesSince(target, now)
-		u := Unfinished{Releases: s.withEachValues(release, target, s.inputFor(target), s.retained(target))}
+		u := Unfinished{Releases: s.withEachValues(release, target, s.inputFor(target), pace{s}.installable(target))}
 		for _, r := range s.Rollouts {
 			if r.Finishes && r.Version == release.Version && !release.ValuesSince.After(r.CreatedAt.Add(time.Second)) {
 				u.TriedAt = policy.Later(u.TriedAt, r.CreatedAt)

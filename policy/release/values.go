@@ -16,8 +16,8 @@ import (
 // image for another region would start a cancelled rollout again. If none did, a restart or a catch-up would install an image that was
 // replaced because it is bad.
 //
-// This file therefore tells three cases apart. The change concerns no cluster of the policy; or the catalog retains the replaced values,
-// which stay installable; or it has recalled them.
+// This file therefore tells three cases apart. The change concerns no cluster of the policy; or the replaced values stay installable
+// (outpaced.go); or they are recalled.
 
 // retained returns the replaced values of a target's version, the newest first. Only a policy that follows the catalog uses them.
 // They expire when the catalog is next reconciled, so that all readers agree without a clock.
@@ -34,7 +34,10 @@ func indexOfValues(editions []Edition, fingerprint string) int {
 	return slices.IndexFunc(editions, func(e Edition) bool { return e.Target.Fingerprint == fingerprint })
 }
 
-func (s *State) retains(t Target) bool { return indexOfValues(s.retained(t), t.Fingerprint) >= 0 }
+// retains reports whether a target has replaced values that the policy may still install.
+func (s *State) retains(t Target) bool {
+	return indexOfValues(pace{s}.installable(t), t.Fingerprint) >= 0
+}
 
 // newRecord returns a rollout that does not exist.
 func (s *State) newRecord(t Target) *Record {
@@ -78,7 +81,7 @@ func (s *State) hasTriedRevisions(last, current Target) bool {
 	return !history[len(history)-1].Since.After(r.CreatedAt)
 }
 
-// ValuesRecalled reports whether the catalog has replaced the values of a rollout, and does not retain them.
+// ValuesRecalled reports whether the catalog has replaced the values of a rollout, and the policy no longer installs them.
 func (s *State) ValuesRecalled(last Target) bool { return !s.retains(last) && s.ValuesChanged(last) }
 
 // RestartTarget returns the target with which a rollout is restarted. A restart neither installs recalled values nor lets new ones

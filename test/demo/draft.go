@@ -62,7 +62,7 @@ func adapt(o *unstructured.Unstructured, edits []shorter) (changes []string, err
 	if o.GetKind() == "VersionCatalog" {
 		unstructured.RemoveNestedField(o.Object, "spec", "source")
 		unstructured.RemoveNestedField(o.Object, "spec", "endOfLifeURL")
-		return nil, unstructured.SetNestedField(o.Object, "720h", "spec", "keepValuesFor") // A catalog without a source needs it.
+		return nil, nil
 	}
 	if o.GetKind() != "RolloutPolicy" {
 		return nil, nil

@@ -143,7 +143,7 @@ var timeoutScenarios = map[string]func(*fixture){
 		f.wantProduction(0, "c", initial)
 	},
 	"retained images start in turn": func(f *fixture) {
-		f.keepValues()
+		f.outpace()
 		f.pauseStagingCluster()
 		for _, image := range []string{"a", "b", "c", "d"} {
 			f.setImages(image)

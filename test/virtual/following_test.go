@@ -72,7 +72,7 @@ var stagingScenarios = map[string]func(*fixture){
 		f.wantFleet(3*time.Hour, 2, "a", "a", "a", "a+initial")
 	},
 	"the next image is compared with the state before the damage": func(f *fixture) {
-		f.keepValues()
+		f.outpace()
 		f.setImages("a")
 		f.Run(2 * time.Hour)
 		f.SetWorkloads(mgmt, "eu2", virtual.WorkloadsBroken)
@@ -106,7 +106,7 @@ var stagingScenarios = map[string]func(*fixture){
 		f.wantAdvice("^$")
 	},
 	"frequent images reach production": func(f *fixture) {
-		f.keepValues()
+		f.outpace()
 		for _, image := range []string{"a", "b", "c"} {
 			f.setImages(image)
 			f.Run(3 * time.Hour)
@@ -125,8 +125,13 @@ func (f *fixture) breakWorkers(cluster string) {
 	}
 }
 
-func (f *fixture) keepValues() {
-	virtual.Edit(f.Env, "upstream", func(c *fleetv1.VersionCatalog) { c.Spec.KeepValuesFor = &metav1.Duration{Duration: week} })
+// outpace publishes images that fit no cluster, until the policies install replaced ones. A short keepValuesFor shortens that.
+func (f *fixture) outpace() {
+	virtual.Edit(f.Env, "upstream", func(c *fleetv1.VersionCatalog) { c.Spec.KeepValuesFor = minutes(16 * 60) })
+	for _, image := range []string{"first", "second", "third"} {
+		f.setImages(image + " elsewhere")
+		f.Run(4 * time.Hour)
+	}
 }
 
 func TestProductionFollowsTheEvidenceOfStaging(t *testing.T) {
@@ -144,10 +149,10 @@ func TestProductionFollowsTheEvidenceOfStaging(t *testing.T) {
 
 // publishHourly retains images, lets them age for six hours, and publishes some.
 func (f *fixture) publishHourly(images ...string) {
-	f.keepValues()
 	f.edit(func(s *fleetv1.RolloutPolicySpec) {
-		s.Target.Follow.MinAge, s.Canaries.SoakDuration = minutes(360), nil
+		s.Target.Follow.MinAge, s.Canaries.SoakDuration = minutes(360), minutes(0)
 	})
+	f.outpace()
 	for _, image := range images {
 		f.setImages(image)
 		f.Run(time.Hour)
@@ -202,9 +207,35 @@ var releaseScenarios = map[string]func(*fixture){
 		f.setImages("a")
 		f.wantFleet(3*time.Hour, 1, "a", "a")
 	},
+	"a correction wins over an image that is old enough first": func(f *fixture) {
+		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge = minutes(360) })
+		f.setImages("a")
+		f.Run(4 * time.Hour)
+		f.setImages("b")
+		f.wantFleet(5*time.Hour, 0, initial, initial, initial)
+		f.wantFleet(5*time.Hour, 1, "b", "b", "b")
+	},
+	"daily images start after a week, and then each day": func(f *fixture) {
+		f.edit(func(s *fleetv1.RolloutPolicySpec) {
+			s.Target.Follow.MinAge = minutes(60 * 60)
+			s.Canaries.SoakDuration = minutes(1)
+		})
+		publish := func(image string) {
+			f.setImages(image)
+			f.skipTo(f.Clock.Now().Add(day + time.Minute))
+		}
+		for _, image := range []string{"a", "b", "c", "d", "e", "f", "g"} {
+			publish(image)
+		}
+		f.wantFleet(0, 0, initial, initial, initial)
+		publish("h")
+		f.wantFleet(0, 2, "f", "f", "f")
+		publish("i")
+		f.wantFleet(0, 3, "g", "g", "g")
+	},
 	"a blocked image is skipped": func(f *fixture) {
 		f.publishHourly("a", "b", "c")
-		virtual.Edit(f.Env, "upstream", func(c *fleetv1.VersionCatalog) { c.Spec.Versions[1].BlockedValues = &[]string{"image=b"} })
+		f.blockImage("b")
 		f.wantFleet(4*time.Hour+50*time.Minute, 1, "a", "a", "a")
 		f.wantFleet(time.Hour, 2, "c", "c", "c")
 	},

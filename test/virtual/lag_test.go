@@ -99,7 +99,6 @@ func TestAReleaseIsShownOnItsWay(t *testing.T) {
 func TestAFailedCanaryCountsForItsPreviousImage(t *testing.T) {
 	t.Parallel()
 	f := trialFleet(t, "eu1")
-	f.keepValues()
 	for _, image := range []string{"a", "b", "bad"} {
 		f.setImages(image)
 		f.Run(3 * time.Hour)

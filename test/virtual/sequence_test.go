@@ -122,7 +122,6 @@ func neverRollsBack(s *fleetv1.RolloutPolicySpec) { s.Rollback = fleetv1.Rollbac
 // stage makes some clusters staging, with the first as their canary. Production waits for six hours.
 func (a *applications) stage(clusters ...string) {
 	a.addStaging(clusters...)
-	a.keepValues()
 	production := a.policy(policyName).Spec
 	virtual.Edit(a.Env, "staging", func(p *fleetv1.RolloutPolicy) {
 		p.Spec.Canaries = fleetv1.Canaries{Names: []string{path(clusters[0])}, SoakDuration: minutes(60)}

@@ -20,7 +20,6 @@ import (
 func nightlyFleet(t *testing.T, names ...string) *fixture {
 	t.Helper()
 	f := trialFleet(t, names...)
-	f.keepValues()
 	f.CreateFromYAML(&fleetv1.MaintenanceCalendar{}, `{metadata: {name: nights}, spec: {windows: [{schedule: "0 22 * * *", duration: 6h}],
 		clusterSelector: {matchExpressions: [{key: region, operator: Exists}]}}}`)
 	f.edit(func(s *fleetv1.RolloutPolicySpec) {

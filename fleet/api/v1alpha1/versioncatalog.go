@@ -6,6 +6,7 @@ package v1alpha1
 import (
 	"slices"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
@@ -66,7 +67,6 @@ const (
 
 // VersionCatalogSpec defines the source of releases, and lists additional, blocked and accepted ones.
 //
-// +kubebuilder:validation:XValidation:rule=`has(self.source) || has(self.versions) || has(self.keepValuesFor)`,message="spec: source or versions is required, for example source: Kubernetes"
 // +kubebuilder:validation:XValidation:rule=`has(self.source) || !has(self.url)`,message="spec.url: requires source, which is the format of the mirror, for example source: Kubernetes",fieldPath=".url"
 // +kubebuilder:validation:XValidation:rule=`has(self.source) || !has(self.secretRef)`,message="spec.secretRef: requires source, which is the format of the mirror, for example source: Kubernetes",fieldPath=".secretRef"
 // +kubebuilder:validation:XValidation:rule=`!has(self.url) || !has(self.secretRef)`,message="spec.url: url and secretRef are mutually exclusive; put the address into the Secret, for example url: https://mirror.example.com/release",fieldPath=".url"
@@ -93,8 +93,8 @@ type VersionCatalogSpec struct {
 	// +listMapKey=version
 	// +kubebuilder:validation:MaxItems=200
 	Versions []ListedVersion `json:"versions,omitempty"`
-	// keepValuesFor is how long replaced values stay installable for policies that follow the catalog, so that an image can reach
-	// follow.minAge although a newer one was published. Default: replacing values recalls them.
+	// keepValuesFor is how long replaced values stay available to policies that follow the catalog. A policy installs them only while
+	// values are replaced faster than they qualify. With 0s, replacing values always recalls them. Default: 720h.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -110,6 +110,17 @@ type VersionCatalogSpec struct {
 
 	// Unknown lists the paths of unknown fields found during decoding. No rollout starts from such a catalog.
 	Unknown []string `json:"-"`
+}
+
+// DefaultKeepValuesFor is the default of spec.keepValuesFor.
+const DefaultKeepValuesFor = 30 * 24 * time.Hour
+
+// Retention returns keepValuesFor, or its default.
+func (s *VersionCatalogSpec) Retention() time.Duration {
+	if s.KeepValuesFor == nil {
+		return DefaultKeepValuesFor
+	}
+	return s.KeepValuesFor.Duration
 }
 
 // ListedVersion is a release that a user has listed.

@@ -75,10 +75,7 @@ func (s *Sandbox) WritePolicy(times Times) error {
 func (s *Sandbox) createCatalog(ctx context.Context, name string, first fleetv1.ListedVersion) error {
 	return s.Hub.Create(ctx, &fleetv1.VersionCatalog{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
-		Spec: fleetv1.VersionCatalogSpec{
-			Versions:      []fleetv1.ListedVersion{first},
-			KeepValuesFor: &metav1.Duration{Duration: 720 * time.Hour}, // A catalog without a source needs it.
-		},
+		Spec:       fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{first}},
 	})
 }
 

@@ -146,7 +146,7 @@ func TestAnApplicationThatIgnoresTheVersionIsSelectedAlsoWhileItCannotBeRead(t *
 
 func TestCatalogAddCountsAClusterThatOnlyItsRepositorySelects(t *testing.T) {
 	s := newDeclaredSession(t)
-	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: images}, spec: {keepValuesFor: 720h}}")
+	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: images}, spec: {}}")
 	s.addPolicy("prod", "target: {follow: {catalog: images}, clusterAPI: {values: [image]}}", "clusters: {all: true, continuouslyApplied: Omit}", oneWave)
 	s.expect("catalog add images "+guidePatch+" --value image=a", "applies to no cluster")
 	s.env.AddRepository()

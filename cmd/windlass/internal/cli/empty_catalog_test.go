@@ -19,7 +19,7 @@ func TestThePrintedStepFillsACatalogWithoutASource(t *testing.T) {
 	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}})
 	e.AddCluster(mgmt, virtual.Cluster{Name: "eu-1", Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
 	e.StartHub()
-	e.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: images}, spec: {keepValuesFor: 720h}}")
+	e.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: images}, spec: {}}")
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {
 		target: {follow: {catalog: images}, clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}},
 		clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true}], anyTime: true}}`)

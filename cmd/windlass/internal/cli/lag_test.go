@@ -22,7 +22,7 @@ func TestImagesThatNeverQualifyAreListedUntilTheCatalogKeepsThem(t *testing.T) {
 	e.AddCluster(mgmt, virtual.Cluster{Name: "eu-1", Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
 	e.StartHub()
 	s := newSession(t, e)
-	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {versions: [{version: v1.33.4}]}}")
+	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {keepValuesFor: 0s, versions: [{version: v1.33.4}]}}")
 	s.addPolicy("prod", "target: {clusterAPI: {variables: [{name: amiID, value: '${values.image}'}]}, follow: {catalog: upstream, minAge: 30h}}",
 		"clusters: {all: true}", oneWave)
 	publish := func(n int) {

@@ -18,7 +18,7 @@ func TestPlanTakesTheIntervalOfReleasesFromTheCatalog(t *testing.T) {
 		slow = `{apiVersion: fleet.windlass.dev/v1alpha1, kind: RolloutPolicy, metadata: {name: slow, namespace: fleet}, spec: {
   target: {follow: {catalog: images}, clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}}, anyTime: true,
   clusters: {all: true}, canaries: {names: [mgmt/shop/test-eu], soakDuration: 72h}, waves: [{name: rest, rest: true}]}}`
-		catalog = `{apiVersion: fleet.windlass.dev/v1alpha1, kind: VersionCatalog, metadata: {name: images, namespace: fleet}, spec: {keepValuesFor: 720h}}`
+		catalog = `{apiVersion: fleet.windlass.dev/v1alpha1, kind: VersionCatalog, metadata: {name: images, namespace: fleet}, spec: {}}`
 		warning = "and VersionCatalog images has had a release about every 2d."
 	)
 	for name, tc := range map[string]struct {

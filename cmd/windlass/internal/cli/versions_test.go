@@ -86,8 +86,8 @@ func TestVersionsDoesNotTrustAnUnmaintainedCatalog(t *testing.T) {
 	s.saveInventory()
 	const listed = "{versions: [{version: v1.33.4}]}"
 	for spec, want := range map[string][]string{
-		"{keepValuesFor: 720h}": {"has no source and no release", "v1.33.4 1 - unknown"},
-		listed:                  {"does not show its age"},
+		"{}":   {"has no source and no release", "v1.33.4 1 - unknown"},
+		listed: {"does not show its age"},
 		listed + "\nstatus: {versions: [{version: v1.33.4, firstSeen: '2026-01-01T00:00:00Z'}]}": {"no new release since Thu 1 Jan 2026", "v1.33.4 1 - unknown"},
 	} {
 		s.write("catalog.yaml", strings.Replace(emptyCatalogFile, "{source: Kubernetes}", spec, 1))

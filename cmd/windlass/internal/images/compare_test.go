@@ -86,8 +86,8 @@ func TestABlockedImageMakesNoClusterOld(t *testing.T) {
 			p.Spec.Target = fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "images"}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: new(image("${values.image}"))}}
 			p.Name = "k8s"
 			catalog.Name = "images"
-			if c.retained {
-				catalog.Spec.KeepValuesFor = &metav1.Duration{Duration: 720 * time.Hour}
+			if !c.retained {
+				catalog.Spec.KeepValuesFor = &metav1.Duration{}
 			}
 			for day, value := range []string{"ami-1", "ami-2"} {
 				catalog.Spec.Versions = []fleetv1.ListedVersion{

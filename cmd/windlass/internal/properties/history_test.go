@@ -245,7 +245,7 @@ func TestALagContinuesWhenItsClusterLeavesAndJoinsAPolicy(t *testing.T) {
 	}
 	// The first image is replaced and forgotten, so that only the record of a policy has the start of the lag.
 	replaceImage := func(f *stagedFleet) {
-		virtual.Edit(f.Env, catalogName, func(c *fleetv1.VersionCatalog) { c.Spec.KeepValuesFor = nil })
+		virtual.Edit(f.Env, catalogName, func(c *fleetv1.VersionCatalog) { c.Spec.KeepValuesFor = &metav1.Duration{} })
 		f.publishImage(virtual.InitialVersion, "ami-second", virtual.Image{})
 		f.Run(time.Hour)
 	}

@@ -68,7 +68,7 @@ func newViewedFleet(t *testCase) *viewedFleet {
 	f.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: copiedKinds})
 	f.add("canary")
 	f.add("other")
-	retention := oneOf(f.randomFleet, "retention", "", "keepValuesFor: 720h, ")
+	retention := oneOf(f.randomFleet, "retention", "keepValuesFor: 0s, ", "")
 	f.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {"+retention+"versions: [{version: "+virtual.InitialVersion+"}]}}")
 	target := `target: {follow: {catalog: upstream}, channel: "${version}/stable"}`
 	if f.replace {

@@ -7,9 +7,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -34,7 +31,12 @@ func Revisions(c *fleetv1.VersionCatalog, v fleetv1.SeenVersion, offered []fleet
 	if completesLast(history, current, now) {
 		history = history[:last]
 	}
-	return withCurrent(history, current, max(keepRevisionsFor, ptr.Deref(c.Spec.KeepValuesFor, metav1.Duration{}).Duration), now)
+	return withCurrent(history, current, RevisionRetention(c), now)
+}
+
+// RevisionRetention returns how long the catalog keeps replaced revisions.
+func RevisionRetention(c *fleetv1.VersionCatalog) time.Duration {
+	return max(keepRevisionsFor, c.Spec.Retention())
 }
 
 func valuesAt(history []fleetv1.PublishedValues, i int) []fleetv1.ReleaseValue {

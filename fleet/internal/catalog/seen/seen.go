@@ -82,11 +82,11 @@ func valueAges(c *fleetv1.VersionCatalog, v string, now time.Time) *[]fleetv1.Se
 	return &ages
 }
 
-// valueHistory returns SeenVersion.History, including current values that the status of the catalog lacks. It is nil without
-// spec.keepValuesFor.
+// valueHistory returns SeenVersion.History, including current values that the status of the catalog lacks. It is nil if
+// spec.keepValuesFor is 0s.
 func valueHistory(c *fleetv1.VersionCatalog, v string, now time.Time) *[]fleetv1.PublishedValues {
 	current := c.ValuesOf(v)
-	if c.Spec.KeepValuesFor == nil || len(current) == 0 {
+	if c.Spec.Retention() == 0 || len(current) == 0 {
 		return nil
 	}
 	all := slices.Clone(list(stored(c, v).History))
@@ -97,7 +97,7 @@ func valueHistory(c *fleetv1.VersionCatalog, v string, now time.Time) *[]fleetv1
 		}
 		all = append(all, published(current, since))
 	}
-	return withCurrent(all, current, c.Spec.KeepValuesFor.Duration, now)
+	return withCurrent(all, current, c.Spec.Retention(), now)
 }
 
 // withCurrent makes a history end with the current values, and drops those that have expired or were recalled.
