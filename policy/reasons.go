@@ -101,6 +101,9 @@ var (
 	ReasonVersionWithdrawn = declare(OfRollout, "VersionWithdrawn", "the release is no longer offered", ByPerson,
 		"paused, or not started: the VersionCatalog [no longer offers the version](reference/release-rules.md#withdrawn-releases); block it or accept it",
 		Idle, LostRelease, SharedCause)
+	ReasonVersionAboveMax = declare(OfRollout, "VersionAboveMax", "the release is above maxVersions", ByPerson,
+		"not started, or paused: the version is above [`follow.maxVersions`](reference/release-rules.md#limit-the-versions). Only a paused rollout requires action: raise that, or cancel it",
+		Idle, LostRelease, GivenUp)
 	ReasonChannelMoved = declare(OfRollout, "ChannelMoved", "the snap channel has another release", ByEvent,
 		"paused: the snap channel [has another release](reference/release-rules.md#when-the-channel-moves), which supersedes the rollout once it qualifies",
 		event("release"), Idle, Covered)

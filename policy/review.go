@@ -46,6 +46,8 @@ func (status state) withdrawal() *Waiting {
 		return wait(ReasonProposalWithdrawn, "the release is suspended"+again)
 	case status.reason == ReasonVersionWithdrawn:
 		return wait(ReasonProposalWithdrawn, "the catalog no longer offers the release"+again)
+	case status.reason == ReasonVersionAboveMax:
+		return wait(ReasonProposalWithdrawn, "the release is above follow.maxVersions"+again)
 	}
 	return nil
 }

@@ -279,7 +279,8 @@ metadata:
 spec:
   failurePolicy: Fail
   matchConditions:
-  - expression: authorizer.requestResource.check("add-values").allowed() && !authorizer.requestResource.check("update").allowed()
+  - expression: dyn(request.options).?fieldManager.orValue("").matches("^pipeline-v[0-9]")
+      || authorizer.requestResource.check("add-values").allowed() && !authorizer.requestResource.check("update").allowed()
     name: by-pipeline
   matchConstraints:
     resourceRules:
@@ -887,8 +888,8 @@ spec:
       + "; known fields: name, path, pool, value"'
   - expression: variables.spec_target_follow == ""
     messageExpression: '"spec.target.follow: unknown field " + variables.spec_target_follow
-      + "; known fields: after, afterTimeout, catalog, maxMinorsBehind, minAge, revisions,
-      upTo"'
+      + "; known fields: after, afterTimeout, catalog, maxMinorsBehind, maxVersions,
+      minAge, revisions, upTo"'
   - expression: variables.spec_target_values_each == ""
     messageExpression: '"spec.target.values[]: unknown field " + variables.spec_target_values_each
       + "; known fields: clusters, name, value"'
@@ -1031,8 +1032,8 @@ spec:
       ")).filter(s, s != "").join(", ") : ""'
     name: spec_target_clusterAPI_variables_each
   - expression: 'has(object.spec.target) && has(object.spec.target.follow) ? dyn(object.spec.target.follow).map(k,
-      !(k in ["after", "afterTimeout", "catalog", "maxMinorsBehind", "minAge", "revisions",
-      "upTo"]), "\"" + k + "\"").join(", ") : ""'
+      !(k in ["after", "afterTimeout", "catalog", "maxMinorsBehind", "maxVersions",
+      "minAge", "revisions", "upTo"]), "\"" + k + "\"").join(", ") : ""'
     name: spec_target_follow
   - expression: 'has(object.spec.target) && has(object.spec.target.values) ? object.spec.target.values.map(e0,
       dyn(e0).map(k, !(k in ["clusters", "name", "value"]), "\"" + k + "\"").join(",

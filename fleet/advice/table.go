@@ -58,6 +58,7 @@ var table = byReason(
 	on(policy.ReasonCatalogNotReady).offer(editCatalog("correct its catalog")),
 	on(policy.ReasonCatalogUnavailable).offer(applyCatalog),
 	on(policy.ReasonVersionWithdrawn).offer(blockWithdrawn, setInCatalog("accept it, if it can still be installed", "accepted")),
+	on(policy.ReasonVersionAboveMax).offer(raiseMaxVersions, act("give up this release", "cancel")),
 	on(policy.ReasonVersionNotVerified).offer(act("repeat the rollout of the earlier policy with its checks", "restart"), acceptUnverified, edit),
 	on(policy.ReasonVersionSuspended).offer(skipUndone, inspectEarlierPolicy, goBack, correctSuspended, acceptSuspended),
 	on(valuesNotVerified).offer(act("accept the values without verifying them on a cluster", "restart"), acceptUnverified, editEarlierPolicy, edit),

@@ -72,6 +72,7 @@ func (s Series) convert() *converter {
 	c.state.OthersRollBack = slices.ContainsFunc(s.Stages.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.IsRollback() && !belongsTo(ro, s.Policy) })
 	c.state.Catalog.Architectures = sync.OnceValue(func() []string { return architecturesFor(s) })
 	c.state.Links = c.links()
+	c.state.Settings.MaxVersions = MaxVersions(s.Policy, s.Stages.Policies)
 	c.state.InMinorUpgrade = sync.OnceValue(c.inMinorUpgrade)
 	c.state.RunningSince = s.Stages.RunningSince
 	for _, f := range s.Followers {

@@ -53,6 +53,8 @@ func (s *State) candidateReleases(versions []plan.Release, last Rollout, values 
 func (s *State) withoutValues(r plan.Release, target Target, last Rollout) []plan.Release {
 	switch order := version.CompareReleases(r.Version, last.Version); {
 	case last.Version == "", order == 0:
+	case order < 0 && !s.Settings.MaxVersions.allow(last.Version):
+		r.NewValues = s.findings(finding.Start, target, finding.Ledger).Allows(finding.Start, r.Version, "")
 	case order < 0:
 		at, abandoned := s.abandonedAt(last)
 		r.NewValues = abandoned && !at.IsZero() && r.FirstSeen.After(at)
@@ -74,9 +76,11 @@ func (s *State) bringsNothing(t Target) bool {
 // publishedAfter reports whether a version with its current values follows the last rollout, and returns those of its retained
 // values that do too.
 func (s *State) publishedAfter(r plan.Release, current Target, last Rollout, values string) (retained []Edition, follows bool) {
-	retained = s.retained(current)
+	retained = pace{s}.installable(current)
 	switch {
 	case last.Version == "", version.CompareReleases(r.Version, last.Version) > 0:
+		return retained, true
+	case r.Version != last.Version && !s.Settings.MaxVersions.allow(last.Version): // The limit was set after that rollout had started.
 		return retained, true
 	case r.Version != last.Version:
 		at, abandoned := s.abandonedAt(last)

@@ -65,7 +65,7 @@ type channelOffer struct {
 	revisions Revisions
 	// qualified means that it is the version of the target, or has qualified with that for other architectures.
 	qualified bool
-	// blocked means that the catalog blocks its version or one of its revisions.
+	// blocked means that the catalog blocks its version or one of its revisions, or that it is above follow.maxVersions.
 	blocked bool
 }
 
@@ -89,10 +89,11 @@ func (s *State) Channel(r *Record) Channel {
 		if history := catalog.revisions(v.Version); len(history) > 0 {
 			current = history[len(history)-1]
 		}
-		beside := catalog.seen(r.Version).Offered && !s.Settings.FollowsRevisions && !v.FirstSeen.After(chosenAt)
+		allowed := s.Settings.MaxVersions.allow(v.Version)
+		beside := allowed && catalog.seen(r.Version).Offered && !s.Settings.FollowsRevisions && !v.FirstSeen.After(chosenAt)
 		c.offers = append(c.offers, channelOffer{
 			version: v.Version, revisions: current.Revisions, qualified: beside || version.Same(v.Version, r.Version),
-			blocked: catalog.Block(v.Version, current.Pairs...) != "",
+			blocked: !allowed || catalog.Block(v.Version, current.Pairs...) != "",
 		})
 	}
 	if c.binds() && catalog.FromStore && !catalog.ReadAt.IsZero() && !catalog.accepts(r.Version) {

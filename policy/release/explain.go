@@ -40,6 +40,8 @@ func (s *step) explained() Outcome {
 		return o.showing(s.Withdrawn)
 	case missing.Waiting.Reason != "" && o.Next == "":
 		return o.showing(missing)
+	case s.AboveMax.Version != "" && hasNothingNewer && o.Relevant:
+		return o.showing(s.AboveMax)
 	}
 	return o
 }

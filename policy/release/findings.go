@@ -118,6 +118,9 @@ func (c *collector) readCatalog() {
 	} else if withdrawn {
 		c.add(finding.Withdrawn, t.Version, "", "")
 	}
+	if !s.Settings.MaxVersions.allow(t.Version) {
+		c.add(finding.AboveMax, t.Version, "", "")
+	}
 }
 
 var stateOfSuspension = map[SuspensionState]finding.State{OnTrial: finding.Undecided, Suspended: finding.Suspended, Failed: finding.Failed}

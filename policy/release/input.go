@@ -62,6 +62,8 @@ type Step struct {
 	Unpublished bool
 	// Withdrawn is a release that the step would install if a user accepted it.
 	Withdrawn Offer
+	// AboveMax is the newest release that follow.maxVersions keeps from its clusters.
+	AboveMax Offer
 	// Unfinished are the versions that clusters with a ClusterClass must finish, the oldest first.
 	Unfinished []Unfinished
 	// Inherited takes the place of the next release after the loss of a hub. It either waits for a user, or is resumed.

@@ -27,7 +27,7 @@ type Published struct {
 	Version string
 	// VersionSince is when the version was published, and Since when it got these values.
 	VersionSince, Since time.Time
-	// Blocked includes a withdrawn release.
+	// Blocked includes a withdrawn release, and one above follow.maxVersions.
 	Blocked bool
 }
 

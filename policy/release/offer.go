@@ -82,7 +82,7 @@ func (s *State) ofOwnDistribution(all []plan.Release) []plan.Release {
 func (s *State) newestUnblocked(minor int, last string) (v, why string) {
 	all := slices.DeleteFunc(append(s.Catalog.ofMinor(minor), s.inChannel(minor)...), func(v Seen) bool {
 		older := last != "" && version.CompareReleases(v.Version, last) <= 0
-		return older || s.Catalog.blocks(v.Version)
+		return older || s.Catalog.blocks(v.Version) || !s.Settings.MaxVersions.allow(v.Version)
 	})
 	if len(all) == 0 {
 		return "", ""
@@ -113,13 +113,16 @@ func (s *State) Block(t Target) string {
 	return ""
 }
 
-// Hold returns why a rollout pauses because the catalog does not offer its target, or because a witness has suspended it. It is nil if
-// neither applies.
+// Hold returns why a rollout pauses because the catalog does not offer its target, that is above follow.maxVersions, or a witness has
+// suspended it. It is nil if none of these applies.
 func (s *State) Hold(r *Record) *policy.Waiting {
 	if r.isRollback() && r.Undoes.Partial { // The previous patch need not be in any catalog.
 		return nil
 	}
 	hold := s.whyNotOffered(r.Target)
+	if !r.isRollback() || r.isCorrection() { // Any other rollback gives no node a newer version.
+		hold = cmp.Or(s.Settings.MaxVersions.Exceeded(r.Version), hold)
+	}
 	if hold.Reason == "" && !r.isRollback() {
 		hold = cmp.Or(s.suspension(finding.Continue, r.Target), s.ownSuspension(r), s.undoneByOthers(r))
 	}

@@ -81,7 +81,7 @@ func (s *State) listedPublications(minor int, now time.Time) (all []publication)
 	for _, v := range s.ofOwnDistribution(versions) {
 		current := Edition{Target: s.Target(v.Version), Since: s.KnownSince(v.Version, now)}
 		for _, e := range slices.Insert(s.retained(current.Target), 0, current) {
-			blocked := s.Catalog.Excludes(v.Version, e.Target.Pairs...)
+			blocked := s.Catalog.Excludes(v.Version, e.Target.Pairs...) || !s.Settings.MaxVersions.allow(v.Version)
 			published := Published{Version: v.Version, VersionSince: v.FirstSeen, Since: e.Since, Blocked: blocked}
 			all = append(all, publication{Published: published, target: e.Target})
 		}

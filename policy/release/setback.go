@@ -62,12 +62,13 @@ func (o *Outlook) WhyAbandoned(v string) string {
 	return ""
 }
 
-// WhyExcluded returns why the catalog lets the policy install neither a version nor a later patch. It is empty if it has one to install,
+// WhyExcluded returns why the catalog or follow.maxVersions lets the policy install neither a version nor a later patch. It is empty if it has one to install,
 // or none yet.
 func (o *Outlook) WhyExcluded(v string) (why string) {
 	s := o.state
 	for _, r := range lists.Filter(s.published(MinorNumber(v)), func(r plan.Release) bool { return version.CompareReleases(r.Version, v) >= 0 }) {
-		why = cmp.Or(s.Catalog.Block(r.Version, s.Target(r.Version).Pairs...), s.Catalog.withdrawal(r.Version))
+		why = cmp.Or(s.Catalog.Block(r.Version, s.Target(r.Version).Pairs...), s.Catalog.withdrawal(r.Version),
+			s.Settings.MaxVersions.Exceeded(r.Version).Message)
 		if why == "" {
 			break
 		}

@@ -46,6 +46,8 @@ type Settings struct {
 	// UpTo and MaxMinorsBehind limit the minor upgrades of a policy that follows a catalog.
 	UpTo            string
 	MaxMinorsBehind *int
+	// MaxVersions limit the versions that it installs within each minor version.
+	MaxVersions MaxVersions
 	// OnlyNewest means that the target is a channel, which installs the newest release of its minor version.
 	OnlyNewest bool
 	// FollowsRevisions means that snap revisions are the values of its releases. UsesValues includes that.

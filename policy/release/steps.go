@@ -66,10 +66,15 @@ func (s *State) step(status StepStatus, now time.Time) Step {
 		return step
 	}
 	published := s.published(status.Minor)
+	step.Unpublished = len(published) == 0
+	published, aboveMax := s.Settings.MaxVersions.split(published, s.Policy.Following.OnlyNewest)
+	isPaused := step.Last.Running && step.Last.Version == aboveMax.Version // That rollout reports it.
+	if aboveMax.Version != "" && !isPaused && s.Needs(aboveMax.Version) {
+		step.AboveMax = aboveMax
+	}
 	if s.Policy.OnlyMinorUpgrade {
 		published = MinorPolicy{s}.withVersionToFinish(published)
 	}
-	step.Unpublished = len(published) == 0
 	step.Releases = s.candidateReleases(published, step.Last, status.Values, now)
 	step.Withdrawn = s.withdrawnRelease(status, step.Last)
 	step.Unfinished = s.unfinishedReleases(published, now)

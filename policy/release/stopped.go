@@ -82,6 +82,8 @@ func (r Rollout) supersedableFrom() time.Time {
 	switch {
 	case r.Reason == policy.ReasonVersionSuspended && !r.WaitingUntil.IsZero():
 		return r.WaitingUntil
+	case r.Reason == policy.ReasonVersionAboveMax:
+		return time.Time{}
 	case r.Phase == policy.PhaseHalted, r.Reason == policy.ReasonVersionWithdrawn, r.lostChannel(), r.hasYielded(), onlyWindows:
 		return time.Time{}
 	case r.Done == 0, r.StartedAt.IsZero(), r.WaitingSince.IsZero():

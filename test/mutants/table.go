@@ -26,6 +26,14 @@ var mutants = []mutant{
 		file: "policy/approval.go", old: "return a.Kept || a.Digest == f.Digest", new: "return a.Digest == f.Digest",
 	},
 	{
+		name: "lowered-approval", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/lowered",
+		file: "fleet/observe/waves.go", old: "kept > list[i].Approvals {", new: "kept < 0 {",
+	},
+	{
+		name: "max-versions", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/maxVersions",
+		file: "policy/release/max_versions.go", old: "if SameMinor(v, limit.Version) &&", new: "if false &&",
+	},
+	{
 		name: "freeze", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/freeze",
 		file: "fleet/observe/stops.go", old: "if f.All || len(f.Clusters) > 0 {", new: "if false {",
 	},

@@ -184,7 +184,8 @@ func (h *history) usableRelease(p *fleetv1.RolloutPolicySpec, c clusterView) (ta
 
 // mayReach reports whether a target lets a cluster go from its minor version to that of a release.
 func mayReach(t fleetv1.Target, current, version string) bool {
-	if t.Follow != nil && t.Follow.UpTo != "" && MinorsAhead(version, t.Follow.UpTo+".0") > 0 {
+	isAboveUpTo := t.Follow != nil && t.Follow.UpTo != "" && MinorsAhead(version, t.Follow.UpTo+".0") > 0
+	if isAboveUpTo || isAboveMax(t, version) {
 		return false
 	}
 	return MinorsAhead(version, current) == 0 || t.MinorUpgrade == fleetv1.MinorUpgradeAllow

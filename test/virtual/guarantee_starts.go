@@ -61,6 +61,25 @@ func (j *Judge) VoidApprovals() {
 	}
 }
 
+// waveKey is a wave of the policy in one Rollout.
+type waveKey struct {
+	rollout types.UID
+	wave    string
+}
+
+// observeApprovalCounts is called for each write of a Rollout. From its plan on, no edit lowers a count that the hub could have seen.
+func (h *history) observeApprovalCounts(ro *fleetv1.Rollout) {
+	p := h.policies[ro.Spec.Policy.UID]
+	if p == nil || ro.Status.Plan == nil {
+		return
+	}
+	for _, w := range slices.Concat(p.Spec.Waves, []fleetv1.Wave{{Name: canaryWave, Approval: p.Spec.Canaries.Approval}}) {
+		if k := (waveKey{ro.UID, w.Name}); w.Approval != nil {
+			h.mostApprovals[k] = max(h.mostApprovals[k], w.Approval.Count)
+		}
+	}
+}
+
 func (h *history) lacksApprovals(u *seenUpgrade) string {
 	p := h.policyOf(u)
 	needed := h.registration(u.server).Spec.MinApprovals
@@ -68,6 +87,7 @@ func (h *history) lacksApprovals(u *seenUpgrade) string {
 		if gate := waveOf(p, wave).Approval; gate != nil {
 			needed = max(needed, gate.Count)
 		}
+		needed = max(needed, h.mostApprovals[waveKey{u.rollout, wave}])
 	}
 	var given int32
 	rollback := h.rollouts[u.rollout].Spec.Rollback
@@ -147,7 +167,18 @@ func (h *history) stopOf(u *seenUpgrade) string {
 	if isBlocked(listed, target.Values) && h.isSeen(catalog.UID) && !goesBack {
 		return "the catalog blocks " + releaseName(target)
 	}
+	for _, p := range h.governingPolicies(u) {
+		if isAboveMax(p.Spec.Target, target.Version) && h.isSeen(p.UID) && !goesBack {
+			return "policy " + p.Name + " does not allow " + target.Version
+		}
+	}
 	return h.freezeOf(u, fleetv1.FreezeNoNewMachines)
+}
+
+func isAboveMax(t fleetv1.Target, version string) bool {
+	return t.Follow != nil && slices.ContainsFunc(t.Follow.MaxVersions, func(limit string) bool {
+		return MinorsAhead(version, limit) == 0 && CompareVersions(version, limit) > 0
+	})
 }
 
 // cancels reports whether a cancellation applies to an upgrade. That of a minor upgrade lasts until a restart, also for later releases.

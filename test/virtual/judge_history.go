@@ -37,6 +37,8 @@ type history struct {
 	// listedAt is when a catalog first had each version, and voided are the Approvals that an edit has voided.
 	listedAt map[string]time.Time
 	voided   map[types.UID]bool
+	// mostApprovals is the highest approval.count that each wave has had during a Rollout.
+	mostApprovals map[waveKey]int32
 	// copies are the machine templates that Windlass has created, and replacedFor has the target for which a node group last left one.
 	copies      map[types.UID]bool
 	replacedFor map[string]fleetv1.Target
@@ -100,6 +102,8 @@ func newHistory(e *Env) *history {
 		replacedFor: map[string]fleetv1.Target{},
 		newestNodes: map[groupKey]string{},
 		proposals:   map[string]seenProposal{},
+
+		mostApprovals: map[waveKey]int32{},
 	}
 	for _, c := range List[*fleetv1.VersionCatalog](e) {
 		h.observe(nil, c)
@@ -130,6 +134,8 @@ func (h *history) fork(e *Env) *history {
 		newestNodes: maps.Clone(h.newestNodes),
 		proposals:   maps.Clone(h.proposals),
 		prefixes:    slices.Clone(h.prefixes),
+
+		mostApprovals: maps.Clone(h.mostApprovals),
 	}
 	for _, u := range h.upgrades {
 		c.upgrades = append(c.upgrades, new(*u))
@@ -162,6 +168,7 @@ func (h *history) observe(before, after client.Object) {
 		h.judgeFaults(o)
 	case *fleetv1.Rollout:
 		h.rollouts[o.UID] = o
+		h.observeApprovalCounts(o)
 	case *fleetv1.RolloutAction:
 		h.actions[o.UID] = o
 	case *fleetv1.CheckRun:

@@ -1011,6 +1011,26 @@ spec:
                         - message: 'target.follow.maxMinorsBehind: must be 0 to 10,
                             for example 1'
                           rule: self >= 0 && self <= 10
+                      maxVersions:
+                        description: |-
+                          maxVersions has the newest version that the policy may install, for each minor version that needs such a limit. A version without a
+                          build allows all its builds. Expediting a release does not lift the limit. Default: no limit.
+                        items:
+                          maxLength: 64
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'target.follow.maxVersions: each must be a full
+                              Kubernetes version, for example v1.35.9'
+                            rule: self.matches('^v1[.][0-9]{1,3}[.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?$')
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: 'target.follow.maxVersions: must have at most one
+                            version for each minor version, for example [v1.34.12,
+                            v1.35.9]'
+                          rule: self.all(a, self.exists_one(b, b.find('^v1[.][0-9]+')
+                            == a.find('^v1[.][0-9]+')))
                       minAge:
                         description: |-
                           minAge is the time that must pass after the hub first saw a version, or after the policy in follow.after verified it.

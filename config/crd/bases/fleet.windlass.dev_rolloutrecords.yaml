@@ -819,11 +819,12 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               loweredApprovals:
-                description: loweredApprovals are the last edits after which a wave
-                  needed fewer approvals, the oldest first.
+                description: loweredApprovals are the last edits with which an earlier
+                  release let a wave need fewer approvals, the oldest first.
                 items:
                   description: LoweredApproval is an edit of the policy after which
-                    a wave needs fewer approvals.
+                    a wave needed fewer approvals. Only earlier releases have applied
+                    such edits.
                   properties:
                     by:
                       description: by is change.requestedBy of the edited policy.
@@ -1213,8 +1214,7 @@ spec:
                       type: string
                     rejections:
                       description: rejections are the names of up to 10 Approvals
-                        that block the wave. They keep doing so if the digest changes,
-                        or approval is removed.
+                        that block the wave. They keep doing so if the digest changes.
                       items:
                         maxLength: 253
                         type: string

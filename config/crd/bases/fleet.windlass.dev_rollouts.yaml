@@ -603,6 +603,26 @@ spec:
                         - message: 'target.follow.maxMinorsBehind: must be 0 to 10,
                             for example 1'
                           rule: self >= 0 && self <= 10
+                      maxVersions:
+                        description: |-
+                          maxVersions has the newest version that the policy may install, for each minor version that needs such a limit. A version without a
+                          build allows all its builds. Expediting a release does not lift the limit. Default: no limit.
+                        items:
+                          maxLength: 64
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'target.follow.maxVersions: each must be a full
+                              Kubernetes version, for example v1.35.9'
+                            rule: self.matches('^v1[.][0-9]{1,3}[.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?$')
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: 'target.follow.maxVersions: must have at most one
+                            version for each minor version, for example [v1.34.12,
+                            v1.35.9]'
+                          rule: self.all(a, self.exists_one(b, b.find('^v1[.][0-9]+')
+                            == a.find('^v1[.][0-9]+')))
                       minAge:
                         description: |-
                           minAge is the time that must pass after the hub first saw a version, or after the policy in follow.after verified it.
@@ -972,6 +992,31 @@ spec:
                   maxLength: 360
                   type: string
                 maxItems: 20
+                type: array
+                x-kubernetes-list-type: atomic
+              approvalCounts:
+                description: approvalCounts has the highest approval.count that each
+                  wave has had since the plan. A lower one applies from the next rollout.
+                items:
+                  description: ApprovalCount is the number of approvals that a wave
+                    needs, whatever its policy has now.
+                  properties:
+                    count:
+                      description: count is the number of approvals.
+                      format: int32
+                      minimum: 1
+                      type: integer
+                    wave:
+                      description: wave is the name of the wave. The count of the
+                        canaries also applies to trials.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                  required:
+                  - count
+                  - wave
+                  type: object
+                maxItems: 22
                 type: array
                 x-kubernetes-list-type: atomic
               artifacts:
@@ -1418,11 +1463,12 @@ spec:
                     x-kubernetes-list-type: atomic
                 type: object
               loweredApprovals:
-                description: loweredApprovals are the last edits after which a wave
-                  needs fewer approvals, the oldest first.
+                description: loweredApprovals are the last edits with which an earlier
+                  release let a wave need fewer approvals, the oldest first.
                 items:
                   description: LoweredApproval is an edit of the policy after which
-                    a wave needs fewer approvals.
+                    a wave needed fewer approvals. Only earlier releases have applied
+                    such edits.
                   properties:
                     by:
                       description: by is change.requestedBy of the edited policy.
@@ -1836,8 +1882,7 @@ spec:
                       type: string
                     rejections:
                       description: rejections are the names of up to 10 Approvals
-                        that block the wave. They keep doing so if the digest changes,
-                        or approval is removed.
+                        that block the wave. They keep doing so if the digest changes.
                       items:
                         maxLength: 253
                         type: string

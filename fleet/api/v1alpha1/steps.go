@@ -39,6 +39,15 @@ type Follow struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) <= duration('8760h')`,message="target.follow.minAge: must be a duration of up to 8760h, for example 72h"
 	MinAge *metav1.Duration `json:"minAge,omitempty"`
+	// maxVersions has the newest version that the policy may install, for each minor version that needs such a limit. A version without a
+	// build allows all its builds. Expediting a release does not lift the limit. Default: no limit.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=20
+	// +kubebuilder:validation:items:MaxLength=64
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^v1[.][0-9]{1,3}[.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?$')`,message="target.follow.maxVersions: each must be a full Kubernetes version, for example v1.35.9"
+	// +kubebuilder:validation:XValidation:rule=`self.all(a, self.exists_one(b, b.find('^v1[.][0-9]+') == a.find('^v1[.][0-9]+')))`,message="target.follow.maxVersions: must have at most one version for each minor version, for example [v1.34.12, v1.35.9]"
+	MaxVersions []string `json:"maxVersions,omitempty"`
 	// upTo is the highest minor version to which clusters climb, such as v1.35. minorUpgrade: Allow requires it or maxMinorsBehind.
 	// +optional
 	// +kubebuilder:validation:MaxLength=8

@@ -59,6 +59,8 @@ const (
 	Suspended  State = "Suspended"
 	Cancelled  State = "Cancelled"
 	RolledBack State = "RolledBack"
+	// AboveMax means that its version is above follow.maxVersions.
+	AboveMax State = "AboveMax"
 	// Undecided means that a cluster has a fault, but that the artifact need not be the cause.
 	Undecided State = "Undecided"
 )
@@ -133,6 +135,8 @@ func (f Finding) Predicate() string {
 		return "is blocked"
 	case Withdrawn:
 		return "is withdrawn"
+	case AboveMax:
+		return "is above follow.maxVersions"
 	case Cancelled:
 		return "was cancelled"
 	case Suspended:

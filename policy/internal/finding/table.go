@@ -53,6 +53,8 @@ var table = []struct {
 	// A cluster may return to a blocked image: what has worked there is better than staying broken.
 	{Catalog, Blocked, stops{Start: whole, Continue: whole, Finish: whole, CorrectWith: whole, CountAsBehind: whole, Recommend: whole}},
 	{Catalog, Withdrawn, stops{Start: whole, Continue: whole, Finish: whole, CorrectWith: whole, CountAsBehind: whole, Recommend: whole}},
+	// The policy never proposes such a release, and pauses a rollout that has it.
+	{Catalog, AboveMax, stops{Finish: whole, CorrectWith: whole, CountAsBehind: whole, Recommend: whole}},
 
 	// Staging verifies a release as a whole. A suspension may end, so clusters still count as behind.
 	{StagingWitness, Failed, stops{Start: whole, Continue: whole, Keep: all, ReturnTo: all, CorrectWith: all, CountAsBehind: whole, Recommend: all}},

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -81,9 +82,34 @@ func TestApprovalsAndStops(t *testing.T) {
 				f.apply("k8s", "waves: [{name: rest, rest: true, approval: {count: 1}}]", "change: {requestedBy: author}")
 				f.Run(time.Minute)
 				f.decide("no", fleetv1.DecisionRejected)
+				f.edit("k8s", func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].MaxFailures = new(intstr.FromInt32(1)) })
+				f.Run(time.Minute)
+				objector := f.User
+				f.User = "another"
+				f.decide("also", fleetv1.DecisionApproved)
+				f.User = objector
+			},
+			open: func(f *fleet) { f.decide("yes", fleetv1.DecisionApproved) },
+		},
+		"lowered": {
+			clusters: kubeadm("canary", "held"),
+			close: func(f *fleet) {
+				f.apply("k8s", "waves: [{name: rest, rest: true, approval: {count: 1}}]", "change: {requestedBy: author}")
+				f.Run(time.Minute)
 				f.edit("k8s", func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = nil })
 			},
 			open: func(f *fleet) { f.decide("yes", fleetv1.DecisionApproved) },
+		},
+		"maxVersions": {
+			clusters: kubeadm("held"),
+			close: func(f *fleet) {
+				f.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {versions: [{version: "+patch+"}]}}")
+				f.Run(time.Minute)
+				f.apply("k8s", noCanaries, "target: {follow: {catalog: upstream, maxVersions: ["+virtual.InitialVersion+"]}, clusterAPI: {}}")
+			},
+			open: func(f *fleet) {
+				f.edit("k8s", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MaxVersions = []string{patch} })
+			},
 		},
 		"freeze": {
 			clusters: kubeadm("held"),

@@ -167,6 +167,7 @@ func (s *scope) findObstacle() (string, []advice.Step) {
 	for _, name := range names {
 		add.Flags = append(add.Flags, "--value="+name+"=…")
 	}
+	aboveMax := observe.MaxVersions(p, nil).Exceeded(s.version)
 	switch blocked := observe.ReleasesOf(s.series.Catalog).Block(s.version); {
 	case len(s.releases) == 0 && p.Spec.Target.Follow == nil:
 		return "policy " + p.Name + " has another fixed version", edit("Set the version, and expedite again:", "rolloutpolicy", p.Name, p.Namespace)
@@ -174,6 +175,8 @@ func (s *scope) findObstacle() (string, []advice.Step) {
 		return "VersionCatalog " + p.Spec.Target.Catalog() + " does not have " + s.version, []advice.Step{add}
 	case blocked != "":
 		return blocked, edit("Remove the block, and expedite again:", "versioncatalog", p.Spec.Target.Catalog(), p.Namespace)
+	case aboveMax.Reason != "":
+		return aboveMax.Message + ", which expedite does not lift", edit("Raise follow.maxVersions, and expedite again:", "rolloutpolicy", p.Name, p.Namespace)
 	case missing.Reason != "":
 		return missing.Message, []advice.Step{add}
 	case s.raisesMinor():

@@ -70,7 +70,7 @@ func newStagedFleet(t reporter, r route, staging, production int) *stagedFleet {
 	t.Cleanup(func() { f.require(len(f.judge.Violations) == 0, strings.Join(f.judge.Violations, "\n")) })
 	f.addClusters("staging", staging)
 	f.addClusters("production", production)
-	catalog, target := "{keepValuesFor: 720h}", `clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}, follow: {`
+	catalog, target := "{}", `clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}, follow: {`
 	if r == inPlace {
 		catalog = fmt.Sprintf("{source: Snap, url: %q}", f.ServeSnapStore(t))
 		target = `channel: "${minor}-classic/stable", snapsHeld: true, follow: {revisions: true, `
@@ -253,7 +253,7 @@ func onRoutes(t *testing.T, some []route, scenario func(*stagedFleet)) {
 
 // atOnce removes minAge, and shortens the soak.
 func atOnce(s *fleetv1.RolloutPolicySpec) {
-	s.Target.Follow.MinAge = nil
+	s.Target.Follow.MinAge = &metav1.Duration{}
 	s.Canaries.SoakDuration = &metav1.Duration{Duration: time.Minute}
 }
 

@@ -75,8 +75,8 @@ spec:
                   rule: self.matches('^https?://[^@/?# ]+(/[^?# ]*)?$')
               keepValuesFor:
                 description: |-
-                  keepValuesFor is how long replaced values stay installable for policies that follow the catalog, so that an image can reach
-                  follow.minAge although a newer one was published. Default: replacing values recalls them.
+                  keepValuesFor is how long replaced values stay available to policies that follow the catalog. A policy installs them only while
+                  values are replaced faster than they qualify. With 0s, replacing values always recalls them. Default: 720h.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -274,9 +274,6 @@ spec:
             type: object
             x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
-            - message: 'spec: source or versions is required, for example source:
-                Kubernetes'
-              rule: has(self.source) || has(self.versions) || has(self.keepValuesFor)
             - fieldPath: .url
               message: 'spec.url: requires source, which is the format of the mirror,
                 for example source: Kubernetes'
