@@ -92,5 +92,9 @@ func workersTooLate(work []Work) string {
 	return fmt.Sprintf("its first worker could not follow within %s of %s (workersWithin)", text.Duration(work[0].WorkersWithin), nextUnit(work))
 }
 
+// NeedsConsentToDowntime ends a message about a control plane that would lose its quorum.
+const NeedsConsentToDowntime = "this needs the annotation fleet.windlass.dev/allow-single-control-plane=true on its Cluster, and a policy without " +
+	"singleControlPlane: Refuse"
+
 // PartialUpgradeWarning describes the limitations of a cluster during an in-place upgrade.
 const PartialUpgradeWarning = "until all nodes are upgraded, k8sd refuses control plane joins and applies no network, DNS or ingress changes"

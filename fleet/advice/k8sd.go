@@ -35,10 +35,13 @@ func resolveK8sdUpgrade(s subject) []Step {
 	return steps
 }
 
-// allowSingleControlPlane prefers the annotation, which a running rollout reads.
+// allowSingleControlPlane offers the annotation, which a running rollout reads. A policy with Refuse ignores it.
 func allowSingleControlPlane(s subject) []Step {
-	if len(s.clusters) == 0 || s.clusters[0].Spec.Upgrade.SingleControlPlane != fleetv1.SingleControlPlaneAllowMarked {
-		return allowInNextRollout("singleControlPlane")(s)
+	if len(s.clusters) == 0 {
+		return edit(s)
+	}
+	if s.clusters[0].Spec.Upgrade.SingleControlPlane != fleetv1.SingleControlPlaneAllowMarked {
+		return editForNextRollout("to accept that for single clusters, remove any upgrade.singleControlPlane: Refuse from the policy")(s)
 	}
 	steps := inManagementCluster("accept that its API is unavailable during upgrades, until you remove this annotation", "annotate")(s)
 	steps[0].Flags = []string{"--overwrite", fleetv1.AllowSingleControlPlaneAnnotation + "=true"}

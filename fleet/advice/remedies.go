@@ -161,15 +161,15 @@ func edit(s subject) []Step {
 	return kubectl("correct it", "edit", s.object())
 }
 
-// allowInNextRollout changes a field of spec.upgrade, which a running rollout has copied. A restart is no step of its own, because the
+// editForNextRollout changes a field of spec.upgrade, which a running rollout has copied. A restart is no step of its own, because the
 // hub accepts it only after the cancellation.
-func allowInNextRollout(field string) remedy {
+func editForNextRollout(when string) remedy {
 	return func(s subject) []Step {
 		if s.policyName == "" || s.rollout == "" {
 			return edit(s)
 		}
 		return slices.Concat(
-			kubectl("to accept that, set upgrade."+field+": Allow in the policy", "edit", []string{"rolloutpolicy", s.policyName}),
+			kubectl(when, "edit", []string{"rolloutpolicy", s.policyName}),
 			applyEditToRollout(s))
 	}
 }

@@ -111,7 +111,7 @@ var table = byReason(
 	on(policy.ReasonDeferredByOwner).offer(editCluster, bypass("deferral", "upgrade it although its owner defers it"), skip),
 	on(policy.ReasonVersionRefused).offer(allowCopies, correctEarlierVersion, edit, editCluster, skip),
 	on(policy.ReasonSingleControlPlane).offer(allowSingleControlPlane, editCluster, skip),
-	on(policy.ReasonManagedTopology).offer(allowInNextRollout("managedTopology"), editCluster, skip),
+	on(policy.ReasonManagedTopology).offer(editForNextRollout("to accept that, set upgrade.managedTopology: Allow in the policy"), editCluster, skip),
 	on(policy.ReasonSkewTooWide, policy.ReasonTemplatesDiffer, policy.ReasonVariableRefused).offer(edit, editCluster, skip),
 	on(policy.ReasonStarting, policy.ReasonReadingRepository, policy.ReasonWindowUnknown, policy.ReasonStaleOwnerRelease, policy.ReasonCleaningUp).offer(
 		inspectCluster, hubLog, skip),

@@ -82,7 +82,7 @@ func pinnedProblem(kind string) string {
 func restartsInPlace(s *fleetv1.WorkloadClusterStatus, t plan.Target) policy.Waiting {
 	if cp := s.ControlPlane; cp != nil && cp.RestartsInPlace && t.Traits().Surges && NewTemplate(s, *cp, t) == "" {
 		return refusal(policy.ReasonSingleControlPlane, "%s/%s has updateStrategy InPlace and fewer than 3 machines, so it would be unavailable "+
-			"during the upgrade: set upgrade.singleControlPlane: Allow", cp.Kind, cp.Name)
+			"during the upgrade, and %s", cp.Kind, cp.Name, policy.NeedsConsentToDowntime)
 	}
 	return policy.Waiting{}
 }

@@ -139,7 +139,7 @@ func awaitJoin(s *clusterSnapshot) (Step, bool) {
 func (s *clusterSnapshot) quorumWithoutUnjoined(w policy.Waiting) policy.Waiting {
 	if w.Reason == policy.ReasonSingleControlPlane && s.Unjoined != "" {
 		w.Message = "k8sd refuses control plane machine " + s.Unjoined + " until the other nodes are upgraded. Without it, " +
-			"the control plane loses its quorum while a node restarts, which upgrade.singleControlPlane does not allow"
+			"the control plane loses its quorum while a node restarts, and " + policy.NeedsConsentToDowntime
 	}
 	return w
 }

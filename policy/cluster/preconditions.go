@@ -90,7 +90,7 @@ func (all nodeGroups) notReady(allowSingleControlPlane bool) policy.Waiting {
 			return w
 		case o.Role == ControlPlane && o.needsAllForQuorum() && !o.done() && !allowSingleControlPlane:
 			return waiting(policy.ReasonSingleControlPlane,
-				"%s has no quorum without one machine, and singleControlPlane is Refuse", o.ID())
+				"%s has no quorum without one machine, and %s", o.ID(), policy.NeedsConsentToDowntime)
 		}
 	}
 	return policy.Waiting{}

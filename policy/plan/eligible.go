@@ -90,7 +90,7 @@ func (ec eligibilityChecker) checkMachines(c *Candidate) eligibility {
 	switch {
 	case ec.Order != policy.WorkersOnly && c.ControlPlaneReplicas <= 2 && !ec.AllowSingleControlPlane && !c.AllowSingleControlPlane:
 		return ineligible(policy.ReasonSingleControlPlane, "the control plane would be unavailable while a machine of it is "+
-			"upgraded, and singleControlPlane is Refuse")
+			"upgraded, and "+policy.NeedsConsentToDowntime)
 	case c.FailedBefore:
 		return ineligible(policy.ReasonFailedBefore, "it failed or was skipped in an earlier rollout of this target; a restart "+
 			"includes it")

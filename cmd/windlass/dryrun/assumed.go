@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
@@ -22,7 +23,7 @@ import (
 
 // AssumeReleases gives each new catalog without releases those that its policies would install next, with example values. It returns a
 // note for each.
-func AssumeReleases(objects *files.Objects, stored []*fleetv1.VersionCatalog, hubFlags string) string {
+func AssumeReleases(objects *files.Objects, stored []*fleetv1.VersionCatalog, hubFlags string, now time.Time) string {
 	var notes strings.Builder
 	for _, c := range objects.Catalogs {
 		if len(c.Spec.Versions)+len(c.Status.Versions) > 0 || observe.ByName(stored)[c.Name] != nil {
@@ -34,7 +35,7 @@ func AssumeReleases(objects *files.Objects, stored []*fleetv1.VersionCatalog, hu
 		}
 		if len(c.Spec.Versions) > 0 {
 			notes.WriteString(assumption(c, hubFlags) + "\n")
-			c.Spec.Source = "" // The note replaces the warning about it.
+			c.Status.Versions = observe.WithListed(c, nil, now) // As if its source had been read, on which some defaults depend.
 		}
 	}
 	return notes.String()

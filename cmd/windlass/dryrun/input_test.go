@@ -217,7 +217,7 @@ func TestPlanShowsTheFullScheduleWithReadOnlyAccess(t *testing.T) {
 		"simulate": func(path string) string { return simulated(t, dryrun.Simulation{Common: common(path), Approve: true}) },
 	} {
 		allowed := run(fleet)
-		schedule, _, _ := strings.Cut(allowed, "\nTo run unattended")
+		schedule, _, _ := strings.Cut(allowed, "\nSettings in force")
 		if diff := cmp.Diff(schedule+missing+allowed[len(schedule):], run(path)); diff != "" {
 			t.Errorf("%s (-with all rights +without):\n%s", command, diff)
 		}

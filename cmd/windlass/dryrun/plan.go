@@ -12,6 +12,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/settings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -46,7 +47,7 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 		return err
 	}
 	if cmp.Or(p.Output, "text") == "text" { // Programs get no assumed releases.
-		_, _ = io.WriteString(out, AssumeReleases(objects, stored.Catalogs, p.HubFlags))
+		_, _ = io.WriteString(out, AssumeReleases(objects, stored.Catalogs, p.HubFlags, from))
 	}
 	if len(names) > 1 {
 		fromFiles = files.Objects{Policies: fromFiles.Policies} // an object that one policy ignores may apply to another
@@ -169,6 +170,8 @@ func (p Plan) printText(out io.Writer, r request, o forecast.SeriesSummary, plan
 	if err := p.printForecast(out, r, o); err != nil {
 		return err
 	}
-	_, err := io.WriteString(out, lacksRecommended(&observe.ByName(r.objects.Policies)[o.Policy].Spec))
+	spec := &observe.ByName(r.objects.Policies)[o.Policy].Spec
+	inForce := settings.Policy{RolloutPolicySpec: spec, Policies: r.objects.Policies, Catalogs: r.objects.Catalogs}
+	_, err := io.WriteString(out, "\n"+inForce.Text(o.Policy))
 	return err
 }

@@ -74,8 +74,8 @@ func (s *surprises) addClusterWarnings(step *seriesStep, selected map[string]*fl
 	timetable := policy.NewTimetable(step.Fleet, step.At)
 	for i := range step.Fleet.Clusters {
 		if start := timetable.SkipsWindowsUntil(&step.Fleet.Clusters[i]); !start.IsZero() {
-			s.found.Add(step.Fleet.Clusters[i].Path, "with upgrade.finishInWindow, it skips all shorter windows until "+text.Date(start.UTC())+
-				". Set that to false, or make the frequent windows longer")
+			s.found.Add(step.Fleet.Clusters[i].Path, "to finish in one window, it skips all shorter windows until "+text.Date(start.UTC())+
+				". Make the frequent windows longer, or set upgrade.finishInWindow: false")
 		}
 	}
 	for i, result := range step.simulation.Clusters {
@@ -87,7 +87,7 @@ func (s *surprises) addClusterWarnings(step *seriesStep, selected map[string]*fl
 		if until := step.pausedUntil(i); !until.IsZero() && observe.Traits(cu).WritesVersion {
 			message := next.PausedPools(until).Message
 			if !cu.Spec.Upgrade.FinishInWindow {
-				message += ". With upgrade.finishInWindow, a cluster that fits into a whole window waits for one"
+				message += ". Remove upgrade.finishInWindow: false, so that a cluster which fits into a whole window waits for one"
 			}
 			s.found.Add(wc.Path(), message)
 		}

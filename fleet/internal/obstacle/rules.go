@@ -58,7 +58,7 @@ var rules = [...]rule{
 	{
 		fact: is("has updateStrategy InPlace and fewer than 3 machines", restartsDespiteTemplate), refuses: true,
 		effect: "and may be unavailable during the upgrade despite its new template",
-		fix:    "set its updateStrategy to Recreate, or upgrade.singleControlPlane: Allow", source: k0smotron,
+		fix:    "set its updateStrategy to Recreate, or annotate the Cluster with fleet.windlass.dev/allow-single-control-plane=true", source: k0smotron,
 	},
 	{
 		fact: upgradedByAKS, refuses: true, effect: "so its provider would upgrade all pools at once, regardless of windows and Freezes",

@@ -100,7 +100,7 @@ func TestInventoryDoesNotOfferInPlaceUpgradesThatAPolicyRefusesByDefault(t *test
 		t.Fatal(err)
 	}
 	_, out, errs := windlass(t, "inventory", "-f", path)
-	if strings.Contains(out, "in place,") || !strings.Contains(out, "upgrade.singleControlPlane: Allow") {
+	if strings.Contains(out, "in place,") || !strings.Contains(out, "allow-single-control-plane=true") {
 		t.Errorf("the inventory is:\n%s%s", out, errs)
 	}
 }

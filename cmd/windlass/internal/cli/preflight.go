@@ -111,7 +111,7 @@ func (p *preflightOptions) offline(c *cobra.Command, policy []string) error {
 	objects, err := files.Read(c.InOrStdin(), p.paths...)
 	warn(c.ErrOrStderr(), objects.Notes)
 	if slices.ContainsFunc(objects.Policies, func(rp *fleetv1.RolloutPolicy) bool { return rp.Spec.Target.ValuesFrom != "" }) {
-		c.PrintErr(dryrun.AssumeReleases(objects, nil, "")) // Such a policy has no plan without its values.
+		c.PrintErr(dryrun.AssumeReleases(objects, nil, "", p.Now())) // Such a policy has no plan without its values.
 	}
 	switch {
 	case err != nil:

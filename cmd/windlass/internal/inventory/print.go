@@ -80,8 +80,9 @@ func upgradeMethod(wc *fleetv1.WorkloadCluster) (method, why string) {
 		return "unsupported", s.Unsupported
 	case s.NotInPlace != "" || s.ClusterClass != "":
 		return replacement, ""
-	case s.ControlPlane != nil && s.ControlPlane.Replicas < 3:
-		return replacement, "its control plane has fewer than 3 machines, so an in-place upgrade needs upgrade.singleControlPlane: Allow"
+	case s.ControlPlane != nil && s.ControlPlane.Replicas < 3 && !s.SingleControlPlaneAllowed:
+		return replacement, "its control plane has fewer than 3 machines, so an in-place upgrade needs the annotation " +
+			fleetv1.AllowSingleControlPlaneAnnotation + "=true on its Cluster"
 	}
 	return "in place, replacement", ""
 }

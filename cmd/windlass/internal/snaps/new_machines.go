@@ -114,7 +114,7 @@ func (c Cluster) RefusedMachine() string {
 		return ""
 	}
 	return "a control plane machine has no Node, so this plan treats the cluster as unhealthy. If k8sd has refused that machine, the hub starts " +
-		"the upgrade anyway. With fewer than 3 joined machines, upgrade.singleControlPlane must allow that" + guide
+		"the upgrade anyway. With fewer than 3 joined machines, its Cluster needs the annotation " + fleetv1.AllowSingleControlPlaneAnnotation + "=true" + guide
 }
 
 // version returns the newest kubelet of the control plane, or an empty string.

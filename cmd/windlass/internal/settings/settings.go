@@ -1,0 +1,188 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package settings lists the settings of a policy whose defaults protect a fleet, so that a plan can print them and a draft can omit
+// them. It knows no default: it removes a field, and asks the API what then applies.
+package settings
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// Policy is a policy with the objects on which its defaults depend.
+type Policy struct {
+	*fleetv1.RolloutPolicySpec
+	// Policies and Catalogs are those of its namespace.
+	Policies []*fleetv1.RolloutPolicy
+	Catalogs []*fleetv1.VersionCatalog
+}
+
+// setting is one field of a policy.
+type setting struct {
+	topic, field string
+	// value returns what applies to the next rollout. It is empty if the field has no meaning for the policy.
+	value func(Policy) string
+	// remove clears the field. Its parents are not nil.
+	remove func(Policy)
+}
+
+var all = []setting{
+	{"Releases", "follow.minAge", minAge, func(p Policy) { p.Target.Follow.MinAge = nil }},
+	{"Releases", "follow.revisions", revisions, func(p Policy) { p.Target.Follow.Revisions = nil }},
+	{"Canaries", "soakDuration", soak, func(p Policy) { p.Canaries.SoakDuration = nil }},
+	{"Checks", "checkWorkloads", checkWorkloads, func(p Policy) { p.CheckWorkloads = nil }},
+	{"Checks", "upgrade.imageCheck", imageCheck, func(p Policy) { p.Upgrade.ImageCheck = "" }},
+	{"Failures", "recovery", recovery, func(p Policy) { p.Recovery = "" }},
+	{"Failures", "rollback", rollback, func(p Policy) { p.Rollback = "" }},
+	{"Clusters", "catchUp.behind", behind, func(p Policy) { p.CatchUp.Behind = "" }},
+	{"Clusters", "continuouslyApplied", continuouslyApplied, func(p Policy) { p.Clusters.ContinuouslyApplied = "" }},
+	{"Upgrades", "upgrade.singleControlPlane", singleControlPlane, func(p Policy) { p.Upgrade.SingleControlPlane = "" }},
+	{"Upgrades", "upgrade.noDrain", noDrain, func(p Policy) { p.Upgrade.NoDrain = false }},
+	{"Upgrades", "upgrade.finishInWindow", finishInWindow, func(p Policy) { p.Upgrade.FinishInWindow = nil }},
+	{"Owners", "deferral.max", deferralMax, func(p Policy) { p.Deferral.Max = nil }},
+	{"Owners", "announce", announce, func(p Policy) { p.Announce = nil }},
+}
+
+// confirmations are the fields with which a user also settles a doubt of the hub, so that writing their default has an effect.
+var confirmations = []string{"follow.revisions", "continuouslyApplied", "announce"}
+
+func minAge(p Policy) string {
+	if p.Target.Follow == nil {
+		return ""
+	}
+	return text.Setting(p.MinAge(observe.ByName(p.Catalogs)[p.Target.Catalog()]))
+}
+
+func revisions(p Policy) string {
+	if p.Target.Follow == nil || p.Target.ClusterAPI != nil {
+		return ""
+	}
+	return strconv.FormatBool(p.FollowsRevisions(p.Policies, p.Catalogs))
+}
+
+func soak(p Policy) string { return text.Setting(p.CanarySoak(nil)) }
+
+func checkWorkloads(p Policy) string { return strconv.FormatBool(ptr.Deref(p.CheckWorkloads, true)) }
+
+func imageCheck(p Policy) string { return string(p.Settings().ImageCheck) }
+
+func recovery(p Policy) string {
+	if p.RecoversAutomatically(nil) {
+		return string(fleetv1.RecoveryAutomatic)
+	}
+	return string(fleetv1.RecoveryManual)
+}
+
+func rollback(p Policy) string { return string(p.RollbackOf(nil)) }
+
+func behind(p Policy) string {
+	if p.UpgradesBehind() {
+		return string(fleetv1.BehindUpgrade)
+	}
+	return string(fleetv1.BehindReport)
+}
+
+func continuouslyApplied(p Policy) string {
+	switch {
+	case p.Target.ClusterAPI == nil:
+		return ""
+	case p.OmitsContinuouslyApplied():
+		return string(fleetv1.ContinuouslyAppliedOmit)
+	}
+	return string(fleetv1.ContinuouslyAppliedInclude)
+}
+
+// noDrain concerns only minor upgrades in place.
+func noDrain(p Policy) string {
+	if p.Target.ClusterAPI != nil || p.Target.MinorUpgrade != fleetv1.MinorUpgradeAllow {
+		return ""
+	}
+	return strconv.FormatBool(p.Upgrade != nil && p.Upgrade.NoDrain)
+}
+
+func singleControlPlane(p Policy) string { return string(p.Settings().SingleControlPlane) }
+
+func finishInWindow(p Policy) string { return strconv.FormatBool(p.Settings().FinishInWindow) }
+
+func deferralMax(p Policy) string {
+	if limit := p.Settings().DeferralMax.Duration; policy.LimitsDeferral(limit) {
+		return text.Setting(limit)
+	}
+	return "no limit"
+}
+
+func announce(p Policy) string { return strconv.FormatBool(p.Announces()) }
+
+// without returns a copy of a policy that lacks the setting, and any parent that is then empty.
+func (s setting) without(p Policy) Policy {
+	p.RolloutPolicySpec = p.DeepCopy()
+	p.Upgrade = cmp.Or(p.Upgrade, &fleetv1.PolicyUpgrade{})
+	p.CatchUp = cmp.Or(p.CatchUp, &fleetv1.CatchUp{})
+	p.Deferral = cmp.Or(p.Deferral, &fleetv1.Deferral{})
+	if s.value(p) != "" {
+		s.remove(p)
+	}
+	p.Upgrade = nilIfEmpty(p.Upgrade)
+	p.CatchUp = nilIfEmpty(p.CatchUp)
+	p.Deferral = nilIfEmpty(p.Deferral)
+	return p
+}
+
+func nilIfEmpty[T comparable](part *T) *T {
+	var empty T
+	if *part == empty {
+		return nil
+	}
+	return part
+}
+
+// WithoutDefaults returns the spec without the fields that only repeat their default.
+func (p Policy) WithoutDefaults() fleetv1.RolloutPolicySpec {
+	for _, s := range all {
+		if shorter := s.without(p); s.value(shorter) == s.value(p) && !slices.Contains(confirmations, s.field) {
+			p = shorter
+		}
+	}
+	return *p.RolloutPolicySpec
+}
+
+// Text prints the settings in force with one line for each topic, and the default of each that the policy overrides.
+func (p Policy) Text(name string) string {
+	var topics []string
+	var advice string
+	byTopic := map[string][]string{}
+	for _, s := range all {
+		value := s.value(p)
+		if value == "" {
+			continue
+		}
+		if usual := s.value(s.without(p)); usual != value && usual != "" {
+			value += " (default: " + usual + ")"
+			advice = "  To restore a default, remove that field from the policy.\n"
+		}
+		if byTopic[s.topic] == nil {
+			topics = append(topics, s.topic)
+		}
+		byTopic[s.topic] = append(byTopic[s.topic], s.field+": "+value)
+	}
+	const width = 118
+	var b strings.Builder
+	b.WriteString("Settings in force for policy " + name + ":\n")
+	for _, topic := range topics {
+		label := fmt.Sprintf("  %-10s", topic)
+		b.WriteString(format.Wrap(width, label, strings.Repeat(" ", len(label)), strings.Join(byTopic[topic], ", ")))
+	}
+	return b.String() + advice
+}
