@@ -91,6 +91,6 @@ func (d *demo) describePolicy(ctx context.Context) error {
 	d.catalog = spec.Target.Catalog()
 	d.canary = spec.Canaries.Names[0]
 	d.printf("The draft installs each release of the catalog %q, first in the canary %s and then in the other clusters. "+
-		"It has recovery: %s and rollback: %s. The command's warnings are in the log.", d.catalog, d.canary, spec.Recovery, spec.Rollback)
+		"The command's warnings are in the log.", d.catalog, d.canary)
 	return nil
 }

@@ -169,8 +169,7 @@ func (s *season) applyDraft(edit func(*files.Objects)) {
 		Clusters:  virtual.List[*fleetv1.WorkloadCluster](s.Env),
 		Calendars: virtual.List[*fleetv1.MaintenanceCalendar](s.Env),
 	}
-	reachable := func([]*fleetv1.WorkloadCluster) error { return nil }
-	text, err := draft.Request{Namespace: virtual.Namespace, Follow: true}.Draft(inventory, s.Clock.Now(), reachable)
+	text, err := draft.Request{Namespace: virtual.Namespace, Follow: true}.Draft(inventory, s.Clock.Now())
 	if err != nil {
 		s.tb.Fatal(err)
 	}
@@ -183,9 +182,6 @@ func (s *season) applyDraft(edit func(*files.Objects)) {
 		c.Spec.EndOfLifeURL = ""
 		s.Create(c)
 		s.catalog = c.Name
-	}
-	for _, c := range drafted.Checks {
-		s.Create(c)
 	}
 	for _, p := range drafted.Policies {
 		s.Create(p)

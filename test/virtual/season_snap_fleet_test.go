@@ -135,6 +135,9 @@ func (s *snapSeason) addSnapCluster(tier string, i int) {
 		Name: c.name, ControlPlane: shape.controlPlane, Pools: []int{1}, Labels: map[string]string{"tier": tier},
 		Snap: &virtual.Snap{Held: true, Architectures: shape.architectures},
 	})
+	if shape.controlPlane < 3 { // The draft prints this command.
+		s.Annotate(member, "Cluster", c.name, map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"})
+	}
 	s.SetWorkloads(member, c.name, virtual.WorkloadsAvailable)
 }
 

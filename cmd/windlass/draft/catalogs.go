@@ -15,7 +15,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -24,16 +23,21 @@ import (
 // A drafted catalog never declares spec.versions, because kubectl apply would replace the list that windlass catalog add maintains.
 
 // fixedPolicy drafts a policy for one version, and a catalog for its node images if it needs one.
-func fixedPolicy(objects *files.Objects, provider capi.Provider, d *draft, now time.Time, probe Probe) (string, error) {
+func fixedPolicy(objects *files.Objects, provider capi.Provider, d *draft, now time.Time) (string, error) {
 	d.PausedFor = d.pausedFor(objects.Clusters)
-	text, err := policyFor(objects, provider, d, now, probe)
+	text, err := policyFor(objects, provider, d, now)
 	exists := slices.ContainsFunc(objects.Catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Name == d.Catalog })
 	if err != nil || exists || len(d.Images.Values) == 0 {
 		return text, err
 	}
+	catalog, err := catalogText(&fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: d.Catalog, Namespace: d.Namespace}})
+	return text + catalog, err
+}
+
+func catalogText(c *fleetv1.VersionCatalog) (string, error) {
 	var b strings.Builder
-	err = policyTemplate.ExecuteTemplate(&b, "images", d)
-	return text + b.String(), err
+	err := policyTemplate.ExecuteTemplate(&b, "catalog", c)
+	return b.String(), err
 }
 
 // imageCatalogs returns the catalogs from which existing policies take the images of machine templates.
@@ -45,17 +49,6 @@ func imageCatalogs(objects *files.Objects) (all []*fleetv1.VersionCatalog) {
 		}
 	}
 	return all
-}
-
-// sharesValues reports whether any of the distributions that share the catalog of a source uses values.
-func (f *follower) sharesValues(source fleetv1.VersionSource) bool {
-	return source != "" && slices.ContainsFunc(f.groups, func(g group) bool {
-		if g.suffix != "" || sourceOf(g.provider, false) != source {
-			return false
-		}
-		n := nodeimages.For(g.clusters)
-		return len(n.Values) > 0 && len(n.Images) == 0
-	})
 }
 
 // catalog returns the VersionCatalog with a source, or a new one with a free name. Clusters with other images need other values, and so a catalog
@@ -83,7 +76,7 @@ func (f *follower) catalog(spec fleetv1.VersionCatalogSpec, provider capi.Provid
 	for slices.ContainsFunc(all, func(c *fleetv1.VersionCatalog) bool { return c.Name == name }) {
 		name += "-releases"
 	}
-	return &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: spec}, false
+	return &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: d.Namespace}, Spec: spec}, false
 }
 
 func (r Request) checkCatalog(existing []*fleetv1.VersionCatalog) error {

@@ -5,7 +5,6 @@ package draft
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -14,7 +13,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -31,17 +29,17 @@ func (d draft) canary(planned []*fleetv1.WorkloadCluster, objects *files.Objects
 		_, value, _ := strings.Cut(label.name, ": ")
 		if label.count == 1 && slices.Contains([]string{"canary", "test", "staging", "dev"}, value) &&
 			slices.ContainsFunc(planned, func(wc *fleetv1.WorkloadCluster) bool { return labelsOf(wc)[label.name] > 0 }) {
-			return byLabel(label)
+			return "{" + byLabel(label) + "}"
 		}
 	}
-	return byName(leastCritical(planned))
+	return "{" + byName(leastCritical(planned)) + "}"
 }
 
 const (
-	noCanaries = "none: true"
+	noCanaries = "{none: true}"
 	onlyHosts  = noCanaries + " # each cluster runs Cluster API or the hub"
-	// futureCanaries need not match a cluster: with automatic recovery, the first one to start has the checks and the soak of a canary.
-	futureCanaries = `selector: {matchLabels: {canary: "true"}} # or else the first to start`
+	// futureCanaries need not match a cluster: the first one to start has the checks and the soak of a canary.
+	futureCanaries = `{selector: {matchLabels: {canary: "true"}}} # or else the first one`
 )
 
 // fallbackCanaries returns the canaries of a draft that can upgrade only clusters that run Cluster API or the hub. Other clusters may
@@ -141,17 +139,4 @@ func count(clusters []*fleetv1.WorkloadCluster, of func(*fleetv1.WorkloadCluster
 	}
 	slices.SortStableFunc(all, func(a, b valueCount) int { return cmp.Compare(b.count, a.count) })
 	return all
-}
-
-// list formats the most frequent values, such as "v1.33.4 (9), v1.33.9 (3)".
-func list(all []valueCount) string {
-	const shown = 3
-	var words []string
-	for _, c := range all[:min(len(all), shown)] {
-		words = append(words, fmt.Sprintf("%s (%d)", format.Line(c.name), c.count)) // a version that a cluster reports is untrusted
-	}
-	if len(all) > shown {
-		words = append(words, "…")
-	}
-	return strings.Join(words, ", ")
 }

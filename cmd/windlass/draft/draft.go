@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package draft writes a first RolloutPolicy for the clusters of a hub, with a comment for each field.
+// Package draft writes a first RolloutPolicy for the clusters of a hub. A draft has only facts and decisions about the fleet, and never a
+// default. Doubt about one cluster relaxes nothing for the others: that cluster waits, and a warning names it.
 package draft
 
 import (
@@ -10,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"text/template"
 	"time"
@@ -20,7 +22,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/admit"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
@@ -32,38 +33,39 @@ import (
 //go:embed policy.yaml.tmpl
 var text string
 
-var policyTemplate = template.Must(template.New("policy").Parse(text))
+var policyTemplate = template.Must(template.New("policy").Funcs(template.FuncMap{"scalar": scalar}).Parse(text))
+
+// scalar quotes a name unless YAML reads it as the same string in a flow mapping. It would not for 2024 or no.
+func scalar(name string) string {
+	var read map[string]string
+	if plain, err := yaml.YAMLToJSON([]byte("{name: " + name + "}")); err == nil && json.Unmarshal(plain, &read) == nil && read["name"] == name {
+		return name
+	}
+	return strconv.Quote(name)
+}
 
 // draft holds the data of the policy template.
 type draft struct {
 	Request
 	Provider capi.Provider
-	// Members, Labels and Kubelets list the most frequent management clusters, labels and kubelet versions.
-	Members, Labels, Kubelets string
-	// Channel is the target channel, and Next that of the following minor version. Minor is true if Channel is a minor upgrade for most machines.
-	Channel, Next string
-	Minor         bool
+	// Channel is the target channel. Minor is true if the target is a minor upgrade for most machines.
+	Channel string
+	Minor   bool
 	// Version is the target for replacement by Cluster API. It is empty for an in-place upgrade.
 	Version string
 	// Guessed means that no release of the minor version of Version is known.
 	Guessed bool
 	// Following is nil for a fixed target.
 	Following *following
-	// SingleControlPlane means that an in-place upgrade interrupts the API of some clusters.
-	SingleControlPlane bool
-	// Aborts means that the hub can abort a patch of some control plane.
-	Aborts bool
-	// Images are set together with the version, and TargetComment explains them.
+	// Images are set together with the version, and TargetComment explains a target that sets none.
 	Images        nodeimages.Target
 	TargetComment string
 	// OwnImages means that the version selects an image which the user builds, so the catalog lists each release.
 	OwnImages bool
 	// Catalog has the releases or their values.
 	Catalog string
-	// Some selects some of the clusters, as an example. Canaries selects the one that goes first.
-	Some, Canaries string
-	// Waves is nil for a small fleet, which has one wave with a fixed concurrency.
-	Waves *waves
+	// Canaries is the YAML of spec.canaries.
+	Canaries string
 	// Clusters is the YAML of Selection. If it is empty, all are selected.
 	Selection selection
 	Clusters  string
@@ -71,16 +73,8 @@ type draft struct {
 	prefix string
 	// suffix distinguishes the names in this draft's group of clusters.
 	suffix string
-	// Calendar is the name of an existing calendar, or an example.
-	Calendar string
-	// Windows is the field with the calendars of the policy, or empty for anyTime.
+	// Windows is the line with calendars, calendarsByCluster or anyTime.
 	Windows string
-	// Check is the name of a Check with builtin Workloads; empty if the hub may not read all clusters.
-	Check string
-	// CheckDisabled is a comment with the reason for which the check is commented out; empty if it is not.
-	CheckDisabled string
-	// ChecksMachines means that the check also runs between machines.
-	ChecksMachines bool
 	// PausedFor names the policy that has to succeed before a user resumes this one.
 	PausedFor string
 
@@ -115,22 +109,12 @@ type Request struct {
 // the newest patch of the version that most machines run or, where all clusters have that, the next minor version. Without a name a
 // policy is named after it. A distribution for which nothing can be planned gets a comment with the reason.
 func Policy(objects *files.Objects, namespace, name string, now time.Time) (string, error) {
-	return ProbedPolicy(objects, namespace, name, now, noProbe)
+	return Request{Name: name, Namespace: namespace}.Draft(objects, now)
 }
 
-func noProbe([]*fleetv1.WorkloadCluster) error { return nil }
-
-// Probe returns an error unless the hub can run builtin Workloads in each of the clusters.
-type Probe func([]*fleetv1.WorkloadCluster) error
-
-// ProbedPolicy is like Policy, but comments out the check of a policy for whose clusters the probe fails.
-func ProbedPolicy(objects *files.Objects, namespace, name string, now time.Time, probe Probe) (string, error) {
-	return Request{Name: name, Namespace: namespace}.Draft(objects, now, probe)
-}
-
-// Draft is ProbedPolicy for any request.
-func (r Request) Draft(objects *files.Objects, now time.Time, probe Probe) (string, error) {
-	result, err := r.Generate(objects, now, probe)
+// Draft is Policy for any request.
+func (r Request) Draft(objects *files.Objects, now time.Time) (string, error) {
+	result, err := r.Generate(objects, now)
 	return result.YAML, err
 }
 
@@ -147,7 +131,7 @@ type Result struct {
 	OtherClients string
 	// Steps are needed besides applying it.
 	Steps []Step
-	// WithoutWorkloadAccess names the management clusters because of which a policy lacks the Workloads check.
+	// WithoutWorkloadAccess names the management clusters in whose clusters only nodes are checked.
 	WithoutWorkloadAccess []string
 
 	policies []written
@@ -157,7 +141,7 @@ type Result struct {
 type Step struct{ Reason, Command string }
 
 // Generate is Draft with its warnings.
-func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (Result, error) {
+func (r Request) Generate(objects *files.Objects, now time.Time) (Result, error) {
 	manifest, calendars, err := r.calendar(objects.Calendars)
 	if err := cmp.Or(err, r.checkCatalog(objects.Catalogs)); err != nil {
 		return Result{}, err
@@ -167,16 +151,7 @@ func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (R
 		objects = new(*objects)
 		objects.Calendars = slices.Concat(objects.Calendars, calendars)
 	}
-	checked := false // only a policy that names the check is probed
-	result, err := r.orderedPolicies(objects, now, func(clusters []*fleetv1.WorkloadCluster) error {
-		checked = true
-		return probe(clusters)
-	})
-	if check, exists := workloadsCheck(objects); err == nil && !exists && checked {
-		var b strings.Builder
-		err = policyTemplate.ExecuteTemplate(&b, "check", draft{Request: r, Check: check})
-		result.YAML += b.String()
-	}
+	result, err := r.orderedPolicies(objects, now)
 	if err != nil {
 		return Result{}, err
 	}
@@ -191,26 +166,12 @@ func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (R
 	result.Risks = append(result.Risks, guessedCanaries(drafted.Policies, objects.Clusters)...)
 	selection := declarers.Select(registeredInventory(objects), drafted.Policies...)
 	result.OtherClients = r.otherClients(selection)
-	result.Steps = slices.Concat(r.registrations(drafted.Policies, selection.Declared(), slices.Concat(objects.Checks, drafted.Checks)), result.Steps)
-	return r.withPipelineAccounts(result)
-}
-
-// workloadsCheck returns the name of a Check with builtin Workloads, or a free name for one.
-func workloadsCheck(objects *files.Objects) (name string, exists bool) {
-	usable := func(c *fleetv1.Check) bool {
-		return c.Spec.Builtin == fleetv1.BuiltinWorkloads && c.Spec.WhyUnknown() == ""
-	}
-	if i := slices.IndexFunc(objects.Checks, usable); i >= 0 {
-		return objects.Checks[i].Name, true
-	}
-	for name = "workloads"; slices.ContainsFunc(objects.Checks, func(c *fleetv1.Check) bool { return c.Name == name }); {
-		name += "-available"
-	}
-	return name, false
+	result.Steps = slices.Concat(r.registrations(drafted.Policies, selection.Declared(), objects.Checks), result.Steps)
+	return result, nil
 }
 
 // policyFor completes the draft for the clusters of one group.
-func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now time.Time, probe Probe) (string, error) {
+func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now time.Time) (string, error) {
 	name, namespace, kubelets := d.Name, d.Namespace, count(objects.Clusters, kubeletsOf)
 	if supported := count(slices.DeleteFunc(slices.Clone(objects.Clusters), unsupported), kubeletsOf); len(supported) > 0 {
 		kubelets = supported
@@ -220,18 +181,8 @@ func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now tim
 		return "", err
 	}
 	labels := slices.DeleteFunc(count(objects.Clusters, labelsOf), func(label valueCount) bool { return label.count == len(objects.Clusters) })
-	d.Members, d.Labels, d.Kubelets = list(count(objects.Clusters, memberOf)), list(labels), list(kubelets)
 	d.Clusters = d.Selection.text(objects.Clusters)
-	d.Some, d.Calendar = byName(objects.Clusters[0]), "nights"
-	if len(labels) > 0 {
-		d.Some = byLabel(labels[0])
-	}
-	if len(objects.Calendars) > 0 {
-		d.Calendar = objects.Calendars[0].Name
-	}
 	d.Windows = d.windowsField(objects)
-	d.SingleControlPlane = len(withSingleControlPlane(objects.Clusters)) > 0
-	d.Aborts = provider.Name == "kubeadm" && slices.ContainsFunc(objects.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.ClusterClass == "" })
 	choose := d.chooseTarget
 	if d.Following != nil {
 		choose = d.chooseCanaries
@@ -254,8 +205,6 @@ func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now tim
 	if _, err := d.parse(); err != nil {
 		return "", err
 	}
-	d.Waves = wavesFor(d.rolloutSizes(objects, now))
-	d.addCheck(objects, probe)
 	d.record(objects)
 	return d.text()
 }
@@ -280,18 +229,6 @@ func (d *draft) commonVersion(kubelets []valueCount) (version.Version, error) {
 		return fmt.Sprintf("the hub has not read any machine in namespace %s yet; run %s to find the cause", d.Namespace,
 			hint.ForHub("windlass doctor", flags)+" -n "+d.Namespace)
 	})
-}
-
-// addCheck adds the Workloads check if the registrations allow it.
-func (d *draft) addCheck(objects *files.Objects, probe Probe) {
-	if len(withoutWorkloadAccess(objects)) > 0 {
-		return
-	}
-	d.Check, _ = workloadsCheck(objects)
-	d.ChecksMachines = !d.ReplacesMachines() && !hasOldAgent(objects)
-	if err := probe(slices.DeleteFunc(slices.Clone(objects.Clusters), unsupported)); err != nil {
-		d.CheckDisabled = format.Wrap(format.Width, "  # ", "  # ", format.Line("Enable this check once the hub can run it: "+err.Error()))
-	}
 }
 
 func unsupported(wc *fleetv1.WorkloadCluster) bool { return wc.Status.Unsupported != "" }
@@ -337,7 +274,7 @@ func (d draft) plan(objects *files.Objects, now time.Time) ([]*fleetv1.WorkloadC
 	if err != nil {
 		return nil, err
 	}
-	p.Spec.Clusters.ContinuouslyApplied = "" // The target and the waves also suit the clusters that are declared in Git later.
+	includeWaiting(p)
 	alone := *objects
 	alone.Policies = []*fleetv1.RolloutPolicy{p}
 	r, err := forecast.New(&alone, p.Name, d.Namespace, now)
@@ -355,4 +292,11 @@ func (d draft) plan(objects *files.Objects, now time.Time) ([]*fleetv1.WorkloadC
 		}
 	}
 	return planned, nil
+}
+
+// includeWaiting lets a policy upgrade the clusters that wait for a ClusterRepository, or for the annotation that accepts downtime of
+// their API. A draft must still suit them once they have that.
+func includeWaiting(p *fleetv1.RolloutPolicy) {
+	p.Spec.Clusters.ContinuouslyApplied = fleetv1.ContinuouslyAppliedInclude
+	p.Spec.Upgrade = &fleetv1.PolicyUpgrade{SingleControlPlane: fleetv1.SingleControlPlaneAllow}
 }

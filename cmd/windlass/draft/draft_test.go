@@ -96,10 +96,10 @@ func TestDraftCanBePlannedWithoutEdits(t *testing.T) {
 }
 
 // A cluster must not be able to inject fields into a policy.
-func TestTheVersionThatAClusterReportsStaysAComment(t *testing.T) {
+func TestADraftOmitsTheVersionThatAClusterReports(t *testing.T) {
 	clusters := hub(cluster("eu-1", "v1.33.4", "unknown", nil), cluster("eu-2", "v1.33.4\rstatus: {rollout: forged}", "unknown", nil))
 	got, err := draft.Policy(clusters, "fleet", "", now)
-	if err != nil || !strings.Contains(got, "\n# Machines by version: v1.33.4 (3), v1.33.4 status: {rollout: forged} (3)\n") {
+	if err != nil || strings.Contains(got, "forged") {
 		t.Errorf("%v\n%s", err, got)
 	}
 }

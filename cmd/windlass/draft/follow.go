@@ -20,24 +20,20 @@ import (
 
 // following is the part of a draft that follows a catalog.
 type following struct {
+	// After, AfterTimeout and MinAge are empty unless the fleet has stages.
 	After, AfterTimeout, MinAge string
-	// Source is empty if the releases have to be listed. Current is the version that most machines run.
-	Source  fleetv1.VersionSource
-	Current string
-	InPlace bool
-	// EndOfLifeURL is empty if the vendor's dates have to be listed. LacksDates means that the catalog exists, and has none.
-	EndOfLifeURL string
-	LacksDates   bool
-	// KeepsValues means that the catalog needs spec.keepValuesFor, and LacksHistory that it exists without that.
-	KeepsValues, LacksHistory bool
+	InPlace                     bool
+	// ListsRevisions means that users add the revisions of the snap to a catalog without a source.
+	ListsRevisions bool
+	// LacksDates means that the catalog exists, and has no end-of-life dates.
+	LacksDates bool
 	// Stage is the comment of the selection, if the fleet is split into staging and production.
 	Stage string
 	// Last means that the policy has only hosts, and follows their leader.
 	Last bool
+	// untried are the clusters of production whose minor version no cluster of staging runs.
+	untried []*fleetv1.WorkloadCluster
 }
-
-// Minor returns the minor version that most machines run.
-func (f following) Minor() string { return version.MinorOf(f.Current) }
 
 // follower has the catalogs that exist or are already drafted.
 type follower struct {
@@ -48,32 +44,27 @@ type follower struct {
 	groups []group
 }
 
-// ChecksSoak reports whether the check also runs throughout the soak of the canaries.
-func (d draft) ChecksSoak() bool { return d.Following != nil && d.hasCanaries() }
-
 // TimesOut reports whether the policy follows another one, and has canaries that can try a release in its place.
 func (d draft) TimesOut() bool { return d.Following.After != "" && d.hasCanaries() }
 
 // policies drafts one policy for a distribution, or one for each of its stages, and a catalog unless there is one.
-func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *draft, now time.Time, probe Probe) (string, error) {
-	base := following{InPlace: slices.ContainsFunc(objects.Clusters, observe.SupportsInPlace), MinAge: "72h"}
+func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *draft, now time.Time) (string, error) {
+	base := following{InPlace: slices.ContainsFunc(objects.Clusters, observe.SupportsInPlace)}
 	if provider.ChoosesPatch && !base.InPlace {
 		why := cmp.Or(managedScope[provider.Name], "the "+provider.Name+" provider ignores the patch number of a version")
 		return "", fmt.Errorf("%s; omit --follow to draft a minor upgrade", why)
 	}
+	spec := fleetv1.VersionCatalogSpec{EndOfLifeURL: observe.EndOfLifeURL(provider)}
 	if !d.OwnImages {
-		base.Source = sourceOf(provider, base.InPlace)
+		spec.Source = sourceOf(provider, base.InPlace)
 	}
-	base.EndOfLifeURL = observe.EndOfLifeURL(provider)
-	catalog, exists := f.catalog(fleetv1.VersionCatalogSpec{Source: base.Source, EndOfLifeURL: base.EndOfLifeURL}, provider, d)
+	catalog, exists := f.catalog(spec, provider, d)
 	d.Catalog = catalog.Name
 	base.LacksDates = exists && catalog.Spec.EndOfLifeURL == "" && len(catalog.Spec.Minors) == 0
-	needsHistory := len(d.Images.Values) > 0
-	if needsHistory {
+	base.ListsRevisions = base.InPlace && catalog.Spec.Source == ""
+	if len(d.Images.Values) > 0 {
 		f.withValues = append(f.withValues, catalog)
 	}
-	base.KeepsValues = needsHistory || f.sharesValues(base.Source)
-	base.LacksHistory = needsHistory && slices.Contains(f.existing, catalog) && catalog.Spec.KeepValuesFor == nil
 	var texts []string
 	for _, s := range withHostsLast(stagesOf(objects, *d, base)) {
 		some := *objects
@@ -81,7 +72,7 @@ func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *d
 		if err := s.waitFor(d, objects, now); err != nil {
 			return "", err
 		}
-		text, err := policyFor(&some, provider, &s.draft, now, probe)
+		text, err := policyFor(&some, provider, &s.draft, now)
 		if err != nil {
 			return "", err
 		}
@@ -90,10 +81,9 @@ func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *d
 	if exists {
 		return strings.Join(texts, "---\n"), nil
 	}
-	var b strings.Builder
 	f.drafted = append(f.drafted, catalog)
-	err := policyTemplate.ExecuteTemplate(&b, "catalog", d)
-	return strings.Join(texts, "---\n") + b.String(), err
+	text, err := catalogText(catalog)
+	return strings.Join(texts, "---\n") + text, err
 }
 
 // sourceOf is empty for a provider whose releases the hub cannot read.
@@ -122,9 +112,8 @@ func minorOf(wc *fleetv1.WorkloadCluster) map[string]int {
 }
 
 // chooseCanaries picks a cluster in each minor version, among the clusters that a future patch could upgrade.
-func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, current version.Version, _ []valueCount, now time.Time) error {
+func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, _ version.Version, _ []valueCount, now time.Time) error {
 	d.Provider = provider
-	d.Following.Current = current.String()
 	if err := d.findObstacles(objects, now); err != nil {
 		return err
 	}
@@ -132,8 +121,7 @@ func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, c
 	var rejected error
 	eligible := false
 	for _, minor := range count(objects.Clusters, minorOf) {
-		trial := draft{Request: Request{Namespace: d.Namespace, Target: minor.name + ".999" + provider.Build.First}}
-		trial.SingleControlPlane = d.SingleControlPlane
+		trial := draft{Request: Request{Namespace: d.Namespace, Target: minor.name + ".999" + provider.Build.First}, Windows: anyTime}
 		trial.setTarget(provider, trial.Target, d.Following.InPlace)
 		planned, err := trial.plan(objects, now)
 		eligible, rejected = eligible || len(planned) > 0, cmp.Or(rejected, err)
@@ -142,7 +130,7 @@ func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, c
 		}
 	}
 	// plan warns of an omitted canary. A minor version without a canary gets a trial, with the same checks and soak.
-	d.Canaries = byName(d.preferSelected(canaries, objects)...)
+	d.Canaries = "{" + byName(d.preferSelected(canaries, objects)...) + "}"
 	if len(canaries) == 0 {
 		d.Canaries = fallbackCanaries(objects)
 	}

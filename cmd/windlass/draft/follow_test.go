@@ -15,7 +15,7 @@ import (
 
 func followDraft(t *testing.T, clusters ...*fleetv1.WorkloadCluster) draft.Result {
 	t.Helper()
-	result, err := draft.Request{Namespace: "fleet", Follow: true}.Generate(hub(clusters...), now, func([]*fleetv1.WorkloadCluster) error { return nil })
+	result, err := draft.Request{Namespace: "fleet", Follow: true}.Generate(hub(clusters...), now)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -44,33 +44,8 @@ func TestWithoutLabelsTheNamesChooseTheCanary(t *testing.T) {
 	}
 }
 
-func TestADraftFitsItsControlPlaneProvider(t *testing.T) {
-	for kind, want := range map[string]string{
-		"Kubeadm": "or a patch that its control plane",
-		"Talos":   "cannot return to an earlier patch",
-		"Kamaji":  "source: Kubernetes",
-		"K0s":     "singleControlPlane: Allow",
-	} {
-		t.Run(kind, func(t *testing.T) {
-			wc := replaced("eu")
-			cp := wc.Status.ControlPlane
-			cp.Kind, cp.Replicas, cp.RestartsInPlace = kind+"ControlPlane", 1, kind == "K0s"
-			if got := followDraft(t, wc).YAML; !strings.Contains(got, want) {
-				t.Errorf("%q is missing in\n%s", want, got)
-			}
-		})
-	}
-}
-
-func TestADraftChecksBetweenMachinesUnlessAnAgentIsTooOld(t *testing.T) {
-	for _, isOld := range []bool{false, true} {
-		objects := hub(cluster("eu", "v1.34.1", "unknown", nil))
-		mc := objects.Members[0]
-		mc.Spec.Engine, mc.Spec.WorkloadAccess = fleetv1.EngineAgent, fleetv1.WorkloadAccessRead
-		mc.Status.Engine = &fleetv1.EngineStatus{AgentPresent: true, AgentLacksBatches: isOld}
-		text, err := draft.Request{Namespace: "fleet", Follow: true}.Draft(objects, now, func([]*fleetv1.WorkloadCluster) error { return nil })
-		if err != nil || strings.Contains(text, "AfterMachine") == isOld {
-			t.Errorf("with an old agent %t: %v\n%s", isOld, err, text)
-		}
+func TestADraftForKamajiReadsTheReleasesOfKubernetes(t *testing.T) {
+	if got := followDraft(t, replaced("eu", withKind("KamajiControlPlane"))).YAML; !strings.Contains(got, "source: Kubernetes") {
+		t.Errorf("got\n%s", got)
 	}
 }

@@ -131,6 +131,7 @@ func withHostsLast(stages []stage) []stage {
 				part.Following.MinAge = "24h"
 				part.Following.Stage = "They run Cluster API or the hub, and so go last."
 				part.Following.Last = true
+				part.Following.untried = nil
 			}
 			if n == 0 {
 				stages[i] = part

@@ -139,7 +139,7 @@ func TestADraftGuessesNothingInFavourOfAnUpgrade(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			request := draft.Request{Namespace: "fleet", Follow: tc.version == "", Target: tc.version}
-			result, err := request.Generate(hub(tc.clusters...), now, func([]*fleetv1.WorkloadCluster) error { return nil })
+			result, err := request.Generate(hub(tc.clusters...), now)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -6,22 +6,40 @@ package draft
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// withSingleControlPlane returns the clusters whose control plane loses its quorum while one machine is upgraded in place.
-func withSingleControlPlane(clusters []*fleetv1.WorkloadCluster) []*fleetv1.WorkloadCluster {
+// awaitsConsent reports whether a cluster loses its quorum while a control plane machine is upgraded in place, and lacks the annotation
+// that accepts this.
+func awaitsConsent(wc *fleetv1.WorkloadCluster) bool {
 	const smallestWithQuorum = 3
-	return slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
-		cp := wc.Status.ControlPlane
-		if cp == nil || cp.Replicas >= smallestWithQuorum {
-			return true
+	cp := wc.Status.ControlPlane
+	if cp == nil || cp.Replicas >= smallestWithQuorum || wc.Status.SingleControlPlaneAllowed {
+		return false
+	}
+	return observe.SupportsInPlace(wc) || cp.RestartsInPlace
+}
+
+// AllowDowntime returns a step for each of the clusters that is upgraded only once its owner accepts downtime of its API.
+func AllowDowntime(clusters []*fleetv1.WorkloadCluster) (steps []Step) {
+	for _, wc := range clusters {
+		if !awaitsConsent(wc) {
+			continue
 		}
-		return !observe.SupportsInPlace(wc) && !cp.RestartsInPlace
-	})
+		annotate := advice.Step{
+			Tool: advice.MemberKubectl, Verb: "annotate", Args: []string{"clusters.cluster.x-k8s.io/" + wc.Spec.Cluster.Name},
+			Namespace: wc.Spec.Cluster.Namespace, Flags: []string{"--overwrite", fleetv1.AllowSingleControlPlaneAnnotation + "=true"},
+		}
+		steps = append(steps, Step{
+			Reason: "With fewer than 3 control plane machines, the Kubernetes API is down while one is upgraded, so such a cluster is not " +
+				"upgraded until you accept that in its management cluster " + wc.Spec.ManagementCluster,
+			Command: annotate.Command("", ""),
+		})
+	}
+	return steps
 }
 
 // refusedClasses describes the clusters that a draft does not upgrade in place because of their ClusterClass; empty if there are none.
@@ -37,21 +55,8 @@ func refusedClasses(clusters []*fleetv1.WorkloadCluster) string {
 }
 
 func inPlaceRisks(clusters []*fleetv1.WorkloadCluster) (warnings []string) {
-	if single := withSingleControlPlane(clusters); len(single) > 0 {
-		warnings = append(warnings, paths(single)+": with fewer than 3 control plane machines, the Kubernetes API is unavailable while one is "+
-			"upgraded. The draft accepts that; review upgrade.singleControlPlane")
-	}
 	if refused := refusedClasses(clusters); refused != "" {
 		warnings = append(warnings, refused)
 	}
 	return slices.Concat(warnings, snaps.Files(clusters), snaps.Unheld(clusters), snaps.OtherChannels(clusters, "${minor}-classic/stable"))
-}
-
-// hasOldAgent reports whether the engine of any cluster cannot wait for a check between machines.
-func hasOldAgent(objects *files.Objects) bool {
-	members := observe.ByName(objects.Members)
-	return slices.ContainsFunc(objects.Clusters, func(wc *fleetv1.WorkloadCluster) bool {
-		mc := members[wc.Spec.ManagementCluster]
-		return mc != nil && mc.Status.Engine != nil && mc.Status.Engine.AgentLacksBatches
-	})
 }

@@ -20,7 +20,7 @@ import (
 )
 
 // writeFunc completes a draft for the clusters of the objects, and returns its YAML.
-type writeFunc func(*files.Objects, capi.Provider, *draft, time.Time, Probe) (string, error)
+type writeFunc func(*files.Objects, capi.Provider, *draft, time.Time) (string, error)
 
 func (r Request) writer(objects *files.Objects) writeFunc {
 	if r.Follow {
@@ -37,29 +37,29 @@ func (r Request) groups(objects *files.Objects) (groups []group) {
 }
 
 // orderedPolicies drafts a fleet with hosts twice, since it takes all policies to tell which of them a host can follow.
-func (r Request) orderedPolicies(objects *files.Objects, now time.Time, probe Probe) (Result, error) {
+func (r Request) orderedPolicies(objects *files.Objects, now time.Time) (Result, error) {
 	if len(withoutHosts(objects.Clusters, objects)) == len(objects.Clusters) {
-		return r.policies(objects, nil, now, probe)
+		return r.policies(objects, nil, now)
 	}
-	first, err := r.policies(objects, nil, now, noProbe)
+	first, err := r.policies(objects, nil, now)
 	if err != nil {
 		return Result{}, err
 	}
 	leaders, risks := orderHosts(first.policies, objects)
-	result, err := r.policies(objects, leaders, now, probe)
+	result, err := r.policies(objects, leaders, now)
 	result.Risks = append(result.Risks, risks...)
 	return result, err
 }
 
 // policies drafts the policies of all groups. It fails if none gets one, or if the name that the user expects cannot be used.
-func (r Request) policies(objects *files.Objects, leaders map[string]string, now time.Time, probe Probe) (Result, error) {
+func (r Request) policies(objects *files.Objects, leaders map[string]string, now time.Time) (Result, error) {
 	groups := r.groups(objects)
 	write := r.writer(objects)
 	if len(groups) <= 1 {
 		g := append(groups, group{})[0]
 		d := r.draftFor(g, "")
 		d.leaders = leaders
-		text, err := write(objects, g.provider, d, now, probe)
+		text, err := write(objects, g.provider, d, now)
 		result := Result{YAML: text}
 		result.addNotes(d, g)
 		return result, err
@@ -73,7 +73,7 @@ func (r Request) policies(objects *files.Objects, leaders map[string]string, now
 		g := groups[i]
 		d := r.draftFor(g, qualifier)
 		d.leaders = leaders
-		text, err := write(g.only(objects), g.provider, d, now, probe)
+		text, err := write(g.only(objects), g.provider, d, now)
 		switch {
 		case err == nil:
 			texts = append(texts, text)
@@ -161,7 +161,7 @@ func (r Request) rankOf(objects *files.Objects, g group, now time.Time) rank {
 	some := g.only(objects)
 	some.Policies = nil // The name is not final.
 	trial := r.draftFor(g, "")
-	_, err := r.writer(objects)(some, g.provider, trial, now, noProbe)
+	_, err := r.writer(objects)(some, g.provider, trial, now)
 	switch {
 	case err != nil:
 		return getsNoPolicy

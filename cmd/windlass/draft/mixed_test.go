@@ -35,7 +35,7 @@ func kubeadm(name, version, image string) *fleetv1.WorkloadCluster {
 func generate(t *testing.T, r draft.Request, clusters ...*fleetv1.WorkloadCluster) ([]*fleetv1.RolloutPolicy, []string) {
 	t.Helper()
 	r.Namespace = "fleet"
-	result, err := r.Generate(hub(clusters...), now, func([]*fleetv1.WorkloadCluster) error { return nil })
+	result, err := r.Generate(hub(clusters...), now)
 	if err != nil {
 		t.Fatal(err)
 	}

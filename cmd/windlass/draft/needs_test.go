@@ -40,7 +40,7 @@ func withTemplates(name, class, kind string, controlPlane, pool []fleetv1.ImageF
 
 func draftFollowing(t *testing.T, clusters ...*fleetv1.WorkloadCluster) draft.Result {
 	t.Helper()
-	result, err := draft.Request{Namespace: "fleet", Follow: true}.Generate(hub(clusters...), now, func([]*fleetv1.WorkloadCluster) error { return nil })
+	result, err := draft.Request{Namespace: "fleet", Follow: true}.Generate(hub(clusters...), now)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -28,9 +28,9 @@ var managedScope = map[string]string{
 		"between versions; the node OS upgrade channel of AKS does that",
 }
 
-// CatalogAdd returns the command that publishes a release.
-func (d draft) CatalogAdd(hubFlags string) string {
-	command := hint.ForHub("windlass catalog add", hubFlags) + " " + d.Catalog + " " + cmp.Or(d.Version, "<version>") + " -n " + d.Namespace
+// catalogAdd returns the command that publishes a release.
+func (d draft) catalogAdd() string {
+	command := hint.ForHub("windlass catalog add", d.HubFlags) + " " + d.Catalog + " " + cmp.Or(d.Version, "<version>") + " -n " + d.Namespace
 	words := []string{command}
 	if len(d.Images.Values) > 0 {
 		words = append(words, "--check-version")
@@ -41,16 +41,14 @@ func (d draft) CatalogAdd(hubFlags string) string {
 	return strings.Join(words, " ")
 }
 
-// explainTarget returns the comment of target.clusterAPI.
+// explainTarget returns the comment of target.clusterAPI. It is empty if the target sets images or variables, which speak for themselves.
 func (d draft) explainTarget(clusters []*fleetv1.WorkloadCluster) string {
 	text := "Cluster API replaces the machines. "
 	switch source := commonSource(clusters); {
 	case managedScope[d.Provider.Name] != "":
 		text = managedScope[d.Provider.Name] + "."
-	case len(d.Images.Images) > 0:
-		text += "The hub copies the machine template of each node group, and changes only its image."
-	case len(d.Images.Variables) > 0:
-		text += "These variables change together with the version."
+	case len(d.Images.Images) > 0, len(d.Images.Variables) > 0:
+		return ""
 	case len(nodeimages.For(clusters).Values) > 0:
 		text += "They would keep their old node image. To set a new one, draft again with --version or --follow."
 	case slices.ContainsFunc(clusters, hasFixedKubelet):
@@ -81,7 +79,12 @@ func (r *Result) addNotes(d *draft, g group) {
 	r.policies = append(r.policies, *d.group...)
 	for _, p := range *d.group {
 		r.Risks = append(r.Risks, p.obstacles.warnings...)
+		if p.Following != nil && len(p.Following.untried) > 0 {
+			r.Risks = append(r.Risks, paths(p.Following.untried)+": no cluster of policy "+p.Following.After+" runs its minor version, so each "+
+				"of its patches waits for afterTimeout. To have them tried there, add such a cluster")
+		}
 	}
+	r.Steps = append(r.Steps, AllowDowntime(g.clusters)...)
 	if slices.ContainsFunc(g.clusters, observe.SupportsInPlace) {
 		r.Risks = append(r.Risks, inPlaceRisks(g.clusters)...)
 		return
@@ -89,13 +92,13 @@ func (r *Result) addNotes(d *draft, g group) {
 	manual := d.Follow && sourceOf(g.provider, false) == ""
 	switch {
 	case len(d.Images.Values) > 0:
-		r.Steps = append(r.Steps, Step{"After kubectl apply, publish each node image for " + paths(g.clusters), d.CatalogAdd(d.HubFlags)})
+		r.Steps = append(r.Steps, Step{"After kubectl apply, publish each node image for " + paths(g.clusters), d.catalogAdd()})
 		r.Warnings = append(r.Warnings, doubtsAboutImages(g.clusters)...)
 	case d.Follow && d.OwnImages:
-		r.Steps = append(r.Steps, Step{"After kubectl apply, add each version once its node image exists for " + paths(g.clusters), d.CatalogAdd(d.HubFlags)})
+		r.Steps = append(r.Steps, Step{"After kubectl apply, add each version once its node image exists for " + paths(g.clusters), d.catalogAdd()})
 	case manual:
 		r.Steps = append(r.Steps, Step{
-			"The hub cannot read the releases of " + g.provider.Name + ". To patch " + paths(g.clusters) + ", add each one", d.CatalogAdd(d.HubFlags),
+			"The hub cannot read the releases of " + g.provider.Name + ". To patch " + paths(g.clusters) + ", add each one", d.catalogAdd(),
 		})
 	}
 	for _, v := range d.Images.Values {

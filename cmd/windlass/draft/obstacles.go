@@ -40,19 +40,27 @@ func (d *draft) findObstacles(objects *files.Objects, now time.Time) error {
 	if err != nil {
 		return err
 	}
-	p.Spec.Clusters = fleetv1.ClusterSelection{All: new(true)} // It includes the clusters that are declared in Git later.
+	p.Spec.Clusters = fleetv1.ClusterSelection{All: new(true)}
+	includeWaiting(p)
 	alone := *objects
 	alone.Policies = []*fleetv1.RolloutPolicy{p}
 	fleet := preflight.NewFleet(&alone, now)
 	var found warnings.ByText
 	d.obstacles.stopped = map[*fleetv1.WorkloadCluster]bool{}
+	series := observe.Series{Policy: p, Inventory: observe.Inventory{Members: observe.ByName(objects.Members), Clusters: objects.Clusters}}
+	for _, wc := range series.WithoutCalendar(objects.Calendars) {
+		d.obstacles.stopped[wc] = true
+		found.Add(wc.Path(), "the hub will not upgrade it, because "+observe.WhyNoCalendar(p, objects.Calendars)+". Correct its labels, or add a calendar for it")
+	}
 	for _, wc := range objects.Clusters {
 		if fleet.To = d.nextVersion(wc); fleet.To == "" {
 			continue
 		}
 		u := fleet.UpgradeBy(p, wc)
 		findings := observe.Obstacles(preflight.Obstacles(wc, u).Findings)
-		d.obstacles.stopped[wc] = findings.Certain() != ""
+		if findings.Certain() != "" || awaitsConsent(wc) {
+			d.obstacles.stopped[wc] = true
+		}
 		if hasOwnWarning(wc) {
 			findings = u.Refusals()
 		}

@@ -40,17 +40,32 @@ func stagesOf(objects *files.Objects, d draft, base following) []stage {
 			production.clusters = append(production.clusters, wc)
 		}
 	}
-	// Production would wait for ever for a release of a minor version that staging lacks. A host must not try one.
-	if key == "" || len(count(slices.DeleteFunc(withoutHosts(staging.clusters, objects), unsupported), minorOf)) < len(count(clusters, minorOf)) {
+	// A host must not try a release.
+	tried := count(slices.DeleteFunc(withoutHosts(staging.clusters, objects), unsupported), minorOf)
+	untried := slices.DeleteFunc(slices.Clone(production.clusters), func(wc *fleetv1.WorkloadCluster) bool {
+		minor := minorOf(wc)
+		return minor == nil || slices.ContainsFunc(tried, func(m valueCount) bool { return minor[m.name] > 0 })
+	})
+	protectsNone := len(tried) == 0 || len(untried) == len(production.clusters)
+	// Without a canary, production has no afterTimeout.
+	waitsForever := len(untried) > 0 && len(withoutHosts(production.clusters, objects)) == 0
+	if key == "" || protectsNone || waitsForever {
 		d.Name, d.Following = cmp.Or(d.Name, prefix+"patches"), &base
 		return []stage{{d, clusters}}
 	}
 	if d.Name != "" {
 		prefix = d.Name + "-"
 	}
-	staging.Name, staging.Following, production.Name, production.Following = prefix+"staging", new(base), prefix+"production", new(base)
-	staging.Following.MinAge, staging.Following.Stage = "24h", "They get each release before production."
-	production.Following.After, production.Following.Stage = staging.Name, "The clusters that are not in "+staging.Name+"."
+	staging.Name = prefix + "staging"
+	staging.Following = new(base)
+	staging.Following.MinAge = "24h"
+	staging.Following.Stage = "They get each release a day after it appears, and before production."
+	production.Name = prefix + "production"
+	production.Following = new(base)
+	production.Following.After = staging.Name
+	production.Following.MinAge = "72h"
+	production.Following.Stage = "The clusters that are not in " + staging.Name + "."
+	production.Following.untried = untried
 	staging.Selection = d.Selection.with(key, "In", values)
 	production.Selection = d.Selection.with(key, "NotIn", values)
 	return []stage{staging, production}

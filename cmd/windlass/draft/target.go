@@ -49,9 +49,11 @@ func (d *draft) chooseTarget(objects *files.Objects, provider capi.Provider, cur
 // setTarget leaves the draft without canaries, since the eligible clusters are not known yet.
 func (d *draft) setTarget(provider capi.Provider, target string, inPlace bool) {
 	v, _ := version.Parse(target) // The caller has validated it.
-	minor := func(later int) string { return strings.TrimPrefix(v.Minor(later), "v") }
-	d.Name, d.Canaries = cmp.Or(d.prefix, "k8s-")+strings.ReplaceAll(minor(0), ".", "-"), noCanaries
-	if d.Channel, d.Next = minor(0)+"-classic/stable", minor(1)+"-classic/stable"; !inPlace {
+	minor := strings.TrimPrefix(v.Minor(0), "v")
+	d.Name = cmp.Or(d.prefix, "k8s-") + strings.ReplaceAll(minor, ".", "-")
+	d.Canaries = noCanaries
+	d.Channel = minor + "-classic/stable"
+	if !inPlace {
 		d.Version, d.Provider = target, provider
 	}
 }

@@ -5,7 +5,6 @@ package draft_test
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -51,7 +50,7 @@ func TestImageVariablesAreDrafted(t *testing.T) {
 			fmt.Fprintf(&all, "%s:\n%s", c.name, target)
 		}
 	}
-	golden.Fits(t, 80, regexp.MustCompile(`.*catalog add.*`).ReplaceAllString(all.String(), "")) // A command stays on one line.
+	golden.Fits(t, 80, all.String())
 	golden.Equal(t, "testdata/variables.txt", all.String())
 }
 

@@ -122,21 +122,34 @@ func (r Request) zoneWarnings(objects *files.Objects) []string {
 		paths(without), fleetv1.TimeZoneAnnotation)}
 }
 
-// windowsField returns the line of a policy with its calendars: the requested one, or else those that together select all its clusters.
-// It is empty if there are none.
+const anyTime = "anyTime: true"
+
+// windowsField returns the line of a policy with its calendars: the requested one, or else all that have a selector. That includes those
+// which select no cluster now, since the cause may be a mistyped label. Such a cluster waits until that is corrected.
 func (r Request) windowsField(objects *files.Objects) string {
 	if r.calendarName != "" {
-		return "calendars: [" + r.calendarName + "]"
-	}
-	selecting := observe.SelectingCalendars(objects.Calendars, objects.Clusters)
-	if slices.ContainsFunc(selecting, func(names []string) bool { return len(names) == 0 }) {
-		return ""
+		return "calendars: [" + scalar(r.calendarName) + "]"
 	}
 	var names []string
-	for _, name := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(selecting...)))) {
-		names = append(names, strconv.Quote(name)) // YAML reads a region such as "no" as a boolean.
+	for _, c := range objects.Calendars {
+		if c.Spec.ClusterSelector != nil {
+			names = append(names, c.Name)
+		}
 	}
-	return "calendarsByCluster: [" + strings.Join(names, ", ") + "]"
+	const maxCalendars = 50 // the limit of calendarsByCluster
+	if used := slices.Concat(observe.SelectingCalendars(objects.Calendars, objects.Clusters)...); len(names) > maxCalendars && len(used) > 0 {
+		names = used
+	}
+	for i, name := range names {
+		names[i] = scalar(name)
+	}
+	switch {
+	case len(names) > 0:
+		return "calendarsByCluster: [" + strings.Join(slices.Compact(slices.Sorted(slices.Values(names))), ", ") + "]"
+	case len(objects.Calendars) > 0:
+		return anyTime + " # or calendars: [" + objects.Calendars[0].Name + "]"
+	}
+	return anyTime + " # or draft again with --window"
 }
 
 // afterTimeout returns follow.afterTimeout of the policy which follows a drafted one.
@@ -145,7 +158,7 @@ func (d draft) afterTimeout(objects *files.Objects, now time.Time) (string, erro
 	if err != nil {
 		return "", err
 	}
-	p.Spec.Clusters.ContinuouslyApplied = "" // They may be declared in Git later.
+	includeWaiting(p)
 	inv := observe.Inventory{Members: observe.ByName(objects.Members), Clusters: objects.Clusters}
 	const shortest = 7 * 24 * time.Hour
 	return policytext.Setting(max(shortest, nextrelease.TimeoutFor(nextrelease.TimeToVerify(p, nil, inv, objects.Calendars, now)))), nil

@@ -94,22 +94,17 @@ func (d *pipelineDraft) windlass(ctx context.Context, line string) (string, erro
 	return string(out), err
 }
 
-// createAccount has the effect of the printed command.
-func (d *pipelineDraft) createAccount(ctx context.Context) {
+// createAccount has the effect of the guide's command.
+func createAccount(ctx context.Context) {
 	GinkgoHelper()
-	command := submatches(d.text, `kubectl get validatingadmissionpolicybinding (\S+) && sed -n 's/\^(.*)//p' policy.yaml \| kubectl apply -n fleet -f -`)
+	guide := readPage("docs/platforms/node-images.md")
+	command := submatches(guide, `kubectl get validatingadmissionpolicybinding (\S+) &&\s+kubectl apply -f account.yaml`)
 	binding := &unstructured.Unstructured{Object: parsed("{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding}")}
 	Expect(hub.Get(ctx, client.ObjectKey{Name: command[1]}, binding)).To(Succeed())
-	var manifest strings.Builder
-	for line := range strings.Lines(d.text) {
-		if rest, found := strings.CutPrefix(line, command[2]); found {
-			manifest.WriteString(rest)
-		}
-	}
-	list := &unstructured.UnstructuredList{}
-	Expect(list.UnmarshalJSON(asJSON(manifest.String()))).To(Succeed())
-	for i := range list.Items {
-		create(ctx, &list.Items[i])
+	objects, err := env.Documents([]byte(submatches(guide, "(?s)`account.yaml`:\n\n```yaml\n(.*?)```")[1]))
+	Expect(err).NotTo(HaveOccurred())
+	for _, o := range objects {
+		create(ctx, o)
 	}
 }
 

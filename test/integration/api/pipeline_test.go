@@ -37,7 +37,7 @@ var _ = Describe("the account of an image pipeline", Ordered, ContinueOnFailure,
 	var d *pipelineDraft
 	BeforeAll(func(ctx SpecContext) {
 		d = newPipelineDraft(ctx)
-		d.createAccount(ctx)
+		createAccount(ctx)
 		for user, verbs := range map[string][]string{
 			"earlier-pipeline": {"get", "patch"}, "catalog-editor": {"get", "update", "patch", "add-values"}, "catalog-admin": {"*"},
 		} {

@@ -1,43 +1,9 @@
-# Clusters by management cluster: mgmt-eu (3)
-# Clusters by label: region: eu (2), tier: prod (2), region: ap (1), …
-# Machines by version: v1.33.4 (6), v1.33.9 (3)
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
-metadata:
-  name: k8s-1-33
-  namespace: fleet
+metadata: {name: k8s-1-33, namespace: fleet}
 spec:
   target:
-    # A snap channel. The next minor version has 1.34-classic/stable.
     channel: 1.33-classic/stable
-    # Whether minor version upgrades are allowed: Allow or Refuse.
-    minorUpgrade: Refuse
-  clusters:
-    # Every cluster; or selector: {matchLabels: {region: eu}}
-    all: true
-  canaries:
-    # Upgraded before all others; by names or selector, or none: true.
-    selector: {matchLabels: {tier: test}}
-    # How long they must stay healthy before the first wave starts.
-    soakDuration: 30m
-  # The other clusters. Add earlier waves such as {name: early, percent: 10}.
-  waves:
-  - name: rest
-    # All remaining clusters; or names, selector or percent.
-    rest: true
-    # Clusters upgraded at once: a number, or a percentage such as 10%.
-    maxConcurrency: 2
-    # Failures allowed before the rollout halts: a number or a percentage.
-    maxFailures: 0
-    # To require approval: approval: {count: 1}, and change.requestedBy.
-  upgrade:
-    # A cluster that fits into a window does not start in the rest of one.
-    finishInWindow: true
-  # Continue after a late machine or a lost canary; Manual waits for you.
-  recovery: Automatic
-  # How long the owner of a cluster can defer its upgrade: two weeks.
-  deferral: {max: 336h}
-  # Show each Cluster its next upgrade, and notify webhooks a day ahead.
-  announce: true
-  # Upgrade at any time; or in maintenance windows: calendars: [nights]
-  anyTime: true
+  clusters: {all: true}
+  canaries: {selector: {matchLabels: {tier: test}}}
+  anyTime: true # or draft again with --window

@@ -41,6 +41,14 @@ func snapCluster(name string, controlPlane int, snap virtual.Snap) virtual.Clust
 	return virtual.Cluster{Name: name, Version: guideVersion, ControlPlane: controlPlane, Pools: []int{1}, Snap: &snap}
 }
 
+// allowDowntime runs the command that a draft prints for a cluster with a single control plane machine.
+func (s *situation) allowDowntime(clusters ...string) {
+	for _, name := range clusters {
+		s.Annotate("mgmt-eu", "Cluster", name, map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"})
+	}
+	s.Run(time.Minute)
+}
+
 // saveDraft writes a draft to a file, and returns its name.
 func (s *situation) saveDraft(text string) string {
 	s.t.Helper()
@@ -62,9 +70,6 @@ func (s *situation) applySnapDraft(file string) {
 		c.Spec.URL = s.ServeSnapStore(s.t)
 		s.Create(c)
 	}
-	for _, c := range objects.Checks {
-		s.Create(c)
-	}
 	for _, p := range objects.Policies {
 		s.Create(p)
 	}
@@ -73,8 +78,12 @@ func (s *situation) applySnapDraft(file string) {
 
 func TestCanonicalDraftInstallsARevisionOnASingleControlPlane(t *testing.T) {
 	s := snapSituation(t, snapCluster("eu-1", 1, virtual.Snap{Held: true}))
-	s.prints("policy new --version v1.36.9", "singleControlPlane: Allow")
-	s.applySnapDraft(s.saveDraft(s.prints("policy new --follow", "review upgrade.singleControlPlane", "!do not hold")))
+	const mark = "annotate clusters.cluster.x-k8s.io/eu-1 -n shop --overwrite " + fleetv1.AllowSingleControlPlaneAnnotation + "=true"
+	s.prints("policy new --version v1.36.9", mark, "!singleControlPlane")
+	draft := s.prints("policy new --follow", mark, "!singleControlPlane", "!do not hold")
+	s.allowDowntime("eu-1")
+	s.prints("policy new --follow", "!annotate")
+	s.applySnapDraft(s.saveDraft(draft))
 	s.prints("plan patches", "by channel, because target.snapsHeld is not set")
 	want := s.PublishSnap(guideVersion).Revisions["amd64"]
 	s.Run(4 * 24 * time.Hour)
@@ -90,7 +99,8 @@ func TestCanonicalDraftInstallsARevisionOnASingleControlPlane(t *testing.T) {
 func TestCanonicalUnheldSnapsAreReported(t *testing.T) {
 	s := snapSituation(t, snapCluster("eu-1", 3, virtual.Snap{Held: true}), snapCluster("eu-2", 1, virtual.Snap{}), snapCluster("eu-3", 3, virtual.Snap{}))
 	s.record("policy new --follow")
-	file := s.saveDraft(strings.Replace(s.prints("policy new --follow"), "snapsHeld: false", "snapsHeld: true", 1))
+	s.allowDowntime("eu-2")
+	file := s.saveDraft(strings.Replace(s.prints("policy new --follow"), "# snapsHeld", "snapsHeld", 1))
 	s.PublishSnap("v1.36.9")
 	s.applySnapDraft(file)
 	s.record("plan patches")
@@ -144,7 +154,7 @@ func TestCanonicalOpenUpgradeHasACommand(t *testing.T) {
 
 func TestTheCanonicalGuideShowsRealOutput(t *testing.T) {
 	s := snapSituation(t, snapCluster("eu-1", 3, virtual.Snap{Held: true}), snapCluster("eu-2", 3, virtual.Snap{Held: true}))
-	draft := strings.Replace(s.prints("policy new --follow"), "snapsHeld: false", "snapsHeld: true", 1)
+	draft := strings.Replace(s.prints("policy new --follow"), "# snapsHeld", "snapsHeld", 1)
 	wantDraft(t, canonicalGuide, draft)
 	s.PublishSnap(guidePatch)
 	s.applySnapDraft(s.saveDraft(draft))
@@ -168,17 +178,16 @@ func TestCanonicalClustersWithAClusterClassAreLedToTheGuide(t *testing.T) {
 
 	s := snapSituation(t, inClass)
 	s.prints("policy new --follow", warning, "!kind: RolloutPolicy")
-	edit := strings.NewReplacer("minAge: 72h", "minAge: 1h", "upgrade: {", "upgrade: {managedTopology: Allow, ")
 	s.PublishSnap(guidePatch)
-	s.applySnapDraft(s.saveDraft(edit.Replace(codeBlocks(t, canonicalGuide, "yaml")[0])))
+	s.applySnapDraft(s.saveDraft(withField(withWaits(codeBlocks(t, canonicalGuide, "yaml")[0], "1h", "4h"), "upgrade: {managedTopology: Allow}")))
 	s.Run(4 * time.Hour)
 	s.prints("status patches", "No action required. 1 of 1 cluster done")
 }
 
 func TestCanonicalWithdrawnRevisionIsBlockedWithoutItsVersion(t *testing.T) {
 	s := snapSituation(t, snapCluster("eu-1", 1, virtual.Snap{Held: true}), snapCluster("eu-2", 1, virtual.Snap{Held: true}))
-	edit := strings.NewReplacer("minAge: 72h", "minAge: 1h", "recovery: Automatic", "recovery: Manual", "rollback: Patches", "rollback: Never")
-	s.applySnapDraft(s.saveDraft(edit.Replace(s.prints("policy new --follow"))))
+	s.allowDowntime("eu-1", "eu-2")
+	s.applySnapDraft(s.saveDraft(withField(withWaits(s.prints("policy new --follow"), "1h", "4h"), "recovery: Manual")))
 	previous := s.NewestSnap(guideVersion)
 	withdrawn := s.PublishSnap(guideVersion).Revisions["amd64"]
 	s.RunUntil(6*time.Hour, func() bool { return s.NodeState("eu-1-md-1").Revision == withdrawn })
@@ -195,15 +204,16 @@ func TestCanonicalStepsUpgradeAControlPlaneThatHasRefusedAMachine(t *testing.T) 
 	s.PublishSnap("v1.36.9")
 	s.RemoveObject("mgmt-eu", "Machine", "eu-1-cp-3")
 	s.Run(time.Hour)
-	s.applySnapDraft(s.saveDraft(s.prints("policy new --version v1.36.9", "!singleControlPlane")))
+	s.applySnapDraft(s.saveDraft(withField(s.prints("policy new --version v1.36.9"), "upgrade: {singleControlPlane: Refuse}")))
 	s.Run(2 * time.Hour)
 	rollout := virtual.List[*fleetv1.Rollout](s.Env)[0].Name
-	s.prints("status", "set upgrade.singleControlPlane: Allow in the policy", "restart in place of cancel: windlass cancel "+rollout, "!Or cancel")
-	virtual.Edit(s.Env, "k8s-1-36", func(p *fleetv1.RolloutPolicy) {
-		p.Spec.Upgrade = &fleetv1.PolicyUpgrade{SingleControlPlane: fleetv1.SingleControlPlaneAllow}
-	})
+	s.prints("status", "remove any upgrade.singleControlPlane: Refuse from the policy", "restart in place of cancel: windlass cancel "+rollout, "!Or cancel")
+	virtual.Edit(s.Env, "k8s-1-36", func(p *fleetv1.RolloutPolicy) { p.Spec.Upgrade = nil })
 	s.prints("cancel "+rollout+" --reason=setting", "!Error")
 	s.prints("restart "+rollout+" --reason=setting", "!Error")
+	s.Run(time.Hour)
+	s.prints("status", "annotate clusters.cluster.x-k8s.io/eu-1")
+	s.allowDowntime("eu-1")
 	s.Run(2 * time.Hour)
 	if got, want := s.NodeState("eu-1-cp-1").Revision, s.NewestSnap("v1.36.9").Revisions["amd64"]; got != want {
 		t.Errorf("revision %s, want %s:\n%s", got, want, s.prints("status"))
@@ -215,7 +225,7 @@ func TestCanonicalDraftLeadsThroughARefusedControlPlaneMachine(t *testing.T) {
 	s.PublishSnap("v1.36.9")
 	s.RemoveObject("mgmt-eu", "Machine", "eu-2-cp-1")
 	s.Run(time.Hour)
-	s.applySnapDraft(s.saveDraft(strings.Replace(s.prints("policy new --follow"), "minAge: 72h", "minAge: 1h", 1)))
+	s.applySnapDraft(s.saveDraft(withWaits(s.prints("policy new --follow"), "1h", "4h")))
 	s.prints("plan patches", "Warning: mgmt-eu/shop/eu-2: a control plane machine has no Node")
 	s.Run(8 * time.Hour)
 	s.prints("status", "1 action required", "annotate clusters.cluster.x-k8s.io/eu-2", "allow-single-control-plane=true", "!delete machines")

@@ -4,7 +4,6 @@
 package cli
 
 import (
-	"strings"
 	"testing"
 	"time"
 
@@ -17,9 +16,9 @@ import (
 func undoneSituation(t *testing.T, controlPlane int, workloadAccess bool) *situation {
 	t.Helper()
 	s := snapSituation(t, snapCluster("eu-1", controlPlane, virtual.Snap{Held: true}))
-	edit := strings.NewReplacer("minAge: 72h", "minAge: 1h", "soakDuration: 4h", "soakDuration: 1m", "recovery: Automatic", "recovery: Manual", "rollback: Patches", "rollback: Never")
+	s.allowDowntime("eu-1")
 	s.PublishSnap(guideVersion)
-	s.applySnapDraft(s.saveDraft(edit.Replace(s.prints("policy new --follow"))))
+	s.applySnapDraft(s.saveDraft(withField(withWaits(s.prints("policy new --follow"), "1h", "1m"), "recovery: Manual")))
 	s.Run(90 * time.Minute)
 	s.prints("status", "!unknown", "!broken")
 	s.BreakSnap(s.PublishSnap(guidePatch), virtual.RefreshFails)

@@ -4,6 +4,7 @@
 package cli
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -15,8 +16,18 @@ import (
 // draftAgain drafts the fleet after a change, without the waits that are slow to run.
 func (q *quickStart) draftAgain() {
 	q.env.Run(time.Minute)
-	withoutWaits := strings.NewReplacer("soakDuration: 4h", "soakDuration: 1m", ", minAge: 72h", "", ", minAge: 24h", "")
-	q.draft = withoutWaits.Replace(q.windlass("policy new --follow"))
+	q.draft = withWaits(q.windlass("policy new --follow"), "0s", "1m")
+}
+
+// withWaits gives the policies of a draft with --follow another minAge and soak.
+func withWaits(draft, minAge, soak string) string {
+	draft = regexp.MustCompile(`, minAge: \w+`).ReplaceAllString(draft, "")
+	return strings.NewReplacer("follow: {", "follow: {minAge: "+minAge+", ", "canaries: {", "canaries: {soakDuration: "+soak+", ").Replace(draft)
+}
+
+// withField adds a line to the spec of each policy of a draft.
+func withField(draft, line string) string {
+	return strings.ReplaceAll(draft, "  canaries:", "  "+line+"\n  canaries:")
 }
 
 func TestAHostGetsNoReleaseThatHasFailedInAnotherPolicy(t *testing.T) {

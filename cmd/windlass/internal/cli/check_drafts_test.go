@@ -34,26 +34,22 @@ func sessionWithWorkloads(t *testing.T, second virtual.Workloads) *session {
 	return s
 }
 
-func TestANewPolicyHasOnlyACheckThatCanRun(t *testing.T) {
-	const warning = "# Warning: the check of workloads is commented out: "
+func TestEachDraftChecksWorkloads(t *testing.T) {
 	for name, c := range map[string]struct {
-		state             virtual.Workloads
-		flags, wantPrefix string
-		wantChecks        int
+		state virtual.Workloads
+		flags string
 	}{
-		"a workload is down":       {virtual.WorkloadsBroken, "", "", 2},
-		"a cluster is unreachable": {virtual.WorkloadsUnreachable, "", warning + "mgmt/shop/eu-2: the workload cluster is unreachable\n", 0},
-		"from a file":              {virtual.WorkloadsAvailable, "-f ./fleet.yaml", warning + "files do not show whether the hub reaches the clusters; omit -f to test that\n", 0},
+		"a workload is down":       {virtual.WorkloadsBroken, ""},
+		"a cluster is unreachable": {virtual.WorkloadsUnreachable, ""},
+		"from a file":              {virtual.WorkloadsAvailable, "-f ./fleet.yaml"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			text, warned := strings.CutPrefix(sessionWithWorkloads(t, c.state).windlass("policy new "+c.flags), c.wantPrefix)
-			enabled := strings.NewReplacer("# checks:", "checks:", "# - {name: workloads", "- {name: workloads").Replace(text)
-			for i, want := range []int{c.wantChecks, 2} {
-				drafted, err := files.Read(strings.NewReader([]string{text, enabled}[i]), "-")
-				if err != nil || !warned || len(drafted.Policies[0].Spec.Checks) != want || len(drafted.Checks) != 1 {
-					t.Errorf("want %d checks after %q, got %v:\n%s", want, c.wantPrefix, err, text)
-				}
+			s := sessionWithWorkloads(t, c.state)
+			s.write("policy.yaml", s.windlass("policy new "+c.flags))
+			if runs := virtual.List[*fleetv1.CheckRun](s.env); len(runs) > 0 {
+				t.Errorf("the draft has created %d CheckRuns", len(runs))
 			}
+			s.wantText(s.windlass("plan -f ./policy.yaml"), "workloads at AfterCluster", "checkWorkloads: true")
 		})
 	}
 }

@@ -91,7 +91,7 @@ func TestCommandsReportAFailingCheck(t *testing.T) {
 
 	p := drafted.Policies[0]
 	p.Spec.Checks = append(p.Spec.Checks, fleetv1.PolicyCheck{Name: "ticket", At: fleetv1.BeforeWave, Waves: []string{"rest"}})
-	e.Create(drafted.Checks[0], p)
+	e.Create(p)
 	e.OnRefresh = func(_, _ string) { e.After(0, func() { e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsUnreachable) }) }
 	e.Run(20 * time.Minute)
 	windlass("status")

@@ -58,7 +58,7 @@ func TestADraftThatFollowsPatchesStagingAndThenAllOthers(t *testing.T) {
 
 	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "old", Kind: virtual.Kubeadm, Version: "v1.32.8", ControlPlane: 1})
 	s.Run(time.Minute)
-	s.prints("policy new --follow", "name: patches", "names: [mgmt-us/shop/us-3, mgmt-eu/shop/old]", "!after:")
+	s.prints("policy new --follow", "after: staging", "mgmt-eu/shop/old]", "mgmt-eu/shop/old: no cluster of policy staging runs")
 }
 
 func TestADraftUpgradesAClusterThatIsCreatedAfterItsRollout(t *testing.T) {
@@ -93,37 +93,25 @@ func TestADraftFollowsTheReleasesOfEachDistribution(t *testing.T) {
 		`value: "${values.image}"`, "catalog add kubernetes-amiid <version>", "!minorUpgrade: Allow")
 }
 
-func TestADraftThatFollowsChecksWorkloadsOrNamesTheMissingAccess(t *testing.T) {
+func TestADraftNamesMissingWorkloadAccess(t *testing.T) {
 	s := kubeadmSituation(t)
 	for _, name := range []string{"eu-1", "eu-2", "eu-3"} {
 		s.SetWorkloads("mgmt-eu", name, virtual.WorkloadsAvailable)
 	}
-	s.prints("policy new --follow", "# Warning: the hub has no workload access in mgmt-us,", "soakDuration: 4h", "!checks:")
+	s.prints("policy new --follow", "# Warning: the hub has no workload access in mgmt-us,", "!checkWorkloads")
 	for _, name := range []string{"us-1", "us-2", "us-3"} {
 		s.SetWorkloads("mgmt-us", name, virtual.WorkloadsAvailable)
 	}
-	out := s.prints("policy new --follow", "is a guess", "checks: - {name: workloads, at: AfterCluster} - {name: workloads, at: Soak, waves: [canaries]}")
+	out := s.prints("policy new --follow", "is a guess")
 	if strings.Count(out, "Warning") != 1 {
 		t.Errorf("want only the warning about the canary:\n%s", out)
 	}
 }
 
-func TestADraftKeepsReplacedImages(t *testing.T) {
-	s := kubeadmSituation(t)
-	s.prints("policy new --follow", "!keepValuesFor")
-	// It shares the catalog that is drafted for the kubeadm clusters.
-	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "ami", Kind: virtual.Talos, ControlPlane: 1, ImageVariable: "amiID", Image: "offline-v1.33.4"})
-	s.Run(time.Minute)
-	s.prints("policy new --follow", "catalog add kubernetes <version>", "keepValuesFor: 720h", "!Set keepValuesFor")
-	s.StopHub() // It would read the source.
-	s.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {source: Kubernetes}}")
-	s.prints("policy new --follow", "Set keepValuesFor: 720h in its catalog")
-}
-
 func TestADraftWithAFixedTarget(t *testing.T) {
 	s := kubeadmSituation(t)
 	s.prints("policy new", "version: v1.34.0", "no patch of it is known")
-	s.prints("policy new --version v1.33.9", "name: k8s-1-33", "version: v1.33.9", "minorUpgrade: Refuse", "!is known")
+	s.prints("policy new --version v1.33.9", "name: k8s-1-33", "version: v1.33.9", "!minorUpgrade", "!is known")
 	s.prints("policy new --version v1.34.1", "minorUpgrade: Allow")
 	s.prints("policy new --version 1.34", `--version "1.34" must be a whole Kubernetes version`)
 	s.prints("policy new --version v1.34.1 --follow", "mutually exclusive")

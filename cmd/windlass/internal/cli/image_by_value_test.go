@@ -82,7 +82,7 @@ func TestAnImageThatIsFoundByItsValueIsPatchedAgainAndAgain(t *testing.T) {
 			if _, values, _ := strings.Cut(q.catalogAdd("eu"), "--value "); values != tc.values {
 				t.Fatalf("the draft needs the values %q, want %q", values, tc.values)
 			}
-			q.draft = strings.NewReplacer("soakDuration: 4h", "soakDuration: 1m", ", minAge: 72h", "").Replace(q.draft) // They are slow to run.
+			q.draft = withWaits(q.draft, "0s", "1m") // They are slow to run.
 			q.apply()
 			publish := func(patch string) string {
 				q.patch = patch

@@ -17,7 +17,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -32,15 +31,13 @@ func policyCommand(o *options) *cobra.Command {
 	var upgrade minor.Request
 	generate := &cobra.Command{
 		Use: "new [name]", Short: "Generate a starter policy for your clusters",
-		Long: "new prints a RolloutPolicy with a comment for each field and with the names of your clusters: one canary, then\n" +
-			"the rest. A mixed fleet gets one policy for each distribution, and for each source of node images.\n" +
-			"Standard error names the clusters that it does not patch, and the register and catalog add commands that it needs.\n" +
-			"If releases need node images, a comment at the end has a ServiceAccount with which a pipeline can only publish them.\n" +
+		Long: "new prints a RolloutPolicy with what is particular to your fleet, such as its canary and its node images. All other\n" +
+			"settings keep their defaults. A mixed fleet gets one policy for each distribution, and for each source of node images.\n" +
+			"Standard error names the clusters that it does not patch, and the commands that it needs.\n" +
 			"With --follow it installs each patch release, in staging first if the labels suggest that. With --version it installs that\n" +
 			"version. Otherwise it targets the current snap channel, or the newest known patch of the next minor version.\n" +
 			"With --minor it drafts a temporary policy that takes a fleet which follows patches to the next minor version.\n" +
-			"It reads the hub, or the inventory in -f. Review the plan of the policy, then apply it.\n" +
-			"With workload access, temporary CheckRuns test whether the hub reaches each cluster. Nothing else is created.",
+			"It reads the hub, or the inventory in -f. Review the plan of the policy, then apply it.",
 		Example: "  windlass policy new --follow > policy.yaml\n  windlass policy new -f fleet.yaml --version v1.34.2 > policy.yaml\n" +
 			"  windlass policy new --minor v1.36 --except team=bank > policy.yaml\n  windlass plan -f policy.yaml\n  kubectl apply -f policy.yaml",
 		Args: onePolicy,
@@ -72,18 +69,8 @@ func (o *options) draftPolicy(c *cobra.Command, request draft.Request, paths []s
 	}
 	request.Namespace = namespace
 	request.HubFlags = hubFlags(c)
-	result, err := request.Generate(objects, o.Now(), func(clusters []*fleetv1.WorkloadCluster) error {
-		err := errors.New("files do not show whether the hub reaches the clusters; omit -f to test that")
-		if len(paths) == 0 {
-			err = o.probeWorkloads(c, clusters)
-		}
-		if err != nil {
-			// A comment keeps the YAML valid if both streams are redirected.
-			c.PrintErrln("# Warning: the check of workloads is commented out:", format.Line(err.Error()))
-		}
-		return err
-	})
-	if err := cmp.Or(err, c.Context().Err()); err != nil {
+	result, err := request.Generate(objects, o.Now())
+	if err != nil {
 		return err
 	}
 	printWarnings(c, result)
@@ -117,13 +104,13 @@ func printSteps(c *cobra.Command, steps []draft.Step) {
 	}
 }
 
-// warnOfWorkloadAccess names the registrations that keep a draft from checking workloads.
+// warnOfWorkloadAccess names the registrations that keep the hub from checking workloads.
 func warnOfWorkloadAccess(c *cobra.Command, members []string) {
 	if len(members) == 0 {
 		return
 	}
-	warning := "Warning: the hub has no workload access in " + policy.JoinNames(members) + ", so the draft does not stop a release " +
-		"that breaks workloads. Register with --workload-access Read and --namespaces, and draft again (docs/tasks/checks.md)."
+	warning := "Warning: the hub has no workload access in " + policy.JoinNames(members) + ", so it checks only nodes there, and does " +
+		"not stop a release that breaks workloads. Register with --workload-access Read and --namespaces (docs/tasks/checks.md)."
 	c.PrintErr(format.Wrap(format.Width, "# ", "# ", warning))
 }
 
@@ -136,18 +123,6 @@ func checkDraftFlags(r draft.Request) error {
 		return fmt.Errorf("--version %q must be a whole Kubernetes version, for example v1.34.2", r.Target)
 	}
 	return nil
-}
-
-// probeWorkloads implements draft.Probe.
-func (o *options) probeWorkloads(c *cobra.Command, clusters []*fleetv1.WorkloadCluster) error {
-	hub, namespace, err := o.oneNamespace(c)
-	if err != nil {
-		return err
-	}
-	progress := progressOn(c.ErrOrStderr())
-	progress("Testing whether the hub reaches the clusters")
-	defer progress("")
-	return preflight.Probe(c.Context(), hub, namespace, o.Suffix(), clusters)
 }
 
 // draftInput reads an inventory and its namespace from files, or else from the hub.

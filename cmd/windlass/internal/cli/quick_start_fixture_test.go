@@ -130,9 +130,6 @@ func (q *quickStart) apply() {
 		}
 		q.env.Create(c.DeepCopy())
 	}
-	for _, c := range objects.Checks {
-		q.env.Create(c)
-	}
 	for _, p := range objects.Policies {
 		q.env.Create(p)
 	}
@@ -179,7 +176,7 @@ func (q *quickStart) publish(cluster string, images ...string) string {
 
 // awaitRollout skips minAge, which is slow to run, and then waits for the canaries and the other clusters.
 func (q *quickStart) awaitRollout() {
-	if strings.Contains(q.draft, "minAge: 72h") {
+	if slices.ContainsFunc(q.catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Spec.Source != "" }) && !strings.Contains(q.draft, "minAge: 0s") {
 		jump(q.env, 72*time.Hour)
 	}
 	q.env.Run(time.Hour)

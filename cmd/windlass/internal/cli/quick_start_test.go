@@ -165,7 +165,7 @@ func TestADraftGivesItsImageOnlyToLaterClustersOfTheSameKind(t *testing.T) {
 	q.wantNodes("later", quickStartPatch, newImage)
 	q.wantUnchanged(talos)
 	q.wantUnchanged(metal)
-	if again := q.windlass("policy new --follow"); strings.Contains(again, "catalog: images,") {
+	if again := q.windlass("policy new --follow"); strings.Contains(again, "catalog: images}") {
 		t.Error("a second draft gives other clusters the catalog of the first")
 	}
 }
@@ -194,8 +194,8 @@ func TestTheGuideToNodeImagesWorks(t *testing.T) {
 		clusters[i].Image = "ubuntu-2404-kube-" + guideVersion
 	}
 	q := newQuickStartTo(t, guidePatch, "--follow", clusters...)
-	show("draft", "$ windlass policy new --follow > policy.yaml\n"+q.printed(`(?s)^(.*?)# Clusters by`))
-	show("policy", q.printed(`(?s)(  target:.*?)    # Whether`)+q.printed(`(?s)(  clusters:.*?)  canaries:`))
+	show("draft", "$ windlass policy new --follow > policy.yaml\n"+q.printed(`(?s)^(.*?)apiVersion:`))
+	show("policy", q.printed(`(?s)(  target:.*?)  canaries:`))
 	q.apply()
 	q.windlass("explain eu-1 --all")
 	show("publish", strings.Replace(q.publish("eu-1", image), " --value", " \\\n    --value", 1))

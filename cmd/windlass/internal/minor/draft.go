@@ -15,10 +15,12 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/settings"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/typed"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -164,18 +166,31 @@ func (d *drafter) add(name string, f *fleet) (err error) {
 	waves := d.wavesOf(f)
 	setWaves(&p.Spec, waves)
 	p.Spec.Checks = checksOf(waves)
-	d.setUpgrade(&p.Spec, f)
+	d.keepWorkloadsCheck(&p.Spec, f)
+	d.setSingleControlPlane(&p.Spec, f)
+	d.addDrainSteps(&p.Spec, f)
 	p.Spec.Clusters = d.restrictions(f)
 	var calendars []*fleetv1.MaintenanceCalendar
 	if !d.isFixed() {
 		d.link(&p.Spec, f)
 	} else if calendars, err = d.fixVersion(p, f, waves); err != nil {
-		return fmt.Errorf("--minor %s: %w; use --minor %s, which needs neither names nor calendars", d.Version, err, version.MinorOf(d.Version))
+		return fmt.Errorf("--minor %s: %w; use --minor %s, which has the clusters, windows and limits of the patch policies", d.Version, err, version.MinorOf(d.Version))
 	}
+	p.Spec = settings.Policy{RolloutPolicySpec: &p.Spec, Policies: d.objects.Policies, Catalogs: d.objects.Catalogs}.WithoutDefaults()
 	manifests, err := render(p, waves, calendars)
 	d.result.YAML = strings.TrimPrefix(d.result.YAML+manifests, "---\n")
 	d.addSteps(p, f, waves)
 	return err
+}
+
+// keepWorkloadsCheck turns the default check off only if all stages do.
+func (d *drafter) keepWorkloadsCheck(spec *fleetv1.RolloutPolicySpec, f *fleet) {
+	checks := func(s *stage) bool { return ptr.Deref(s.Spec.CheckWorkloads, true) }
+	if i := slices.IndexFunc(f.stages, checks); i >= 0 && !checks(f.production()) {
+		spec.CheckWorkloads = nil
+		d.warn("the draft checks the workloads of all clusters, as policy " + f.stages[i].Name + " does, although policy " + f.production().Name +
+			" has checkWorkloads: false")
+	}
 }
 
 // link lets a policy take its clusters, windows and releases from the patch policies.
@@ -183,14 +198,16 @@ func (d *drafter) link(spec *fleetv1.RolloutPolicySpec, f *fleet) {
 	for _, s := range f.stages {
 		spec.PatchedBy = append(spec.PatchedBy, s.Name)
 	}
-	patches := spec.Target.Follow
-	spec.Target.Follow = &fleetv1.Follow{Catalog: patches.Catalog, MinAge: f.stages[0].Spec.Target.Follow.MinAge, UpTo: d.Version, Revisions: patches.Revisions}
+	patches, first := spec.Target.Follow, f.stages[0]
+	minAge := &metav1.Duration{Duration: first.Spec.MinAge(observe.ByName(d.objects.Catalogs)[patches.Catalog])}
+	spec.Target.Follow = &fleetv1.Follow{Catalog: patches.Catalog, MinAge: minAge, UpTo: d.Version, Revisions: patches.Revisions}
 	spec.Target.MinorUpgrade = fleetv1.MinorUpgradeAllow
 	spec.Calendars = nil
 	spec.CalendarsByCluster = nil
 	spec.AnyTime = nil
-	spec.CatchUp = cmp.Or(spec.CatchUp, &fleetv1.CatchUp{})
-	spec.CatchUp.Behind = fleetv1.BehindUpgrade
+	if spec.CatchUp != nil { // The clusters that are created meanwhile need the upgrade too.
+		spec.CatchUp.Behind = ""
+	}
 }
 
 func (d *drafter) addSteps(p *fleetv1.RolloutPolicy, f *fleet, waves []*wave) {

@@ -75,9 +75,11 @@ func (d *drafter) restrictions(f *fleet) (clusters fleetv1.ClusterSelection) {
 	if except.Names = distinct(except.Names); len(except.Names)+len(except.Selectors) > 0 {
 		clusters.Except = &except
 	}
+	// The default omits them too, but requires action unless a policy has written that.
+	clusters.ContinuouslyApplied = f.stages[0].Spec.Clusters.ContinuouslyApplied
 	for _, s := range f.stages {
-		if s.Spec.Clusters.ContinuouslyApplied == fleetv1.ContinuouslyAppliedOmit {
-			clusters.ContinuouslyApplied = fleetv1.ContinuouslyAppliedOmit
+		if own := s.Spec.Clusters.ContinuouslyApplied; own != fleetv1.ContinuouslyAppliedInclude && clusters.ContinuouslyApplied != fleetv1.ContinuouslyAppliedOmit {
+			clusters.ContinuouslyApplied = own
 		}
 	}
 	return clusters

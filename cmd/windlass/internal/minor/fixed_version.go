@@ -4,6 +4,7 @@
 package minor
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -27,6 +28,11 @@ const maxSelectedNames = 500
 func (d *drafter) fixVersion(p *fleetv1.RolloutPolicy, f *fleet, waves []*wave) ([]*fleetv1.MaintenanceCalendar, error) {
 	d.warn("the draft has the fixed version " + d.Version + ". It does not follow newer releases, new clusters or changed windows, and it can install " +
 		"a blocked release or remove an expedited fix. With --minor " + version.MinorOf(d.Version) + ", the hub handles all of that")
+	for _, s := range f.active() { // Only a policy with patchedBy keeps that limit.
+		if above := observe.MaxVersions(s.RolloutPolicy, nil).Exceeded(f.releases[0]); above.Reason != "" {
+			return nil, errors.New(above.Message)
+		}
+	}
 	p.Spec.Target = f.production().fixedTarget(f.releases[0])
 	if err := d.selectClusters(&p.Spec.Clusters, f.active(), waves); err != nil {
 		return nil, err
@@ -104,6 +110,12 @@ func without(all, some requirements) requirements {
 // setWindows gives each cluster at most the windows that it has for patches. The calendars that a policy names apply to all its clusters,
 // so if those of the stages differ, it returns copies that select the clusters of their stage.
 func (d *drafter) setWindows(p *fleetv1.RolloutPolicy, stages []*stage) (copies []*fleetv1.MaintenanceCalendar, err error) {
+	for _, s := range stages { // Regional calendars keep their meaning in calendarsByCluster, where those of the stages can be united.
+		s.RolloutPolicy = s.DeepCopy()
+		common, regional := s.Spec.CalendarsOf(nil, d.objects.Calendars)
+		s.Spec.Calendars = common
+		s.Spec.CalendarsByCluster = append(s.Spec.CalendarsByCluster, regional...)
+	}
 	limited := slices.DeleteFunc(slices.Clone(stages), (*stage).isOpen)
 	if len(limited) == 0 {
 		limited = stages

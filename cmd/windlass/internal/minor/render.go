@@ -28,11 +28,6 @@ func render(p *fleetv1.RolloutPolicy, waves []*wave, calendars []*fleetv1.Mainte
 		"canaries":  waves[0].comment,
 		"patchedBy": "It upgrades their clusters, each in the windows that it has for patches.",
 		"except":    "These clusters stay behind.",
-		"drain":     "Kubernetes requires a drain before a minor upgrade of a kubelet.",
-		"catchUp":   "Also for clusters that are created meanwhile, or later.",
-	}
-	if len(p.Spec.PatchedBy) == 0 {
-		delete(comments, "catchUp")
 	}
 	for _, w := range waves[1:] {
 		comments["name="+w.Name] = w.comment

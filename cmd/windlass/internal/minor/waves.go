@@ -11,10 +11,12 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/plan"
 )
 
 const (
@@ -62,13 +64,14 @@ func (s *stage) hasCanary() bool { return s.plan.Waves[0].Canary && s.plan.Waves
 // to any wave of production, so it has the gates of them all.
 func (f *fleet) newClusters() *wave {
 	production := f.production()
-	w := production.waveLike(production.Spec.Waves[len(production.Spec.Waves)-1])
+	waves := production.Spec.WavesOrDefault()
+	w := production.waveLike(waves[len(waves)-1])
 	w.Name = "new"
 	w.Rest = new(true)
 	w.Approval = &fleetv1.ApprovalGate{Count: 1}
 	w.comment = "Clusters that are selected after this draft."
 	for _, s := range slices.DeleteFunc(slices.Clone(f.stages), f.isStaging) {
-		for _, own := range s.Spec.Waves {
+		for _, own := range s.Spec.WavesOrDefault() {
 			w.addGates(s.waveLike(own))
 		}
 	}
@@ -134,7 +137,7 @@ func (s *stage) waves() []*wave {
 	canaries := s.waveLike(fleetv1.Wave{Name: fleetv1.WaveCanaries, SoakDuration: c.SoakDuration, Deadline: c.Deadline, Approval: c.Approval})
 	canaries.comment = "First in policy " + s.Name + "."
 	canaries.soakAtLeast(firstSoak)
-	all := []*wave{canaries}
+	all, written := []*wave{canaries}, s.Spec.WavesOrDefault()
 	for _, planned := range s.plan.Waves {
 		var paths []string
 		for _, cluster := range planned.Clusters {
@@ -144,7 +147,7 @@ func (s *stage) waves() []*wave {
 			canaries.Names = paths
 			continue
 		}
-		own := s.Spec.Waves[slices.IndexFunc(s.Spec.Waves, func(own fleetv1.Wave) bool { return own.Name == planned.Name })]
+		own := written[slices.IndexFunc(written, func(own fleetv1.Wave) bool { return own.Name == planned.Name })]
 		if len(canaries.Names) == 0 && len(paths) > 0 { // It keeps the gates of its own wave.
 			canaries.Names = []string{paths[0]}
 			canaries.addGates(s.waveLike(own))
@@ -168,6 +171,16 @@ func (s *stage) waveLike(own fleetv1.Wave) *wave {
 		Name: strings.ReplaceAll(s.Name, ".", "-") + "-" + own.Name, MaxConcurrency: own.MaxConcurrency, MaxFailures: own.MaxFailures,
 		SoakDuration: own.SoakDuration, Deadline: own.Deadline, OnDeadline: own.OnDeadline, Approval: own.Approval,
 	}}
+	if own.MinConcurrency > 0 { // No policy can write the rule of the default wave, so the draft has its result.
+		planned := slices.IndexFunc(s.plan.Waves, func(w plan.Wave) bool { return w.Name == own.Name })
+		w.MaxConcurrency = new(intstr.FromInt(own.MinConcurrency))
+		if planned >= 0 {
+			w.MaxConcurrency = new(intstr.FromInt(max(own.MinConcurrency, s.plan.Waves[planned].MaxConcurrency)))
+		}
+	}
+	if ptr.Deref(own.MaxFailures, intstr.FromInt(0)) == intstr.FromInt(0) {
+		w.MaxFailures = nil
+	}
 	for _, c := range s.Spec.Checks {
 		if len(c.Waves) == 0 || slices.Contains(c.Waves, own.Name) {
 			w.checks = append(w.checks, fleetv1.PolicyCheck{Name: c.Name, At: c.At})

@@ -67,14 +67,14 @@ func (f *stagedFleet) startDraft(args string, patterns ...string) {
 func comment(words string) string { return strings.ReplaceAll(words, " ", "[ #]+") }
 
 func TestTheDraftFollowsThePatchPoliciesAndNeedsOneApprove(t *testing.T) {
-	for r, target := range map[route]string{withImages: "values.image", inPlace: "revisions: true .* drain: {}"} {
+	for r, target := range map[route]string{withImages: "values.image", inPlace: "revisions: true"} {
 		onRoute(t, r, func(f *stagedFleet) {
 			f.addClusters("unpatched", 1)
 			f.weekly("production", f.Clock.Now().Add(3*time.Hour), 12*time.Hour)
 			f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge = &metav1.Duration{Duration: time.Second} })
 			f.Run(time.Minute)
-			f.startDraft("v1.34", target, "minAge: 1s upTo: v1.34", "patchedBy: - staging - production", "behind: Upgrade", "approve minor-1-34 --all",
-				"!all: true|anyTime|[cC]alendar|clusters:|Warning")
+			f.startDraft("v1.34", target, "minAge: 1s upTo: v1.34", "patchedBy: - staging - production", "approve minor-1-34 --all",
+				"!catchUp|recovery|drain|all: true|anyTime|[cC]alendar|clusters:|Warning")
 			f.wantOnly(time.Hour, nextMinor, "s1")
 			f.want("approve minor-1-34 production-rest all --reason=ok", `no wave "all".*--all approves`, "!Approved")
 			f.want("approve minor-1-34 --all --dry-run=server --reason=ok", `approve minor-1-34-\w+ production-canaries production-rest --digest=`)
@@ -303,15 +303,39 @@ func TestADraftWithExceptionsFor600Clusters(t *testing.T) {
 	})
 }
 
-func TestTheDraftAndItsPlanSayWhatKeepsItFromDraining(t *testing.T) {
+func TestTheDraftNamesTheRegistrationThatMayNotDrain(t *testing.T) {
 	onRoute(t, inPlace, func(f *stagedFleet) {
-		f.want("plan -f "+saved(t, f.want("policy new --minor v1.34")), "5 of 5", "!not drained|may not finish")
+		f.want("plan -f "+saved(t, f.want("policy new --minor v1.34", "!drain")), "5 of 5", "!may not finish")
 		fleet := f.exported(t, func(s *hubstate.State) { s.ManagementClusters[0].Status.Engine.Drain = false })
-		draft := f.want("policy new --minor v1.34"+fleet, "does not drain", "windlass register mgmt --member-context=… --drain --namespaces=shop", "!drain: ")
-		f.want("plan minor-1-34 -f "+saved(t, draft)+fleet, "5 of 5", "nodes are not drained")
-		f.drafted("v1.34"+f.exported(t, func(s *hubstate.State) { s.WorkloadClusters[0].Status.Pools = nil }), "with only one node", "drain: {}")
-		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Upgrade.SingleControlPlane = fleetv1.SingleControlPlaneRefuse })
-		f.drafted("v1.34", "except: names: - mgmt/shop/p1 - mgmt/shop/p2 - mgmt/shop/p3", "Allow from policy staging")
+		f.want("policy new --minor v1.34"+fleet, "windlass register mgmt --member-context=… --drain --namespaces=shop", "!drain: ")
+	})
+}
+
+func TestOnePatchPolicyRelaxesNothingForTheOthersInADraft(t *testing.T) {
+	onRoute(t, inPlace, func(f *stagedFleet) {
+		f.drafted("v1.34", "singleControlPlane: Allow", "!annotate")
+		f.edit("production", func(s *fleetv1.RolloutPolicySpec) {
+			s.Upgrade.SingleControlPlane = fleetv1.SingleControlPlaneRefuse
+			s.CheckWorkloads = new(false)
+		})
+		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.CheckWorkloads = nil })
+		f.drafted("v1.34", "except: names: - mgmt/shop/p1 - mgmt/shop/p2 - mgmt/shop/p3", "annotate clusters.cluster.x-k8s.io/s1",
+			comment("checks the workloads of all clusters"), "!singleControlPlane: |kind: RolloutPolicy.*checkWorkloads")
+	})
+}
+
+func TestAFixedDraftStaysWithinTheLimitOfProduction(t *testing.T) {
+	onRoute(t, withImages, func(f *stagedFleet) {
+		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MaxVersions = []string{"v1.34.1"} })
+		f.want("policy new --minor v1.34.2", "^Error.*maxVersions")
+		f.drafted("v1.34.1", "version: v1.34.1")
+	})
+}
+
+func TestADraftHasTheDefaultWaveOfEachPatchPolicy(t *testing.T) {
+	onRoute(t, withImages, func(f *stagedFleet) {
+		f.editBoth(func(s *fleetv1.RolloutPolicySpec) { s.Waves = nil })
+		f.drafted("v1.34", "name: production-rest names: - mgmt/shop/p2 - mgmt/shop/p3 maxConcurrency: 2", "name: new rest: true maxConcurrency: 2")
 	})
 }
 

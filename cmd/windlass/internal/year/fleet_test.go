@@ -138,6 +138,9 @@ func (f *fleet) addCluster(region string, r *release) {
 	}
 	f.note("%s is created", c.name)
 	f.AddCluster(mgmt, model)
+	if f.method == inPlace { // The draft prints this command.
+		f.Annotate(mgmt, "Cluster", c.name, map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"})
+	}
 	f.SetWorkloads(mgmt, c.name, virtual.WorkloadsAvailable)
 	f.clusters = append(f.clusters, c)
 	c.nodes = f.readNodes(c)

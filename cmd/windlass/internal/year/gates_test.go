@@ -10,6 +10,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -43,11 +44,9 @@ func (f *fleet) expectPatchApprovals(ro *fleetv1.Rollout) {
 // requireApprovals follows docs/tasks/approvals.md.
 func (u *user) requireApprovals(p *fleetv1.RolloutPolicy) {
 	p.Spec.Change = &fleetv1.Change{RequestedBy: u.User}
-	p.Spec.Canaries.SoakDuration.Duration += 5 * time.Minute // It is shortened later, but not below that of the manual.
+	p.Spec.Canaries.SoakDuration = &metav1.Duration{Duration: p.Spec.CanarySoak(nil) + 5*time.Minute} // It is shortened later, but not below the default.
 	p.Spec.Canaries.Approval = &fleetv1.ApprovalGate{Count: 1}
-	for i := range p.Spec.Waves {
-		p.Spec.Waves[i].Approval = &fleetv1.ApprovalGate{Count: 1}
-	}
+	p.Spec.Waves = []fleetv1.Wave{{Name: fleetv1.WaveRest, Rest: new(true), MaxConcurrency: new(intstr.FromInt(2)), Approval: &fleetv1.ApprovalGate{Count: 1}}}
 }
 
 // nextReviewer returns a new user for each command, so that a history cannot name a wrong approval unnoticed.
