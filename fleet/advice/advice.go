@@ -110,7 +110,7 @@ func (a advisor) problems() []Item {
 	listed = a.withoutRepeats(slices.Concat(listed, each(s.WorkloadClusters, a.stoppedK8sd), names, overdue))
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.stalledMinorUpgrade(p, listed) })...)
 	unchecked := each(s.ManagementClusters, func(mc *fleetv1.ManagementCluster) []Item { return uncheckedWorkloads(s, mc) })
-	return slices.Concat(listed, omittedClusters(a, listed), each(s.Catalogs, a.staleCatalog), a.endsOfLife(listed), expiringKubeconfigs(s), unchecked)
+	return slices.Concat(listed, omittedClusters(s, listed), each(s.Catalogs, a.staleCatalog), a.endsOfLife(listed), expiringKubeconfigs(s), unchecked)
 }
 
 type advisor struct {

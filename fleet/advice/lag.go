@@ -109,7 +109,7 @@ func (s subject) overdueItems(reason string, lags []observe.ClusterLag) []Item {
 		message = fmt.Sprintf("VersionCatalog %s replaces each image before it qualifies for %s", s.catalogName(), policy.JoinNames(paths))
 	}
 	target := s.ownPolicy().Spec.Target
-	if why := s.Series(s.ownPolicy()).WhyByChannel("", lags[0].Cluster); why != "" && target.Channel != nil && lags[0].Missed > 1 {
+	if why := s.Series(s.ownPolicy()).Stages.WhyByChannel(s.ownPolicy(), "", lags[0].Cluster); why != "" && target.Channel != nil && lags[0].Missed > 1 {
 		message += "; the channel keeps moving first. Shorten minAge, add maintenance windows, or refresh by revision, which is not possible because " + why
 	}
 	s.lagging = paths[0]
@@ -155,8 +155,9 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 	keep := s.Catalog(s.namespace, s.catalogName()).Spec.Retention()
 	c := release.Circumstances{MinAges: s.minAges()}
 	c.KeepsValues = keep > 0 && keep >= c.MinAges
-	if series := s.Series(s.ownPolicy()); series.FollowsRevisions() { // A channel keeps nothing, but one bad revision and its correction must not require action.
-		c.KeepsValues = series.WhyByChannel("", l.Cluster) == "" || !l.Exceeds(c.MinAges+release.LagGrace, s.now)
+	// A channel keeps nothing, but one bad revision and its correction must not require action.
+	if stages := s.Series(s.ownPolicy()).Stages; stages.FollowsRevisions(s.ownPolicy()) {
+		c.KeepsValues = stages.WhyByChannel(s.ownPolicy(), "", l.Cluster) == "" || !l.Exceeds(c.MinAges+release.LagGrace, s.now)
 	}
 	own := stepOf(s.ownPolicy(), l)
 	if cu := s.upgradeIn(own.Rollout, l.Cluster); isLeftOut(cu) {

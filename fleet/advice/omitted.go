@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -16,8 +17,8 @@ import (
 // default. Its author may not know that, so the cluster requires action until someone decides how it is patched.
 
 // omittedClusters returns an item for each policy that omits clusters without saying so. It names each cluster once.
-func omittedClusters(a advisor, listed []Item) (items []Item) {
-	for _, p := range a.Policies {
+func omittedClusters(state *hubstate.State, listed []Item) (items []Item) {
+	for _, p := range state.Policies {
 		// The patch policies report the clusters of a minor upgrade, and NoClusters names those of a policy that omits all.
 		namesAll := func(item Item) bool {
 			return item.Reason == policy.ReasonNoClusters && item.Namespace == p.Namespace && item.Policy == p.Name
@@ -25,10 +26,10 @@ func omittedClusters(a advisor, listed []Item) (items []Item) {
 		if p.Spec.Clusters.ContinuouslyApplied != "" || hasPatchPolicies(p) || slices.ContainsFunc(listed, namesAll) {
 			continue
 		}
-		s := a.subjectOf(p)
+		s := advisor{State: state}.subjectOf(p)
 		s.policyName = p.Name
 		var all []Cause
-		for _, wc := range omittedByAll(a, p) {
+		for _, wc := range omittedByAll(state, p) {
 			if !slices.ContainsFunc(items, func(item Item) bool { return item.concerns(wc) }) {
 				s.clusters = append(s.clusters, unplanned(wc))
 				all = append(all, Cause{wc.Path(), action(clusterOmitted, wc.Status.DeclaredBy.Name+" keeps applying its version, and would undo an upgrade", nil)})
@@ -42,11 +43,11 @@ func omittedClusters(a advisor, listed []Item) (items []Item) {
 }
 
 // omittedByAll returns the clusters that a policy omits, and that no other one includes.
-func omittedByAll(a advisor, p *fleetv1.RolloutPolicy) []*fleetv1.WorkloadCluster {
-	omitted := a.Series(p).Omitted()
-	for _, other := range a.Policies {
+func omittedByAll(state *hubstate.State, p *fleetv1.RolloutPolicy) []*fleetv1.WorkloadCluster {
+	omitted := state.Series(p).Omitted()
+	for _, other := range state.Policies {
 		if len(omitted) > 0 && other != p && other.Namespace == p.Namespace {
-			included := observe.ByName(a.Series(other).Selected())
+			included := observe.ByName(state.Series(other).Selected())
 			omitted = slices.DeleteFunc(omitted, func(wc *fleetv1.WorkloadCluster) bool { return included[wc.Name] != nil })
 		}
 	}
@@ -55,6 +56,9 @@ func omittedByAll(a advisor, p *fleetv1.RolloutPolicy) []*fleetv1.WorkloadCluste
 
 // connectRepository leads to a ClusterRepository for an omitted cluster. What that takes depends on its tool.
 func connectRepository(s subject) []Step {
+	if len(s.clusters) == 0 {
+		return nil
+	}
 	return []Step{{When: "see how to upgrade the cluster by commits", Verb: "explain", Args: []string{s.clusters[0].Path()}, ReadOnly: true}}
 }
 

@@ -45,7 +45,7 @@ func TestWhichPoliciesFollowRevisions(t *testing.T) {
 		"a cycle":                     {production + following("staging", stable, "catalog: snap, after: production"), false},
 	} {
 		policies := listFromYAML[fleetv1.RolloutPolicy](t, tc.policies)
-		if got := (observe.Namespace{Policies: policies, Catalogs: catalogs}).Series(policies[0]).FollowsRevisions(); got != tc.want {
+		if got := (observe.Stages{Policies: policies, Catalogs: catalogs}).FollowsRevisions(policies[0]); got != tc.want {
 			t.Errorf("%s: got %t, want %t", name, got, tc.want)
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // IsDrained reports whether one of the policies of a namespace selects a cluster and may drain it.
@@ -19,13 +18,6 @@ func IsDrained(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, polic
 		m, err := newMatcher(&p.Spec, policies)
 		return err == nil && m.selects(wc, mc)
 	})
-}
-
-// drainOf returns the drain of a cluster whose upgraded machines have some kubelets, in a Rollout with a target.
-func drainOf(p *fleetv1.RolloutPolicy, t fleetv1.Target, wc *fleetv1.WorkloadCluster, kubelets []string) *fleetv1.Drain {
-	isEarlierMinor := func(kubelet string) bool { return version.LaterMinor(t.Version, kubelet) }
-	// Without minorUpgrade, such a kubelet is that of a new worker which has joined with the old version.
-	return p.Spec.DrainOf(wc, t.MinorUpgrade == fleetv1.MinorUpgradeAllow && slices.ContainsFunc(kubelets, isEarlierMinor))
 }
 
 // LacksDrainPermission reports whether an upgrade drains nodes, and the hub may not do so in its management cluster.

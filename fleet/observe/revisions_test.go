@@ -73,8 +73,8 @@ func TestAClusterGoesByRevisionOnlyIfThatIsSafe(t *testing.T) {
 			ControlPlane: &fleetv1.OwnerStatus{Snap: &in.controlPlane, ByKubelet: []fleetv1.VersionCount{{Name: "v1.33.4"}}},
 			Pools:        []fleetv1.OwnerStatus{{Snap: &in.pool}},
 		}}
-		s := observe.Series{Policy: &fleetv1.RolloutPolicy{Spec: fleetv1.RolloutPolicySpec{Target: in.target}}}
-		if got, _, _ := strings.Cut(s.WhyByChannel(in.target.Version, wc), ","); got != want {
+		p := &fleetv1.RolloutPolicy{Spec: fleetv1.RolloutPolicySpec{Target: in.target}}
+		if got, _, _ := strings.Cut(observe.Stages{}.WhyByChannel(p, in.target.Version, wc), ","); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -12,32 +12,28 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// FollowsRevisions reports whether each revision of the snap is a release of the policy.
-func (s Series) FollowsRevisions() bool { return s.followsRevisions(s.Policy) }
-
-// followsRevisions is FollowsRevisions for any policy of the namespace.
-func (s Series) followsRevisions(p *fleetv1.RolloutPolicy) bool {
-	catalogs := s.Stages.Catalogs
-	if s.Catalog != nil { // Callers may set it without the others.
-		catalogs = append(slices.Clip(catalogs), s.Catalog)
+// With adds the catalog of a policy, which may be nil. Some callers have only that one.
+func (s Stages) With(c *fleetv1.VersionCatalog) Stages {
+	if c != nil {
+		s.Catalogs = append(slices.Clip(s.Catalogs), c)
 	}
-	return p.Spec.FollowsRevisions(s.Stages.Policies, catalogs)
+	return s
 }
 
-// WhyByChannel returns why the policy, which has follow, refreshes a cluster by channel. It is empty if the cluster is refreshed by
-// revision. v is the version to install, or empty for the next patch.
-func (s Series) WhyByChannel(v string, wc *fleetv1.WorkloadCluster) string {
-	if !s.FollowsRevisions() {
+// FollowsRevisions reports whether each revision of the snap is a release of a policy.
+func (s Stages) FollowsRevisions(p *fleetv1.RolloutPolicy) bool {
+	return p.Spec.FollowsRevisions(s.Policies, s.Catalogs)
+}
+
+// WhyByChannel returns why a policy with follow refreshes a cluster by channel. It is empty if the cluster is refreshed by revision.
+// v is the version to install, or empty for the next patch.
+func (s Stages) WhyByChannel(p *fleetv1.RolloutPolicy, v string, wc *fleetv1.WorkloadCluster) string {
+	if !s.FollowsRevisions(p) {
 		return "the policy does not follow revisions"
 	}
-	t := s.Policy.Spec.Target
+	t := p.Spec.Target
 	t.Version = v
 	return release.WhyByChannel(plainTarget(t), machinesOf(wc))
-}
-
-// WhyByChannel is Series.WhyByChannel for the version of the Rollout.
-func (h Hub) WhyByChannel(wc *fleetv1.WorkloadCluster) string {
-	return h.series(h.inventory()).WhyByChannel(h.Rollout.Spec.Target.Version, wc)
 }
 
 // snapTarget returns ClusterUpgradeSpec.Snap. It has all architectures, since a node group may get its first machine later.

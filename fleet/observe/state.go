@@ -57,7 +57,7 @@ func (s Series) convert() *converter {
 	c.state = &release.State{
 		Policy: policyOf(s.Policy, s.Catalog), Settings: settingsOf(s.Policy), Catalog: policyCatalog(s.Policy, s.Catalog), Status: statusOf(s.Policy), Fleet: c,
 	}
-	if s.FollowsRevisions() {
+	if s.Stages.With(s.Catalog).FollowsRevisions(s.Policy) {
 		c.state.Settings.FollowsRevisions = true
 		c.state.Settings.UsesValues = true
 		c.state.Policy.Following.OnlyNewest = false // Each release of the channel is compared with its revisions instead.

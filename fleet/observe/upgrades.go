@@ -140,7 +140,7 @@ func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.Workload
 		cu.Spec.Owners = append(cu.Spec.Owners, planned)
 	}
 	cu.Spec.From = Versions(kubelets)
-	cu.Spec.Upgrade.Drain = drainOf(h.Policy, ro.Spec.Target, wc, kubelets)
+	cu.Spec.Upgrade.Drain = h.Policy.Spec.DrainOf(wc, plainTarget(ro.Spec.Target).RaisesMinorOf(kubelets))
 	return cu
 }
 

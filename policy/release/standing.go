@@ -51,6 +51,12 @@ func (s *State) standing(w *Workload, t Target) Standing {
 // IsMetBy reports whether a kubelet has the version of the target, or a later patch.
 func (t Target) IsMetBy(kubelet string) bool { return version.Fits(kubelet, t.Version) }
 
+// RaisesMinorOf reports whether the target is a minor upgrade for some kubelets. A patch is none, even for a new worker that has joined
+// with an earlier minor version.
+func (t Target) RaisesMinorOf(kubelets []string) bool {
+	return t.Plan.MinorUpgrade && slices.ContainsFunc(kubelets, func(kubelet string) bool { return version.LaterMinor(t.Version, kubelet) })
+}
+
 func (t Target) lacksVersion(g NodeGroup) bool {
 	kubelets := withoutUnreported(g.Kubelets)
 	if !lists.Every(kubelets, t.IsMetBy) {

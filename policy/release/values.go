@@ -56,7 +56,10 @@ func (s *State) MissingValues(v string) ([]string, policy.Waiting) {
 // for other clusters do not count, so that they start no cancelled rollout again.
 func (s *State) ValuesChanged(last Target) bool {
 	current := last.Resolver.Current()
-	if current.Fingerprint == last.Fingerprint || s.hasTriedRevisions(last, current) {
+	if current.Fingerprint == last.Fingerprint {
+		return false
+	}
+	if last.Revisions == nil && current.wasTriedIn(s.releases()) {
 		return false
 	}
 	return slices.ContainsFunc(s.inputFor(s.Target(last.Version)).Candidates, func(c plan.Candidate) bool {
@@ -68,17 +71,18 @@ func (s *State) ValuesChanged(last Target) bool {
 	})
 }
 
-// hasTriedRevisions reports whether an incomplete rollout without revisions has installed the current ones from its channel. Its policy
-// has come to follow revisions without an edit, which must not start a cancelled or halted release again.
-func (s *State) hasTriedRevisions(last, current Target) bool {
-	if !current.RevisionsByDefault || current.Revisions == nil || last.Revisions != nil {
+// wasTriedIn reports whether the last of some rollouts of its version is incomplete, has no revisions, and got those of the target from
+// its channel. Its policy has come to follow revisions without an edit, which must not start a cancelled or halted release again.
+func (t Target) wasTriedIn(newestFirst []*Record) bool {
+	if !t.RevisionsByDefault || t.Revisions == nil {
 		return false
 	}
-	r, history := lists.First(s.releases(), func(r *Record) bool { return r.Version == last.Version }), current.Resolver.History()
-	if r == nil || r.Target.Revisions != nil || r.completed() || len(history) == 0 {
+	r := lists.First(newestFirst, func(r *Record) bool { return r.Version == t.Version })
+	if r == nil || r.Target.Revisions != nil || r.completed() {
 		return false
 	}
-	return !history[len(history)-1].Since.After(r.CreatedAt)
+	history := t.Resolver.History()
+	return len(history) > 0 && !history[len(history)-1].Since.After(r.CreatedAt)
 }
 
 // ValuesRecalled reports whether the catalog has replaced the values of a rollout, and the policy no longer installs them.

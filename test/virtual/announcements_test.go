@@ -164,7 +164,7 @@ func TestADeferralThatWillBeOverruledIsReportedBeforehand(t *testing.T) {
 	t.Parallel()
 	f := newRegionalFleet(t, "eu1", "eu2", "us1")
 	f.Annotate(mgmt, "Cluster", "us1", map[string]string{fleetv1.DeferUntilAnnotation: "2026-09-20T00:00:00Z; sale"})
-	f.apply(replaceWith("good"), byRegion, announces)
+	f.apply(replaceWith("good"), byRegion, announces, func(s *fleetv1.RolloutPolicySpec) { s.Deferral = &fleetv1.Deferral{Max: minutes(7 * 24 * 60)} })
 	f.Run(3 * time.Minute)
 	f.wantStatus("us1: its owner defers it until Sun 20 Sep 2026 .* from Thu 10 Sep 2026 on, because deferral.max is 168h",
 		"windlass freeze .*--until=2026-09-20T00:00:00Z")

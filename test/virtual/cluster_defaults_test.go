@@ -211,6 +211,20 @@ func toNextMinor() fleetv1.Target {
 	return fleetv1.Target{Channel: new(nextMinorChannel), Version: "v1.34.2", MinorUpgrade: fleetv1.MinorUpgradeAllow}
 }
 
+func TestOnlyTheUpgradeThatMayNotDrainWaits(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{DeniesDrains: true},
+		virtual.Cluster{Name: "edge", ControlPlane: 1}, virtual.Cluster{Name: "eu", ControlPlane: 1, Pools: []int{1}}, virtual.Cluster{Name: "shop", ControlPlane: 1})
+	f.Releases["channel="+nextMinorChannel] = "v1.34.2"
+	f.applyShort(policyName, toNextMinor())
+	f.Run(2 * time.Hour)
+	f.await(0, "shop", "^Succeeded")
+	f.wantAdvice("^DrainNotPermitted; .*windlass register mgmt .*--drain")
+	f.wantRefreshes("eu", 0, 0)
+	f.AllowDrains(mgmt)
+	f.await(2*time.Hour, "eu", "^Succeeded")
+}
+
 func TestWhichUpgradesDrain(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {

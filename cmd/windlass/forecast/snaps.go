@@ -54,14 +54,15 @@ func (r *Rollout) refreshes() []string {
 	if !followsChannel(r.Policy.Spec.Target) {
 		return nil
 	}
+	stages, v := observe.Stages{Policies: r.Hub.Policies, Catalogs: r.Hub.Catalogs}.With(r.Hub.Catalog), r.Hub.Rollout.Spec.Target.Version
 	var found warnings.ByText
 	for cu, wc := range r.inPlace {
 		cause := ""
 		switch {
 		case cu.Spec.Snap == nil:
-			cause = cmp.Or(r.Hub.WhyByChannel(wc), "the revisions of this release have not been read from the snap store")
+			cause = cmp.Or(stages.WhyByChannel(r.Policy, v, wc), "the revisions of this release have not been read from the snap store")
 		case !cu.Spec.Snap.ByRevision:
-			cause = cmp.Or(r.Hub.WhyByChannel(wc), "the running rollout was planned that way")
+			cause = cmp.Or(stages.WhyByChannel(r.Policy, v, wc), "the running rollout was planned that way")
 		}
 		found.Add(wc.Path(), describeRefresh(cause))
 	}
@@ -74,10 +75,11 @@ func (s *Series) nextRefreshes() []string {
 	if !followsChannel(p.Spec.Target) || isMinorPolicy(p) || slices.ContainsFunc(s.steps, func(step *seriesStep) bool { return step.Policy == p }) {
 		return nil
 	}
+	stages := s.seriesOf(p).Stages
 	var found warnings.ByText
 	for _, wc := range s.seriesOf(p).Selected() {
 		if observe.SupportsInPlace(wc) {
-			found.Add(wc.Path(), describeRefresh(s.seriesOf(p).WhyByChannel("", wc)))
+			found.Add(wc.Path(), describeRefresh(stages.WhyByChannel(p, "", wc)))
 		}
 	}
 	return append(found.Lines(), snaps.OtherChannels(s.seriesOf(p).Selected(), *p.Spec.Target.Channel)...)

@@ -77,7 +77,7 @@ func TestSettings(t *testing.T) {
 }
 
 func TestSettingsOfAPolicy(t *testing.T) {
-	long, short := &metav1.Duration{Duration: 168 * time.Hour}, &metav1.Duration{Duration: time.Minute}
+	long, short := &metav1.Duration{Duration: 8760 * time.Hour}, &metav1.Duration{Duration: time.Minute}
 	after := metav1.NewTime(time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC))
 	with := func(edit func(*fleetv1.UpgradeSettings)) fleetv1.UpgradeSettings {
 		s := (*fleetv1.PolicyUpgrade)(nil).Settings()

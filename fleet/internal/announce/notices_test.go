@@ -20,7 +20,7 @@ func TestANoticeOffersADeferralOnlyForClustersThatHaveNotStarted(t *testing.T) {
 		wc.Spec.ManagementCluster = "mgmt"
 		wc.Spec.Cluster.Namespace = "shop"
 		wc.Spec.Cluster.Name = name
-		return entry{wc, &next.Upgrade{Started: started, Expected: time.Date(2026, 12, 5, 2, 0, 0, 0, time.UTC)}}
+		return entry{cluster: wc, upgrade: &next.Upgrade{Started: started, Expected: time.Date(2026, 12, 5, 2, 0, 0, 0, time.UTC)}}
 	}
 	const offer = "To defer a cluster for up to 168h, annotate it in its management cluster: kubectl --context=mgmt annotate " +
 		"clusters.cluster.x-k8s.io b -n shop --overwrite fleet.windlass.dev/defer-until='2026-12-06T02:00:00Z; REASON'"
@@ -47,7 +47,7 @@ func TestANoticeSaysWhichClustersStartWithAPullRequest(t *testing.T) {
 		wc.Spec.ManagementCluster = "mgmt"
 		wc.Spec.Cluster.Namespace = "shop"
 		wc.Spec.Cluster.Name = name
-		return entry{wc, &next.Upgrade{Proposal: proposal}}
+		return entry{cluster: wc, upgrade: &next.Upgrade{Proposal: proposal}}
 	}
 	for name, c := range map[string]struct {
 		entries []entry

@@ -49,15 +49,28 @@ func TestPlanWarnsOfUpgradesThatNobodyExpects(t *testing.T) {
 		spec, more string
 		want       []string
 	}{
-		{spec: "calendars: [eu, us]", want: []string{"write calendarsByCluster: [eu, us] instead", "stay paused until Sat 12 Sep 2026 02:00 UTC"}},
+		{spec: "calendars: [eu, us]", want: []string{"because none of calendars selects it"}},
+		{spec: "calendars: [eu], upgrade: {finishInWindow: false}", want: []string{"stay paused until Sat 19 Sep 2026 02:00 UTC"}},
 		{spec: "anyTime: true", want: []string{"upgrades mgmt/shop/typo, which no calendar selects, at any time"}},
-		{spec: "calendarsByCluster: [eu, us], upgrade: {finishInWindow: true}", want: []string{"typo: the upgrade waits (" + policy.Phrase(policy.ReasonNoCalendar), "deferral.max is 168h"}},
+		{spec: "calendarsByCluster: [eu, us], deferral: {max: 168h}", want: []string{"typo: the upgrade waits (" + policy.Phrase(policy.ReasonNoCalendar), "deferral.max is 168h"}},
 		{spec: "calendars: [eu], priority: 10", more: own, want: []string{"payments upgrades it first"}},
 	} {
 		s.write("policy.yaml", regionalPolicy("prod", allInOneWave, tc.spec)+tc.more)
 		s.wantText(s.windlass("plan -f ./policy.yaml"), tc.want...)
 	}
 	golden.Equal(t, "testdata/plan-surprises.txt", s.transcript.String())
+}
+
+func TestAHoldWithoutALimitHasNoDate(t *testing.T) {
+	s := regionalSession(t)
+	s.env.Annotate(mgmt, "Cluster", "us", map[string]string{fleetv1.HoldAnnotation: "database migration"})
+	s.env.Run(time.Minute)
+	s.write("policy.yaml", regionalPolicy("prod", allInOneWave, "anyTime: true"))
+	s.wantText(s.windlass("plan -f ./policy.yaml"), "is deferred by its cluster owner", "The time of 1 cluster is not known")
+	s.addPolicy("prod", "target: {version: v1.33.9, clusterAPI: {}}", allInOneWave, "anyTime: true")
+	s.env.Run(12 * time.Hour)
+	s.wantText(s.windlass("explain us"), "its owner to remove the hold")
+	s.wantText(s.windlass("status"), "No action required")
 }
 
 func TestPlanSaysWhatAnEditChanges(t *testing.T) {
