@@ -22,9 +22,6 @@ func MissingAccess(policies []*fleetv1.RolloutPolicy, inv observe.Inventory, che
 			if needed[name].lacksRollbacks(mc) {
 				lacking = append(lacking, rollbackPatchesFlag)
 			}
-			if needed[name].lacksGuard(mc) {
-				lacking = append(lacking, guardVersionsFlag)
-			}
 			steps = append(steps, Step{
 				When: "its registration lacks " + strings.Join(lacking, ", "),
 				Verb: "register", Args: []string{name}, Namespace: mc.Namespace,
@@ -42,8 +39,6 @@ type access struct {
 	workloads        []fleetv1.WorkloadAccess
 	// abortable are the clusters whose rollbacks can use --rollback-patches. Their upgrades work without it.
 	abortable []string
-	// hasPlainCluster is true if a selected cluster has neither a ClusterClass nor a ClusterRepository.
-	hasPlainCluster bool
 }
 
 // neededAccess has an entry for each management cluster in which a policy selects a cluster.
@@ -56,7 +51,6 @@ func neededAccess(policies []*fleetv1.RolloutPolicy, inv observe.Inventory, chec
 			a.workloads = union(a.workloads, workloads...)
 			if declarations[wc.Name].Repository == nil {
 				a.kinds = union(a.kinds, observe.CopiedKinds(target, wc)...)
-				a.hasPlainCluster = a.hasPlainCluster || wc.Status.ClusterClass == ""
 				if mayAbort(p, wc) {
 					a.abortable = append(a.abortable, wc.Path())
 				}
@@ -86,11 +80,18 @@ func (a access) with(t *fleetv1.ClusterAPITarget) access {
 	return a
 }
 
-const guardVersionsFlag = "--guard-versions"
+// getsReadByDefault reports whether --access=Upgrade would add workload access to a registration.
+func getsReadByDefault(mc *fleetv1.ManagementCluster) bool {
+	return mc.Spec.Access != fleetv1.AccessUpgrade && mc.Spec.WorkloadAccess == "" && mc.Spec.Engine != fleetv1.EngineAgent
+}
 
-// lacksGuard is true only until a registration has --cluster-api, so that no later command adds a guard that its user has omitted.
-func (a access) lacksGuard(mc *fleetv1.ManagementCluster) bool {
-	return a.clusterAPI && a.hasPlainCluster && !mc.Spec.ClusterAPI
+func replacesMachines(mc *fleetv1.ManagementCluster) bool {
+	return mc.Spec.Access == fleetv1.AccessUpgrade && mc.Spec.ClusterAPI
+}
+
+// UpgradeFlags returns the arguments of windlass register that allow upgrades with a read-only registration.
+func UpgradeFlags(mc *fleetv1.ManagementCluster, clusters []*fleetv1.WorkloadCluster) []string {
+	return access{}.flags(mc, clusters)
 }
 
 // lacking returns the names of the flags that a registration lacks for upgrades.
@@ -117,12 +118,10 @@ func (a access) flags(mc *fleetv1.ManagementCluster, clusters []*fleetv1.Workloa
 	if a.lacksRollbacks(mc) {
 		flags = append(flags, rollbackPatchesFlag)
 	}
-	if a.lacksGuard(mc) {
-		flags = append(flags, guardVersionsFlag)
-	}
 	flags = append(flags, a.extensions(mc)...)
-	getsSecrets := a.missingLevel(mc) != "" && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
-	if getsSecrets {
+	getsConfigMaps := (a.clusterAPI || mc.Spec.ClusterAPI) && !replacesMachines(mc)
+	getsSecrets := getsConfigMaps || getsReadByDefault(mc) || a.missingLevel(mc) != ""
+	if getsSecrets && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) {
 		flags = append(flags, NamespacesFlag(mc, clusters)...)
 	}
 	return flags
@@ -142,10 +141,14 @@ func (a access) extensions(mc *fleetv1.ManagementCluster) (flags []string) {
 	return flags
 }
 
-// missingLevel returns the highest workload access that is needed, unless the registration has it.
+// missingLevel returns the highest workload access that is needed, unless the registration has it or gets it by default.
 func (a access) missingLevel(mc *fleetv1.ManagementCluster) fleetv1.WorkloadAccess {
+	granted := mc.Spec.WorkloadAccess
+	if getsReadByDefault(mc) {
+		granted = fleetv1.WorkloadAccessRead
+	}
 	for _, level := range []fleetv1.WorkloadAccess{fleetv1.WorkloadAccessRunJobs, fleetv1.WorkloadAccessRead} {
-		if slices.Contains(a.workloads, level) && !mc.Spec.WorkloadAccess.Allows(level) {
+		if slices.Contains(a.workloads, level) && !granted.Allows(level) {
 			return level
 		}
 	}

@@ -36,16 +36,16 @@ cluster:
 func TestOneCommandGrantsAllMissingAccess(t *testing.T) {
 	const (
 		start   = "--member-context=… --access=Upgrade --cluster-api"
-		granted = "access: Upgrade, clusterAPI: true, variables: [amiID], copyTemplates: [VSphereMachineTemplate]"
+		granted = "access: Upgrade, clusterAPI: true, rollbackPatches: true, variables: [amiID], copyTemplates: [VSphereMachineTemplate]"
 	)
 	checks := []*fleetv1.Check{{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}}}
 	for name, tc := range map[string]struct{ registration, want string }{
-		"read-only":           {"", start + " --guard-versions --variables=amiID --copy-templates=VSphereMachineTemplate --workload-access=Read --namespaces=shop"},
+		"read-only":           {"", start + " --variables=amiID --copy-templates=VSphereMachineTemplate --namespaces=shop"},
 		"complete":            {granted + ", workloadAccess: RunJobs", ""},
 		"namespaces are kept": {granted + ", namespaces: [shop, lab]", start + " --workload-access=Read"},
 		"lists are extended": {
 			"workloadAccess: Read, variables: [image], copyTemplates: [GCPMachineTemplate]",
-			start + " --guard-versions --variables=amiID,image --copy-templates=GCPMachineTemplate,VSphereMachineTemplate",
+			start + " --variables=amiID,image --copy-templates=GCPMachineTemplate,VSphereMachineTemplate",
 		},
 	} {
 		s := expiringState(t, demandingFleet)
@@ -75,6 +75,7 @@ func TestRollbackPatchesIsAdvisedOnlyWhereItCanBeUsed(t *testing.T) {
 policy:
   spec: {target: {clusterAPI: {}}, rollback: Patches}
 cluster:
+  spec: {cluster: {namespace: shop}}
   status:
     controlPlane: {kind: KubeadmControlPlane, name: cp}
     pools: [{kind: MachineDeployment, name: md}]
@@ -93,7 +94,7 @@ cluster:
 	}{
 		"only this flag is missing": {func(objects) {}, warning},
 		"another one is missing too": {
-			func(o objects) { o.registration.ClusterAPI = false }, "required: --member-context=… --access=Upgrade --cluster-api --rollback-patches --guard-versions",
+			func(o objects) { o.registration.ClusterAPI = false }, "required: --member-context=… --access=Upgrade --cluster-api --namespaces=shop",
 		},
 		"it is granted":            {func(o objects) { o.registration.RollbackPatches = true }, ""},
 		"rollback: Images":         {func(o objects) { o.policy.Rollback = fleetv1.RollbackImages }, ""},

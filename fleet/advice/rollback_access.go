@@ -32,8 +32,9 @@ func RollbackAccess(policies []*fleetv1.RolloutPolicy, inv observe.Inventory, ch
 	return steps
 }
 
+// lacksRollbacks is false for a registration that has yet to get --cluster-api, which includes the flag.
 func (a access) lacksRollbacks(mc *fleetv1.ManagementCluster) bool {
-	return len(a.abortable) > 0 && !mc.Spec.RollbackPatches
+	return len(a.abortable) > 0 && replacesMachines(mc) && !mc.Spec.RollbackPatches
 }
 
 // mayAbort reports whether a policy could return a node group of a cluster that is not declared in Git to an earlier patch.

@@ -46,7 +46,7 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		engineImage = words[len(words)-1]
 		canary, other = connect("eu-1", beAt(sandbox.Initial)), connect("eu-2", beAt(sandbox.Initial))
 		Expect(run(register + " --access Upgrade --cluster-api --variables image --copy-templates SandboxMachineTemplate" +
-			" --rollback-patches --guard-versions --workload-access RunJobs --namespaces shop")).To(ContainSubstring("2 clusters, 6 machines"))
+			" --workload-access RunJobs --namespaces shop")).To(ContainSubstring("2 clusters, 6 machines"))
 		Expect(run("windlass policy new | windlass plan -f -")).To(ContainSubstring("It selects 2 clusters"))
 		// Only eu-2 has an image variable, so each cluster gets its own policy.
 		Expect(run("windlass policy new --follow | kubectl apply --dry-run=server -f -")).

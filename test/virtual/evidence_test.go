@@ -220,8 +220,9 @@ func TestTheResultNamesItsEvidence(t *testing.T) {
 		"only the provider": {
 			virtual.AKS, "", kubelets + provider + onlyProvider + "the hub may not read the workload cluster: register its management cluster with --workload-access Read --namespaces <all namespaces with clusters>",
 		},
-		"an unreachable cluster": {
-			virtual.AKS, virtual.WorkloadsUnreachable, kubelets + provider + onlyProvider + "the workload cluster could not be read: the workload cluster is unreachable",
+		"a cluster that was never reached": {
+			virtual.AKS, virtual.WorkloadsUnreachable,
+			kubelets + provider + onlyProvider + "the workload cluster could not be read: the hub has never reached its API, so its management cluster may need a proxy",
 		},
 		"the workload cluster": {
 			virtual.AKS, virtual.WorkloadsAvailable,

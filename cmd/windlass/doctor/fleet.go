@@ -115,10 +115,9 @@ func notUpgradedReason(s *hubstate.State, wc *fleetv1.WorkloadCluster, policies 
 	case mc == nil:
 		return Clusters{}
 	case mc.Spec.Access != fleetv1.AccessUpgrade:
-		return Clusters{
-			Reason: policy.ReasonAccessReadOnly, Message: readOnlyMessage + mc.Name,
-			Command: hint.ForHub("windlass register", hubFlags) + " " + mc.Name + " -n " + mc.Namespace + " --member-context=… --access=Upgrade",
-		}
+		flags := append([]string{"--member-context=…"}, advice.UpgradeFlags(mc, s.WorkloadClusters)...)
+		step := advice.Step{Verb: "register", Args: []string{mc.Name}, Namespace: mc.Namespace, Flags: flags}
+		return Clusters{Reason: policy.ReasonAccessReadOnly, Message: readOnlyMessage + mc.Name, Command: step.Command("", hubFlags)}
 	case wc.Status.Unsupported != "":
 		return Clusters{Reason: policy.ReasonUnsupported, Message: wc.Status.Unsupported}
 	case meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition):

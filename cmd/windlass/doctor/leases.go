@@ -4,10 +4,6 @@
 package doctor
 
 import (
-	"maps"
-	"slices"
-	"strings"
-
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -22,12 +18,10 @@ func (d *Diagnosis) unreadLeases(s *hubstate.State, hubFlags string) {
 			continue
 		}
 		var paths []string
-		namespaces := map[string]bool{}
 		for _, wc := range s.WorkloadClusters {
 			if wc.Namespace != mc.Namespace || wc.Spec.ManagementCluster != mc.Name {
 				continue
 			}
-			namespaces[wc.Spec.Cluster.Namespace] = true
 			if cp := wc.Status.ControlPlane; cp != nil && cp.Snap != nil && cp.Replicas > 1 {
 				paths = append(paths, wc.Path())
 			}
@@ -36,9 +30,7 @@ func (d *Diagnosis) unreadLeases(s *hubstate.State, hubFlags string) {
 			continue
 		}
 		step := advice.Step{Verb: "register", Args: []string{mc.Name}, Namespace: mc.Namespace, Flags: []string{"--member-context=…", "--workload-access=Read"}}
-		if len(mc.Spec.Namespaces) == 0 { // register grants access to Secrets only with this flag.
-			step.Flags = append(step.Flags, "--namespaces="+strings.Join(slices.Sorted(maps.Keys(namespaces)), ","))
-		}
+		step.Flags = append(step.Flags, advice.NamespacesFlag(mc, s.WorkloadClusters)...)
 		d.Suggestions = append(d.Suggestions, Finding{
 			Message: "management cluster " + mc.Name + ": a control plane node that has just died still looks ready, so an upgrade in place could " +
 				"take a second one down in " + policy.JoinNames(paths) + ". To let the hub check the Leases of those nodes first, run",

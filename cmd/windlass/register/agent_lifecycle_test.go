@@ -98,7 +98,7 @@ func TestUnregisterDeletesOnlyTheLeaseOfItsOwnAgent(t *testing.T) {
 	for engine, want := range map[string][]string{"Agent": nil, "Hub": {"kube-system/windlass-engine"}} {
 		w := newFixture(t)
 		lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "kube-system", Name: "windlass-engine"}}
-		_, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", Engine: engine}})
+		_, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", Engine: engine, Namespaces: []string{"shop"}}})
 		p, mc, _ := w.person()
 		if err := errors.Join(err, w.member.Create(t.Context(), lease), p.Unregister(t.Context(), mc, false)); err != nil {
 			t.Fatal(err)

@@ -19,7 +19,7 @@ func TestAnUpgradeAllowsTheChangesThatDoNotStrandIt(t *testing.T) {
 	const accepted, refused = "mgmt-eu is registered", "during an upgrade"
 	shop := []string{"shop"}
 	inPlace := settings{Access: "Upgrade", Namespaces: shop}
-	replacing := settings{Access: "Upgrade", ClusterAPI: new(true)}
+	replacing := settings{Access: "Upgrade", ClusterAPI: new(true), WorkloadAccess: "None", Namespaces: []string{"*"}}
 	for title, c := range map[string]struct {
 		first, second settings
 		want          string
@@ -29,7 +29,7 @@ func TestAnUpgradeAllowsTheChangesThatDoNotStrandIt(t *testing.T) {
 		"a new token":         {inPlace, settings{}, "token expires on Wed 1 Dec 2027 09:30 UTC"},
 		"--renew-token":       {inPlace, settings{RenewToken: new(true)}, accepted},
 		"--access Upgrade":    {settings{}, inPlace, accepted},
-		"--cluster-api":       {inPlace, replacing, accepted},
+		"--cluster-api":       {inPlace, settings{ClusterAPI: new(true)}, accepted},
 		"--drain":             {inPlace, settings{Drain: new(true)}, accepted},
 		"a further namespace": {inPlace, settings{Namespaces: []string{"bank", "shop"}}, accepted},
 		"all namespaces":      {inPlace, settings{Namespaces: []string{"*"}}, accepted},

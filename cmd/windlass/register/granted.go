@@ -68,11 +68,23 @@ func (g grants) covers(role string, namespaces []string) bool {
 	return len(namespaces) > 0 && len(without(namespaces, g[role])) == 0
 }
 
+// addsSecrets reports whether a registration for all namespaces would let the hub read something that can be secret for the first time.
+func (g grants) addsSecrets(r Registration) bool {
+	if g.covers(secretsRole, nil) {
+		return false
+	}
+	addsConfigMaps := r.replacesMachines() && !g.covers(clusterAPIRole, nil)
+	return r.readsSecrets() || addsConfigMaps
+}
+
 // missingFlags returns the flags that would confirm each setting of a registration which is neither given nor granted.
 func (g grants) missingFlags(r Registration, given Settings) (flags []string) {
 	// A role counts if it is bound wherever the hub may read. Further namespaces have their own flag.
 	has := func(role string) bool { return g.covers(role, g[readRole]) }
 	coversKept := grants{readRole: slices.Concat(g[readRole], given.AddNamespaces)}.covers(readRole, r.Spec.Namespaces)
+	if len(r.Spec.Namespaces) == 0 && g.addsSecrets(r) { // Reading Clusters in all namespaces is no consent to that.
+		coversKept = false
+	}
 	reads := r.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
 	for _, s := range []struct {
 		flag                   string

@@ -19,6 +19,7 @@ import (
 func TestARenewalGrantsNothingThatWasAddedOnTheHub(t *testing.T) {
 	readOnly := register.Settings{Namespaces: []string{"shop"}}
 	upgrade := register.Settings{Namespaces: []string{"shop"}, Access: "Upgrade"}
+	optedOut := register.Settings{Namespaces: []string{"shop"}, Access: "Upgrade", ClusterAPI: new(true), RollbackPatches: new(false), GuardVersions: new(false)}
 	agent := register.Settings{Namespaces: []string{"shop"}, Access: "Upgrade", Engine: "Agent"}
 	state := func(agent string) string {
 		return fmt.Sprintf(`"metadata":{"annotations":{"fleet.windlass.dev/register-state":%q}}`, `{"agent":{`+agent+`}}`)
@@ -37,13 +38,13 @@ func TestARenewalGrantsNothingThatWasAddedOnTheHub(t *testing.T) {
 		"--cluster-api":          {upgrade, `"spec":{"clusterAPI":true}`, &register.Settings{ClusterAPI: new(true)}},
 		"--set-worker-release":   {upgrade, `"spec":{"setWorkerRelease":true}`, &register.Settings{SetWorkerRelease: new(true)}},
 		"--rollback-patches": {
-			register.Settings{Access: "Upgrade", ClusterAPI: new(true)}, `"spec":{"rollbackPatches":true}`, &register.Settings{RollbackPatches: new(true)},
+			optedOut, `"spec":{"rollbackPatches":true}`, &register.Settings{RollbackPatches: new(true)},
 		},
 		"--guard-versions": {
-			register.Settings{Access: "Upgrade", ClusterAPI: new(true)}, `"spec":{"guardVersions":true}`, &register.Settings{GuardVersions: new(true)},
+			optedOut, `"spec":{"guardVersions":true}`, &register.Settings{GuardVersions: new(true)},
 		},
 		"--gitops-namespaces=argocd": {
-			register.Settings{Access: "Upgrade", ClusterAPI: new(true)},
+			optedOut,
 			`"metadata":{"annotations":{"fleet.windlass.dev/register-state":"{\"gitOpsNamespaces\":[\"argocd\"]}"}}`,
 			&register.Settings{GitOpsNamespaces: []string{"argocd"}},
 		},

@@ -51,14 +51,22 @@ func (m Member) missingGuardFlag(ctx context.Context, r Registration, given Sett
 	if !r.guardsVersions() || given.GuardVersions != nil {
 		return nil, nil
 	}
-	err := m.Get(ctx, client.ObjectKey{Name: guardPolicy + r.Identity.Suffix}, &admissionv1.ValidatingAdmissionPolicyBinding{})
+	if found, err := m.hasGuard(ctx, r.Identity); found || err != nil {
+		return nil, err
+	}
+	return []string{"--guard-versions"}, nil
+}
+
+// hasGuard is also true if the management cluster has no admission policies, so that a guard would change nothing.
+func (m Member) hasGuard(ctx context.Context, id Identity) (bool, error) {
+	err := m.Get(ctx, client.ObjectKey{Name: guardPolicy + id.Suffix}, &admissionv1.ValidatingAdmissionPolicyBinding{})
 	switch {
 	case err == nil, meta.IsNoMatchError(err):
-		return nil, nil
+		return true, nil
 	case apierrors.IsNotFound(err):
-		return []string{"--guard-versions"}, nil
+		return false, nil
 	}
-	return nil, fmt.Errorf("reading the admission policies of the management cluster: %w", err)
+	return false, fmt.Errorf("reading the admission policies of the management cluster: %w", err)
 }
 
 // describeGuard describes the guard in a management cluster with this version of Kubernetes.

@@ -52,22 +52,26 @@ func TestGuardVersions(t *testing.T) {
 		want          result
 		wantError     string
 	}{
-		"off by default":             {},
+		"on by default":              {want: in("*")},
+		"off after a renewal":        {first: off},
 		"kept by a renewal":          {first: on, want: in("*")},
 		"in namespaces":              {first: inShop, want: in("shop")},
 		"in other namespaces":        {first: inShop, second: settings{Namespaces: []string{"bank", "windlass-members"}}, want: in("bank,windlass-members")},
 		"in all namespaces again":    {first: inShop, second: settings{Namespaces: []string{"*"}}, want: in("*")},
-		"added in an upgrade":        {second: on, upgrading: true, want: in("*")},
+		"added in an upgrade":        {first: off, second: on, upgrading: true, want: in("*")},
 		"removed in an upgrade":      {first: on, second: off, upgrading: true},
 		"removed with the access":    {first: on, second: settings{Access: "ReadOnly"}},
 		"removed with --cluster-api": {first: on, second: settings{ClusterAPI: new(false)}},
-		"read-only":                  {second: settings{Access: "ReadOnly", GuardVersions: new(true)}, wantError: requires},
-		"without --cluster-api":      {second: settings{ClusterAPI: new(false), GuardVersions: new(true)}, wantError: requires},
+		"read-only":                  {first: off, second: settings{Access: "ReadOnly", GuardVersions: new(true)}, wantError: requires},
+		"without --cluster-api":      {first: off, second: settings{ClusterAPI: new(false), GuardVersions: new(true)}, wantError: requires},
 	} {
 		t.Run(title, func(t *testing.T) {
 			w := newFixture(t)
 			tc.first.Access = "Upgrade"
 			tc.first.ClusterAPI = new(true)
+			if tc.first.Namespaces == nil {
+				tc.first.Namespaces = []string{"*"}
+			}
 			_, err := w.register(register.Options{Settings: tc.first})
 			if err == nil && tc.upgrading {
 				err = startUpgrade(w)
@@ -93,7 +97,7 @@ func TestGuardVersions(t *testing.T) {
 
 func TestUnregisterRemovesTheGuardAndReportsIt(t *testing.T) {
 	w := newFixture(t)
-	if _, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", ClusterAPI: new(true), GuardVersions: new(true)}}); err != nil {
+	if _, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"shop"}}}); err != nil {
 		t.Fatal(err)
 	}
 	p, mc, out := w.person()
@@ -109,7 +113,7 @@ func TestRegisterWarnsOfAServerThatIsTooOldForTheGuard(t *testing.T) {
 	for server, want := range map[string]string{"v1.29.8-eks-a737599": "Warning: --guard-versions has no effect", "v1.30.0": "keeps other clients"} {
 		w := newFixture(t)
 		w.finds.ServerVersion = server
-		output, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", ClusterAPI: new(true), GuardVersions: new(true)}})
+		output, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"shop"}}})
 		if err != nil || !strings.Contains(output, want) {
 			t.Errorf("%s: got %q and the error %v, want %q", server, output, err, want)
 		}

@@ -21,7 +21,7 @@ func TestKubeadmConfigsNeedWorkloadAccessUnlessTheyWereReadable(t *testing.T) {
 		flags []string
 		want  []bool
 	}{
-		"a new registration":        {false, []string{"", "", "Read", "", "None"}, []bool{false, false, true, true, false}},
+		"a new registration":        {false, []string{"None", "", "Read", "", "None"}, []bool{false, false, true, true, false}},
 		"one of an earlier release": {true, []string{"", "", "None", ""}, []bool{true, true, false, false}},
 	} {
 		t.Run(title, func(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -70,7 +71,11 @@ func (p *Registrar) printf(text string, args ...any) {
 
 // Register creates the objects of a registration, first in the management cluster and then on the hub. Running it again
 // applies any changes and renews the token. old is the result of Hub.Find.
-func (p *Registrar) Register(ctx context.Context, old *fleetv1.ManagementCluster, o Options) error {
+func (p *Registrar) Register(ctx context.Context, old *fleetv1.ManagementCluster, o Options) (err error) {
+	var defaulted []string
+	if o.Settings, defaulted, err = p.withDefaults(ctx, old, o); err != nil {
+		return err
+	}
 	r, err := p.registration(old, o.Settings)
 	if err != nil {
 		return err
@@ -87,9 +92,17 @@ func (p *Registrar) Register(ctx context.Context, old *fleetv1.ManagementCluster
 	if r.KeepsKubeadmConfigs, err = p.keepsKubeadmConfigs(ctx, r, o.Settings); err != nil {
 		return err
 	}
+	if len(defaulted) > 0 {
+		p.printf("By default, the registration also has %s.", strings.Join(defaulted, " "))
+	}
 	if err := p.applyMemberObjects(ctx, r, o.MemberOut); err != nil {
 		return err
 	}
+	return p.issueCredential(ctx, old, r, o)
+}
+
+// issueCredential requests a token in the management cluster, and gives it to the hub.
+func (p *Registrar) issueCredential(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options) error {
 	if p.Member == nil {
 		p.printf("Apply it to the management cluster. Then run this command again with --member-context to create the hub's objects.")
 		return nil

@@ -23,6 +23,7 @@ import (
 )
 
 // The tests in fleet/member compare the rules of these roles with the hub's requests.
+// The settings are taken without their defaults, which TestOnlyTheFirstGrantOfAnAccessHasItsDefaults covers.
 func TestEachRegistrationCreatesItsManagementClusterObjects(t *testing.T) {
 	var text strings.Builder
 	for _, c := range []struct {
@@ -31,12 +32,12 @@ func TestEachRegistrationCreatesItsManagementClusterObjects(t *testing.T) {
 	}{
 		{"nothing given", register.Settings{}},
 		{"--namespaces shop,bank", register.Settings{Namespaces: []string{"shop", "bank"}}},
-		{"--access Upgrade", register.Settings{Access: "Upgrade"}},
+		{"--access Upgrade --workload-access None", register.Settings{Access: "Upgrade", WorkloadAccess: "None"}},
 		{"--access Upgrade --drain --namespaces shop", register.Settings{Access: "Upgrade", Drain: new(true), Namespaces: []string{"shop"}}},
 		{"--access Upgrade --refresh K8sd --namespaces shop", register.Settings{
 			Access: "Upgrade", Refresh: "K8sd", Namespaces: []string{"shop"},
 		}},
-		{"--access Upgrade --cluster-api", register.Settings{Access: "Upgrade", ClusterAPI: new(true)}},
+		{"--access Upgrade --cluster-api --namespaces '*'", register.Settings{Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"*"}}},
 		{"--renew-token", register.Settings{RenewToken: new(true)}},
 		{"--access Upgrade --engine Agent", register.Settings{Access: "Upgrade", Engine: "Agent"}},
 	} {
@@ -129,7 +130,7 @@ func TestOmittedSettingsKeepTheirValues(t *testing.T) {
 
 func TestRegisteringAgainRenewsTheTokenAndUpdatesRBAC(t *testing.T) {
 	w := newFixture(t)
-	text, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", RenewToken: new(true)}})
+	text, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", Namespaces: []string{"shop"}, RenewToken: new(true)}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,20 +25,22 @@ func TestRollbackPatches(t *testing.T) {
 		want          granted
 		wantError     string
 	}{
-		"off by default":             {},
+		"on by default":              {want: all},
+		"off after a renewal":        {first: off},
 		"kept by a renewal":          {first: on, want: all},
-		"added in an upgrade":        {second: on, upgrading: true, want: all},
+		"added in an upgrade":        {first: off, second: on, upgrading: true, want: all},
 		"revoked by the flag":        {first: on, second: off},
 		"revoked with the access":    {first: on, second: settings{Access: "ReadOnly"}},
 		"revoked with --cluster-api": {first: on, second: settings{ClusterAPI: new(false)}},
 		"not revoked in an upgrade":  {first: on, second: off, upgrading: true, want: granted{Field: true, Role: true}, wantError: "during an upgrade"},
-		"read-only":                  {second: settings{Access: "ReadOnly", RollbackPatches: new(true)}, wantError: requires},
-		"without --cluster-api":      {second: settings{ClusterAPI: new(false), RollbackPatches: new(true)}, wantError: requires},
+		"read-only":                  {first: off, second: settings{Access: "ReadOnly", RollbackPatches: new(true)}, wantError: requires},
+		"without --cluster-api":      {first: off, second: settings{ClusterAPI: new(false), RollbackPatches: new(true)}, wantError: requires},
 	} {
 		t.Run(title, func(t *testing.T) {
 			w := newFixture(t)
 			tc.first.Access = "Upgrade"
 			tc.first.ClusterAPI = new(true)
+			tc.first.Namespaces = []string{"shop"}
 			_, err := w.register(register.Options{Settings: tc.first})
 			if err == nil && tc.upgrading {
 				err = startUpgrade(w)

@@ -88,7 +88,7 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	r.Spec.Variables = givenOr(s.Variables, old.Spec.Variables)
 	r.Spec.WebhookFields = givenOr(s.WebhookFields, old.Spec.WebhookFields)
 	r.Spec.CopyTemplates = givenOr(s.CopyTemplates, old.Spec.CopyTemplates)
-	r.Spec.WorkloadAccess = fleetv1.WorkloadAccess(cmp.Or(s.WorkloadAccess, string(old.Spec.WorkloadAccess)))
+	r.Spec.WorkloadAccess = s.workloadAccess(old.Spec)
 	r.Spec.RollbackPatches = ptr.Deref(s.RollbackPatches, r.rollsBackPatches()) // It is revoked with the access that it needs.
 	r.Spec.GuardVersions = ptr.Deref(s.GuardVersions, r.guardsVersions())
 	r.Spec = s.withSnapWrites(r.Spec)
@@ -99,8 +99,34 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	if s.ClusterAPI != nil && r.Spec.ClusterAPI && r.Spec.Access != fleetv1.AccessUpgrade {
 		return r, errors.New("--cluster-api requires --access Upgrade")
 	}
-	return r, cmp.Or(s.checkCompatible(r, drains || old.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)), s.checkAgent(r), s.checkVariables(r),
-		s.checkWebhookFields(r), s.checkCopyTemplates(r), checkRollbackPatches(r), checkGuardVersions(r), s.checkGitOpsNamespaces(r), checkSnapWrites(r.Spec))
+	return r, cmp.Or(s.checkCompatible(r), s.checkAgent(r), s.checkVariables(r), s.checkWebhookFields(r), s.checkCopyTemplates(r),
+		checkRollbackPatches(r), checkGuardVersions(r), s.checkGitOpsNamespaces(r), checkSnapWrites(r.Spec), s.checkScope(r, old.Spec, drains))
+}
+
+// workloadAccess revokes the access together with --access Upgrade, which includes it.
+func (s Settings) workloadAccess(old fleetv1.ManagementClusterSpec) fleetv1.WorkloadAccess {
+	losesUpgrades := old.Access == fleetv1.AccessUpgrade && fleetv1.Access(s.Access) == fleetv1.AccessReadOnly
+	if losesUpgrades && old.WorkloadAccess != fleetv1.WorkloadAccessNone {
+		return fleetv1.WorkloadAccess(s.WorkloadAccess)
+	}
+	return cmp.Or(fleetv1.WorkloadAccess(s.WorkloadAccess), old.WorkloadAccess)
+}
+
+// checkScope keeps a registration from gaining anything that can be secret in all namespaces, unless --namespaces asks for that. drains
+// means that the hub may already read Secrets in the management cluster.
+func (s Settings) checkScope(r Registration, old fleetv1.ManagementClusterSpec, drains bool) error {
+	const fix = "specify the namespaces of the clusters, for example --namespaces shop, or --namespaces '*' for all"
+	switch {
+	case len(r.Spec.Namespaces) > 0, len(s.Namespaces) > 0:
+	case drains, old.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead):
+	case r.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead):
+		return errors.New("workload access, which --access Upgrade includes, lets the hub read Secrets: " + fix)
+	case r.readsSecrets():
+		return errors.New("with --refresh K8sd or --drain the hub may read Secrets: " + fix)
+	case r.replacesMachines() && !(Registration{Spec: old}).replacesMachines():
+		return errors.New("with --cluster-api the hub may read ConfigMaps and Helm values: " + fix)
+	}
+	return nil
 }
 
 func (s Settings) checkGitOpsNamespaces(r Registration) error {
@@ -174,8 +200,8 @@ func (s Settings) checkAgent(r Registration) error {
 	return r.Agent.validate()
 }
 
-// checkCompatible rejects incompatible settings. drains means that the hub may already read Secrets in the management cluster.
-func (s Settings) checkCompatible(r Registration, drains bool) error {
+// checkCompatible rejects incompatible settings.
+func (s Settings) checkCompatible(r Registration) error {
 	switch {
 	case r.Spec.Engine == fleetv1.EngineAgent && r.Spec.Refresh != fleetv1.RefreshK8sd:
 		return errors.New("--refresh Provider does not work with --engine Agent; use --refresh K8sd")
@@ -183,9 +209,6 @@ func (s Settings) checkCompatible(r Registration, drains bool) error {
 		return errors.New("--drain requires --access Upgrade")
 	case s.Drain != nil && r.Drain && r.Spec.Engine == fleetv1.EngineAgent:
 		return errors.New("--drain does not work with --engine Agent, which drains nodes without the hub; omit it")
-	case r.readsSecrets() && !drains && len(r.Spec.Namespaces) == 0 && len(s.Namespaces) == 0:
-		return errors.New("with --refresh K8sd, --drain or --workload-access the hub may read Secrets: specify the namespaces of the clusters, " +
-			"for example --namespaces shop, or --namespaces '*' for all")
 	}
 	return nil
 }

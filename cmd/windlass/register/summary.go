@@ -59,7 +59,11 @@ func summarize(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1
 	lines = append(lines, describeToken(r, mc, expires))
 	next := "Next: " + program + " policy new --follow -n " + mc.Namespace + " generates a starter policy for its clusters (docs/start/first-rollout.md)."
 	if r.Spec.Access != fleetv1.AccessUpgrade {
-		next += " The hub has read-only access; to allow upgrades, register again with --access Upgrade."
+		next += " The hub has read-only access; to allow upgrades, register again with --access Upgrade"
+		if len(r.Spec.Namespaces) == 0 {
+			next += " and --namespaces"
+		}
+		next += "."
 	}
 	return append(lines, next)
 }

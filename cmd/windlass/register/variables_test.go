@@ -68,7 +68,9 @@ func TestVariablesChangeOnlyByTheirFlag(t *testing.T) {
 	} {
 		t.Run(title, func(t *testing.T) {
 			w := newFixture(t)
-			_, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", ClusterAPI: new(true), Variables: []string{"ami"}}})
+			_, err := w.register(register.Options{Settings: register.Settings{
+				Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"shop"}, Variables: []string{"ami"},
+			}})
 			if err == nil && tc.before != nil {
 				err = tc.before(w)
 			}

@@ -40,7 +40,9 @@ func TestWebhookFieldsChangeOnlyByTheirFlag(t *testing.T) {
 	} {
 		t.Run(title, func(t *testing.T) {
 			w := newFixture(t)
-			_, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", ClusterAPI: new(true), WebhookFields: []string{"label:a"}}})
+			_, err := w.register(register.Options{Settings: register.Settings{
+				Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"shop"}, WebhookFields: []string{"label:a"},
+			}})
 			if err == nil && tc.before != nil {
 				err = tc.before(w)
 			}

@@ -25,7 +25,7 @@ func TestSecretsAreReadOnlyWhileWorkloadAccessNeedsThem(t *testing.T) {
 	}{
 		{given: Settings{}, want: "Secrets: false"},
 		{given: Settings{WorkloadAccess: "Read", Namespaces: []string{"shop"}}, want: "Secrets: true"},
-		{given: Settings{WorkloadAccess: "RunJobs"}, want: "with --refresh K8sd, --drain or --workload-access the hub may read Secrets: specify the " +
+		{given: Settings{WorkloadAccess: "RunJobs"}, want: "workload access, which --access Upgrade includes, lets the hub read Secrets: specify the " +
 			"namespaces of the clusters, for example --namespaces shop, or --namespaces '*' for all"},
 		{given: Settings{WorkloadAccess: "read"}, want: `--workload-access "read" is unknown; use None, Read or RunJobs`},
 		{granted, Settings{}, "Secrets: true"},

@@ -72,7 +72,7 @@ var _ = Describe("A registration", Ordered, func() {
 		hub = register.Hub{Client: userClient(ctx, "registrar", "windlass-registrar", "windlass-viewer"), Namespace: env.HubNamespace}
 		p, mc := registrar(ctx, "a")
 		p.Member.Server = member.Config.Host
-		Expect(p.Register(ctx, mc, with(register.Settings{Access: "Upgrade"}))).To(Succeed())
+		Expect(p.Register(ctx, mc, with(register.Settings{Access: "Upgrade", WorkloadAccess: "None"}))).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) error {
 			p, mc := registrar(ctx, "")
 			return p.Unregister(ctx, mc, true)

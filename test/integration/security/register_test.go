@@ -65,12 +65,13 @@ var _ = It("registers a management cluster, revokes permissions, and leaves noth
 	text := again("b", register.Settings{Access: "Upgrade"})
 	Expect(text).To(And(ContainSubstring("1 cluster, 2 machines (v1."), ContainSubstring("The Canonical Kubernetes providers are not running")))
 	Expect(text).NotTo(ContainSubstring("Warning"))
+	Expect(remainingNames(ctx, member.Client, &rbacv1.RoleBindingList{})).To(ContainElement("windlass-member-secrets" + officeSuffix))
 
 	Eventually(tryWorkerRelease).WithArguments(ctx, member).Should(MatchError(ContainSubstring("may change only annotations")))
 	Expect(again("r", register.Settings{SetWorkerRelease: new(true)})).To(ContainSubstring("may set the snap of new workers"))
 	Eventually(tryWorkerRelease).WithArguments(ctx, member).Should(Succeed())
 
-	Expect(again("s", register.Settings{ClusterAPI: new(true)})).NotTo(ContainSubstring("earlier patch"))
+	Expect(again("s", register.Settings{ClusterAPI: new(true), RollbackPatches: new(false), GuardVersions: new(false)})).NotTo(ContainSubstring("earlier patch"))
 	Eventually(tryEarlierPatch).WithArguments(ctx, member).Should(MatchError(HaveSuffix("with --rollback-patches")))
 	Expect(again("t", register.Settings{RollbackPatches: new(true)})).To(And(ContainSubstring("to an earlier patch"), Not(ContainSubstring("Warning"))))
 	Eventually(tryEarlierPatch).WithArguments(ctx, member).Should(Succeed())

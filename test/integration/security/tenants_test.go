@@ -99,7 +99,7 @@ var _ = Describe("Tenants that share a management cluster", Ordered, func() {
 		}
 		original = objects(ctx)
 		for _, tenant := range []string{red, blue} {
-			registers(ctx, tenant, register.Settings{Access: "Upgrade", Namespaces: []string{tenant}, RenewToken: new(true)})
+			registers(ctx, tenant, register.Settings{Access: "Upgrade", WorkloadAccess: "None", Namespaces: []string{tenant}, RenewToken: new(true)})
 		}
 	}, NodeTimeout(3*time.Minute))
 

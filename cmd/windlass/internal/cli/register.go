@@ -26,6 +26,9 @@ const registerHelp = `register creates a ServiceAccount in the management cluste
 the hub it creates a ManagementCluster and a Secret with a token. Then it waits until the hub has
 connected and any agent is running, and prints what it found.
 
+--access Upgrade includes --workload-access Read, and --cluster-api includes --rollback-patches and --guard-versions.
+Both then require --namespaces, because the hub may read Secrets or ConfigMaps there.
+
 --preset patches grants what unattended patches need, and uses the context with the management cluster's name. It
 always stands for the following flags, and a flag that you give takes precedence:
 
@@ -89,8 +92,8 @@ func registerCommand(o *options) *cobra.Command {
 	flags.StringVar(&engineImage, "engine-image", "", "The image of the agent with a tag or digest, or the repository of a mirror")
 	flags.BoolVar(&drain, "drain", false, "Let the hub read the Secrets that it needs to drain nodes")
 	flags.BoolVar(&clusterAPI, "cluster-api", false, "Let policies with target.clusterAPI have Cluster API replace machines")
-	flags.BoolVar(&rollbackPatches, "rollback-patches", false, "Let rollbacks return a node group to an earlier patch of its minor version; requires --cluster-api")
-	flags.BoolVar(&guardVersions, "guard-versions", false, "Keep other clients, such as kubectl and Helm, from undoing the hub's upgrades; requires --cluster-api")
+	flags.BoolVar(&rollbackPatches, "rollback-patches", false, "Let rollbacks return a node group to an earlier patch of its minor version. Default: true with --cluster-api")
+	flags.BoolVar(&guardVersions, "guard-versions", false, "Keep other clients, such as kubectl and Helm, from undoing the hub's upgrades. Default: true with --cluster-api")
 	flags.BoolVar(&workerRelease, "set-worker-release", false, "Let the hub set the snap of new workers in their MachineDeployment after an in-place upgrade")
 	flags.BoolVar(&k8sdUpgrades, "complete-k8sd-upgrades", false, "Let the hub complete and delete k8sd's Upgrade objects in workload clusters; requires --workload-access")
 	flags.Int32Var(&minApprovals, "min-approvals", 0, "Approvals that each wave with one of its clusters needs, whatever its policy requires: 0 to 10. Default: 0")
@@ -110,11 +113,12 @@ func ifSet[T any](c *cobra.Command, flag string, value *T) *T {
 
 func registrationFlags(flags *pflag.FlagSet, given *register.Options) {
 	flags.StringVar(&given.Access, "access", "", "Access level of the hub: ReadOnly or Upgrade. Default: ReadOnly")
-	flags.StringVar(&given.WorkloadAccess, "workload-access", "", "What Checks may do in workload clusters: None, Read or RunJobs. Default: None")
+	flags.StringVar(&given.WorkloadAccess, "workload-access", "",
+		"What checks may do in workload clusters: None, Read or RunJobs. Default: Read with --access Upgrade, None with --engine Agent")
 	flags.StringVar(&given.Engine, "engine", "", "Where the engine runs: Hub or Agent. Default: Hub")
 	flags.StringVar(&given.Refresh, "refresh", "",
 		"Component that refreshes machines: Provider or K8sd. Default: Provider; with --engine Agent K8sd")
-	flags.StringSliceVar(&given.Namespaces, "namespaces", nil, "All namespaces with clusters, or '*'. Default: all")
+	flags.StringSliceVar(&given.Namespaces, "namespaces", nil, "All namespaces with clusters, or '*'. Default: all, if the hub reads nothing that can be secret")
 	flags.StringSliceVar(&given.AddNamespaces, "add-namespaces", nil, "Namespaces to register in addition to the current ones")
 	flags.StringSliceVar(&given.GitOpsNamespaces, "gitops-namespaces", nil,
 		"All further namespaces in which the hub may get ConfigMaps and the objects of Flux and Argo CD, such as flux-system, or '' for none. Default: none")
