@@ -399,10 +399,10 @@ var (
 	ReasonWriteReverted = declare(OfUpgrade, "WriteReverted", "another tool has reverted the upgrade", ByPerson,
 		"Deferred: another client has reverted the version or the image; `windlass retry` writes it again", Local, ReleasesSlot)
 	ReasonCommitReverted = declare(OfUpgrade, "CommitReverted", "its commit timed out and was reverted", AtInstant,
-		"Deferred: the commit was not applied within `syncTimeout`, and the hub has reverted it (`onSyncTimeout: Revert`); UNTIL is the next "+
+		"Deferred: the commit was not applied within `syncTimeout`, and the hub has reverted it; UNTIL is the next "+
 			"attempt. The third revert requires action", event("next try"), Local, ReleasesSlot)
 	ReasonFailedCommitReverted = declare(OfUpgrade, "FailedCommitReverted", "its commit failed and was reverted", ByPerson,
-		"Deferred: the GitOps tool has failed on the commit, and the hub has reverted it (`onSyncTimeout: Revert`); fix that error, then run "+
+		"Deferred: the GitOps tool has failed on the commit, and the hub has reverted it; fix that error, then run "+
 			"`windlass retry`", Local, ReleasesSlot)
 	ReasonRevertedTooLate = declare(OfUpgrade, "RevertedTooLate", "a reverted commit was applied anyway", ByPerson,
 		"Deferred: the GitOps tool has applied a commit that the hub has reverted, so Git may downgrade the control plane; commit the target "+

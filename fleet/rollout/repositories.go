@@ -43,7 +43,8 @@ func changesRepository(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, 
 	planned := cu.Spec.Repository
 	if repo != nil {
 		_, missing := observe.DeclaredTarget(t, wc)
-		return len(missing) == 0 && (planned == nil || planned.Name != repo.Name || planned.SyncTimeout.Duration != repo.Spec.TimeoutOfSync())
+		isCurrent := planned != nil && planned.Name == repo.Name && planned.SyncTimeout.Duration == repo.Spec.Sync(wc.Status.GitOps).Timeout
+		return len(missing) == 0 && !isCurrent
 	}
 	// The ClusterRepository may be missing by mistake, and a direct write would then compete with Git.
 	if planned == nil || !byUser || cu.Status.Commit != nil || wc.Status.DeclaredBy.UndoesWrites() {

@@ -85,7 +85,6 @@ func (c *committer) withRepository(ctx context.Context, s *clusterSnapshot, ro *
 	s.Repository = &method.Repository{
 		State: c.readRepository(ctx, cu, specsOf(s.State)), Name: name, VerifiedValues: verifiedValues(wc), ReplacedValues: replacedValues(wc),
 		Deleted: true, Hub: c.Hub, Rollback: ro.IsRollback(), DeletionError: c.Swept(client.ObjectKey{Namespace: cu.Namespace, Name: name}).Problem.Message,
-		RevertsOnTimeout: repositoryReverts(all, name),
 	}
 	if i := slices.IndexFunc(all, func(o *fleetv1.ClusterRepository) bool { return o.Name == name }); i >= 0 {
 		s.Repository.Spec, s.Repository.Deleted = all[i].Spec, false

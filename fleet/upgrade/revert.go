@@ -23,14 +23,6 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-func revertsOnTimeout(repo *fleetv1.ClusterRepository) bool {
-	return repo.Spec.OnSyncTimeout == fleetv1.OnSyncTimeoutRevert && repo.Spec.PushBranch == ""
-}
-
-func repositoryReverts(all []*fleetv1.ClusterRepository, name string) bool {
-	return slices.ContainsFunc(all, func(repo *fleetv1.ClusterRepository) bool { return repo.Name == name && revertsOnTimeout(repo) })
-}
-
 // queueRevert carries out the action RevertCommit.
 func (c *committer) queueRevert(ctx context.Context, s clusterSnapshot) {
 	s.Object = s.Object.DeepCopy()
@@ -55,7 +47,7 @@ func (c *committer) confirmRevert(ctx context.Context, s clusterSnapshot, readin
 	if err := c.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: s.Repository.Name}, repo); err != nil {
 		return nil, "", err
 	}
-	s.Repository = &method.Repository{Name: repo.Name, Hub: c.Hub, State: commit.State{Reading: reading}, RevertsOnTimeout: revertsOnTimeout(repo)}
+	s.Repository = &method.Repository{Name: repo.Name, Hub: c.Hub, State: commit.State{Reading: reading}, Spec: repo.Spec}
 	state, err := s.readUncached(ctx)
 	if err != nil {
 		return nil, "", err

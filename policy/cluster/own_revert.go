@@ -79,10 +79,7 @@ func (s *clusterSnapshot) withOwnRevert(step Step) Step {
 		step.Message += "; " + c.Own.LikelyCause
 	}
 	switch refusal := cmp.Or(c.Own.Arrived, c.Own.Refusal); {
-	case !c.Own.Offered:
-	case !c.Own.Enabled && refusal == "":
-		step.Message += "; with onSyncTimeout: Revert in the ClusterRepository, the hub reverts such a commit, so that it cannot start an upgrade later"
-	case !c.Own.Enabled:
+	case !c.Own.Offered, !c.Own.Enabled:
 	case refusal != "":
 		step.Message += "; the hub does not revert it, because " + refusal
 	case s.mayRevert():

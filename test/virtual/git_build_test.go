@@ -25,7 +25,7 @@ func withBrokenBuild(t *testing.T, edit func(*fleetv1.ClusterRepositorySpec)) gi
 }
 
 func TestACommitThatDoesNotBuildContinuesAfterItsFix(t *testing.T) {
-	f := withBrokenBuild(t, func(*fleetv1.ClusterRepositorySpec) {})
+	f := withBrokenBuild(t, waitOnTimeout)
 	f.wantAfter(time.Hour, "^Holding CommitFailed")
 	f.CommitFile(virtual.PatchOf("eu"), "new")
 	f.wantDone(1)
@@ -33,7 +33,7 @@ func TestACommitThatDoesNotBuildContinuesAfterItsFix(t *testing.T) {
 }
 
 func TestACommitThatDoesNotBuildRequiresActionAfterItsRevert(t *testing.T) {
-	f := withBrokenBuild(t, revertOnTimeout)
+	f := withBrokenBuild(t, func(*fleetv1.ClusterRepositorySpec) {})
 	for range 25 {
 		f.Run(time.Minute)
 		f.wantAdvice("no matches for the target")

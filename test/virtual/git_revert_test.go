@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-func revertOnTimeout(s *fleetv1.ClusterRepositorySpec) { s.OnSyncTimeout = fleetv1.OnSyncTimeoutRevert }
+func waitOnTimeout(s *fleetv1.ClusterRepositorySpec) { s.OnSyncTimeout = fleetv1.OnSyncTimeoutWait }
 
 // behindSyncWindow has a cluster whose Application compares each commit, and applies none.
 func behindSyncWindow(t *testing.T, shape string) gitFixture {
@@ -29,7 +29,6 @@ func behindSyncWindow(t *testing.T, shape string) gitFixture {
 	c.Tool = virtual.Application
 	f := newGitFixture(t, version, c)
 	f.edit(noCanaries)
-	f.editRepository(revertOnTimeout)
 	f.setSyncWindow(false)
 	return f
 }
@@ -132,10 +131,10 @@ var afterUnappliedPush = map[string]func(gitFixture){
 		f.wantCommits(1)
 	},
 	"a setting that is added later": func(f gitFixture) {
-		f.editRepository(func(s *fleetv1.ClusterRepositorySpec) { s.OnSyncTimeout = "" })
-		f.wantAfter(time.Hour, "SyncTimedOut .*sync window.*onSyncTimeout: Revert")
+		f.editRepository(waitOnTimeout)
+		f.wantAfter(time.Hour, "SyncTimedOut .*sync window")
 		f.wantCommits(1)
-		f.editRepository(revertOnTimeout)
+		f.editRepository(func(s *fleetv1.ClusterRepositorySpec) { s.OnSyncTimeout = "" })
 		f.awaitDeferral()
 		f.wantRestored(2)
 	},
@@ -255,7 +254,6 @@ func TestTheHubDoesNotRevertTheCommitOfAnotherAuthor(t *testing.T) {
 
 func TestTheHubDoesNotRevertACommitOfWhichAPartHasArrived(t *testing.T) {
 	f := withTool(t, virtual.HelmRelease, false)
-	f.editRepository(revertOnTimeout)
 	f.RejectSync(true)
 	f.wantAfter(time.Hour, "SyncTimedOut .*does not revert it, because KubeadmControlPlane/eu-cp has")
 	f.RejectSync(false)
@@ -264,7 +262,6 @@ func TestTheHubDoesNotRevertACommitOfWhichAPartHasArrived(t *testing.T) {
 
 func TestTheHubDoesNotRevertWhileFluxReconciles(t *testing.T) {
 	f := withTool(t, virtual.Kustomization, false)
-	f.editRepository(revertOnTimeout)
 	f.Git.SyncDelay = 2 * time.Hour
 	f.wantAfter(syncTimeout-time.Minute, "WaitingForSync")
 	// The model keeps the status of an object with upgradeFailures.
@@ -284,8 +281,8 @@ func TestARevertRestoresTheValuesOfTheHeadThatWasPushedOn(t *testing.T) {
 func TestWithoutAKnownToolTheHoldsOutlastTheRevertBySyncTimeout(t *testing.T) {
 	t.Parallel()
 	f := newGitShape(t, "chart version")
-	f.editRepository(revertOnTimeout)
-	f.pushUnapplied()
+	f.SuspendSync(true)
+	f.await(5*time.Minute, "eu", "^Progressing WaitingForSync")
 	f.wantAfter(2*syncTimeout-time.Minute, "was reverted")
 	f.wantClaimed(true)
 	f.wantAfter(3*time.Minute, "^Deferred CommitReverted .*knows of no GitOps tool")
@@ -295,7 +292,6 @@ func TestWithoutAKnownToolTheHoldsOutlastTheRevertBySyncTimeout(t *testing.T) {
 
 func TestACommitThatArrivesAfterTheDeferralRequiresAction(t *testing.T) {
 	f := withTool(t, virtual.Kustomization, true)
-	f.editRepository(revertOnTimeout)
 	f.await(5*time.Minute, "eu", "WaitingForSync")
 	f.SuspendSync(true)
 	f.Git.SyncDelay = 6 * time.Hour
@@ -313,7 +309,6 @@ func TestARevertDefersOnlyItsCluster(t *testing.T) {
 	eu.Tool = virtual.Application
 	f := newGitFixture(t, newVersion, eu, inGit("us", false))
 	f.edit(automatic)
-	f.editRepository(revertOnTimeout)
 	f.setSyncWindow(false)
 	f.awaitDeferral()
 	f.setSyncWindow(true)
@@ -326,7 +321,6 @@ func TestARevertDefersOnlyItsCluster(t *testing.T) {
 func TestARollbackThatDoesNotArriveStaysInGit(t *testing.T) {
 	t.Parallel()
 	f := newGitShape(t, "chart image")
-	f.editRepository(revertOnTimeout)
 	f.wantDone(1)
 	f.SuspendSync(true)
 	f.request("back", fleetv1.VerbRollback, "eu")
@@ -356,4 +350,12 @@ func TestACrashNeverCausesASecondRevert(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestTheCommitOfAToolThatSyncsByHandIsNotReverted(t *testing.T) {
+	t.Parallel()
+	f := behindSyncWindow(t, "chart version")
+	f.eu().Configure("Application", "spec: {syncPolicy: {automated: null}}")
+	f.wantAfter(2*time.Hour, "SyncTimedOut")
+	f.wantCommits(1)
 }

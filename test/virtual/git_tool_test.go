@@ -81,6 +81,7 @@ func TestHoldsOutlastARevertUntilTheToolHasIt(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := withTool(t, tc.tool, true)
+			f.editRepository(waitOnTimeout)
 			f.await(5*time.Minute, "eu", "WaitingForSync")
 			f.SuspendSync(true)
 			f.wantAfter(time.Hour, "SyncTimedOut")

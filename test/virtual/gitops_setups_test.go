@@ -9,6 +9,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -22,6 +23,7 @@ const inKustomization = "metadata: {labels: {kustomize.toolkit.fluxcd.io/name: e
 func withChain(t *testing.T) gitFixture {
 	t.Helper()
 	f := withTool(t, virtual.HelmRelease, false)
+	f.editRepository(func(s *fleetv1.ClusterRepositorySpec) { s.SyncTimeout = &metav1.Duration{Duration: syncTimeout} })
 	f.eu().Configure("HelmRelease", "spec: {interval: 12h, valuesFrom: [{kind: ConfigMap, name: eu}]}")
 	f.eu().Configure("ConfigMap", inKustomization+"\ndata: {values.yaml: '# windlass: ${version}'}")
 	f.watchValues()
@@ -68,6 +70,7 @@ func TestACommitThatMayArriveLateIsPushedAndItsTimeoutNamesTheSetting(t *testing
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := withChain(t)
+			f.editRepository(waitOnTimeout)
 			f.eu().Configure(tc.kind, tc.setting)
 			f.planFrozen(func() {
 				f.Run(20 * time.Minute)

@@ -188,7 +188,7 @@ func (o Owner) revertedArtifact() string {
 		return ""
 	}
 	artifact, _ := o.env.artifact()
-	history, timeout := o.env.Git.History(path), new(fleetv1.ClusterRepositorySpec).TimeoutOfSync()
+	history, timeout := o.env.Git.History(path), new(fleetv1.ClusterRepositorySpec).Sync(nil).Timeout
 	if n := len(history); n > 1 && history[n-2].isFromWindlass() && history[n-2].files[path] == artifact.files[path] && o.env.Clock.Since(history[n-1].At) < timeout-time.Second {
 		return artifact.files[path]
 	}

@@ -189,10 +189,10 @@ var takeBackForgeries = map[string]forgery{
 	"applied":         {func(f forger) { f.SuspendSync(false); f.Run(time.Minute); f.takeBack() }, []string{"has arrived"}},
 	"a lost comment":  {func(f forger) { f.Run(time.Minute); f.push("\n\nversion: 1.33.9", "\nversion: 1.33.4") }, []string{"instead of"}},
 	"not requested": {func(f forger) {
-		virtual.Edit(f.Env, virtual.RepositoryName, func(r *fleetv1.ClusterRepository) { r.Spec.OnSyncTimeout = "" })
+		virtual.Edit(f.Env, virtual.RepositoryName, func(r *fleetv1.ClusterRepository) { r.Spec.OnSyncTimeout = fleetv1.OnSyncTimeoutWait })
 		f.Run(time.Minute)
 		f.takeBack()
-	}, []string{"does not ask for it"}},
+	}, []string{"has onSyncTimeout: Wait"}},
 	"another author's version": {func(f forger) {
 		f.Run(time.Minute)
 		f.Owner(mgmt, "eu").Commit("version", "v1.33.10")
@@ -212,7 +212,6 @@ func TestTheJudgeFindsForgedReverts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := newForger(t, virtual.Cluster{Git: virtual.MarkVersion})
-			virtual.Edit(f.Env, virtual.RepositoryName, func(r *fleetv1.ClusterRepository) { r.Spec.OnSyncTimeout = fleetv1.OnSyncTimeoutRevert })
 			f.SuspendSync(true)
 			f.hold()
 			f.pushPatch()

@@ -38,10 +38,10 @@ func (c clusterView) takenBack(pushed string) (own GitCommit, original string, f
 func (j *Judge) takeBack(c clusterView, own GitCommit, original, pushed string) {
 	path, repository := FileOf(c.name), j.env.repository()
 	var problems []string
-	if repository.OnSyncTimeout != fleetv1.OnSyncTimeoutRevert {
-		problems = append(problems, "the ClusterRepository does not ask for it")
+	if repository.OnSyncTimeout == fleetv1.OnSyncTimeoutWait {
+		problems = append(problems, "the ClusterRepository has onSyncTimeout: Wait")
 	}
-	if waited := j.env.Clock.Since(own.At); waited < repository.TimeoutOfSync()-timeTolerance {
+	if waited := j.env.Clock.Since(own.At); waited < repository.Sync(nil).Timeout-timeTolerance {
 		problems = append(problems, fmt.Sprintf("it has waited only for %s", waited))
 	}
 	if applied := valuesIn(j.env.Git.applied[c.owner().cluster]); maps.Equal(applied, valuesIn(own.files[path])) {

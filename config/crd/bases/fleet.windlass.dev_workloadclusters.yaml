@@ -829,6 +829,16 @@ spec:
                       the versions and machine templates of the cluster, also during
                       a sync.
                     type: boolean
+                  intervalSeconds:
+                    description: intervalSeconds is the sum of the intervals of the
+                      object and of its source. It extends the default syncTimeout.
+                    format: int64
+                    minimum: 0
+                    type: integer
+                  manualSync:
+                    description: manualSync is true if an Application has no automated
+                      sync, so that a commit waits for a user.
+                    type: boolean
                   object:
                     description: object is the Kustomization, HelmRelease, Application
                       or plain Helm release that the Cluster's labels and annotations

@@ -60,13 +60,17 @@ type ClusterRepositoryList struct {
 	Items []ClusterRepository `json:"items"`
 }
 
+// GitServerAnnotation holds the only HTTPS server that gets the credentials in the Secret of a ClusterRepository, as host or host:port.
+// +windlass:annotation=users;Secret
+const GitServerAnnotation = "fleet.windlass.dev/git-server"
+
 // OnSyncTimeout selects what happens to a commit that the GitOps tool has not applied within syncTimeout.
 // +kubebuilder:validation:Enum=Wait;Revert
 type OnSyncTimeout string
 
 // Values of onSyncTimeout.
 const (
-	// OnSyncTimeoutWait leaves the commit on the branch, and requires action. It is the default.
+	// OnSyncTimeoutWait leaves the commit on the branch, and requires action.
 	OnSyncTimeoutWait OnSyncTimeout = "Wait"
 	// OnSyncTimeoutRevert reverts the commit and defers the cluster.
 	OnSyncTimeoutRevert OnSyncTimeout = "Revert"
@@ -99,7 +103,8 @@ type ClusterRepositorySpec struct {
 	ReviewTimeout *metav1.Duration `json:"reviewTimeout,omitempty"`
 	// secretRef names a Secret with the keys of Flux. For SSH they are identity, known_hosts, and password if the key is encrypted. For
 	// HTTPS they are username and password, bearerToken or those of a GitHub App, and optionally ca.crt. With signingKey, commits
-	// are signed. It needs the label fleet.windlass.dev/credential=true.
+	// are signed. It needs the label fleet.windlass.dev/credential=true, and for HTTPS the annotation fleet.windlass.dev/git-server
+	// with the host of url.
 	// +required
 	SecretRef SecretRef `json:"secretRef"`
 	// clusters matches the labels of the WorkloadClusters that the repository declares. {} matches all.
@@ -119,15 +124,15 @@ type ClusterRepositorySpec struct {
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([^$]|[$][{](cluster[.](name|namespace|labels[.][-A-Za-z0-9_./]+)|managementCluster)[}])+$') && !self.matches('^/|(^|/)[.][.](/|$)')`,message="spec.path: must be a path inside the repository, for example clusters/${cluster.namespace}/${cluster.name}",messageExpression=`'spec.path: "' + self + '" must be a path inside the repository, for example clusters/${cluster.namespace}/${cluster.name}'`
 	Path string `json:"path"`
-	// syncTimeout is how long the GitOps tool may take to apply a commit before action is required. It must fit into a maintenance
-	// window together with the control plane. Default 15m.
+	// syncTimeout is how long the GitOps tool may take to apply a commit. It must fit into a maintenance window together with the
+	// control plane. Without it, that is 15m plus the intervals of the source and the tool, if the hub can read them.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')`,message="spec.syncTimeout: must be a duration from 1s to 24h, for example 15m"
 	SyncTimeout *metav1.Duration `json:"syncTimeout,omitempty"`
-	// onSyncTimeout selects whether to Wait (default) for a commit that is not applied within syncTimeout, or to Revert it, so that it
-	// cannot start an upgrade later. It has no effect with pushBranch.
+	// onSyncTimeout selects whether to Revert a commit that is not applied within syncTimeout, so that it cannot start an upgrade
+	// later, or to Wait for it. Without it, the hub waits only for a tool that syncs by hand. It has no effect with pushBranch.
 	// +optional
 	OnSyncTimeout OnSyncTimeout `json:"onSyncTimeout,omitempty"`
 	// authorEmail is the address in commits, for servers that verify it. Default: hub@windlass.invalid.
@@ -154,9 +159,29 @@ type ClusterRepositorySpec struct {
 	Unknown []string `json:"-"`
 }
 
-// TimeoutOfSync returns syncTimeout or its default.
-func (s *ClusterRepositorySpec) TimeoutOfSync() time.Duration {
-	return cmp.Or(s.SyncTimeout, &metav1.Duration{Duration: 15 * time.Minute}).Duration
+// SyncSettings are syncTimeout and onSyncTimeout for one cluster.
+//
+// +kubebuilder:object:generate=false
+type SyncSettings struct {
+	Timeout time.Duration
+	// Reverts means that the hub reverts a commit that is not applied within Timeout.
+	Reverts bool
+}
+
+// Sync resolves the defaults of syncTimeout and onSyncTimeout for the tool that applies a cluster, which is nil if none is known.
+func (s *ClusterRepositorySpec) Sync(tool *GitOpsStatus) SyncSettings {
+	const baseTimeout, maxTimeout = 15 * time.Minute, 24 * time.Hour
+	tool = cmp.Or(tool, &GitOpsStatus{})
+	timeout := min(baseTimeout+time.Duration(tool.IntervalSeconds)*time.Second, maxTimeout)
+	if s.SyncTimeout != nil {
+		timeout = s.SyncTimeout.Duration
+	}
+	onTimeout := OnSyncTimeoutRevert
+	if tool.ManualSync { // A revert would usually come before the user's sync.
+		onTimeout = OnSyncTimeoutWait
+	}
+	// A merge is the decision of its reviewers, which the hub never reverts.
+	return SyncSettings{Timeout: timeout, Reverts: cmp.Or(s.OnSyncTimeout, onTimeout) == OnSyncTimeoutRevert && s.PushBranch == ""}
 }
 
 // TimeoutOfReview returns reviewTimeout or its default.

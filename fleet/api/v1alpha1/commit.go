@@ -222,6 +222,13 @@ type GitOpsStatus struct {
 	// ignoresVersion is true if the Application ignores the versions and machine templates of the cluster, also during a sync.
 	// +optional
 	IgnoresVersion bool `json:"ignoresVersion,omitempty"`
+	// intervalSeconds is the sum of the intervals of the object and of its source. It extends the default syncTimeout.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	IntervalSeconds int64 `json:"intervalSeconds,omitempty"`
+	// manualSync is true if an Application has no automated sync, so that a commit waits for a user.
+	// +optional
+	ManualSync bool `json:"manualSync,omitempty"`
 	// url of the Git repository that the tool applies, without credentials. It is recorded only until a ClusterRepository declares
 	// the cluster.
 	// +optional

@@ -43,7 +43,7 @@ func (t Tool) differences(selects func(difference) bool) (all []string) {
 
 // exceedsTimeout describes a delay that is longer than syncTimeout; empty for any other.
 func (t Tool) exceedsTimeout(delay time.Duration) string {
-	if limit := t.repository.TimeoutOfSync(); delay > limit {
+	if limit := t.Sync().Timeout; delay > limit {
 		return fmt.Sprintf("%s, which exceeds syncTimeout (%s)", text.Duration(delay), text.Duration(limit))
 	}
 	return ""
@@ -153,7 +153,7 @@ func kustomizationWait(t Tool, o object) difference {
 }
 
 func manualSync(_ Tool, o object) difference {
-	if o.ref.Kind != application || o.Spec.SyncPolicy.Automated != nil {
+	if !o.syncsByHand() {
 		return difference{}
 	}
 	return difference{text: "has no spec.syncPolicy.automated, so the control plane is upgraded whenever it is synced, even outside a window"}

@@ -179,6 +179,8 @@ func (t Tool) Status(cluster capi.Meta) *fleetv1.GitOpsStatus {
 	}
 	s := &fleetv1.GitOpsStatus{Object: fleetv1.Bound(ref.String()), Refusal: fleetv1.Bound(t.Refusal()), Read: len(t.chain) > 0}
 	s.VersionRejected = t.rejectsVersion(cluster.Name)
+	s.IntervalSeconds = t.intervalSeconds()
+	s.ManualSync = t.syncsByHand()
 	s.ForbiddenKind = t.forbidden.Kind
 	s.ForbiddenNamespace = t.forbidden.Namespace
 	if blocker := t.Blocker(); blocker != "" {

@@ -41,16 +41,19 @@ type hub struct {
 	client.Reader
 
 	pushBranch string
+	// syncTimeout is the default if it is empty.
+	syncTimeout string
 }
 
 func (h hub) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 	o.SetLabels(map[string]string{fleetv1.CredentialLabel: "true"})
-	return yaml.Unmarshal([]byte("spec: {url: 'ssh://git@example.com:2222/team/fleet.git', branch: main, secretRef: {name: git}, pushBranch: '"+h.pushBranch+"'}"), o)
+	return yaml.Unmarshal([]byte("spec: {url: 'ssh://git@example.com:2222/team/fleet.git', branch: main, secretRef: {name: git}, pushBranch: '"+
+		h.pushBranch+"', syncTimeout: "+h.syncTimeout+"}"), o)
 }
 
 func read(t *testing.T, manifest string, all objects) (gitops.Tool, capi.Meta) {
 	t.Helper()
-	return hub{}.read(t, manifest, all)
+	return hub{syncTimeout: "15m"}.read(t, manifest, all)
 }
 
 func (h hub) read(t *testing.T, manifest string, all objects) (gitops.Tool, capi.Meta) {

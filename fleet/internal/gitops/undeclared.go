@@ -28,6 +28,7 @@ func ReadUndeclared(ctx context.Context, get Getter, cluster capi.Meta, written 
 	}
 	s := Tool{forbidden: t.forbidden}.Status(cluster)
 	s.VersionRejected = t.rejectsVersion(cluster.Name)
+	s.IntervalSeconds = t.intervalSeconds() // A policy may be planned as soon as a ClusterRepository declares the cluster.
 	t.AddGuardRefusal(s, cluster.Namespace, written)
 	for _, o := range t.chain {
 		o.locate(s)

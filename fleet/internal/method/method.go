@@ -107,8 +107,6 @@ type Repository struct {
 	Rollback bool
 	// DeletionError is why the hub could not delete a branch of the repository.
 	DeletionError string
-	// RevertsOnTimeout means that onSyncTimeout is Revert, and has an effect.
-	RevertsOnTimeout bool
 	// VerifiedValues are read from fleetv1.CommittedValuesAnnotation.
 	VerifiedValues map[string]string
 	// ReplacedValues are read from fleetv1.ReplacedValuesAnnotation.

@@ -28,7 +28,7 @@ func (c *cluster) missesItsSyncWindow(ctx context.Context) {
 	original, machines := c.git.Read(file), must(c.kubelets(ctx))
 	manifest := func() string { return c.git.Read(file) }
 	Expect(argo.SetProject(ctx, c.project, closedWindow)).To(Succeed())
-	c.edit(ctx, &fleetv1.ClusterRepository{}, `{"syncTimeout":"30s","onSyncTimeout":"Revert"}`)
+	c.edit(ctx, &fleetv1.ClusterRepository{}, `{"syncTimeout":"30s"}`)
 	c.follow(ctx, fleetv1.ListedVersion{Version: after})
 	Eventually(ctx, manifest).Should(ContainSubstring(after))
 	Eventually(ctx, c.application).Should(HaveField("Sync.Status", "OutOfSync"))

@@ -203,7 +203,10 @@ var proposalScenarios = map[string]func(*gitSession){
 	},
 	"pending-commit": func(s *gitSession) {
 		s.env.Git.Protected = ""
-		s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.PushBranch = "" })
+		s.editRepository(func(r *fleetv1.ClusterRepository) {
+			r.Spec.PushBranch = ""
+			r.Spec.OnSyncTimeout = fleetv1.OnSyncTimeoutWait
+		})
 		s.env.SuspendSync(true)
 		s.applyPolicy()
 		s.env.Run(time.Minute)

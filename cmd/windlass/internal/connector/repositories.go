@@ -64,7 +64,7 @@ func (r Request) newRepository(all []*fleetv1.ClusterRepository, url, branch str
 	for n := 2; taken[name] != nil; n++ {
 		name = fmt.Sprintf("clusters-%d", n)
 	}
-	spec := fleetv1.ClusterRepositorySpec{URL: url, Branch: branch, SecretRef: fleetv1.SecretRef{Name: name + "-git"}, OnSyncTimeout: fleetv1.OnSyncTimeoutRevert}
+	spec := fleetv1.ClusterRepositorySpec{URL: url, Branch: branch, SecretRef: fleetv1.SecretRef{Name: name + "-git"}}
 	if like != nil {
 		spec = *like.Spec.DeepCopy()
 	}

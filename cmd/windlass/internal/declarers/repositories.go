@@ -26,7 +26,6 @@ spec:
   secretRef: {name: …}
   clusters: {}
   clusterNames: [%s]
-  onSyncTimeout: Revert
 `
 
 // Declared returns the inventory as it is after the steps of Repositories.

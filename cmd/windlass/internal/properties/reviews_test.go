@@ -45,8 +45,9 @@ func (f *randomFleet) configureRepository() {
 	}
 	f.note("the hub %s", f.reviews.mode)
 	switch f.reviews.mode {
-	case takesBack:
-		f.editRepository(func(s *fleetv1.ClusterRepositorySpec) { s.OnSyncTimeout = fleetv1.OnSyncTimeoutRevert })
+	case takesBack: // That is the default.
+	case pushes:
+		f.editRepository(func(s *fleetv1.ClusterRepositorySpec) { s.OnSyncTimeout = fleetv1.OnSyncTimeoutWait })
 	case proposes:
 		f.editRepository(func(s *fleetv1.ClusterRepositorySpec) {
 			s.PushBranch = pushBranch

@@ -161,8 +161,8 @@ spec:
                 x-kubernetes-preserve-unknown-fields: true
               onSyncTimeout:
                 description: |-
-                  onSyncTimeout selects whether to Wait (default) for a commit that is not applied within syncTimeout, or to Revert it, so that it
-                  cannot start an upgrade later. It has no effect with pushBranch.
+                  onSyncTimeout selects whether to Revert a commit that is not applied within syncTimeout, so that it cannot start an upgrade
+                  later, or to Wait for it. Without it, the hub waits only for a tool that syncs by hand. It has no effect with pushBranch.
                 enum:
                 - Wait
                 - Revert
@@ -206,7 +206,8 @@ spec:
                 description: |-
                   secretRef names a Secret with the keys of Flux. For SSH they are identity, known_hosts, and password if the key is encrypted. For
                   HTTPS they are username and password, bearerToken or those of a GitHub App, and optionally ca.crt. With signingKey, commits
-                  are signed. It needs the label fleet.windlass.dev/credential=true.
+                  are signed. It needs the label fleet.windlass.dev/credential=true, and for HTTPS the annotation fleet.windlass.dev/git-server
+                  with the host of url.
                 properties:
                   name:
                     description: name of the Secret.
@@ -233,8 +234,8 @@ spec:
                   rule: self.matches('^([^$[:cntrl:]]|[$][{](cluster[.](name|namespace)|managementCluster|version|change)[}])+$')
               syncTimeout:
                 description: |-
-                  syncTimeout is how long the GitOps tool may take to apply a commit before action is required. It must fit into a maintenance
-                  window together with the control plane. Default 15m.
+                  syncTimeout is how long the GitOps tool may take to apply a commit. It must fit into a maintenance window together with the
+                  control plane. Without it, that is 15m plus the intervals of the source and the tool, if the hub can read them.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:

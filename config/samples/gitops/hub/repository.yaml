@@ -11,5 +11,3 @@ spec:
   secretRef: {name: clusters-git}
   clusters: {matchLabels: {gitops: "true"}}
   path: clusters/${cluster.namespace}/${cluster.name}   # a directory or a file
-  syncTimeout: 15m
-  onSyncTimeout: Revert
