@@ -31,8 +31,10 @@ type (
 // OpenBranch returns an empty copy of a remote branch, without connecting.
 func OpenBranch(url, branch string, rules outbound.Rules) Branch { return git.Open(url, branch, rules) }
 
-// Credentials returns the argument of Branch.Fetch, or why the hub would not use the Secret.
-func Credentials(secret *corev1.Secret) (map[string][]byte, error) { return commit.Credentials(secret) }
+// Credentials returns the argument of Branch.Fetch, or why the hub would not use the Secret for a URL.
+func Credentials(secret *corev1.Secret, url string) (map[string][]byte, error) {
+	return commit.Credentials(secret, url)
+}
 
 // ReadCheckout is Branch.Read for a local directory.
 func ReadCheckout(dir, path string) ([]File, error) { return git.ReadCheckout(dir, path) }

@@ -5,6 +5,7 @@ package fleet
 
 import (
 	"context"
+	"net/url"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,6 +21,11 @@ func (f *Fleet) AddRepository(ctx context.Context, name string, git gitserver.En
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name, Labels: map[string]string{fleetv1.CredentialLabel: "true"}},
 		Data:       git.Secret,
 	}
+	server, err := url.Parse(git.URL)
+	if err != nil {
+		return err
+	}
+	secret.Annotations = map[string]string{fleetv1.GitServerAnnotation: server.Host}
 	if err := f.Hub.Create(ctx, secret); err != nil {
 		return err
 	}

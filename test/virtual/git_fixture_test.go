@@ -96,6 +96,10 @@ func (f gitFixture) editRepository(change func(*fleetv1.ClusterRepositorySpec)) 
 	virtual.Edit(f.Env, virtual.RepositoryName, func(r *fleetv1.ClusterRepository) { change(&r.Spec) })
 }
 
+func (f gitFixture) bindSecretTo(server string) {
+	virtual.Edit(f.Env, virtual.RepositoryName, func(s *corev1.Secret) { s.Annotations[fleetv1.GitServerAnnotation] = server })
+}
+
 func (f gitFixture) setPassword(password string) {
 	virtual.Edit(f.Env, virtual.RepositoryName, func(s *corev1.Secret) { s.Data["password"] = []byte(password) })
 }
@@ -113,9 +117,10 @@ func (f gitFixture) planFrozen(change func()) {
 	f.Delete(freeze)
 }
 
-// pushUnapplied runs until eu has a commit, which the suspended GitOps tool does not apply.
+// pushUnapplied runs until eu has a commit, which the suspended GitOps tool does not apply, and which stays in Git.
 func (f gitFixture) pushUnapplied() {
 	f.t.Helper()
+	f.editRepository(waitOnTimeout)
 	f.SuspendSync(true)
 	f.await(5*time.Minute, "eu", "^Progressing WaitingForSync")
 }

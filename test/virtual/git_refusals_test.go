@@ -63,6 +63,8 @@ var gitRefusals = map[string]func(gitFixture){
 	"a missing branch":    refusedSpec("RepositoryRefused .*no branch trunk", func(s *fleetv1.ClusterRepositorySpec) { s.Branch = "trunk" }),
 	"a missing Secret":    refusedSpec("RepositoryRefused .*absent", func(s *fleetv1.ClusterRepositorySpec) { s.SecretRef.Name = "absent" }),
 	"a wrong URL":         refusedSpec("RepositoryUnreachable .*no such host", func(s *fleetv1.ClusterRepositorySpec) { s.URL += "x" }),
+	"a Secret for another server": refusedUntil("RepositoryRefused .*has the server git.example.com, but Secret .* is only for",
+		func(f gitFixture) { f.bindSecretTo("other.example.com") }, func(f gitFixture) { f.bindSecretTo("git.example.com") }),
 	"a wrong password": refusedUntil("RepositoryRefused .*invalid credentials",
 		func(f gitFixture) { f.setPassword("wrong") }, func(f gitFixture) { f.setPassword(virtual.Password) }),
 	"a Secret without the label": refusedUntil("RepositoryRefused .*kubectl label secret",

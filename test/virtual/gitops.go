@@ -48,6 +48,7 @@ func (e *Env) AddRepository() {
 	meta := metav1.ObjectMeta{Namespace: Namespace, Name: RepositoryName}
 	labeled := meta
 	labeled.Labels = map[string]string{fleetv1.CredentialLabel: "true"}
+	labeled.Annotations = map[string]string{fleetv1.GitServerAnnotation: strings.Split(RepositoryURL, "/")[2]}
 	for _, o := range []client.Object{
 		&corev1.Secret{ObjectMeta: labeled, Data: map[string][]byte{"username": []byte("git"), "password": []byte(Password)}},
 		&fleetv1.ClusterRepository{ObjectMeta: meta, Spec: fleetv1.ClusterRepositorySpec{

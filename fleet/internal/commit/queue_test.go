@@ -63,6 +63,7 @@ func repository(name string) *fleetv1.ClusterRepository {
 func hubOf(t *testing.T, upgrades ...*fleetv1.ClusterUpgrade) client.Reader {
 	t.Helper()
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "git", Labels: map[string]string{fleetv1.CredentialLabel: "true"}}}
+	secret.Annotations = map[string]string{fleetv1.GitServerAnnotation: "git.example.com"}
 	objects := []client.Object{repository("hanging"), repository("working"), secret}
 	for _, cu := range upgrades {
 		objects = append(objects, &fleetv1.WorkloadCluster{

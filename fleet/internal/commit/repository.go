@@ -179,17 +179,7 @@ func (r *repository) readSecret(ctx context.Context) (map[string][]byte, error) 
 	if err != nil {
 		return nil, err
 	}
-	return Credentials(secret)
-}
-
-// Credentials returns the data of a Secret that is labeled for the hub. The author of a ClusterRepository chooses the URL, and
-// could otherwise obtain any password in the namespace.
-func Credentials(secret *corev1.Secret) (map[string][]byte, error) {
-	if secret.Labels[fleetv1.CredentialLabel] != "true" {
-		return nil, &git.RefusedError{Message: fmt.Sprintf("the Secret is not labeled as a credential for the hub; run kubectl label secret -n %s %s %s=true",
-			secret.Namespace, secret.Name, fleetv1.CredentialLabel)}
-	}
-	return secret.Data, nil
+	return Credentials(secret, r.spec.URL)
 }
 
 // read scans the files of a cluster in the copy.

@@ -96,7 +96,10 @@ func (b countedBranch) CheckPrefix(prefix string) error {
 
 func (s *gitSession) use(to gitserver.Endpoint) {
 	s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.URL = to.URL })
-	virtual.Edit(s.env, virtual.RepositoryName, func(secret *corev1.Secret) { secret.Data = to.Secret })
+	virtual.Edit(s.env, virtual.RepositoryName, func(secret *corev1.Secret) {
+		secret.Data = to.Secret
+		secret.Annotations[fleetv1.GitServerAnnotation] = strings.Split(to.URL, "/")[2]
+	})
 }
 
 func (s *gitSession) editRepository(edit func(*fleetv1.ClusterRepository)) {

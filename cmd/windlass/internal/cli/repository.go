@@ -140,6 +140,9 @@ func (r *repositoryOptions) createSecret(c *cobra.Command, namespace string, res
 		return err
 	}
 	meta := metav1.ObjectMeta{Namespace: namespace, Name: result.Secret, Labels: map[string]string{fleetv1.CredentialLabel: "true"}}
+	if server := result.HTTPSServer(); server != "" {
+		meta.Annotations = map[string]string{fleetv1.GitServerAnnotation: server}
+	}
 	switch err := hub.Create(c.Context(), &corev1.Secret{ObjectMeta: meta, Data: credential}); {
 	case apierrors.IsAlreadyExists(err):
 		c.PrintErrf("Secret %s/%s exists, and is unchanged. To replace it, delete it first.\n", namespace, meta.Name)

@@ -5,6 +5,7 @@ package connector
 
 import (
 	"fmt"
+	"net/url"
 	"regexp"
 	"slices"
 	"strings"
@@ -106,6 +107,14 @@ func doubts(c marking.Outcome) string {
 	return b.String()
 }
 
+// HTTPSServer returns the value of fleetv1.GitServerAnnotation for the Secret. It is empty for SSH.
+func (r *Result) HTTPSServer() string {
+	if u, err := url.Parse(r.URL); err == nil && u.Scheme == "https" {
+		return u.Host
+	}
+	return ""
+}
+
 // Steps returns what the user has to do next. hasSecret means that the Secret exists.
 func (r *Result) Steps(namespace string, hasSecret bool) (steps []advice.Step) {
 	if len(r.files) > 0 {
@@ -113,7 +122,8 @@ func (r *Result) Steps(namespace string, hasSecret bool) (steps []advice.Step) {
 	}
 	if !r.isSecretInUse && !hasSecret {
 		keys := []string{"--from-file=identity=…", "--from-file=known_hosts=…"}
-		if strings.HasPrefix(r.URL, "https:") {
+		server := r.HTTPSServer()
+		if server != "" {
 			keys = []string{"--from-literal=username=…", "--from-file=password=…"}
 		}
 		steps = append(steps, advice.Step{
@@ -123,6 +133,12 @@ func (r *Result) Steps(namespace string, hasSecret bool) (steps []advice.Step) {
 			When: "Let the hub use it:", Tool: advice.Kubectl, Verb: "label",
 			Args: []string{"secret", r.Secret, fleetv1.CredentialLabel + "=true"}, Namespace: namespace,
 		})
+		if server != "" {
+			steps = append(steps, advice.Step{
+				When: "Name the only server that gets it:", Tool: advice.Kubectl, Verb: "annotate",
+				Args: []string{"secret", r.Secret, fleetv1.GitServerAnnotation + "=" + server}, Namespace: namespace,
+			})
+		}
 	}
 	if len(r.Repositories) > 0 {
 		steps = append(steps, advice.Step{

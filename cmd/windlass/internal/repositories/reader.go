@@ -106,7 +106,7 @@ func (r *Reader) fetch(ctx context.Context, from source) Content {
 	case err != nil:
 		return Content{Unread: fmt.Sprintf("reading Secret %s: %v", from.secret.Name, err)}
 	}
-	credentials, err := upgrade.Credentials(secret)
+	credentials, err := upgrade.Credentials(secret, from.url)
 	if err != nil {
 		return Content{Refused: err.Error()}
 	}
