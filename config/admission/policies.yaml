@@ -427,9 +427,10 @@ spec:
       resources:
       - secrets
   validations:
-  - expression: object.metadata.name.endsWith("-renewed-token") && object.type ==
-      "Opaque"
+  - expression: object.metadata.name.matches("-(renewed-token|hash-key)$") && object.type
+      == "Opaque"
     message: the hub may write only Opaque Secrets whose names end in -renewed-token
+      or -hash-key
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

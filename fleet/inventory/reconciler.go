@@ -157,27 +157,23 @@ func (r *Reconciler) record(
 	want, status := newWorkloadCluster(mc, w.Cluster), Status(mc.Name, w)
 	addSourceLabels(want.Labels, &status)
 	ref, key, labels := want.Spec.Cluster, client.ObjectKeyFromObject(want), want.Labels
-	wc := &fleetv1.WorkloadCluster{}
-	err = r.Hub.Get(ctx, key, wc)
-	if apierrors.IsNotFound(err) {
-		wc = want
-		err = r.Hub.Create(ctx, wc)
-	}
-	if err == nil && (wc.Spec.ManagementCluster != mc.Name || wc.Spec.Cluster != ref) {
-		err = fmt.Errorf("WorkloadCluster %s belongs to another cluster", key.Name) // A crafted UID can cause a name collision.
-	}
+	wc, err := r.getOrCreate(ctx, want)
 	if err != nil {
 		return false, 0, fmt.Errorf("recording cluster %s: %w", w.Cluster.Key(), err)
-	}
-	keepSources(&status, &wc.Status, w.TopologyApplied())
-	addSourceLabels(labels, &status)
-	if err := r.writeMetadata(ctx, wc, nextMetadata(wc, labels, &w, status.Variables)); err != nil {
-		return false, 0, fmt.Errorf("labeling %s: %w", key, err)
 	}
 	upgrades, err := objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, client.InNamespace(mc.Namespace),
 		client.MatchingFields{clusterField: wc.Name}, client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return false, 0, err
+	}
+	stored, err := r.sealHidden(ctx, mc, wc, &status, upgrades)
+	if err != nil {
+		return false, 0, err
+	}
+	keepSources(&status, stored, w.TopologyApplied())
+	addSourceLabels(labels, &status)
+	if err := r.writeMetadata(ctx, wc, nextMetadata(wc, labels, &w, status.Variables)); err != nil {
+		return false, 0, fmt.Errorf("labeling %s: %w", key, err)
 	}
 	if status.ClaimedBy == "" && wc.Status.ClaimedBy != "" && slices.ContainsFunc(upgrades, isEnding) {
 		return false, ratelimit.Interval, nil
@@ -188,7 +184,7 @@ func (r *Reconciler) record(
 	keepFingerprints(&status, &wc.Status)
 	status.RunsHub = r.isHub(ctx, status.Fingerprints) || status.RunsHub
 	addDurations(&status, upgrades)
-	AddSourceHistory(&status, &wc.Status, upgrades)
+	AddSourceHistory(&status, stored, upgrades)
 	r.addVerified(&status, &wc.Status, &w, upgrades, read)
 	now := r.Clock.Now()
 	status.ShortPools = shortPools(&w, wc.Status.ShortPools, now)
@@ -200,6 +196,19 @@ func (r *Reconciler) record(
 		later = ratelimit.Soonest(later, expires.Sub(now))
 	}
 	return wrote, later, err
+}
+
+func (r *Reconciler) getOrCreate(ctx context.Context, want *fleetv1.WorkloadCluster) (*fleetv1.WorkloadCluster, error) {
+	wc := &fleetv1.WorkloadCluster{}
+	switch err := r.Hub.Get(ctx, client.ObjectKeyFromObject(want), wc); {
+	case apierrors.IsNotFound(err):
+		return want, r.Hub.Create(ctx, want)
+	case err != nil:
+		return nil, err
+	case wc.Spec.ManagementCluster != want.Spec.ManagementCluster, wc.Spec.Cluster != want.Spec.Cluster:
+		return nil, fmt.Errorf("WorkloadCluster %s belongs to another cluster", want.Name) // A crafted UID can cause a name collision.
+	}
+	return wc, nil
 }
 
 // nextMetadata returns the metadata of a WorkloadCluster with these labels, and with the annotations that describe its variables.

@@ -80,6 +80,7 @@ func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Me
 func (s *clusterSnapshot) observeAgain(w member.World) *clusterSnapshot {
 	cu, reach := s.Object, s.reach
 	w.WorkloadAccess = reach.WorkloadAccess
+	w.Sealer = reach.sealer
 	state, unjoined := withoutRefusedMachines(cu, reach, s.nodes.workload.Complete(w))
 	next := &clusterSnapshot{reach: reach, method: registry.For(cu), nodes: s.nodes, whole: w, Upgrade: method.Upgrade{
 		Object: cu, Groups: owners(cu, w), State: state, Writer: s.Writer, Repository: s.Repository, Templates: s.Templates,

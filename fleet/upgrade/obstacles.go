@@ -43,6 +43,7 @@ func (s *clusterSnapshot) findObstacle(ctx context.Context, hub client.Reader, n
 	state.RegisteredVariables = workload.VariableFields(cu.Spec.ClusterAPI)
 	current := &fleetv1.WorkloadCluster{Spec: fleetv1.WorkloadClusterSpec{Cluster: cu.Spec.Cluster}, Status: inventory.Status("", state)}
 	current.Annotations = recorded.Annotations
+	state.Sealer.SealStatus(cu.Spec.Cluster.Name, &recorded.Status) // Other upgrades may disclose more values than this one.
 	inventory.AddSourceHistory(&current.Status, &recorded.Status, nil)
 	u := hubobserve.UpgradeOf(current, mc, cu, now)
 	u.Groups = slices.DeleteFunc(u.Groups, func(g fleetv1.OwnerStatus) bool { return !slices.Contains(ids, g.Kind+"/"+g.Name) })

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
@@ -45,6 +46,8 @@ type Reach struct {
 	// WorkloadAccess means that the hub may read the workload cluster. It is false if neverReached, since the upgrade would otherwise
 	// wait for reads that cannot succeed, or blame the release for their failure.
 	WorkloadAccess, neverReached bool
+	// sealer gives hidden values the form that they have in the inventory.
+	sealer *nodeimage.Sealer
 	// Hub is the ID of this hub if its engine works there; empty if an agent does.
 	Hub string
 
@@ -100,6 +103,26 @@ func providerAbsent(mc *fleetv1.ManagementCluster) bool {
 // engineAbsent reports whether the engine should run there, and does not.
 func engineAbsent(mc *fleetv1.ManagementCluster) bool {
 	return mc.Spec.Engine == fleetv1.EngineAgent && !ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).AgentPresent
+}
+
+// withSealer reads the key of the management cluster only for a cluster that has hidden values.
+func (reach Reach) withSealer(ctx context.Context, hub, secrets client.Reader, mc *fleetv1.ManagementCluster, cu *fleetv1.ClusterUpgrade) (Reach, error) {
+	if cu.Spec.ClusterAPI == nil || !reach.Ready {
+		return reach, nil
+	}
+	wc := &fleetv1.WorkloadCluster{}
+	err := hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, wc, client.UnsafeDisableDeepCopy)
+	if client.IgnoreNotFound(err) != nil {
+		return reach, err
+	}
+	var key []byte
+	if nodeimage.NeedsKey(&wc.Status, cu) {
+		if key, err = member.ReadHashKey(ctx, secrets, mc); err != nil {
+			return reach, err
+		}
+	}
+	reach.sealer = nodeimage.NewSealer(key, nil, cu)
+	return reach, nil
 }
 
 // withInventory adds the fields that come from the WorkloadCluster and the ClusterRepositories.

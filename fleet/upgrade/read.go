@@ -47,6 +47,9 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	reach.batches = len(checksBetweenMachines(ro, cu, r.Clock.Now())) > 0
 	reach.oldAgent = ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).AgentLacksBatches
 	reach, err := reach.withInventory(ctx, r.Hub, cu, ro)
+	if err == nil {
+		reach, err = reach.withSealer(ctx, r.Hub, r.Secrets, mc, cu)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -4,7 +4,10 @@
 package virtual_test
 
 import (
+	"crypto/pbkdf2"
+	"crypto/sha256"
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -38,6 +41,13 @@ func (f *fixture) wantUnseen(secret string) {
 	}
 }
 
+// wantUnguessable searches what the hub stores for the hash that anyone can compute from a value.
+func (f *fixture) wantUnguessable(value string) {
+	f.t.Helper()
+	hash, _ := pbkdf2.Key(sha256.New, fmt.Sprintf("%.4x", sha256.Sum256([]byte(value))), []byte("windlass.dev/hidden"), 50_000, 4)
+	f.wantUnseen(fmt.Sprintf("%x", hash))
+}
+
 func TestCopiesTakeAndRestoreNamesThatAreNotPlainOrHidden(t *testing.T) {
 	t.Parallel()
 	for first, next := range map[string]string{
@@ -49,6 +59,7 @@ func TestCopiesTakeAndRestoreNamesThatAreNotPlainOrHidden(t *testing.T) {
 		f.apply(fromCatalog(fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Value: "${values.image}"}}}), rollsBack)
 		f.awaitRollback(fleetv1.RolloutSucceeded)
 		f.wantFleet(2*time.Hour, 2, first)
+		f.wantUnguessable(first)
 		f.setImage(next)
 		f.wantFleet(4*time.Hour, 3, next)
 		f.wantAdvice("^$")
@@ -65,6 +76,16 @@ func TestAPolicySetsAHiddenFieldOnce(t *testing.T) {
 	f.wantCopiedInOrder(firstImage)
 	f.wantAdvice("^$")
 	f.wantUnseen("hunter2")
+	f.wantUnguessable("hunter2")
+}
+
+func TestAClusterThatHasTheHiddenValueOfItsTargetKeepsItsMachines(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t, func(c *virtual.Cluster) { c.Infrastructure.Spec = `{template: "${image}", password: public}` })
+	f.apply(withImages(virtual.InitialVersion, firstImage, fleetv1.TemplateImage{Field: "password", Value: "public"}))
+	f.wantFleet(48*time.Hour, 1, firstImage) // Until an upgrade names the value, no decision can see that the cluster has it.
+	f.wantGroupOrder()
+	f.wantAdvice("^$")
 }
 
 func TestOnlyAVariableThatAppliesNeedsAPlainName(t *testing.T) {

@@ -5,11 +5,14 @@ package virtual
 
 import (
 	"cmp"
+	"crypto/hmac"
 	"crypto/pbkdf2"
 	"crypto/sha256"
 	"fmt"
 	"slices"
 	"strings"
+
+	corev1 "k8s.io/api/core/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -49,11 +52,21 @@ func (g *group) revealed(field, value string) string {
 		candidate := g.env.machineTemplate(g.cluster.server, o.GetName()).value(field)
 		short := fmt.Sprintf("%.4x", sha256.Sum256([]byte(candidate)))
 		hash, _ := pbkdf2.Key(sha256.New, short, []byte("windlass.dev/hidden"), 50_000, 4) // These lengths are valid.
-		if strings.HasPrefix(value, fmt.Sprintf("(hidden %x:", hash)) {
+		sealed := hmac.New(sha256.New, g.hashKey())
+		sealed.Write(fmt.Appendf(nil, "%x", hash))
+		if strings.HasPrefix(value, fmt.Sprintf("(hidden %x:", hash)) || strings.HasPrefix(value, fmt.Sprintf("(hidden %.6x:", sealed.Sum(nil))) {
 			return candidate
 		}
 	}
 	return value
+}
+
+// hashKey returns the key with which the hub seals the hidden values of the group; nil if it has none.
+func (g *group) hashKey() []byte {
+	if secret, found := g.env.objects.get(key{hubServer, "Secret", Namespace, g.cluster.server + "-hash-key"}).(*corev1.Secret); found {
+		return secret.Data["key"]
+	}
+	return nil
 }
 
 func (c clusterView) imagePattern(g *group, t fleetv1.Target) string {

@@ -44,7 +44,7 @@ func (p *Registrar) Unregister(ctx context.Context, mc *fleetv1.ManagementCluste
 	}
 	current := mc.Spec.KubeconfigSecretRef.Name
 	own := ownSecrets(mc, append(stateOf(mc).Replaced, current)...)
-	if err := p.Hub.deleteSecrets(ctx, append(own, mc.RenewedTokenSecret())...); err != nil {
+	if err := p.Hub.deleteSecrets(ctx, append(own, mc.RenewedTokenSecret(), mc.HashKeySecret())...); err != nil {
 		return err
 	}
 	if err := client.IgnoreNotFound(p.Hub.Delete(ctx, mc)); err != nil {

@@ -125,6 +125,9 @@ type ManagementClusterList struct {
 // RenewedTokenSecret is the name of the Secret in which the hub keeps the token that it renews (spec.renewToken).
 func (mc *ManagementCluster) RenewedTokenSecret() string { return mc.Name + "-renewed-token" }
 
+// HashKeySecret is the name of the Secret with which the hub seals the hashes of hidden values in machine templates.
+func (mc *ManagementCluster) HashKeySecret() string { return mc.Name + "-hash-key" }
+
 // SecretRef names a Secret of the same namespace.
 type SecretRef struct {
 	// name of the Secret.

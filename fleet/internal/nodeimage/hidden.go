@@ -18,7 +18,7 @@ import (
 )
 
 // A value that must not be shown is replaced by a text such as "(hidden 1a2b3c4d: named like a credential)". Its hash still tells it
-// from other values, and shows whether a template has the value of a target.
+// from other values, and shows whether a template has the value of a target. A Sealer replaces that hash before viewers can read it.
 
 const (
 	// maxValue is the limit of ImageField.Value.
@@ -28,8 +28,8 @@ const (
 )
 
 var (
-	// hiddenValue captures the hash and the reason. Earlier releases stored a shortHash without a reason.
-	hiddenValue = regexp.MustCompile(`^\(hidden ([0-9a-f]{8})(: [A-Za-z ]{1,64})?\)$`)
+	// hiddenValue captures the hash and the reason. A sealed hash has 12 digits. Earlier releases stored a shortHash without a reason.
+	hiddenValue = regexp.MustCompile(`^\(hidden ([0-9a-f]{8}|[0-9a-f]{12})(: [A-Za-z ]{1,64})?\)$`)
 	// slowHashes caches the results of slowHash.
 	slowHashes = lru.New(1 << 14)
 )

@@ -14,6 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -36,6 +37,8 @@ type ClusterState struct {
 	MachinePoolsUnread bool
 	// WorkloadAccess means that the hub may read the workload cluster.
 	WorkloadAccess bool
+	// Sealer is applied to the sources of kubelets as they are read. Without one, the caller must seal them before it stores them.
+	Sealer *nodeimage.Sealer
 	// RegisteredVariables are the fields of variables that the hub may change.
 	RegisteredVariables []string
 	// ToolIgnoresVersion means that the Application which applies the cluster is known to ignore its versions.

@@ -76,6 +76,7 @@ func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) n
 			in.Kubelets = append(in.Kubelets, m.KubeletVersion)
 		}
 		g.Source = nodeimage.Source(in)
+		w.Sealer.Seal(nodeimage.PoolOf(c.Name, g.GVK.Kind, g.Name), g.Source)
 		if g.BootstrapRef.Kind == capi.SnapConfigKind {
 			g.SnapConfig = object(g.Namespace, g.BootstrapRef).Snap
 		}

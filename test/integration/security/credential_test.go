@@ -200,6 +200,7 @@ var _ = DescribeTable("The hub may write only the Secrets of renewed tokens", fu
 	}
 },
 	Entry("a renewed token", "x-renewed-token", corev1.SecretTypeOpaque, true),
+	Entry("the key for hidden values", "x-hash-key", corev1.SecretTypeOpaque, true),
 	Entry("no other name", "x-kubeconfig", corev1.SecretTypeOpaque, false),
 	Entry("no token of a ServiceAccount", "x-renewed-token", corev1.SecretTypeServiceAccountToken, false),
 )

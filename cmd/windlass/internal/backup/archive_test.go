@@ -135,7 +135,7 @@ func TestEachSecretThatTheHubReadsIsSaved(t *testing.T) {
 		got = append(got, ref.key.String())
 	}
 	want := []string{
-		"fleet/kubeconfig", "fleet/eu-renewed-token", "fleet/windlass-messages", "fleet/git", "fleet/mirror", "fleet/metrics",
+		"fleet/kubeconfig", "fleet/eu-renewed-token", "fleet/eu-hash-key", "fleet/windlass-messages", "fleet/git", "fleet/mirror", "fleet/metrics",
 		"shop/tickets", "shop/windlass-messages",
 	}
 	if diff := cmp.Diff(want, got); diff != "" {

@@ -97,6 +97,7 @@ func secretsOf(items []*unstructured.Unstructured) (all []secretRef) {
 			mc := &fleetv1.ManagementCluster{}
 			mc.Name = o.GetName()
 			add(mc.RenewedTokenSecret(), "")
+			add(mc.HashKeySecret(), "")
 		}
 		add(notify.SecretName, "")
 	}

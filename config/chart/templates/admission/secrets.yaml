@@ -40,7 +40,8 @@ spec:
   validationActions: [Deny]
 ---
 # RBAC cannot limit create by name. This policy allows the hub to write only the Secrets with the tokens that it renews
-# (spec.renewToken of a ManagementCluster), and none that Kubernetes would fill with the token of a ServiceAccount.
+# (spec.renewToken of a ManagementCluster) and its keys for hidden values, and none that Kubernetes would fill with the token of a
+# ServiceAccount.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -57,9 +58,9 @@ spec:
   - name: by-hub
     expression: request.userInfo.username == "system:serviceaccount:windlass-system:windlass-hub"
   validations:
-  - expression: object.metadata.name.endsWith("-renewed-token") && object.type == "Opaque"
+  - expression: object.metadata.name.matches("-(renewed-token|hash-key)$") && object.type == "Opaque"
     reason: Forbidden
-    message: the hub may write only Opaque Secrets whose names end in -renewed-token
+    message: the hub may write only Opaque Secrets whose names end in -renewed-token or -hash-key
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -11,4 +11,4 @@ metadata:
 rules:
 - apiGroups: [""]
   resources: [secrets]
-  verbs: [get, create, update] # the admission policy windlass-hub-secrets limits the writes to renewed tokens
+  verbs: [get, create, update] # the admission policy windlass-hub-secrets limits the writes to renewed tokens and hash keys

@@ -38,6 +38,7 @@ func imageGroup(u method.Upgrade, g workload.NodeGroup) []nodeimage.Group {
 	template := nodeimage.Object{Ref: g.Template.Ref, Facts: nodeimage.Read(u.Templates.Read[g.Template.Ref], images)}
 	group := nodeimage.NewGroup(u.State.Cluster.Name, g.GVK.Kind, g.Name, nodeimage.Source(nodeimage.NodeGroup{Template: template, Version: g.Version}))
 	group.Version = g.Version
+	u.State.Sealer.Seal(group.Pool, group.Source)
 	for i := range group.Source.Images {
 		f := &group.Source.Images[i]
 		f.Earlier = append(plannedPeers(u.Object.Spec.Variables, group.Pool, *f), f.Earlier...)
