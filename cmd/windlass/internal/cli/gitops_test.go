@@ -202,6 +202,7 @@ func withInterveningVersion(t *testing.T, recovery fleetv1.Recovery) *gitSession
 	}
 	s.env.Run(time.Hour)
 	s.expect("status", "SyncTimedOut", "until the held pools have that one. Set the version in Git to "+intervening, "!no marker is missing")
+	s.expect("status", "the hub does not revert it, because the cluster has got a later version")
 
 	owner.Commit("version", intervening)
 	owner.Commit("image", "ami-0b5")

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/commit"
@@ -21,7 +22,7 @@ import (
 // recordForRevert sets the fields of a new commit that its revert needs, unless they do not fit or a revert would lower a version.
 func recordForRevert(u method.Upgrade, c *fleetv1.CommitStatus, edits []marker.Edit) {
 	markers, missing := u.Repository.Markers, missingParts(u)
-	if max(len(markers), len(missing)) > fleetv1.MaxMarkerChanges || gitIsBehind(u) {
+	if max(len(markers), len(missing)) > fleetv1.MaxMarkerChanges || gitIsBehind(u, nil) {
 		return
 	}
 	var all []fleetv1.MarkerChange
@@ -39,11 +40,15 @@ func recordForRevert(u method.Upgrade, c *fleetv1.CommitStatus, edits []marker.E
 	c.Missing = missing
 }
 
-// gitIsBehind reports whether a spec has a later version than all markers, as after a user's revert that was not applied.
-func gitIsBehind(u method.Upgrade) bool {
+// gitIsBehind reports whether a spec has a later version than all markers after some edits, as after a user's revert that was not applied.
+func gitIsBehind(u method.Upgrade, edits []marker.Edit) bool {
+	versions := valuesAfter(u.Repository.Markers, edits, func(m marker.Marker) string {
+		m.Value = strings.Trim(m.Value, `"'`) // A revert restores the quotes too.
+		return m.Version()
+	})
 	status := declaredStatus(u)
 	return status.ControlPlane == nil || slices.ContainsFunc(commit.DeclaredVersions(status), func(spec string) bool {
-		return !slices.ContainsFunc(u.Repository.Markers, func(m marker.Marker) bool { return m.Version() != "" && !version.Newer(spec, m.Version()) })
+		return !slices.ContainsFunc(versions, func(marked string) bool { return marked != "" && !version.Newer(spec, marked) })
 	})
 }
 
@@ -130,8 +135,12 @@ func revertRefusal(u method.Upgrade) string {
 	case len(u.Repository.Markers) == 0: // The revert waits for a read.
 		return ""
 	}
-	if _, err := (Method{}).RevertEdits(u); err != nil {
+	edits, err := (Method{}).RevertEdits(u)
+	if err != nil {
 		return err.Error()
+	}
+	if gitIsBehind(u, edits) {
+		return "the cluster has got a later version than the revert would restore"
 	}
 	return ""
 }
