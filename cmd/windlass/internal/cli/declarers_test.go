@@ -104,7 +104,7 @@ func TestAClusterOfAnotherToolGetsAClusterRepositoryToComplete(t *testing.T) {
 
 func TestADraftForOnlyOmittedClustersHasACanary(t *testing.T) {
 	s := newDeclaredSession(t)
-	s.expect("policy new --follow", "names: [mgmt/shop/argo]", "continuouslyApplied: Omit", "windlass repository new")
+	s.expect("policy new --follow", "names: [mgmt/shop/argo]", "omits mgmt/shop/argo", "windlass repository new")
 	s.applyDraft()
 	s.expect("plan -f ./policy.yaml", "declare mgmt/shop/argo in a ClusterRepository")
 	s.env.AddRepository()
@@ -114,8 +114,8 @@ func TestADraftForOnlyOmittedClustersHasACanary(t *testing.T) {
 
 func TestAnApplicationThatIgnoresTheVersionIsSelectedAlsoWhileItCannotBeRead(t *testing.T) {
 	s := newDeclaredSession(t, "helm")
-	s.env.Create(policyOf(t, `{metadata: {name: all}, spec: {target: {version: `+guidePatch+`, clusterAPI: {}}, clusters: {all: true}, paused: true,
-  canaries: {none: true}, waves: [{name: all, rest: true}], anyTime: true}}`))
+	s.env.Create(policyOf(t, `{metadata: {name: all}, spec: {target: {version: `+guidePatch+`, clusterAPI: {}}, paused: true,
+  clusters: {all: true, continuouslyApplied: Include}, canaries: {none: true}, waves: [{name: all, rest: true}], anyTime: true}}`))
 	const warning = "Application/argo keeps applying its version"
 	for _, command := range []string{"doctor", "plan all"} {
 		s.expect(command, warning)

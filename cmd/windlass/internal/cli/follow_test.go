@@ -58,7 +58,7 @@ func TestADraftThatFollowsPatchesStagingAndThenAllOthers(t *testing.T) {
 
 	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "old", Kind: virtual.Kubeadm, Version: "v1.32.8", ControlPlane: 1})
 	s.Run(time.Minute)
-	s.prints("policy new --follow", "after: staging", "mgmt-eu/shop/old]", "mgmt-eu/shop/old: no cluster of policy staging runs")
+	s.prints("policy new again --follow", "after: again-staging", "mgmt-eu/shop/old]", "mgmt-eu/shop/old: no cluster of policy again-staging")
 }
 
 func TestADraftUpgradesAClusterThatIsCreatedAfterItsRollout(t *testing.T) {

@@ -193,12 +193,12 @@ func TestADraftPrintsWhatAClassNeeds(t *testing.T) {
 	generatedInGuide(t, "class", "```\n"+q.printed(`(?s)(# ClusterClass \S+ needs.*?value: "\S+"}\n)`)+"```\n")
 }
 
-func TestOnlyADraftWaitsForAnInferredSource(t *testing.T) {
+func TestAnInferredSourceWaitsUnlessThePolicyOnlyWarns(t *testing.T) {
 	for _, c := range []virtual.Cluster{pipedOnLinode("eu"), onCloudStack("eu")} {
 		q := newQuickStart(t, "--version "+quickStartPatch, c)
 		withoutImages := regexp.MustCompile(`(?s)    clusterAPI:\n.*?valuesFrom: \S+`).ReplaceAllString(q.draft, "    clusterAPI: {}")
 		q.write("wait.yaml", withoutImages)
-		q.write("warn.yaml", strings.Replace(withoutImages, "imageCheck: Strict", "imageCheck: Warn", 1))
+		q.write("warn.yaml", withField(withoutImages, "upgrade: {imageCheck: Warn}"))
 		q.wantText(q.windlass("plan -f ./wait.yaml"), "the upgrade waits ("+policy.Phrase(policy.ReasonKnownObstacle))
 		warned := q.windlass("plan -f ./warn.yaml")
 		q.wantText(warned, "so new machines would not run "+quickStartPatch)

@@ -23,7 +23,7 @@ func TestObstaclesAreFoundWithoutAHub(t *testing.T) {
 		return out
 	}
 	save("inventory.yaml", "inventory", "-f", "testdata/obstacles.yaml", "-o", "yaml")
-	if draft := save("policy.yaml", "policy", "new", "-f", dir); !strings.Contains(draft, "\n    names: [obstacles/shop/eu]") {
+	if draft := save("policy.yaml", "policy", "new", "-f", dir); !strings.Contains(draft, "canaries: {names: [obstacles/shop/eu]}") {
 		t.Errorf("the canary is not the first ordinary cluster:\n%s", draft)
 	}
 	var all strings.Builder

@@ -155,7 +155,7 @@ func splitWords(line string) []string {
 func (s *situation) checkWidth(name, out string) {
 	s.t.Helper()
 	for line := range strings.Lines(out) {
-		if strings.HasPrefix(line, "#   windlass ") { // A command in a comment cannot be continued on the next line.
+		if strings.HasPrefix(line, "#   windlass ") || strings.HasPrefix(line, "#   kubectl ") { // A command in a comment cannot be continued on the next line.
 			continue
 		}
 		if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > maxColumns && name != "plan" {

@@ -80,12 +80,7 @@ func TestPolicyNewDraftsOnePolicyForEachDistribution(t *testing.T) {
 	}
 	s.Run(time.Minute)
 	got := map[string]string{}
-	documents := strings.Split(s.windlass("policy", "new"), "---\n")
-	last := len(documents) - 1
-	if !strings.Contains(documents[last], "kind: Check\n") { // the k0s cluster comes with workload access
-		t.Errorf("the last document is not a Check:\n%s", documents[last])
-	}
-	for _, text := range documents[:last] {
+	for text := range strings.SplitSeq(s.windlass("policy", "new"), "---\n") {
 		p := policyOf(t, text)
 		got[p.Name] = p.Spec.Target.Text() + " " + p.Spec.Clusters.Selector.MatchLabels[fleetv1.DistributionLabel]
 	}

@@ -320,7 +320,7 @@ func TestOnePatchPolicyRelaxesNothingForTheOthersInADraft(t *testing.T) {
 		})
 		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.CheckWorkloads = nil })
 		f.drafted("v1.34", "except: names: - mgmt/shop/p1 - mgmt/shop/p2 - mgmt/shop/p3", "annotate clusters.cluster.x-k8s.io/s1",
-			comment("checks the workloads of all clusters"), "!singleControlPlane: |kind: RolloutPolicy.*checkWorkloads")
+			comment("checks the workloads of all clusters"), "!kind: RolloutPolicy.*(singleControlPlane|checkWorkloads)")
 	})
 }
 
