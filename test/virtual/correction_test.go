@@ -167,10 +167,10 @@ func TestACorrectionIsInstalledInPlace(t *testing.T) {
 	f.followSnap(policyName, fleetv1.Follow{Revisions: new(true)}, "seen1", "seen2")
 	f.edit(rollsBackPatches)
 	f.edit(waitsThreeDays)
-	f.wantRevisions(minAge+4*time.Hour, 2, "4002 4002 4002 4002")
+	f.wantRevisions(minAge+4*time.Hour, 1, "4000 4000 4000 4000")
 	f.wantAdvice("^CanaryFailed")
 	f.PublishSnap(oldRelease)
-	f.wantRevisions(3*time.Hour, 3, "4006 4006 4002 4002")
+	f.wantRevisions(3*time.Hour, 2, "4006 4006 4000 4000")
 	f.wantAdvice("^$")
 }
 

@@ -231,10 +231,10 @@ func TestAMovedChannelDoesNotDelayTheClustersThatGoByRevision(t *testing.T) {
 	f.wantRevisions(time.Hour, 1, "4000 4000 4002 4002 4002 4002")
 	f.wantWait(policy.ReasonChannelMoved)
 	f.PublishSnap(oldRelease)
-	f.wantRevisions(100*time.Minute, 2, "4000 4000 4004 4004 4004 4004")
-	f.wantSteps(policyName, "v1.33.4 Succeeded > v1.33.4 VersionTooNew")
+	f.wantRevisions(100*time.Minute, 1, "4000 4000 4002 4002 4002 4002") // 4004 was replaced before it qualified.
+	f.wantSteps(policyName, "v1.33.4 Paused > v1.33.4 VersionTooNew")
 	f.wantAdvice("^$")
-	f.wantRevisions(2*time.Hour, 3, "4006 4006 4006 4006 4006 4006")
+	f.wantRevisions(2*time.Hour, 2, "4006 4006 4006 4006 4006 4006")
 }
 
 func TestARequestNamesTheTargetOfItsMachines(t *testing.T) {

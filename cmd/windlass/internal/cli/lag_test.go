@@ -42,7 +42,11 @@ func TestImagesThatNeverQualifyAreListedUntilTheCatalogKeepsThem(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.expect(17 * time.Hour)
-	publish(9)
+	for n := 9; n < 15; n++ { // The policy installs a replaced image once the catalog shows a week of them.
+		publish(n)
+		e.Run(24 * time.Hour)
+	}
+	publish(15)
 	e.Run(8 * time.Hour)
 	s.windlass("versions")
 	s.windlass("versions -o yaml")
