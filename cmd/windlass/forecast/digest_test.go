@@ -41,7 +41,7 @@ var exemptFields = map[string][]string{
 	},
 	"is copied at planning, so an edit does not reach the Rollout": {
 		"upgrade.drain", "upgrade.hostedTimeout", "upgrade.imageCheck", "upgrade.machine", "upgrade.progressDeadline", "upgrade.workersWithin",
-		"upgrade.finishInWindow",
+		"upgrade.finishInWindow", "upgrade.noDrain",
 	},
 	"does only what an editor may do without an approval": {"paused", "recovery"},
 	"creates Rollouts with digests of their own":          {"rollback"},

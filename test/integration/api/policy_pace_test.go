@@ -78,6 +78,7 @@ var _ = DescribeTable("the pace of a RolloutPolicy is refused with the field and
 	Entry("an unknown unreachable.beforeStart", `unreachable: {beforeStart: Skip}`, "spec.unreachable.beforeStart",
 		`supported values: "CatchUp", "Wait", "Fail"`),
 	Entry("a negative maxUnknown", `unreachable: {maxUnknown: -1}`, "spec.unreachable.maxUnknown", "must be 0 to 10000, for example 3"),
+	Entry("noDrain together with drain", `upgrade: {noDrain: true, drain: {}}`, "spec.upgrade.noDrain", "cannot be combined with drain"),
 	Entry("a deferral below zero", `deferral: {max: -1h}`, "spec.deferral.max",
 		"must be a duration from 0s to 8760h, for example 168h; 0s disables deferrals"),
 	Entry("an unknown catchUp.behind", `catchUp: {behind: Halt}`, "spec.catchUp.behind", `supported values: "Report", "Upgrade"`),
