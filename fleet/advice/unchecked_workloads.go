@@ -10,7 +10,6 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -51,14 +50,8 @@ func uncheckedWorkloads(state *hubstate.State, mc *fleetv1.ManagementCluster) []
 // hasDefaultCheck reports whether a policy with the default check selects a cluster.
 func hasDefaultCheck(s *hubstate.State, wc *fleetv1.WorkloadCluster) bool {
 	return slices.ContainsFunc(s.Policies, func(p *fleetv1.RolloutPolicy) bool {
-		return runsDefaultCheck(p, s.ChecksIn(p.Namespace)) && s.Selects(p, wc)
-	})
-}
-
-func runsDefaultCheck(p *fleetv1.RolloutPolicy, checks []*fleetv1.Check) bool {
-	byName := observe.ByName(checks)
-	return slices.ContainsFunc(p.Spec.Checks, func(rule fleetv1.PolicyCheck) bool {
-		return byName[rule.Name] != nil && byName[rule.Name].Spec.Default
+		isDefault := func(rule fleetv1.PolicyCheck) bool { return rule.Default }
+		return slices.ContainsFunc(p.Spec.ChecksOf(nil, s.ChecksIn(p.Namespace)), isDefault) && s.Selects(p, wc)
 	})
 }
 

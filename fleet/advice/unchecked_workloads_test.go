@@ -17,7 +17,6 @@ import (
 func TestUncheckedWorkloadsRequireActionUntilTheRegistrationDecides(t *testing.T) {
 	const (
 		fleet = `
-policy: {spec: {checks: [{name: workloads, at: AfterCluster}]}}
 cluster: {spec: {cluster: {namespace: shop}}}
 `
 		optOut = "; --member-context=… --workload-access=None"
@@ -25,7 +24,7 @@ cluster: {spec: {cluster: {namespace: shop}}}
 	for name, tc := range map[string]struct {
 		registration string
 		reached      metav1.ConditionStatus
-		isUsersCheck bool
+		isTurnedOff  bool
 		want         string
 	}{
 		"no value":                  {registration: "access: Upgrade", want: "--member-context=… --workload-access=Read --namespaces=shop" + optOut},
@@ -35,13 +34,11 @@ cluster: {spec: {cluster: {namespace: shop}}}
 		"not probed yet":            {registration: "access: Upgrade, workloadAccess: Read"},
 		"reached":                   {registration: "access: Upgrade, workloadAccess: Read", reached: metav1.ConditionTrue},
 		"never reached":             {registration: "access: Upgrade, workloadAccess: Read", reached: metav1.ConditionFalse, want: "--member-context=…" + optOut},
-		"only a user's Check":       {registration: "access: Upgrade", isUsersCheck: true},
+		"checkWorkloads: false":     {registration: "access: Upgrade", isTurnedOff: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := expiringState(t, fleet)
-			s.Checks = []*fleetv1.Check{{
-				ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads, Default: !tc.isUsersCheck},
-			}}
+			s.Policies[0].Spec.CheckWorkloads = new(!tc.isTurnedOff)
 			mc := s.ManagementClusters[0]
 			if err := yaml.Unmarshal([]byte("{"+tc.registration+"}"), &mc.Spec); err != nil {
 				t.Fatal(err)

@@ -135,7 +135,7 @@ func (f *kubeconfigFixture) wantAfter(wait time.Duration, want ...string) {
 }
 
 const (
-	callsK8sd    = `{spec: {access: Upgrade, refresh: K8sd}}`
+	callsK8sd    = `{spec: {access: Upgrade, refresh: K8sd, workloadAccess: None}}`
 	deleteSecret = "ExpiresSoon: kubectl --context=… delete secret/eu-1-kubeconfig -n shop"
 )
 
@@ -174,7 +174,7 @@ func TestAKubeconfigOfAUserIsNotDeleted(t *testing.T) {
 }
 
 func TestOnlyKubeconfigsThatTheHubUsesAreRead(t *testing.T) {
-	const mayDrain = `{spec: {access: Upgrade, refresh: Provider}, status: {engine: {drain: true}}}`
+	const mayDrain = `{spec: {access: Upgrade, refresh: Provider, workloadAccess: None}, status: {engine: {drain: true}}}`
 	for name, c := range map[string]struct {
 		registration, policy string
 		kubeadm, wantRead    bool
@@ -183,7 +183,7 @@ func TestOnlyKubeconfigsThatTheHubUsesAreRead(t *testing.T) {
 		"calls to k8sd":             {registration: callsK8sd, wantRead: true},
 		"drains":                    {registration: mayDrain, policy: `{clusters: {all: true}, upgrade: {drain: {}}}`, wantRead: true},
 		"drains of other clusters":  {registration: mayDrain, policy: `{clusters: {names: [a/shop/eu-2]}, upgrade: {drain: {}}}`},
-		"drains without permission": {registration: `{spec: {access: Upgrade, refresh: Provider}}`, policy: `{clusters: {all: true}, upgrade: {drain: {}}}`},
+		"drains without permission": {registration: `{spec: {access: Upgrade, refresh: Provider, workloadAccess: None}}`, policy: `{clusters: {all: true}, upgrade: {drain: {}}}`},
 		"an unused permission":      {registration: mayDrain, policy: `{clusters: {all: true}}`},
 		"an agent":                  {registration: `{spec: {access: Upgrade, engine: Agent, refresh: K8sd}}`},
 		"a read-only registration":  {registration: `{spec: {refresh: K8sd}}`},

@@ -6,6 +6,7 @@
 package fleet
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -164,6 +165,7 @@ func (f *Fleet) register(ctx context.Context, m Member) error {
 
 // Register makes a management cluster known to the hub, as `windlass register` does, with labels for its ManagementCluster.
 func (f *Fleet) Register(ctx context.Context, s *env.Server, spec fleetv1.ManagementClusterSpec, labels map[string]string) error {
+	spec.WorkloadAccess = cmp.Or(spec.WorkloadAccess, fleetv1.WorkloadAccessNone) // An absent value would require action.
 	for _, name := range spec.Namespaces {
 		namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
 		if err := client.IgnoreAlreadyExists(s.Client.Create(ctx, namespace)); err != nil {

@@ -27,7 +27,7 @@ func (e *Env) SetDrainTimeout(managementCluster, name string, timeout time.Durat
 
 // RevokeWorkloadAccess keeps the hub from reading the workload clusters of a management cluster.
 func (e *Env) RevokeWorkloadAccess(managementCluster string) {
-	e.Register(managementCluster, func(spec *fleetv1.ManagementClusterSpec) { spec.WorkloadAccess = "" })
+	e.Register(managementCluster, func(spec *fleetv1.ManagementClusterSpec) { spec.WorkloadAccess = fleetv1.WorkloadAccessNone })
 }
 
 func (e *Env) allowsWorkloadReads(managementCluster string) bool {

@@ -88,6 +88,7 @@ func (e *Env) AddManagementCluster(name string, mc ManagementCluster) {
 			KubeconfigSecretRef: fleetv1.SecretRef{Name: name}, Access: fleetv1.AccessUpgrade, Refresh: mc.Refresh, ClusterAPI: true,
 			Variables: mc.Variables, CopyTemplates: mc.CopyTemplates, RollbackPatches: mc.RollbackPatches,
 			SetWorkerRelease: mc.SetWorkerRelease, CompleteK8sdUpgrades: mc.CompleteK8sdUpgrades,
+			WorkloadAccess: fleetv1.WorkloadAccessNone, // until SetWorkloads
 		},
 	})
 	if mc.Agent {

@@ -33,7 +33,7 @@ func named(name string) metav1.ObjectMeta {
 }
 
 func memberOf(name string, reachable metav1.ConditionStatus) fleetv1.ManagementCluster {
-	mc := fleetv1.ManagementCluster{ObjectMeta: named(name), Spec: fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade}}
+	mc := fleetv1.ManagementCluster{ObjectMeta: named(name), Spec: fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, WorkloadAccess: fleetv1.WorkloadAccessNone}}
 	for _, kind := range []string{fleetv1.ReadyCondition, fleetv1.ReachableCondition} {
 		mc.Status.Conditions = append(mc.Status.Conditions, metav1.Condition{Type: kind, Status: reachable, Reason: fleetv1.UnreachableReason})
 	}

@@ -80,7 +80,7 @@ func newFixture(t *testing.T) *fixture {
 func member(name string) *fleetv1.ManagementCluster {
 	mc := &fleetv1.ManagementCluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name},
-		Spec:       fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Refresh: fleetv1.RefreshProvider},
+		Spec:       fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, WorkloadAccess: fleetv1.WorkloadAccessNone, Refresh: fleetv1.RefreshProvider},
 		Status: fleetv1.ManagementClusterStatus{
 			Engine: &fleetv1.EngineStatus{ProviderPresent: true},
 		},

@@ -30,7 +30,7 @@ func ago(d time.Duration) *metav1.Time { return new(metav1.NewTime(now.Add(-d)))
 func member(name string, reachable metav1.ConditionStatus) fleetv1.ManagementCluster {
 	mc := fleetv1.ManagementCluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name},
-		Spec:       fleetv1.ManagementClusterSpec{Engine: fleetv1.EngineHub, Access: fleetv1.AccessUpgrade},
+		Spec:       fleetv1.ManagementClusterSpec{Engine: fleetv1.EngineHub, Access: fleetv1.AccessUpgrade, WorkloadAccess: fleetv1.WorkloadAccessNone},
 		Status: fleetv1.ManagementClusterStatus{
 			Clusters: new(int32(2)), Machines: new(int32(10)), LastProbeTime: ago(2 * time.Minute),
 			Conditions: []metav1.Condition{

@@ -157,7 +157,7 @@ func managementCluster(name string, r region, count int32) *fleetv1.ManagementCl
 		},
 		Spec: fleetv1.ManagementClusterSpec{
 			KubeconfigSecretRef: fleetv1.SecretRef{Name: "mgmt-" + name}, Engine: fleetv1.EngineAgent,
-			Refresh: fleetv1.RefreshK8sd, Access: fleetv1.AccessUpgrade, MaxConcurrentClusters: new(int32(8)),
+			Refresh: fleetv1.RefreshK8sd, Access: fleetv1.AccessUpgrade, WorkloadAccess: fleetv1.WorkloadAccessNone, MaxConcurrentClusters: new(int32(8)),
 		},
 		Status: fleetv1.ManagementClusterStatus{
 			ObservedGeneration: 1, Clusters: new(count),
