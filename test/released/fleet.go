@@ -66,7 +66,7 @@ type Fleet struct {
 	Git *gitserver.Server
 	// Dir has the files of the release.
 	Dir string
-	// CLI is the path of the release's windlass. Only Play needs it.
+	// CLI is the path of the release's windlass. Only Play and Backup need it.
 	CLI string
 
 	// held keeps the refreshes of heldNodes running, which are in progress at the time of the record.

@@ -65,13 +65,18 @@ func (f *Fleet) startMinor(ctx context.Context, scenario []*unstructured.Unstruc
 	return f.decide(ctx, MinorPrefix+Kept, KeptRest, "approver", fleetv1.DecisionApproved)
 }
 
-// windlass runs the CLI of the release as an administrator of the hub, and returns its standard output.
+// windlass runs a command in the namespace of the fleet.
 func (f *Fleet) windlass(ctx context.Context, args ...string) ([]byte, error) {
+	return f.runCLI(ctx, append(args, "-n", env.HubNamespace)...)
+}
+
+// runCLI runs the CLI of the release as an administrator of the hub, and returns its standard output.
+func (f *Fleet) runCLI(ctx context.Context, args ...string) ([]byte, error) {
 	kubeconfig := filepath.Join(f.World.Dir(), "recorder.kubeconfig")
 	if err := os.WriteFile(kubeconfig, f.Hub.Kubeconfig(), 0o600); err != nil {
 		return nil, err
 	}
-	command := exec.CommandContext(ctx, f.CLI, append(args, "--kubeconfig="+kubeconfig, "-n", env.HubNamespace)...)
+	command := exec.CommandContext(ctx, f.CLI, append(args, "--kubeconfig="+kubeconfig)...)
 	command.Stderr = os.Stderr
 	out, err := command.Output()
 	if err != nil {

@@ -76,7 +76,7 @@ func (f *Fleet) Play(ctx context.Context) error {
 		}
 	}
 	f.runProviders()
-	if err := f.createSecrets(ctx, scenario); err != nil {
+	if err := errors.Join(f.cutOffSnapStore(scenario), f.createSecrets(ctx, scenario)); err != nil {
 		return err
 	}
 	time.Sleep(approval.AdmissionDelay) // earlier approvals are not verified
@@ -110,7 +110,7 @@ func (f *Fleet) Play(ctx context.Context) error {
 func (f *Fleet) awaitMiddle(ctx context.Context, scenario []*unstructured.Unstructured) error {
 	err := errors.Join(
 		f.startReplacing(ctx, scenario), f.awaitValues(ctx), f.awaitProposal(ctx, scenario), f.startRecovery(ctx, scenario), f.startWaits(ctx, scenario),
-		f.startMinor(ctx, scenario),
+		f.startMinor(ctx, scenario), f.startSoak(ctx, scenario), f.startRollback(ctx, scenario),
 	)
 	if err != nil {
 		return err
@@ -127,13 +127,17 @@ func poll(ctx context.Context, done func() bool) error {
 	return wait.PollUntilContextCancel(ctx, 100*time.Millisecond, true, func(context.Context) (bool, error) { return done(), nil })
 }
 
-// Rollout returns the newest Rollout of a policy; an empty one if it cannot be read.
+const policyLabel = "fleet.windlass.dev/policy"
+
+// Rollout returns the newest Rollout of a policy; an empty one if it cannot be read. A rollback has the number of the Rollout that it undoes.
 func (f *Fleet) Rollout(ctx context.Context, policy string) fleetv1.Rollout {
 	var all fleetv1.RolloutList
-	if err := f.Hub.Client.List(ctx, &all, client.MatchingLabels{"fleet.windlass.dev/policy": policy}); err != nil || len(all.Items) == 0 {
+	if err := f.Hub.Client.List(ctx, &all, client.MatchingLabels{policyLabel: policy}); err != nil || len(all.Items) == 0 {
 		return fleetv1.Rollout{}
 	}
-	return slices.MaxFunc(all.Items, func(a, b fleetv1.Rollout) int { return cmp.Compare(a.Spec.Number, b.Spec.Number) })
+	return slices.MaxFunc(all.Items, func(a, b fleetv1.Rollout) int {
+		return cmp.Or(cmp.Compare(a.Spec.Number, b.Spec.Number), a.CreationTimestamp.Compare(b.CreationTimestamp.Time))
+	})
 }
 
 // decide creates an Approval for a wave of a policy's newest Rollout, and waits until it counts.
@@ -163,7 +167,7 @@ func (f *Fleet) Record(ctx context.Context) error {
 	}
 	for _, kind := range []string{
 		"ManagementCluster", "WorkloadCluster", "MaintenanceCalendar", "RolloutPolicy", "Rollout", "ClusterUpgrade", "Approval", "RolloutRecord",
-		"VersionCatalog", "ClusterRepository", "Freeze", "RolloutAction",
+		"VersionCatalog", "ClusterRepository", "Freeze", "RolloutAction", "Check", "CheckRun",
 	} {
 		list := capi.List(fleetv1.GroupVersion.WithKind(kind))
 		if err := f.Hub.Client.List(ctx, list); err != nil && !meta.IsNoMatchError(err) {

@@ -49,7 +49,7 @@ func (f *Fleet) createForClusterAPI(ctx context.Context, t gitserver.T) error {
 	}
 	err = errors.Join(
 		f.createWithValues(ctx, t), f.createForWaits(ctx, scenario), f.createForIncident(ctx, scenario), f.createForProposal(ctx, scenario),
-		f.createForMinor(ctx, scenario),
+		f.createForMinor(ctx, scenario), f.createForDefaults(ctx, scenario), f.createForRollback(ctx, scenario),
 	)
 	if err != nil || !hasPolicy(scenario, Recovered) {
 		return err
@@ -118,7 +118,7 @@ func (f *Fleet) replaceMachine(ctx context.Context, name, version, kubelet strin
 	if err != nil {
 		return err
 	}
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: strings.Join([]string{name, namespace, Provider}, ".")}}
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: strings.Join([]string{strings.TrimSuffix(name, "-new"), namespace, Provider}, ".")}}
 	patch := client.RawPatch(types.MergePatchType, []byte(`{"status":{"nodeInfo":{"kubeletVersion":"`+kubelet+`"}}}`))
 	if err := workload.Client.Status().Patch(ctx, node, patch); err != nil {
 		return err

@@ -34,7 +34,7 @@ func (f *Fleet) Restore(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := f.restoreMachines(ctx, scenario); err != nil {
+	if err := f.repeatChanges(ctx, scenario); err != nil {
 		return err
 	}
 	s, err := f.load(ctx)
@@ -50,7 +50,7 @@ func (f *Fleet) Restore(ctx context.Context) error {
 		}
 	}
 	for _, o := range s.Hub {
-		if err := f.World.Store(ctx, f.Hub, o); err != nil {
+		if err := errors.Join(backdateFinished(o), f.World.Store(ctx, f.Hub, o)); err != nil {
 			return err
 		}
 	}
@@ -58,8 +58,8 @@ func (f *Fleet) Restore(ctx context.Context) error {
 	return nil
 }
 
-// restoreMachines repeats the replacements of the record, which has the new Machines.
-func (f *Fleet) restoreMachines(ctx context.Context, scenario []*unstructured.Unstructured) error {
+// repeatChanges repeats what Play has done to the clusters and the record lacks: new Machines and labels.
+func (f *Fleet) repeatChanges(ctx context.Context, scenario []*unstructured.Unstructured) error {
 	var errs []error
 	if hasPolicy(scenario, Replaced) {
 		errs = append(errs, f.ReplaceMachine(ctx, Replaced+"-cp-0", NextMinor))
@@ -70,10 +70,24 @@ func (f *Fleet) restoreMachines(ctx context.Context, scenario []*unstructured.Un
 	if hasPolicy(scenario, WithIncident) {
 		errs = append(errs, f.replaceWithWrongKubelet(ctx, WithIncident))
 	}
+	if hasPolicy(scenario, RolledBack) {
+		errs = append(errs, f.replaceWithNewImage(ctx, NotRolledBack), f.replaceWithNewImage(ctx, RolledBack), f.backdateMachines(ctx, RolledBack))
+	}
+	if hasPolicy(scenario, Finished) {
+		errs = append(errs, f.selectForFinished(ctx, Latecomer))
+	}
 	return errors.Join(errs...)
 }
 
 var timestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z`)
+
+// moveTimes adds a duration to each time in a text.
+func moveTimes(text string, by time.Duration) string {
+	return timestamp.ReplaceAllStringFunc(text, func(match string) string {
+		t, _ := time.Parse(time.RFC3339Nano, match) // it matches the pattern
+		return t.Add(by).Format(time.RFC3339Nano)
+	})
+}
 
 // load reads the record with the UIDs of this fleet, and with all times moved so that it was made just now.
 func (f *Fleet) load(ctx context.Context) (recording, error) {
@@ -109,10 +123,7 @@ func (f *Fleet) load(ctx context.Context) (recording, error) {
 		}
 	}
 	age := time.Since(recorded.Time).Truncate(time.Second)
-	moved := timestamp.ReplaceAllStringFunc(strings.NewReplacer(pairs...).Replace(string(text)), func(text string) string {
-		t, _ := time.Parse(time.RFC3339Nano, text) // it matches the pattern
-		return t.Add(age).Format(time.RFC3339Nano)
-	})
+	moved := moveTimes(strings.NewReplacer(pairs...).Replace(string(text)), age)
 	return s, yaml.Unmarshal([]byte(moved), &s)
 }
 

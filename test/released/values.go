@@ -29,7 +29,7 @@ const (
 	Committed = "committed"
 	Imaged    = "imaged"
 	NewImage  = "image-july"
-	oldImage  = "image-june"
+	OldImage  = "image-june"
 )
 
 const initialValues = "version: v1.33.4 # windlass: ${version}\n"
@@ -48,26 +48,31 @@ func (f *Fleet) createWithValues(ctx context.Context, t gitserver.T) error {
 	return errors.Join(f.createReplaceable(ctx, Committed), f.createWithImage(ctx, Imaged))
 }
 
-// createWithImage creates a cluster with a ClusterClass, and oldImage in a variable.
+// createWithImage creates a cluster with a ClusterClass, and OldImage in a variable.
 func (f *Fleet) createWithImage(ctx context.Context, cluster string) error {
 	return errors.Join(
 		f.createReplaceable(ctx, cluster), f.backdateMachines(ctx, cluster),
-		f.SetImage(ctx, cluster+"-cp", oldImage), f.SetImage(ctx, cluster+"-a", oldImage),
+		f.SetImage(ctx, cluster+"-cp", OldImage), f.SetImage(ctx, cluster+"-a", OldImage),
 		f.patch(ctx, poolKind, cluster+"-a", `{"metadata":{"labels":{%q:"a"}}}`, clusterv1.ClusterTopologyMachineDeploymentNameLabel),
 		f.patch(ctx, clusterv1.GroupVersion.WithKind("Cluster"), cluster, `{"spec":{"topology":{"classRef":{"name":"standard"},"version":"v1.33.4",
-			"variables":[{"name":"image","value":%q}],"workers":{"machineDeployments":[{"name":"a","class":"worker"}]}}}}`, oldImage),
+			"variables":[{"name":"image","value":%q}],"workers":{"machineDeployments":[{"name":"a","class":"worker"}]}}}}`, OldImage),
 	)
 }
 
 // installNewImage plays Cluster API for the policy and the cluster of one name, until their rollout has succeeded.
 func (f *Fleet) installNewImage(ctx context.Context, name string) error {
-	if err := poll(ctx, func() bool { return f.hasNewImage(ctx, name) }); err != nil {
-		return err
-	}
-	if err := f.replaceWithNewImage(ctx, name); err != nil {
+	if err := f.replaceForNewImage(ctx, name); err != nil {
 		return err
 	}
 	return poll(ctx, func() bool { return f.Rollout(ctx, name).Status.Phase == fleetv1.RolloutSucceeded })
+}
+
+// replaceForNewImage replaces the machines of a cluster once the hub has written NewImage to its variable.
+func (f *Fleet) replaceForNewImage(ctx context.Context, cluster string) error {
+	if err := poll(ctx, func() bool { return f.Image(ctx, cluster) == NewImage }); err != nil {
+		return err
+	}
+	return f.replaceWithNewImage(ctx, cluster)
 }
 
 func (f *Fleet) replaceWithNewImage(ctx context.Context, cluster string) error {
@@ -97,10 +102,13 @@ func (f *Fleet) patch(ctx context.Context, kind schema.GroupVersionKind, name, f
 	return f.Members[Provider].Client.Patch(ctx, capi.Named(kind, namespace, name), client.RawPatch(types.MergePatchType, fmt.Appendf(nil, format, value)))
 }
 
-// SetImage gives a node group a new machine template with an image, as the topology controller does.
+// SetImage gives a node group the machine template with an image, as the topology controller does.
 func (f *Fleet) SetImage(ctx context.Context, group, image string) error {
 	template := capi.Named(machineTemplateKind, namespace, group+"-"+image)
-	if err := errors.Join(unstructured.SetNestedField(template.Object, image, "spec", "template", "spec", "image"), f.Members[Provider].Client.Create(ctx, template)); err != nil {
+	if err := unstructured.SetNestedField(template.Object, image, "spec", "template", "spec", "image"); err != nil {
+		return err
+	}
+	if err := f.Members[Provider].Client.Create(ctx, template); client.IgnoreAlreadyExists(err) != nil { // A rollback returns to one.
 		return err
 	}
 	if strings.HasSuffix(group, "-cp") {
@@ -122,12 +130,16 @@ func (f *Fleet) awaitValues(ctx context.Context) error {
 	if f.Git == nil {
 		return nil
 	}
-	return poll(ctx, func() bool { return f.Git.Read(valuesFile(Committed)) != initialValues && f.hasNewImage(ctx, Imaged) })
+	return poll(ctx, func() bool {
+		return f.Git.Read(valuesFile(Committed)) != initialValues && f.Image(ctx, Imaged) == NewImage
+	})
 }
 
-// hasNewImage reports whether the variable of a cluster has NewImage.
-func (f *Fleet) hasNewImage(ctx context.Context, cluster string) bool {
+// Image returns the value of a cluster's variable. It is empty if the Cluster cannot be read.
+func (f *Fleet) Image(ctx context.Context, cluster string) string {
 	var c clusterv1.Cluster
-	err := f.Members[Provider].Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: cluster}, &c)
-	return err == nil && strings.Contains(string(c.Spec.Topology.Variables[0].Value.Raw), NewImage)
+	if err := f.Members[Provider].Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: cluster}, &c); err != nil {
+		return ""
+	}
+	return strings.Trim(string(c.Spec.Topology.Variables[0].Value.Raw), `"`)
 }

@@ -73,6 +73,9 @@ var waits = []waitingPolicy{
 	{WithTimeout, nil, policy.ReasonVersionNotVerified},
 	{Expedited, (*Fleet).expedite, policy.ReasonFrozen},
 	{WaitPrefix + "restarted", (*Fleet).restart, policy.ReasonFrozen},
+	{Failed, nil, policy.ReasonCanaryFailed},
+	{Finished, (*Fleet).addLatecomer, ""},
+	{NotRolledBack, (*Fleet).replaceForNewImage, policy.ReasonCanaryFailed},
 }
 
 // createForWaits creates the clusters of the policies that wait.

@@ -7,6 +7,7 @@ import (
 	"context"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -25,7 +26,7 @@ import (
 )
 
 // make test-suites upgrades these two releases, and make test-slow-suites all of them.
-const oldest, newest = "5f7093c", "6d3def26"
+const oldest, newest = "5f7093c", "b3db34d7"
 
 var releases = map[string]struct {
 	// install installs the release as its users have.
@@ -48,6 +49,12 @@ var releases = map[string]struct {
 	expedited bool
 	// minor is set if it also has running minor upgrades, as its CLI has drafted them beside patch policies.
 	minor bool
+	// defaults is set if it also has a soaking, a halted and a finished rollout whose policies rely on the defaults of the release.
+	defaults bool
+	// rollback is set if it also has CheckRuns and a running rollback.
+	rollback bool
+	// backup is set if it also has a backup.
+	backup bool
 }{
 	"5f7093c":  {install: installation.withKubectl, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
 	"2b1470d":  {install: installation.withHelm, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
@@ -64,6 +71,10 @@ var releases = map[string]struct {
 		install: installation.withHelm, oldCRD: "rolloutpolicies", clusterAPI: true, values: true, waits: true, incident: true, proposal: true,
 		expedited: true, minor: true,
 	},
+	"b3db34d7": {
+		install: installation.withHelm, oldCRD: "rolloutpolicies", clusterAPI: true, values: true, waits: true, incident: true, proposal: true,
+		expedited: true, minor: true, defaults: true, rollback: true, backup: true,
+	},
 }
 
 var _ = It("Every recorded release is upgraded", func() {
@@ -71,6 +82,8 @@ var _ = It("Every recorded release is upgraded", func() {
 	Expect(err).NotTo(HaveOccurred())
 	Expect(records).To(HaveLen(len(releases)))
 	Expect(releases).To(And(HaveKey(oldest), HaveKey(newest)))
+	Expect(os.ReadFile(filepath.Join("..", "..", "compat", "released", "decisions.txt"))).
+		To(HavePrefix("# Release "+newest+" "), "set newest to the release that was recorded last")
 	for _, record := range records {
 		Expect(releases).To(HaveKey(record.Name()))
 	}
@@ -83,17 +96,23 @@ var _ = Describe("Release", func() {
 			labels = Label()
 		}
 		Describe(release+": its hub", Ordered, labels, func() { upgradeSpecs(release) })
+		if releases[release].backup {
+			It(release+": its backup is restored on a new hub", labels, func(ctx SpecContext) {
+				restoreBackup(ctx, release)
+			}, NodeTimeout(30*time.Minute)) // the CLI may have to be built
+		}
 	}
 })
 
 func upgradeSpecs(release string) {
 	var in installation
-	var recovered, substituted, minor fleetv1.Rollout // as the release has stored them
+	var recovered, substituted, minor, soaking, rollback fleetv1.Rollout // as the release has stored them
+	var checkRuns []fleetv1.CheckRun
 	var waits map[string][]string
 	var proposal *fleetv1.Proposal
 	var recorded history
 	var expedited []fleetv1.ExpeditedRelease
-	superseded := 0
+	further := 0 // counts the Rollouts beside the first of each policy
 	finalizers := map[string]int{"ended": 0, "waves": 0, "canceled": 0, "rejected": 1}
 
 	BeforeAll(func(ctx SpecContext) {
@@ -103,7 +122,12 @@ func upgradeSpecs(release string) {
 		recovered = in.Rollout(ctx, released.Recovered)
 		substituted = in.Rollout(ctx, released.Substituted)
 		minor = in.Rollout(ctx, released.MinorPrefix+released.Kept)
+		soaking = in.Rollout(ctx, released.Soaking)
+		rollback = in.Rollout(ctx, released.RolledBack)
 		proposal = in.Proposal(ctx)
+		if releases[release].rollback {
+			checkRuns = in.checkRuns(ctx)
+		}
 		if releases[release].expedited {
 			expedited = in.expedited(ctx)
 		}
@@ -218,7 +242,7 @@ func upgradeSpecs(release string) {
 	if releases[release].recovery {
 		finalizers[released.Recovered] = 0
 		finalizers[released.Substituted] = 0
-		superseded = 1
+		further++
 		It("finishes the rollout in the wave recovery with its waves, digest, approvals and soaks", func(ctx SpecContext) {
 			in.finishRecovery(ctx, recovered)
 		}, NodeTimeout(5*time.Minute))
@@ -240,6 +264,15 @@ func upgradeSpecs(release string) {
 		}, NodeTimeout(time.Minute))
 	}
 
+	if releases[release].rollback {
+		finalizers[released.RolledBack] = 1
+		further++
+		It("keeps the results of its checks, and finishes its rollback", func(ctx SpecContext) {
+			in.expectCheckRuns(ctx, checkRuns)
+			in.finishRollback(ctx, rollback)
+		}, NodeTimeout(3*time.Minute))
+	}
+
 	It("leaves nothing behind of a rollout that is canceled after the upgrade", func(ctx SpecContext) {
 		Eventually(ctx, func() fleetv1.RolloutStatus { return in.Rollout(ctx, "canceled").Status }).Should(HaveField("EndedAt", Not(BeNil())))
 		Eventually(ctx, in.leftovers).WithArguments(released.K8sd, "canceled").Should(BeEmpty())
@@ -255,6 +288,21 @@ func upgradeSpecs(release string) {
 		It("starts and stops nothing for the policies that wait, apart from the cases in the upgrade guide", func(ctx SpecContext) {
 			in.expectWaits(ctx, release, waits)
 		}, NodeTimeout(3*time.Minute))
+	}
+
+	if releases[release].defaults {
+		finalizers[released.Soaking] = 0
+		It("finishes its soaking rollout with the approval that it had, and without the new defaults", func(ctx SpecContext) {
+			in.finishSoak(ctx, soaking)
+		}, NodeTimeout(3*time.Minute))
+
+		It("neither retries nor rolls back a halted rollout whose policy does not write that", func(ctx SpecContext) {
+			in.expectHalts(ctx)
+		}, NodeTimeout(time.Minute))
+
+		It("upgrades a cluster that is behind a finished policy with one version only once the policy asks for it", func(ctx SpecContext) {
+			in.expectFinishedToRest(ctx)
+		}, NodeTimeout(time.Minute))
 	}
 
 	if releases[release].incident {
@@ -281,7 +329,7 @@ func upgradeSpecs(release string) {
 				got[ro.Spec.Policy.Name] += len(ro.Finalizers)
 			}
 			g.Expect(got).To(Equal(finalizers))
-			g.Expect(rollouts.Items).To(HaveLen(len(got)+superseded), "a Rollout was created or deleted")
+			g.Expect(rollouts.Items).To(HaveLen(len(got)+further), "a Rollout was created or deleted")
 			g.Expect(records.Items).To(ContainElements(
 				HaveField("Spec.Rollout.Name", HavePrefix("waves-")), HaveField("Spec.Rollout.Name", HavePrefix("canceled-"))))
 		}).Should(Succeed())

@@ -7,6 +7,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"log"
@@ -22,7 +23,7 @@ import (
 
 func main() {
 	ctrl.SetLogger(logr.Discard())
-	dir := flag.String("dir", "", "directory with install.yaml, member.yaml and scenario.yaml; stored.yaml is written to it")
+	dir := flag.String("dir", "", "directory with install.yaml, member.yaml and scenario.yaml; stored.yaml and backup.json are written to it")
 	bin := flag.String("bin", "", "directory with the binaries of the release; further arguments are flags for its hub and agent")
 	flag.Parse()
 	if err := run(*dir, *bin, flag.Args()); err != nil {
@@ -32,7 +33,7 @@ func main() {
 }
 
 func run(dir, bin string, args []string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Minute)
 	defer cancel()
 	scratch, err := os.MkdirTemp("", "windlass-record-")
 	if err != nil {
@@ -57,7 +58,7 @@ func run(dir, bin string, args []string) error {
 	if err := f.Play(ctx); err != nil {
 		return err
 	}
-	return f.Record(ctx)
+	return errors.Join(f.Record(ctx), f.Backup(ctx))
 }
 
 // process runs the Git server in place of a test. Its listeners end with the process.
