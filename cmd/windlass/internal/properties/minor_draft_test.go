@@ -209,9 +209,9 @@ func TestTheDraftNamesNoReleaseThatHasFailedAsAPatch(t *testing.T) {
 	onRoute(t, withImages, func(f *stagedFleet) {
 		f.startDraft("v1.34 first --except team!=s1")
 		f.wantOnly(time.Hour, nextMinor, "s1")
-		f.publishImage("v1.34.3", "ami-bad", virtual.Image{NeverBoots: true})
+		f.publishImage("v1.34.3", "ami-v1.34.3-bad", virtual.Image{NeverBoots: true})
 		f.Run(4 * time.Hour)
-		f.drafted("v1.34", "v1.34.3 with image=ami-bad has failed", "preflight --to v1.34.2")
+		f.drafted("v1.34", comment("v1.34.3 with image=ami-v1.34.3-bad has failed"), "preflight --to v1.34.2")
 		f.drafted("v1.34.3", comment("Choose another release"), "version: v1.34.3")
 		f.offer("v1.34.3")
 		f.drafted("v1.34", "preflight --to v1.34.3", "!failed")
