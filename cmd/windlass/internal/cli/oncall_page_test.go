@@ -232,7 +232,11 @@ func (s *situation) kubectlApply(file string) string {
 		out.WriteString("rolloutpolicy.fleet.windlass.dev/" + p.Name + " created\n")
 	}
 	for _, c := range objects.Catalogs {
-		c.Spec = fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: s.patch}}}
+		if c.Spec.Source == fleetv1.SourceKubernetes { // The default minAge depends on it.
+			c.Spec = fleetv1.VersionCatalogSpec{Source: c.Spec.Source, URL: serveRelease(s.t, &s.patch)}
+		} else {
+			c.Spec = fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: s.patch}}}
+		}
 		s.Create(c)
 		out.WriteString("versioncatalog.fleet.windlass.dev/" + c.Name + " created\n")
 	}

@@ -8,6 +8,9 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -94,7 +97,7 @@ var situations = map[string]func(*situation){
 	"Approve a wave": func(s *situation) {
 		s.useDraft(shortenSoak, func(p *fleetv1.RolloutPolicy) {
 			approved := policyOf(s.t, "{spec: {waves: [{approval: {count: 1}}], change: {reference: CHG0042, requestedBy: rita@example.com}}}")
-			p.Spec.Waves[0].Approval = approved.Spec.Waves[0].Approval
+			p.Spec.Waves = []fleetv1.Wave{{Name: fleetv1.WaveRest, Rest: new(true), MaxConcurrency: new(intstr.FromInt(2)), Approval: approved.Spec.Waves[0].Approval}}
 			p.Spec.Change = approved.Spec.Change
 		})
 		s.Run(time.Hour)
@@ -178,7 +181,9 @@ func (s *situation) useDraft(edits ...func(*fleetv1.RolloutPolicy)) *quickStart 
 }
 
 // shortenSoak saves time in situations that start after the soak.
-func shortenSoak(p *fleetv1.RolloutPolicy) { p.Spec.Canaries.SoakDuration.Duration = 30 * time.Minute }
+func shortenSoak(p *fleetv1.RolloutPolicy) {
+	p.Spec.Canaries.SoakDuration = &metav1.Duration{Duration: 30 * time.Minute}
+}
 
 // awaitCanary runs until a worker of the canary has the patch.
 func (s *situation) awaitCanary() {

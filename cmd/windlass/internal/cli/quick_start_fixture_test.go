@@ -115,18 +115,12 @@ func (q *quickStart) apply() {
 	if err != nil {
 		q.t.Fatal(err)
 	}
-	mirror := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path != "/stable.txt" && r.URL.Path != "/stable-"+strings.TrimPrefix(k8sversion.MinorOf(q.patch), "v")+".txt" {
-			w.WriteHeader(http.StatusNotFound)
-		}
-		_, _ = io.WriteString(w, q.patch)
-	}))
-	q.t.Cleanup(mirror.Close)
+	mirror := serveRelease(q.t, &q.patch)
 	q.catalogs = objects.Catalogs
 	for _, c := range q.catalogs {
 		c.Spec.EndOfLifeURL = ""
 		if c.Spec.Source != "" {
-			c.Spec.URL = mirror.URL
+			c.Spec.URL = mirror
 		}
 		q.env.Create(c.DeepCopy())
 	}
@@ -134,6 +128,19 @@ func (q *quickStart) apply() {
 		q.env.Create(p)
 	}
 	q.env.Run(time.Minute)
+}
+
+// serveRelease returns the URL of a mirror of the source Kubernetes, which offers one patch. A test may change that.
+func serveRelease(t *testing.T, patch *string) string {
+	t.Helper()
+	mirror := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != "/stable.txt" && r.URL.Path != "/stable-"+strings.TrimPrefix(k8sversion.MinorOf(*patch), "v")+".txt" {
+			w.WriteHeader(http.StatusNotFound)
+		}
+		_, _ = io.WriteString(w, *patch)
+	}))
+	t.Cleanup(mirror.Close)
+	return mirror.URL
 }
 
 // applyAgain sends the patches that kubectl apply computes for the catalogs.
