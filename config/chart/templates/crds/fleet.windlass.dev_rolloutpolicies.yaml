@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
-    fleet.windlass.dev/revision: "10"
+    fleet.windlass.dev/revision: "11"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: windlass
