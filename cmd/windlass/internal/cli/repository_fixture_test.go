@@ -179,7 +179,10 @@ func (s *cloneSession) kubectlApply(path string) {
 		s.env.Create(o)
 	}
 	for _, o := range objects.Catalogs {
-		o.Spec.Source, o.Spec.EndOfLifeURL = "", "" // Tests fetch nothing.
+		o.Spec.EndOfLifeURL = ""
+		if o.Spec.Source != "" { // The default minAge depends on it.
+			o.Spec.URL = serveRelease(s.t, new("v1.36.7"))
+		}
 		s.env.Create(o)
 	}
 	for _, o := range objects.Policies {
