@@ -56,6 +56,11 @@ waves:
 - {name: tenth, percent: 10, maxConcurrency: 100%, maxFailures: 100%}
 - {name: all-but, percent: 90}
 - {name: rest, rest: true, maxConcurrency: 25%, maxFailures: 2}`),
+	Entry("an empty list of waves", "RolloutPolicy", `waves: []`),
+	Entry("a check in the default wave", "RolloutPolicy", `checks: [{name: smoke, at: AfterCluster, waves: [canaries, rest]}]`),
+	Entry("the same with an empty list of waves", "RolloutPolicy", `{waves: [], checks: [{name: smoke, at: AfterCluster, waves: [rest]}]}`),
+	Entry("a policy without the default check", "RolloutPolicy", `checkWorkloads: false`),
+	Entry("a policy without the other defaults", "RolloutPolicy", `{announce: false, upgrade: {noDrain: true, finishInWindow: false}}`),
 	Entry("waves without a rest", "RolloutPolicy", `waves: [{name: half, percent: 50}]`),
 	Entry("a paused policy", "RolloutPolicy", `paused: true`),
 	Entry("one that upgrades clusters that are behind", "RolloutPolicy", `catchUp: {behind: Upgrade}`),
@@ -149,7 +154,6 @@ var _ = It("accepts a policy from Go", func(ctx SpecContext) {
 		Target:   fleetv1.Target{Channel: new("1.33-classic/stable")},
 		Clusters: fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"tier": "prod"}}},
 		Canaries: fleetv1.Canaries{None: new(true)},
-		Waves:    []fleetv1.Wave{{Name: "rest", Rest: new(true)}},
 		AnyTime:  new(true),
 	}
 	Expect(dryRunCreate(ctx, strict, policy)).To(Succeed())

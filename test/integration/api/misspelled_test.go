@@ -249,7 +249,7 @@ var _ = Describe("an existing object", Ordered, func() {
 	}
 
 	BeforeAll(func(ctx SpecContext) {
-		policy = object("RolloutPolicy", minimalPolicy, `paused: true`)
+		policy = object("RolloutPolicy", minimalPolicy, `{paused: true, waves: [{name: rest, rest: true}]}`)
 		Expect(strict.Create(ctx, policy)).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) { Expect(hub.Delete(ctx, policy)).To(Succeed()) })
 	})

@@ -30,7 +30,6 @@ const (
 target: {channel: 1.33-classic/stable}
 clusters: {selector: {matchLabels: {tier: prod}}}
 canaries: {names: [mgmt-a/shop/eu-1]}
-waves: [{name: rest, rest: true}]
 anyTime: true
 `
 	minimalManagementCluster = `

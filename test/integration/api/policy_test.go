@@ -9,6 +9,9 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
+// timesOut is a target with afterTimeout.
+const timesOut = `target: {channel: null, clusterAPI: {}, follow: {catalog: upstream, after: test, afterTimeout: 168h}}`
+
 // Each entry changes the minimal policy, and lists the field and message of the expected error.
 var _ = DescribeTable("a RolloutPolicy is refused with the field and an accepted form",
 	func(ctx SpecContext, change, field, words string) {
@@ -41,12 +44,12 @@ var _ = DescribeTable("a RolloutPolicy is refused with the field and an accepted
 	Entry("versions with one channel", `target: {version: null, versions: [v1.33.9]}`, "spec.target", "a channel with ${minor}"),
 	Entry("followed minor upgrades without upTo", `target: {channel: null, version: null, clusterAPI: {}, follow: {catalog: upstream}, minorUpgrade: Allow}`,
 		"spec.target.follow", "must be set together with minorUpgrade: Allow"),
-	Entry("afterTimeout without after", `{recovery: Automatic, target: {channel: null, version: null, clusterAPI: {}, follow: {catalog: upstream, afterTimeout: 168h}}}`,
+	Entry("afterTimeout without after", `target: {channel: null, version: null, clusterAPI: {}, follow: {catalog: upstream, afterTimeout: 168h}}`,
 		"spec.target.follow.afterTimeout", "requires after"),
-	Entry("afterTimeout in days", `{recovery: Automatic, target: {channel: null, version: null, clusterAPI: {}, follow: {catalog: upstream, after: test, afterTimeout: 7d}}}`,
+	Entry("afterTimeout in days", `target: {channel: null, version: null, clusterAPI: {}, follow: {catalog: upstream, after: test, afterTimeout: 7d}}`,
 		"spec.target.follow.afterTimeout", "must be a duration from 1h to 8760h"),
-	Entry("afterTimeout with manual recovery", `target: {channel: null, version: null, clusterAPI: {}, follow: {catalog: upstream, after: test, afterTimeout: 168h}}`,
-		"spec.target.follow.afterTimeout", "requires recovery: Automatic and canaries"),
+	Entry("afterTimeout with manual recovery", `{recovery: Manual, `+timesOut+`}`, "spec.target.follow.afterTimeout", "cannot be combined with recovery: Manual"),
+	Entry("afterTimeout without canaries", `{canaries: {names: null, none: true}, `+timesOut+`}`, "spec.target.follow.afterTimeout", "requires canaries"),
 	Entry("a machine template without its end", `target: {channel: null, clusterAPI: {templates: {controlPlane: ubuntu-}}, version: v1.34.2}`,
 		"spec.target.clusterAPI.templates.controlPlane", "must be the name of a machine template"),
 	Entry("an order of machines for Cluster API", `{target: {channel: null, clusterAPI: {}, version: v1.34.2}, upgrade: {maxConcurrentMachines: 2}}`,
@@ -116,10 +119,6 @@ var _ = DescribeTable("a RolloutPolicy is refused with the field and an accepted
 	Entry("a canary without its management cluster", `canaries: {names: [eu-1]}`, "spec.canaries.names[0]",
 		"each must be <management cluster>/<namespace>/<name>"),
 
-	Entry("no waves", `waves: null`, "spec.waves",
-		"is required, for example [{name: rest, rest: true}]"),
-	Entry("an empty list of waves", `waves: []`, "spec.waves",
-		"is required, for example [{name: rest, rest: true}]"),
 	Entry("a wave without a selection", `waves: [{name: early}]`, "spec.waves[0]",
 		"exactly one of names, selector, percent and rest is required, for example percent: 10, or rest: true in the last wave"),
 	Entry("a wave with two selections", `waves: [{name: early, percent: 10, rest: true}]`, "spec.waves[0]",
@@ -158,10 +157,21 @@ var _ = DescribeTable("a RolloutPolicy is refused with the field and an accepted
 	Entry("maxFailures above 100%", `waves: [{name: a, rest: true, maxFailures: 200%}]`, "spec.waves[0].maxFailures",
 		"must be a number from 0 or a percentage from 0% to 100%"),
 
+	Entry("a check that is marked as the default one", `checks: [{name: workloads, at: AfterCluster, default: true}]`, "spec.checks",
+		"default is set only by the hub"),
+	Entry("a check in another wave than the default one", `checks: [{name: smoke, at: AfterCluster, waves: [early]}]`, "spec.checks",
+		"each of waves must be canaries or the name of a wave"),
+	Entry("a check in the default wave of a policy with its own", `{waves: [{name: all, rest: true}], checks: [{name: smoke, at: AfterCluster, waves: [rest]}]}`,
+		"spec.checks", "each of waves must be canaries or the name of a wave"),
+	Entry("checkWorkloads as text", `checkWorkloads: Never`, "spec.checkWorkloads", "must be of type boolean"),
+
 	Entry("neither calendars nor anyTime", `anyTime: null`, "spec.calendars", "is required, for example [eu-nights]; to upgrade at any time"),
 	Entry("anyTime: false", `anyTime: false`, "spec.anyTime", "can only be true"),
 
 	Entry("an unknown order", `upgrade: {order: WorkersFirst}`, "spec.upgrade.order", "ControlPlaneFirst"),
+	Entry("drain beside noDrain", `upgrade: {drain: {}, noDrain: true}`, "spec.upgrade.noDrain", "cannot be combined with drain"),
+	Entry("noDrain for Cluster API", `{target: {channel: null, clusterAPI: {}, version: v1.34.2}, upgrade: {noDrain: true}}`, "spec.upgrade",
+		"apply only to in-place upgrades"),
 	Entry("no concurrent machine", `upgrade: {maxConcurrentMachines: 0}`, "spec.upgrade.maxConcurrentMachines",
 		"must be 1 to 1000"),
 	Entry("a timeout without a unit", `upgrade: {machine: {timeout: "30"}}`, "spec.upgrade.machine.timeout",
