@@ -23,7 +23,7 @@ import (
 // shorter replaces a duration in the spec of a drafted policy.
 type shorter struct{ field, value string }
 
-// applyDraft drafts a policy and applies it, with a shorter minAge, soak and machine timeout.
+// applyDraft drafts a policy and applies it, with a shorter soak and machine timeout.
 func (d *demo) applyDraft(ctx context.Context, machineTimeout string) error {
 	printLine(d.out, "")
 	if err := d.command(ctx, d.log, "windlass policy new --follow > "+sandbox.PolicyFile); err != nil {
@@ -33,7 +33,7 @@ func (d *demo) applyDraft(ctx context.Context, machineTimeout string) error {
 	if err != nil {
 		return err
 	}
-	edits := []shorter{{"target.follow.minAge", "5s"}, {"canaries.soakDuration", "10s"}, {"upgrade.machine.timeout", machineTimeout}}
+	edits := []shorter{{"canaries.soakDuration", "10s"}, {"upgrade.machine.timeout", machineTimeout}}
 	var changes []string
 	for document := range strings.SplitSeq(string(draft), "---\n") {
 		o := &unstructured.Unstructured{}

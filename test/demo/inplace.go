@@ -41,8 +41,8 @@ func inPlace(ctx context.Context, d *demo) (err error) {
 	if err := d.observe(ctx, map[string]int{"canaries": 1, "early": 2, "rest": 3}); err != nil {
 		return err
 	}
-	// The other regions take about 70 seconds, and a window opens at a whole minute.
-	lateWindow := time.Now().Add(90*time.Second + time.Minute).Truncate(time.Minute)
+	// The other regions take about three minutes, and a window opens at a whole minute.
+	lateWindow := time.Now().Add(200*time.Second + time.Minute).Truncate(time.Minute)
 	if err := d.sandbox.WritePolicy(sandbox.Times{Soak: 10 * time.Second, MachineTimeout: 45 * time.Second, LateWindow: lateWindow}); err != nil {
 		return err
 	}

@@ -74,7 +74,7 @@ func try(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
-	lateWindow := time.Now().Add(6 * time.Minute)
+	lateWindow := time.Now().Add(8 * time.Minute)
 	if err := s.WritePolicy(sandbox.Times{Soak: 2 * time.Minute, MachineTimeout: 45 * time.Second, LateWindow: lateWindow}); err != nil {
 		return err
 	}

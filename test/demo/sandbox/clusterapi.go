@@ -57,7 +57,12 @@ func (s *Sandbox) startClusterAPI(ctx context.Context) (err error) {
 	if err := errors.Join(created.Wait(), s.writeKubeconfig()); err != nil {
 		return err
 	}
-	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true, RollbackPatches: true, Variables: []string{"node.image"}}
+	// This is what windlass register --access Upgrade --cluster-api grants, except for workload access: the in-memory API servers do not
+	// serve StatefulSets, so the default check would have no result.
+	spec := fleetv1.ManagementClusterSpec{
+		Access: fleetv1.AccessUpgrade, ClusterAPI: true, RollbackPatches: true, GuardVersions: true, WorkloadAccess: fleetv1.WorkloadAccessNone,
+		Namespaces: []string{Namespace}, Variables: []string{"node.image"},
+	}
 	if err := s.Register(ctx, s.ClusterAPI.Server, spec, nil); err != nil {
 		return err
 	}

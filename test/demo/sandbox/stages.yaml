@@ -8,18 +8,15 @@ kind: RolloutPolicy
 metadata: {name: staging, namespace: fleet}
 spec:
   target:
+    # The releases of a catalog with a source wait that long by default.
     follow: {catalog: snap, minAge: 72h}
     channel: ${minor}-classic/stable
     snapsHeld: true
   clusters: {names: [mgmt-eu/shop/eu-1, mgmt-eu/shop/eu-2]}
-  canaries: {names: [mgmt-eu/shop/eu-1], soakDuration: 4h}
-  waves: [{name: rest, rest: true}]
+  canaries: {names: [mgmt-eu/shop/eu-1]}
   # A simulated machine takes seconds.
   upgrade: {machine: {expected: 5s}}
-  recovery: Automatic
   anyTime: true
-  catchUp: {behind: Upgrade}
-  rollback: Patches
 ---
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
@@ -30,10 +27,6 @@ spec:
     channel: ${minor}-classic/stable
     snapsHeld: true
   clusters: {names: [mgmt-us/shop/us-1, mgmt-us/shop/us-2]}
-  canaries: {names: [mgmt-us/shop/us-1], soakDuration: 4h}
-  waves: [{name: rest, rest: true}]
+  canaries: {names: [mgmt-us/shop/us-1]}
   upgrade: {machine: {expected: 5s}}
-  recovery: Automatic
   anyTime: true
-  catchUp: {behind: Upgrade}
-  rollback: Patches

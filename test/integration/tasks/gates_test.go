@@ -24,7 +24,6 @@ spec:
   clusters: {names: [mgmt-eu/shop/eu-3, mgmt-us/shop/us-3]}
   canaries: {names: [mgmt-eu/shop/eu-3], soakDuration: `+soak+`}
   upgrade: {machine: {expected: 5s}}
-  recovery: Automatic
   anyTime: true
 `+fields+"EOF")
 }

@@ -13,7 +13,7 @@ import (
 func stopARelease(ctx SpecContext) {
 	page := readPage("tasks/roll-back.md", "Stop the release")
 	start := time.Now()
-	applyPair(ctx, "v1.35.14", "1h", "  waves: [{name: rest, rest: true}]\n")
+	applyPair(ctx, "v1.35.14", "1h", "  checkWorkloads: false\n")
 	awaitStatus(ctx, soaking)
 	page.next("windlass catalog block").run(ctx)
 	page.next("windlass status").await(ctx)

@@ -105,7 +105,7 @@ func resetCatalog(ctx context.Context, version string) {
 // smallFleet are the clusters of startSmallRollout. The first is the canary.
 var smallFleet = []string{"eu-1", "us-2", "ap-1"}
 
-// startSmallRollout publishes a patch for smallFleet, with a policy that has neither windows nor approvals.
+// startSmallRollout publishes a patch for smallFleet, with a policy that has no windows, approvals or checks.
 func startSmallRollout(ctx context.Context, name, version string, soak time.Duration) {
 	GinkgoHelper()
 	policy := fmt.Appendf(nil, `
@@ -116,7 +116,7 @@ spec:
   target: {follow: {catalog: snap, minAge: 2s}, channel: "${minor}-classic/stable", snapsHeld: true}
   clusters: {names: [mgmt-eu/shop/eu-1, mgmt-us/shop/us-2, mgmt-ap/shop/ap-1]}
   canaries: {names: [mgmt-eu/shop/eu-1], soakDuration: %s}
-  waves: [{name: rest, rest: true, maxConcurrency: 2}]
+  checkWorkloads: false
   upgrade: {machine: {expected: 5s}}
   anyTime: true
 `, name, soak)
