@@ -36,7 +36,6 @@ spec:
   target: {channel: 1.33-classic/stable}
   clusters: {all: true}
   canaries: {none: true}
-  waves: [{name: rest, rest: true}]
   anyTime: true
   misspelt: true
 ---

@@ -9,9 +9,6 @@ spec:
     clusterAPI:
       images: [{field: image, pool: workers, value: "worker-${version}-broken"}]
   clusters: {selector: {matchLabels: {name: eu-3}}}
-  canaries: {names: [mgmt-a/shop/eu-3]}
-  waves: [{name: rest, rest: true}]
+  canaries: {names: [mgmt-a/shop/eu-3], soakDuration: 5s}
   anyTime: true
-  recovery: Automatic
-  rollback: Patches
   upgrade: {machine: {timeout: 20s}}

@@ -18,6 +18,5 @@ spec:
       - {name: image, value: "${values.image}"}
       - {name: image, pool: workers, value: "${values.workerImage}"}
   clusters: {selector: {matchLabels: {name: eu-2}}}
-  canaries: {names: [mgmt-a/shop/eu-2]}
-  waves: [{name: rest, rest: true}]
+  canaries: {names: [mgmt-a/shop/eu-2], soakDuration: 5s}
   anyTime: true

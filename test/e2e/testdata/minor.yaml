@@ -2,11 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: Check
-metadata: {name: workloads, namespace: fleet}
-spec: {builtin: Workloads}
----
-apiVersion: fleet.windlass.dev/v1alpha1
-kind: Check
 metadata: {name: smoke-test, namespace: fleet}
 spec: {job: {cronJob: default/smoke-test}}
 ---
@@ -23,8 +18,7 @@ spec:
       - {field: image, pool: workers, value: "worker-${version}"}
   clusters: {names: [mgmt-a/shop/eu-1, mgmt-a/shop/eu-2]}
   canaries: {names: [mgmt-a/shop/eu-1], soakDuration: 5s}
-  waves: [{name: rest, rest: true}]
   anyTime: true
-  checks:
-  - {name: workloads, at: AfterCluster}
-  - {name: smoke-test, at: AfterCluster}
+  checks: [{name: smoke-test, at: AfterCluster}]
+  # eu-2 keeps its image, and the hub does not know that this provider installs the kubelet of the Machine's version.
+  upgrade: {imageCheck: Wait}

@@ -6,8 +6,6 @@ metadata: {name: patch-in-place, namespace: fleet}
 spec:
   target: {channel: 1.34-classic/stable, version: v1.34.3}
   clusters: {selector: {matchLabels: {name: eu-1}}}
-  canaries: {names: [mgmt-a/shop/eu-1]}
-  waves: [{name: rest, rest: true}]
+  canaries: {names: [mgmt-a/shop/eu-1], soakDuration: 5s}
   anyTime: true
   upgrade: {drain: {}, singleControlPlane: Allow}
-  checks: [{name: workloads, at: AfterMachine}]

@@ -169,7 +169,6 @@ var _ = DescribeTable("a RolloutPolicy is refused with the field and an accepted
 	Entry("anyTime: false", `anyTime: false`, "spec.anyTime", "can only be true"),
 
 	Entry("an unknown order", `upgrade: {order: WorkersFirst}`, "spec.upgrade.order", "ControlPlaneFirst"),
-	Entry("drain beside noDrain", `upgrade: {drain: {}, noDrain: true}`, "spec.upgrade.noDrain", "cannot be combined with drain"),
 	Entry("noDrain for Cluster API", `{target: {channel: null, clusterAPI: {}, version: v1.34.2}, upgrade: {noDrain: true}}`, "spec.upgrade",
 		"apply only to in-place upgrades"),
 	Entry("no concurrent machine", `upgrade: {maxConcurrentMachines: 0}`, "spec.upgrade.maxConcurrentMachines",

@@ -109,7 +109,7 @@ func (c *cluster) awaitSync(ctx context.Context) {
 	Eventually(ctx, c.application).Should(And(HaveField("Sync.Status", "Synced"), HaveField("Sync.Revision", c.git.Head())), c.Name)
 }
 
-// follow creates a policy with automatic recovery and catch-up, as in a draft, and a catalog with one release. The cluster is its canary.
+// follow creates a policy, and a catalog with one release. The cluster is its canary, even if Argo CD would undo its upgrade.
 func (c *cluster) follow(ctx context.Context, release fleetv1.ListedVersion, furtherPaths ...string) {
 	GinkgoHelper()
 	target := &fleetv1.ClusterAPITarget{}
@@ -120,9 +120,9 @@ func (c *cluster) follow(ctx context.Context, release fleetv1.ListedVersion, fur
 	Expect(hub.Hub.Create(ctx, &fleetv1.VersionCatalog{ObjectMeta: meta, Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{release}}})).To(Succeed())
 	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{ObjectMeta: meta, Spec: fleetv1.RolloutPolicySpec{
 		Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: c.Name}, ClusterAPI: target},
-		Clusters: fleetv1.ClusterSelection{Names: append(furtherPaths, c.path())}, Canaries: fleetv1.Canaries{Names: []string{c.path()}},
-		Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true), Recovery: fleetv1.RecoveryAutomatic,
-		CatchUp: &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade},
+		Clusters: fleetv1.ClusterSelection{Names: append(furtherPaths, c.path()), ContinuouslyApplied: fleetv1.ContinuouslyAppliedInclude},
+		Canaries: fleetv1.Canaries{Names: []string{c.path()}, SoakDuration: &metav1.Duration{}},
+		AnyTime:  new(true), Rollback: fleetv1.RollbackNever,
 	}})).To(Succeed())
 }
 

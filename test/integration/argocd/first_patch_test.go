@@ -49,7 +49,7 @@ func withAnUnmarkedRepository() {
 		onHub := "--kubeconfig=" + kubeconfig(hub.Server)
 
 		inMember(ctx, "register", member, "--preset=patches", "--namespaces="+c.Name, "--gitops-namespaces="+argocd.Namespace,
-			"--member-server="+stack.Config.Host, "--timeout=5m")
+			"--member-server="+stack.Config.Host, noWorkloadAccess, "--timeout=5m")
 		Eventually(ctx, inventory).Should(ConsistOf(c.Name))
 		save(ctx, repository, memberArgs("repository", "new", "--checkout="+clone, "--secret-from-file="+strings.Join(keys, ","))...)
 		runGit(ctx, clone, "commit", "--all", "--message=Mark the versions")

@@ -72,7 +72,7 @@ func withOtherWriters() {
 		}
 		frozen.addRepository(ctx)
 		imaged.addRepository(ctx)
-		register(ctx, "--guard-versions")
+		register(ctx)
 	}, NodeTimeout(20*time.Minute))
 
 	It("gets a draft without the clusters whose upgrades Argo CD would undo", func(ctx SpecContext) {

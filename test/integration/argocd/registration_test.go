@@ -38,6 +38,7 @@ func withANewRegistration() {
 		drafted.edit(ctx, &fleetv1.ClusterRepository{}, `{"pushBranch":"windlass"}`)
 		Expect(inMember(ctx, "register", member, "--preset=patches", "--namespaces="+drafted.Name, "--member-server="+stack.Config.Host,
 			"--timeout=5m")).To(ContainSubstring("admin kubeconfigs"))
+		inMember(ctx, "register", member, noWorkloadAccess, "--timeout=5m")
 		Eventually(ctx, inventory).Should(ConsistOf(drafted.Name))
 	}, NodeTimeout(20*time.Minute))
 

@@ -33,6 +33,8 @@ const (
 	before, after = "v1.33.4", "v1.33.5"
 	// quiet is how long a state must last: several polls of Argo CD, after which Cluster API would have created a machine.
 	quiet = 15 * time.Second
+	// The in-memory API servers do not serve StatefulSets, so the default check would have no result.
+	noWorkloadAccess = "--workload-access=None"
 )
 
 // These are shared by all specs, and are set once.
@@ -115,7 +117,7 @@ func register(ctx context.Context, flags ...string) {
 	GinkgoHelper()
 	windlass(ctx, append([]string{
 		"register", member, "--member-context=" + member, "--member-kubeconfig=" + kubeconfig(stack.Server), "--member-server=" + stack.Config.Host,
-		"--access=Upgrade", "--cluster-api", "--timeout=5m",
+		"--access=Upgrade", "--cluster-api", "--namespaces=*", noWorkloadAccess, "--timeout=5m",
 	}, flags...)...)
 }
 

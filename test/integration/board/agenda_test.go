@@ -39,7 +39,8 @@ func newPatchedFleet(clusters int) patchedFleet {
   windows: [{schedule: "0 2 * * 2,4,6", duration: 4h}]}}`)
 	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, fmt.Sprintf(`{metadata: {name: production}, spec: {
   target: {clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}, follow: {catalog: vendor}},
-  clusters: {all: true}, calendars: [nights], change: {requestedBy: carol}, upgrade: {singleControlPlane: Allow},
+  clusters: {all: true}, calendars: [nights], change: {requestedBy: carol}, upgrade: {finishInWindow: false},
+  recovery: Manual, checkWorkloads: false, catchUp: {behind: Report},
   canaries: {names: [%s/shop/eu-1], soakDuration: 1h}, checks: [{name: workloads, at: Soak, waves: [canaries]}],
   waves: [{name: europe, selector: {matchLabels: {region: eu}}, maxConcurrency: 4, soakDuration: 24h}, {name: rest, rest: true, maxConcurrency: 4}]}}`, member))
 	f.Run(time.Minute)

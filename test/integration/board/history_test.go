@@ -40,10 +40,8 @@ func newStagedFleet() *virtual.Env {
 	}
 	e.Annotate("mgmt-eu", "Cluster", "stage-1", map[string]string{fleetv1.ContactAnnotation: "#team-checkout <b>on call</b>"})
 	e.StartHub()
-	e.CreateFromYAML(&fleetv1.Check{}, "{metadata: {name: workloads}, spec: {builtin: Workloads}}")
 	e.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: k8s}, spec: {versions: [{version: v1.33.4}], minors: [{minor: v1.33, endOfLife: '2027-06-28'}]}}")
-	const common = `waves: [{name: rest, rest: true}], anyTime: true, recovery: Automatic, catchUp: {behind: Upgrade},
-		checks: [{name: workloads, at: AfterCluster}, {name: workloads, at: Soak}]`
+	const common = `waves: [{name: rest, rest: true}], anyTime: true, rollback: Never`
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: staging}, spec: {target: {clusterAPI: {}, follow: {catalog: k8s}},
 		clusters: {selector: {matchLabels: {tier: staging}}}, canaries: {names: [mgmt-eu/shop/stage-1], soakDuration: 2h}, `+common+`}}`)
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: production}, spec: {target: {clusterAPI: {}, follow: {catalog: k8s, after: staging}},

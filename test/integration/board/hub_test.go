@@ -28,6 +28,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
 	"github.com/windlass-dev/windlass/test/k8sd"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 const (
@@ -87,7 +88,7 @@ func configuration() []client.Object {
 		&fleetv1.Check{ObjectMeta: named("named"), Spec: fleetv1.CheckSpec{Objects: &fleetv1.ObjectsCheck{
 			In: fleetv1.InManagement, APIVersion: "cluster.x-k8s.io/v1beta2", Kind: "Cluster", Expression: `object.metadata.name != ""`,
 		}}},
-		&fleetv1.RolloutPolicy{ObjectMeta: named(policy), Spec: fleetv1.RolloutPolicySpec{
+		lenient.Policy(&fleetv1.RolloutPolicy{ObjectMeta: named(policy), Spec: fleetv1.RolloutPolicySpec{
 			Target:    fleetv1.Target{Channel: new("1.33-classic/stable"), Version: version},
 			Clusters:  fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"tier": "prod"}}},
 			Canaries:  fleetv1.Canaries{Names: []string{member + "/shop/canary"}, SoakDuration: &metav1.Duration{Duration: time.Hour}},
@@ -96,7 +97,7 @@ func configuration() []client.Object {
 			Change:    &fleetv1.Change{RequestedBy: "carol@example.com", Reference: "CHG0043"},
 			Upgrade:   &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{MaxAttempts: new(int32(1))}},
 			Calendars: []string{"always"},
-		}},
+		}}),
 	}
 }
 

@@ -25,6 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
@@ -186,11 +187,11 @@ func imagePolicy() *fleetv1.RolloutPolicy {
 		{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image"}, Value: "${values.image}"},
 		{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image", Pool: "more"}, Value: "${values.gpuImage}"},
 	}
-	return &fleetv1.RolloutPolicy{ObjectMeta: inHub(), Spec: fleetv1.RolloutPolicySpec{
+	return lenient.Policy(&fleetv1.RolloutPolicy{ObjectMeta: inHub(), Spec: fleetv1.RolloutPolicySpec{
 		Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: inHub().Name}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: &variables}},
 		Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
 		Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
-	}}
+	}})
 }
 
 // freeze creates a Freeze of the policy.

@@ -29,6 +29,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/capistack"
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 // canary is the name of a cluster that gets bad patches, and of its namespace, its policy, its catalog and its first machine template.
@@ -86,11 +87,11 @@ func (c canary) follow(ctx context.Context, target fleetv1.ClusterAPITarget, rol
 	meta := metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name}
 	releases := fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: before}}}
 	Expect(hub.Hub.Create(ctx, &fleetv1.VersionCatalog{ObjectMeta: meta, Spec: releases})).To(Succeed())
-	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{ObjectMeta: meta, Spec: fleetv1.RolloutPolicySpec{
+	Expect(hub.Hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{ObjectMeta: meta, Spec: fleetv1.RolloutPolicySpec{
 		Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: name}, ClusterAPI: &target},
 		Clusters: fleetv1.ClusterSelection{Names: []string{path(name)}}, Canaries: fleetv1.Canaries{Names: []string{path(name)}},
-		Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true), Recovery: fleetv1.RecoveryAutomatic, Rollback: rollback,
-	}})).To(Succeed())
+		AnyTime: new(true), Recovery: fleetv1.RecoveryAutomatic, Rollback: rollback,
+	}}))).To(Succeed())
 }
 
 func makeTemplateWithoutNodes(ctx context.Context, c canary, name string) {

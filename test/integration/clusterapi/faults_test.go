@@ -20,6 +20,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/suite"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -56,14 +57,14 @@ func freezeDuringADrain(ctx context.Context) {
 func correctABadImage(ctx context.Context) {
 	const overtaken = "overtaken"
 	freeze := freezePolicy(ctx, overtaken)
-	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{
+	Expect(hub.Hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: overtaken},
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{Version: "v1.33.10", ClusterAPI: &fleetv1.ClusterAPITarget{}},
 			Clusters: fleetv1.ClusterSelection{Names: []string{path(badImage)}}, Canaries: fleetv1.Canaries{None: new(true)},
-			Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
+			AnyTime: new(true),
 		},
-	})).To(Succeed())
+	}))).To(Succeed())
 	Eventually(upgrades).WithContext(ctx).WithArguments(overtaken).Should(ConsistOf(HavePrefix(badImage + " Pending")))
 	makeTemplate(ctx, badImage, "bad", "24h")
 	makeTemplate(ctx, badImage, "good", "0s")
@@ -133,14 +134,14 @@ func changeTheClass(ctx context.Context) {
 // start creates a policy with the name of its only cluster.
 func start(ctx context.Context, name string, target fleetv1.ClusterAPITarget) {
 	GinkgoHelper()
-	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{
+	Expect(hub.Hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{ClusterAPI: &target, Version: after, MinorUpgrade: fleetv1.MinorUpgradeAllow},
 			Clusters: fleetv1.ClusterSelection{Names: []string{path(name)}}, Canaries: fleetv1.Canaries{None: new(true)},
-			Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
+			AnyTime: new(true),
 		},
-	})).To(Succeed())
+	}))).To(Succeed())
 }
 
 func editPolicy(ctx context.Context, name, spec string) {
@@ -185,7 +186,7 @@ func blockSecondDrain(ctx context.Context, name string) (release func()) {
 
 func climbTwoMinors(ctx context.Context) {
 	makeTemplate(ctx, climbing, "image-1.33", "0s")
-	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{
+	Expect(hub.Hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: climbing},
 		Spec: fleetv1.RolloutPolicySpec{
 			Target: fleetv1.Target{
@@ -193,9 +194,9 @@ func climbTwoMinors(ctx context.Context) {
 				ClusterAPI: &fleetv1.ClusterAPITarget{Templates: fleetv1.MachineTemplates{ControlPlane: "image-${minor}", Workers: "image-${minor}"}},
 			},
 			Clusters: fleetv1.ClusterSelection{Names: []string{path(climbing)}}, Canaries: fleetv1.Canaries{None: new(true)},
-			Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
+			AnyTime: new(true),
 		},
-	})).To(Succeed())
+	}))).To(Succeed())
 	await(ctx, climbing, ".*a later step cannot start: .*image-1.34")
 	Expect(machines(ctx, climbing)).To(HaveEach("v1.32.3"))
 	makeTemplate(ctx, climbing, "image-1.34", "0s")

@@ -35,11 +35,11 @@ func upgradeAMixedFleet(ctx context.Context) {
 	makeTemplate(ctx, pooled, "new", "0s")
 	patch(ctx, stack.Client, clusterKind, pooled, pooled, `{"metadata":{"annotations":{"`+capistack.StallAnnotation+`":""}}}`)
 	policyKind := fleetv1.GroupVersion.WithKind("RolloutPolicy")
-	const others = "waves: [{name: rest, rest: true, maxConcurrency: 4}], anyTime: true"
+	const others = "waves: [{name: rest, rest: true, maxConcurrency: 4}], anyTime: true, upgrade: {imageCheck: Warn}"
 	const how = ", minorUpgrade: Allow, clusterAPI: {templates: {controlPlane: new}}}, "
 	createFrom(ctx, hub.Hub, policyKind, env.HubNamespace, "mixed", "spec: {target: {version: "+after+how+others+
 		", clusters: {names: ["+path(pooled)+", "+path(pooledClass)+", scripted/shop/rke2, scripted/shop/talos, scripted/shop/kamaji, scripted/shop/gke]}"+
-		", canaries: {names: [scripted/shop/kamaji]}}")
+		", canaries: {names: [scripted/shop/kamaji], soakDuration: 0s}}")
 	states := func(policy string) func() ([]string, error) {
 		return func() ([]string, error) {
 			for _, c := range scriptedClusters {
@@ -59,7 +59,7 @@ func upgradeAMixedFleet(ctx context.Context) {
 	patch(ctx, stack.Client, clusterKind, pooled, pooled, `{"metadata":{"annotations":{"`+capistack.StallAnnotation+`":null}}}`)
 
 	createFrom(ctx, hub.Hub, policyKind, env.HubNamespace, "rke2", "spec: {target: {version: "+after+"+rke2r1"+how+others+
-		", clusters: {selector: {matchLabels: {"+fleetv1.DistributionLabel+": rke2}}}, canaries: {names: [scripted/shop/rke2]}}")
+		", clusters: {selector: {matchLabels: {"+fleetv1.DistributionLabel+": rke2}}}, canaries: {names: [scripted/shop/rke2], soakDuration: 0s}}")
 	Eventually(ctx, states("mixed")).WithPolling(time.Second).Should(ConsistOf(
 		HavePrefix("kamaji Succeeded Proven"), HavePrefix("talos Succeeded Proven"), HavePrefix("gke Succeeded Proven"),
 		HavePrefix("pooled Succeeded Proven"), HavePrefix("pooled-class Succeeded Proven"),

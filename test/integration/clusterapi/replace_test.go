@@ -27,6 +27,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/k8sd"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 // create creates a policy that upgrades clusters through Cluster API while a calendar is open. The first cluster
@@ -49,7 +50,7 @@ func create(ctx context.Context, name, version string, clusters ...string) {
 		waves = slices.Insert(waves, 0, fleetv1.Wave{Name: clusters[i], Names: paths[i : i+1]})
 	}
 	replaced := &fleetv1.ClusterAPITarget{Templates: fleetv1.MachineTemplates{ControlPlane: "image-${version}", Workers: "image-${version}"}}
-	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{
+	Expect(hub.Hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{ClusterAPI: replaced, Version: version, MinorUpgrade: fleetv1.MinorUpgradeAllow},
@@ -57,7 +58,7 @@ func create(ctx context.Context, name, version string, clusters ...string) {
 			Waves: waves, Calendars: []string{name},
 			Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Expected: &metav1.Duration{Duration: time.Minute}}},
 		},
-	})).To(Succeed())
+	}))).To(Succeed())
 }
 
 // makeImage makes the machine template image-<after>.
@@ -211,14 +212,14 @@ var _ = It("names the field manager that reverts the version, and does not rewri
 }, SpecTimeout(3*time.Minute))
 
 var _ = It("leaves clusters alone that a policy for upgrades in place selects", func(ctx SpecContext) {
-	p := &fleetv1.RolloutPolicy{
+	p := lenient.Policy(&fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "in-place"},
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{Channel: new("1.34-classic/stable")},
 			Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
-			Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
+			AnyTime: new(true),
 		},
-	}
+	})
 	Expect(hub.Hub.Create(ctx, p)).To(Succeed())
 	Eventually(func(g Gomega) {
 		g.Expect(hub.Hub.Get(ctx, client.ObjectKeyFromObject(p), p)).To(Succeed())
@@ -258,15 +259,15 @@ var _ = It("upgrades in place on the same management cluster, and only the clust
 	for name := range same {
 		same[name] = patched
 	}
-	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{
+	Expect(hub.Hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: edge},
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{Channel: new(channel), Version: patched},
 			Clusters: fleetv1.ClusterSelection{Names: []string{path(edge), path(listed)}}, Canaries: fleetv1.Canaries{None: new(true)},
-			Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
+			AnyTime: new(true),
 			Upgrade: &fleetv1.PolicyUpgrade{SingleControlPlane: fleetv1.SingleControlPlaneAllow},
 		},
-	})).To(Succeed())
+	}))).To(Succeed())
 	Eventually(upgrades).WithContext(ctx).WithArguments(edge).Should(ConsistOf(
 		HavePrefix(edge+" Succeeded "+policy.ReasonProven), HavePrefix(listed+" Ineligible "+policy.ReasonManagedTopology)))
 	Eventually(stack.Kubelets).WithContext(ctx).WithArguments(edge).Should(Equal(same))

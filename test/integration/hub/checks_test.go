@@ -136,9 +136,8 @@ func (c checkedCluster) guide(ctx context.Context) {
 	}).URL)
 	page, err := os.ReadFile(filepath.Join(world.World.Root(), "docs", "reference", "check-rules.md"))
 	c.Expect(err).NotTo(HaveOccurred())
-	// With automatic recovery, the checks would observe the cluster for three more days. The spec of the incident covers that.
-	page = []byte(strings.NewReplacer("tier: prod", specLabel+": "+checked, `canary: "true"`, specLabel+": "+checked, "soakDuration: 30m", "soakDuration: 5s",
-		"1.36", "1.33", "recovery: Automatic", "recovery: Manual", "rollback: Patches", "rollback: Never").Replace(string(page)))
+	page = []byte(strings.NewReplacer("tier: prod", specLabel+": "+checked, `canary: "true"}}`, specLabel+": "+checked+"}}, soakDuration: 5s",
+		"1.36", "1.33").Replace(string(page)))
 	c.deploy(ctx, "guide", 2, 2)
 	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
 		for document := range strings.SplitSeq(block[1], "---\n") {
@@ -165,7 +164,7 @@ func (c checkedCluster) guide(ctx context.Context) {
 	c.Eventually(ctx, func(g Gomega) {
 		runs := &fleetv1.CheckRunList{}
 		g.Expect(world.Hub.List(ctx, runs, client.MatchingLabels{observe.RolloutLabel: ro.Name})).To(Succeed())
-		g.Expect(runs.Items).To(BeEmpty())
+		g.Expect(runs.Items).To(HaveEach(Or(HaveField("Spec.Observes", true), HaveField("Spec.RecordsBaseline", true))), "only the observation continues")
 	}).Should(Succeed())
 }
 

@@ -13,6 +13,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 // failureOutlivesItsRollout breaks the application of the guide during another upgrade.
@@ -32,7 +33,9 @@ func (c checkedCluster) failureOutlivesItsRollout(ctx context.Context) {
 	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: checked}}
 	c.Expect(world.Hub.Get(ctx, key(p), p)).To(Succeed())
 	edit(ctx, c, p, func(s *fleetv1.RolloutPolicySpec) {
-		s.Checks, s.Canaries.SoakDuration = []fleetv1.PolicyCheck{{Name: "workloads", At: fleetv1.AfterCluster}}, nil
+		s.Checks = []fleetv1.PolicyCheck{{Name: "workloads", At: fleetv1.AfterCluster}}
+		s.Canaries.SoakDuration = &metav1.Duration{}
+		lenient.Spec(s)
 		s.Target.RefreshedAfter = fleetv1.WholeSeconds(time.Now())
 	})
 	c.Eventually(ctx, annotations).Should(HaveKeyWithValue(fleetv1.UncheckedAnnotation, Not(BeEmpty())))

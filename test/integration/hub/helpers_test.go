@@ -29,6 +29,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
 	"github.com/windlass-dev/windlass/test/k8sd"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 // specLabel is the label by which the policy of a spec finds its clusters.
@@ -128,9 +129,10 @@ func rest(maxConcurrency int) fleetv1.Wave {
 	return fleetv1.Wave{Name: "rest", Rest: new(true), MaxConcurrency: new(intstr.FromInt(maxConcurrency))}
 }
 
+// apply creates a policy, with a lenient value for each setting that it omits.
 func apply(ctx context.Context, g Gomega, p *fleetv1.RolloutPolicy) {
 	GinkgoHelper()
-	g.Expect(world.Hub.Create(ctx, p)).To(Succeed())
+	g.Expect(world.Hub.Create(ctx, lenient.Policy(p))).To(Succeed())
 }
 
 // edit patches the spec of a policy.

@@ -126,9 +126,11 @@ var _ = It("The README leads from a checkout to a finished rollout, and back to 
 		if line == "kubectl apply -f policy.yaml" { // The test must not depend on the Snap Store.
 			file := filepath.Join(s.dir, "policy.yaml")
 			draft, err := os.ReadFile(file)
-			Expect(string(draft), err).To(ContainSubstring("source: Snap"))
-			Expect(string(draft)).To(ContainSubstring("\n  - {name: workloads, at: Soak"))
-			Expect(os.WriteFile(file, []byte(strings.Replace(string(draft), "source: Snap", "versions: [{version: v1.36.10}]", 1)), 0o600)).To(Succeed())
+			const source, follow = "source: Snap", "follow: {catalog: snap"
+			Expect(string(draft), err).To(And(ContainSubstring(source), ContainSubstring(follow)))
+			// Only the releases of a source wait by default.
+			offline := strings.NewReplacer(source, "versions: [{version: v1.36.10}]", follow, follow+", minAge: 72h")
+			Expect(os.WriteFile(file, []byte(offline.Replace(string(draft))), 0o600)).To(Succeed())
 		}
 		s.run(ctx, strings.Replace(line, "registry.example.com", memory.Listener.Addr().String(), 1))
 		if strings.HasPrefix(line, "windlass watch ") {

@@ -49,7 +49,6 @@ spec:
   target: {channel: 1.36-classic/stable, version: v1.36.9}
   clusters: {names: [mgmt-b/shop/%s]}
   canaries: {none: true}
-  waves: [{name: rest, rest: true}]
   anyTime: true
 `, namespace, cluster), 0o600)).To(Succeed())
 		s.run(ctx, "kubectl apply -f policy.yaml")

@@ -24,6 +24,7 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/k8sd"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 // forSpec is the label by which the policy of a spec finds its cluster.
@@ -63,7 +64,7 @@ func create(ctx context.Context, spec build.ClusterSpec, member string) string {
 
 // policyFor returns a policy that upgrades the cluster of a spec to the next target.
 func policyFor(spec string) *fleetv1.RolloutPolicy {
-	return &fleetv1.RolloutPolicy{
+	return lenient.Policy(&fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: spec},
 		Spec: fleetv1.RolloutPolicySpec{
 			Target: fleetv1.Target{Channel: new(strings.TrimPrefix(nextTarget, "channel=")), Version: nextVersion},
@@ -78,7 +79,7 @@ func policyFor(spec string) *fleetv1.RolloutPolicy {
 				MaxAttempts: new(int32(2)),
 			}},
 		},
-	}
+	})
 }
 
 // rolloutOf is the last rollout of a policy.

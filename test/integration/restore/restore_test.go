@@ -32,6 +32,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
 	"github.com/windlass-dev/windlass/test/k8sd"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/suite"
 )
 
@@ -152,11 +153,10 @@ func createAsJoe(ctx context.Context) {
 	Expect(hub.Create(ctx, &fleetv1.Freeze{ObjectMeta: meta, Spec: fleetv1.FreezeSpec{
 		Scope: fleetv1.FreezeScope{All: new(true)}, Until: new(metav1.Now()), Reason: "holidays", By: joe, LiftedBy: joe,
 	}})).To(Succeed())
-	Expect(hub.Create(ctx, &fleetv1.RolloutPolicy{ObjectMeta: meta, Spec: fleetv1.RolloutPolicySpec{
+	Expect(hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{ObjectMeta: meta, Spec: fleetv1.RolloutPolicySpec{
 		Target: fleetv1.Target{Channel: new(channel), Version: after}, Clusters: fleetv1.ClusterSelection{All: new(true)},
-		Canaries: fleetv1.Canaries{Names: []string{member + "/shop/a"}}, Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}},
-		AnyTime: new(true), Change: &fleetv1.Change{RequestedBy: joe},
-	}})).To(Succeed())
+		Canaries: fleetv1.Canaries{Names: []string{member + "/shop/a"}}, AnyTime: new(true), Change: &fleetv1.Change{RequestedBy: joe},
+	}}))).To(Succeed())
 }
 
 func phases(ctx context.Context) (map[string]fleetv1.UpgradePhase, error) {

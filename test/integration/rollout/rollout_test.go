@@ -57,7 +57,8 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	SetDefaultEventuallyPollingInterval(500 * time.Millisecond)
 	var err error
 	hub, err = fleet.Start(ctx, GinkgoWriter, fleet.Member{
-		Name: inPlace, Engine: fleetv1.EngineAgent, Refresh: fleetv1.RefreshK8sd, Clusters: []build.ClusterSpec{
+		Name: inPlace, Engine: fleetv1.EngineAgent, Refresh: fleetv1.RefreshK8sd, WorkloadAccess: fleetv1.WorkloadAccessRead,
+		Clusters: []build.ClusterSpec{
 			build.Cluster("shop", "canary").ControlPlane(3).Pool("a", 1).At(before), build.Cluster("shop", "another").ControlPlane(3).At(before),
 		},
 	})
@@ -119,14 +120,14 @@ var _ = It("has Cluster API replace each machine of a cluster", func(ctx SpecCon
 	Expect(windlass(ctx, "plan", replacement)).To(ContainSubstring("this canary runs management cluster " + replacement))
 }, SpecTimeout(10*time.Minute))
 
-// rollOut applies a policy whose canary is the first cluster, and returns when the CLI reports its success.
+// rollOut applies a policy whose canary is the first cluster, and returns when the CLI reports its success. Only its soak is not the default.
 func rollOut(ctx context.Context, name string, target fleetv1.Target, clusters ...string) {
 	GinkgoHelper()
 	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
 		Spec: fleetv1.RolloutPolicySpec{
-			Target: target, Clusters: fleetv1.ClusterSelection{Names: clusters}, Canaries: fleetv1.Canaries{Names: clusters[:1]},
-			Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
+			Target: target, Clusters: fleetv1.ClusterSelection{Names: clusters}, AnyTime: new(true),
+			Canaries: fleetv1.Canaries{Names: clusters[:1], SoakDuration: &metav1.Duration{Duration: time.Second}},
 		},
 	})).To(Succeed())
 	Eventually(ctx, func() ([]fleetv1.Rollout, error) {

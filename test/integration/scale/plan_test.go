@@ -21,6 +21,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 // BenchmarkPlan has the hub plan a large policy, and then cancel, record and delete its rollout. Meanwhile another
@@ -80,7 +81,7 @@ func policy(name, cluster string) *fleetv1.RolloutPolicy {
 	} else {
 		p.Spec.Clusters.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{"name": cluster}}
 	}
-	return p
+	return lenient.Policy(p)
 }
 
 // populate creates clusters of an unreachable management cluster, which is enough for planning.

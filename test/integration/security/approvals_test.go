@@ -24,11 +24,12 @@ import (
 	"github.com/windlass-dev/windlass/fleet/approval"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 // policyOf returns a policy, requested by edith, that upgrades one cluster of the bank.
 func policyOf(name, cluster string) *fleetv1.RolloutPolicy {
-	return &fleetv1.RolloutPolicy{
+	return lenient.Policy(&fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{Channel: new("1.33-classic/stable"), Version: "v1.33.9"},
@@ -38,7 +39,7 @@ func policyOf(name, cluster string) *fleetv1.RolloutPolicy {
 			AnyTime:  new(true),
 			Change:   &fleetv1.Change{RequestedBy: edith},
 		},
-	}
+	})
 }
 
 func approvalOf(name, by string, decision fleetv1.Decision, ro fleetv1.Rollout) *fleetv1.Approval {
@@ -53,7 +54,7 @@ func approvalOf(name, by string, decision fleetv1.Decision, ro fleetv1.Rollout) 
 var _ = It("upgrades nothing that a second user has not approved, whoever writes the policy", func(ctx SpecContext) {
 	asks, other := userClient(ctx, edith, "windlass-editor"), userClient(ctx, joe, "windlass-editor")
 	member := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: bank}}
-	Expect(userClient(ctx, "reggie", "windlass-viewer", "windlass-registrar").Patch(ctx, member, merge(`{"spec":{"minApprovals":1}}`))).To(Succeed())
+	Expect(userClient(ctx, "reggie", "windlass-viewer", "windlass-registrar").Patch(ctx, member, merge(`{"spec":{"minApprovals":2}}`))).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) error {
 		return testEnv.Hub.Patch(ctx, member, merge(`{"spec":{"minApprovals":null}}`))
 	})
@@ -63,7 +64,7 @@ var _ = It("upgrades nothing that a second user has not approved, whoever writes
 	p.Spec.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1}
 	Expect(asks.Create(ctx, p)).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) error { return testEnv.Hub.Delete(ctx, p) })
-	ro := waiting(ctx, p, "wave rest has 0 of 1 approvals")
+	ro := waiting(ctx, p, "wave rest has 0 of 2 approvals")
 	awaitStableAdmissionPolicy(ctx)
 
 	By("rejecting it, which the requester cannot revoke")
@@ -75,13 +76,14 @@ var _ = It("upgrades nothing that a second user has not approved, whoever writes
 	By("removing the approval requirement from the policy")
 	Expect(asks.Patch(ctx, p, merge(`{"spec":{"waves":[{"name":"rest","rest":true}]}}`))).To(Succeed())
 	Eventually(func(g Gomega) {
-		edited := waiting(ctx, p, joe+" rejected wave rest: looked at")
-		g.Expect(edited.Status.LoweredApprovals).To(ConsistOf(And(HaveField("Wave", "rest"), HaveField("By", edith))))
+		g.Expect(testEnv.Hub.Get(ctx, client.ObjectKeyFromObject(p), p)).To(Succeed())
+		g.Expect(p.Status.ObservedGeneration).To(Equal(p.Generation))
 	}).WithContext(ctx).Should(Succeed())
+	waiting(ctx, p, joe+" rejected wave rest: looked at")
 
 	By("revoking the rejection as its author")
 	Expect(other.Delete(ctx, no)).To(Succeed())
-	ro = waiting(ctx, p, "ManagementCluster bank requires 1 (minApprovals)")
+	ro = waiting(ctx, p, "the lower count in the policy applies from the next rollout")
 
 	By("approving it as the requester")
 	own := approvalOf("own", edith, fleetv1.DecisionApproved, ro)
@@ -95,6 +97,11 @@ var _ = It("upgrades nothing that a second user has not approved, whoever writes
 
 	By("approving it as a second user")
 	Expect(other.Create(ctx, approvalOf("yes", joe, fleetv1.DecisionApproved, ro))).To(Succeed())
+	waiting(ctx, p, "ManagementCluster bank requires 2 (minApprovals)")
+
+	By("approving it as a third user")
+	const third = "tom@example.com"
+	Expect(userClient(ctx, third, "windlass-editor").Create(ctx, approvalOf("also", third, fleetv1.DecisionApproved, ro))).To(Succeed())
 	Eventually(hasStarted).WithContext(ctx).WithArguments(ro.UID).Should(BeTrue())
 })
 

@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 var _ = It("does not continue after a canary whose upgrade was forged in its management cluster", func(ctx SpecContext) {
@@ -23,16 +24,15 @@ var _ = It("does not continue after a canary whose upgrade was forged in its man
 	for _, of := range []string{"canary", "other"} {
 		cluster(ctx, build.Cluster("shop", of).ControlPlane(3).Label("story", name))
 	}
-	p := &fleetv1.RolloutPolicy{
+	p := lenient.Policy(&fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{Channel: new("1.33-classic/stable")}, // Without a version, the kubelets provide no evidence.
 			Clusters: fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"story": name}}},
 			Canaries: fleetv1.Canaries{Names: []string{bank + "/shop/canary"}},
-			Waves:    []fleetv1.Wave{{Name: "rest", Rest: new(true)}},
 			AnyTime:  new(true), Paused: true,
 		},
-	}
+	})
 	Expect(testEnv.Hub.Create(ctx, p)).To(Succeed())
 	rollout := func(g Gomega, ctx context.Context) fleetv1.RolloutStatus {
 		key := client.ObjectKeyFromObject(p)

@@ -78,7 +78,7 @@ var _ = It("patches the existing machines within their windows, and quotes an up
 	const onHub = "{apiVersion: fleet.windlass.dev/v1alpha1, metadata: {name: eu, namespace: " + env.HubNamespace + "}, kind: "
 	calendar := create(ctx, hub.Hub, onHub+`MaintenanceCalendar, spec: {windows: [{schedule: "0 0 * * *", duration: 24h}]}}`)
 	policy := create(ctx, hub.Hub, onHub+`RolloutPolicy, spec: {target: {version: `+good+`, clusterAPI: {}}, clusters: {all: true},
-		canaries: {names: [mgmt/eu/eu]}, waves: [{name: rest, rest: true}], calendars: [eu]}}`)
+		canaries: {names: [mgmt/eu/eu], soakDuration: 0s}, calendars: [eu], recovery: Manual}}`)
 	await(ctx, "^Progressing Upgrading: .* is being updated in place, .*InPlaceUpdating: .*downloading packages")
 
 	By("closing the window during the first worker")
