@@ -39,8 +39,9 @@ func (s *session) startRollout(kind string, spec ...string) {
 	s.addPolicy("prod", spec...)
 }
 
+// addPolicy creates a policy from parts of its spec. The settings that those omit are lenient.
 func (s *session) addPolicy(name string, spec ...string) {
-	s.env.Create(policyOf(s.t, "{metadata: {name: "+name+"}, spec: {"+strings.Join(spec, ", ")+"}}"))
+	s.env.Create(lenientPolicyOf(s.t, "{metadata: {name: "+name+"}, spec: {"+strings.Join(spec, ", ")+"}}"))
 }
 
 func (s *session) create(o client.Object, manifest string) {

@@ -62,7 +62,7 @@ func TestADraftNamesEachDeclarerAndOmitsAToolThatKeepsApplying(t *testing.T) {
 	golden.Equal(t, "testdata/declarers.txt", s.transcript.String())
 	s.expect("explain by-helm --all", "Its upgrade has succeeded", "declared by Helm")
 	s.expect("status -o json", `"omitted": 1`)
-	s.expect("doctor", "1 cluster: a tool keeps applying their version", "!no RolloutPolicy selects", "!keeps applying its version, and")
+	s.expect("doctor", "1 cluster: a tool keeps applying their version", "!no RolloutPolicy selects", "policy patch omits 1 cluster", "!field manager")
 
 	s.env.AddRepository()
 	s.env.Run(time.Minute)

@@ -136,7 +136,8 @@ func TestOnlyDirectClustersHaveTemplateChangesAndTheGitOpsWarning(t *testing.T) 
 		s.env.SetField(mgmt, virtual.Kubeadm, name, []any{owner}, "metadata", "managedFields")
 	}
 	s.env.Run(time.Minute)
-	s.replace("hub/policy.yaml", "values: [image]", `clusterClass: next, templates: {controlPlane: "${values.image}"}`)
+	s.replace("hub/policy.yaml", "values: [image]", `clusterClass: next, templates: {controlPlane: "${values.image}"}`,
+		"all: true", "all: true, continuouslyApplied: Include")
 	s.applyPolicy()
 	s.expect("plan production --checkout ./", "changes to ami-0b7 in mgmt/shop/direct/direct-cp.", "!changes to next", "no marker changes the ClusterClass")
 	for _, command := range []string{"plan production", "doctor"} {

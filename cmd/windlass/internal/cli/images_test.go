@@ -38,8 +38,8 @@ func imageSession(t *testing.T) *session {
 	return s
 }
 
-// shortWaits replaces the durations of the guide, because idle days are slow to run.
-var shortWaits = strings.NewReplacer("72h", "2h", "12h", "1h")
+// shortWaits replaces the durations of the guide and the default soak of staging, because idle days are slow to run.
+var shortWaits = strings.NewReplacer("72h", "2h", "12h", "1h", "test-eu]}", "test-eu], soakDuration: 0s}")
 
 const patchingGuide = "docs/platforms/image-staging.md"
 

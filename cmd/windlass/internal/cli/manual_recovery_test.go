@@ -92,7 +92,7 @@ var manualSituations = map[string]func(*situation){
 	"Cluster API does not finish replacing machines": func(s *situation) {
 		s.useKubeadm()
 		s.addImages()
-		s.Create(policyOf(s.t, badImagePolicy))
+		s.Create(lenientPolicyOf(s.t, badImagePolicy))
 		s.Settle()
 		s.Run(40 * time.Minute)
 		s.record("status")
@@ -137,7 +137,7 @@ var manualSituations = map[string]func(*situation){
 		s.startRollout(45 * time.Minute)
 		s.freeze()
 		s.record(`upgrade-now k8s-1-33 us-3 --reason="CVE-2026-1234"`)
-		s.Create(policyOf(s.t, urgentPolicy))
+		s.Create(lenientPolicyOf(s.t, urgentPolicy))
 		s.Settle()
 		s.record(`upgrade-now urgent us-3 --bypass=freeze --reason="CVE-2026-1234"`)
 		s.Run(10 * time.Minute)
@@ -243,7 +243,7 @@ func (s *situation) repair(node string) { s.EditNode(node, func(n *virtual.Node)
 // startRollout creates fixedPolicy, and runs its rollout for a duration.
 func (s *situation) startRollout(d time.Duration) {
 	s.t.Helper()
-	s.Create(policyOf(s.t, fixedPolicy))
+	s.Create(lenientPolicyOf(s.t, fixedPolicy))
 	s.Run(d)
 }
 
@@ -261,7 +261,7 @@ const replacePolicy = `{metadata: {name: images}, spec: {target: {version: v1.33
 func (s *situation) holdPool() {
 	s.t.Helper()
 	s.useKubeadm()
-	s.Create(policyOf(s.t, replacePolicy))
+	s.Create(lenientPolicyOf(s.t, replacePolicy))
 	s.RunUntil(time.Hour, func() bool { return slices.Contains(s.Nodes(), "eu-1-md-3") })
 	s.windlass("cancel", "images", "--reason=test")
 	s.Run(10 * time.Minute)

@@ -21,6 +21,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -269,4 +270,10 @@ func policyOf(t *testing.T, text string) *fleetv1.RolloutPolicy {
 		t.Fatal(err)
 	}
 	return p
+}
+
+// lenientPolicyOf reads a RolloutPolicy for a test that is not about its defaults.
+func lenientPolicyOf(t *testing.T, text string) *fleetv1.RolloutPolicy {
+	t.Helper()
+	return lenient.Policy(policyOf(t, text))
 }

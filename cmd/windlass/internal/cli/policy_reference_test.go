@@ -43,12 +43,14 @@ func TestThePolicyReferenceShowsARealStatus(t *testing.T) {
 		return virtual.Cluster{Name: name, Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}}
 	}
 	s := snapSituation(t, cluster("eu-1"), cluster("eu-2"))
-	example := strings.Replace(blocks[0], "source: Kubernetes", "versions: [{version: "+guidePatch+"}]", 1)
+	// The test lists the releases, and so writes the minAge that a source has by default.
+	offline := strings.NewReplacer("source: Kubernetes", "versions: [{version: "+guidePatch+"}]", "catalog: kubernetes", "catalog: kubernetes, minAge: 72h")
+	example := offline.Replace(blocks[0])
 	objects, err := files.Read(nil, s.saveDraft(example))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.Create(objects.Catalogs[0], objects.Checks[0], objects.Policies[0])
+	s.Create(objects.Catalogs[0], objects.Policies[0])
 	s.Run(80 * time.Hour)
 	s.prints("catalog add kubernetes v1.36.10")
 	s.Run(time.Minute)

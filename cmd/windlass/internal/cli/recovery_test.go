@@ -17,6 +17,11 @@ import (
 
 const recoveryGuide = "docs/concepts/failures.md"
 
+func policyOfRecoveryGuide(t *testing.T) *fleetv1.RolloutPolicy {
+	t.Helper()
+	return policyOf(t, shortWaits.Replace(codeBlocks(t, recoveryGuide, "yaml")[0]))
+}
+
 func TestTheCommandsShowEachRecovery(t *testing.T) {
 	s := imageSession(t)
 	objects, err := files.Read(nil, filepath.Join(s.dir, "guide.yaml"))
@@ -87,7 +92,7 @@ func rolledBackSession(t *testing.T, staging *fleetv1.RolloutPolicy) *session {
 }
 
 func TestAnImageThatFailedWithoutCanariesIsNotUntested(t *testing.T) {
-	staging := policyOf(t, codeBlocks(t, recoveryGuide, "yaml")[0])
+	staging := policyOfRecoveryGuide(t)
 	staging.Spec.Canaries = fleetv1.Canaries{None: new(true)}
 	const want = "image=broken, published 2h ago\n    staging: 0 of 2 clusters, failed in mgmt/shop/test-eu"
 	if got := rolledBackSession(t, staging).windlass("versions"); !strings.Contains(got, want) {
@@ -96,7 +101,7 @@ func TestAnImageThatFailedWithoutCanariesIsNotUntested(t *testing.T) {
 }
 
 func TestTheCommandsShowARollback(t *testing.T) {
-	s := rolledBackSession(t, policyOf(t, codeBlocks(t, recoveryGuide, "yaml")[0]))
+	s := rolledBackSession(t, policyOfRecoveryGuide(t))
 	s.windlass("status")
 	s.windlass("versions")
 	s.windlass("explain test-eu")
@@ -110,7 +115,7 @@ func TestAnImageThatFailedInStagingLeavesProductionUpToDate(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.env.AddImage(mgmt, "broken", virtual.Image{NeverBoots: true})
-	s.env.Create(objects.Catalogs[0], policyOf(t, codeBlocks(t, recoveryGuide, "yaml")[0]), objects.Policies[1])
+	s.env.Create(objects.Catalogs[0], policyOfRecoveryGuide(t), objects.Policies[1])
 	s.windlass("catalog add images v1.36.4 --value image=broken")
 	s.env.Run(2 * time.Minute)
 	if got := s.windlass("versions"); strings.Count(got, "(behind broken)") < 2 {

@@ -45,7 +45,7 @@ func TestPlanAndDoctorWarnWhenGitOpsOwnsTheVersion(t *testing.T) {
 		s.useKubeadm()
 		owner := map[string]any{"manager": manager, "fieldsV1": map[string]any{"f:spec": map[string]any{"f:version": map[string]any{}}}}
 		s.SetField("mgmt-eu", virtual.Kubeadm, "eu-1-cp", []any{owner}, "metadata", "managedFields")
-		p := policyOf(t, replacePolicy)
+		p := lenientPolicyOf(t, replacePolicy)
 		p.Spec.Paused = true
 		s.Create(p)
 		s.Run(time.Minute)

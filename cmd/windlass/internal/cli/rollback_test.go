@@ -50,7 +50,7 @@ func patchSession(t *testing.T, withClass bool, nodeB virtual.Image, spec ...str
 	t.Helper()
 	s, target := sessionForPatches(t, withClass, 1)
 	s.env.AddImage(mgmt, "node-b", nodeB)
-	s.create(&fleetv1.RolloutPolicy{}, "{metadata: {name: prod}, spec: {"+strings.Join(append(spec, target, canaryThenRest), ", ")+"}}")
+	s.addPolicy("prod", append(spec, target, canaryThenRest)...)
 	s.env.Run(time.Hour)
 	s.quietly("catalog add images v1.33.9 --value image=node-b")
 	return s

@@ -41,11 +41,13 @@ func (s *session) wantExit(line string, code int) {
 func TestAWaitRequiresActionAfterItsPatience(t *testing.T) {
 	runScenarios(t, map[string]func(*session, *virtual.Env){
 		"unhealthy-soak": func(s *session, e *virtual.Env) {
-			s.startRollout(virtual.Canonical, inPlaceTarget, soakedCanary)
+			// The fault of a canary would suspend the release instead.
+			s.startRollout(virtual.Canonical, inPlaceTarget, "clusters: {all: true}, canaries: {none: true}, anyTime: true",
+				"waves: [{name: early, names: [mgmt/shop/eu-1], soakDuration: 2h}, {name: rest, rest: true}]")
 			e.Run(time.Hour)
 			setReady(e, "eu-1-md-1", false)
 			s.expect(110 * time.Minute)
-			s.expect(20*time.Minute, "SoakStopped: describe promote cancel")
+			s.expect(20*time.Minute, "SoakStopped: describe promote cancel", "ClusterBroken: describe annotate")
 			s.wantExit("status --fail-on=stalled", exitFinding)
 			setReady(e, "eu-1-md-1", true)
 			s.expect(time.Minute)

@@ -34,7 +34,7 @@ func regionalPolicy(name string, spec ...string) string {
 		"spec: {target: {version: v1.33.9, clusterAPI: {}}, " + strings.Join(spec, ", ") + "}}\n"
 }
 
-const allInOneWave = "clusters: {all: true}, canaries: {names: [mgmt/shop/lab]}, waves: [{name: rest, rest: true}]"
+const allInOneWave = "clusters: {all: true}, canaries: {names: [mgmt/shop/lab], soakDuration: 0s}, waves: [{name: rest, rest: true}]"
 
 func TestPlanWarnsOfUpgradesThatNobodyExpects(t *testing.T) {
 	s := regionalSession(t)
@@ -77,7 +77,7 @@ func TestPlanSaysWhatAnEditChanges(t *testing.T) {
 	s := regionalSession(t)
 	const spec = "clusters: {all: true}, canaries: {names: [mgmt/shop/lab], soakDuration: 4h}, waves: [{name: rest, rest: true, approval: {count: 1}}], " +
 		"anyTime: true, change: {requestedBy: rita@example.com}"
-	s.addPolicy("prod", "target: {version: v1.33.9, clusterAPI: {}}", spec)
+	s.env.Create(policyOf(t, regionalPolicy("prod", spec)))
 	s.env.Run(time.Hour)
 	s.quietly("approve prod rest --reason test")
 	s.env.Run(time.Minute)

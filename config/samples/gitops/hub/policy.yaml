@@ -17,8 +17,7 @@ spec:
     valuesFrom: images
     clusterAPI: {values: [image]}
   clusters: {all: true}
-  canaries: {names: [mgmt/shop/eu-1], soakDuration: 30m}
+  canaries: {names: [mgmt/shop/eu-1]}
   waves: [{name: rest, rest: true}]
-  catchUp: {behind: Upgrade}
   anyTime: true
   change: {reference: CHG0042}
