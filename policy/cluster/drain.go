@@ -87,4 +87,4 @@ func (d Drain) step() Step {
 
 // DrainNotPermitted is the message of an upgrade in place that waits with policy.ReasonDrainNotPermitted.
 const DrainNotPermitted = "its nodes must be drained, and the hub may not read the kubeconfig Secrets of its management cluster: " +
-	"run windlass register --drain"
+	"its registration lacks --drain"
