@@ -56,6 +56,8 @@ func (c *Cluster) isConcernedBy(item advice.Item) bool {
 		return false // The item is about the other clusters of its policy.
 	case item.Name == c.Name, hasCause(c.Name):
 		return true
+	case item.Reason == "ClusterOmitted":
+		return false // It stops none of the clusters that its policy includes.
 	case item.Kind == "ManagementCluster":
 		return item.Name == c.Object.Spec.ManagementCluster
 	case item.Kind == "RolloutPolicy":

@@ -65,6 +65,9 @@ func (f *Fleet) incidentsOf(p *fleetv1.RolloutPolicy) (all []Incident) {
 		coming[spec.Rollback.Upgrade] = spec.Rollback
 	}
 	for _, incident := range byCluster {
+		if coming[incident.Upgrade] == nil && f.isSettled(p, incident) {
+			continue
+		}
 		outlook, until := f.outlook(p, incident, coming[incident.Upgrade])
 		why := &advice.Why{Reason: string(incident.State), Message: incident.Message + "; " + outlook, Since: &metav1.Time{Time: incident.BrokeAt}}
 		if !incident.IsBroken() {
@@ -87,6 +90,17 @@ func (f *Fleet) incidentsOf(p *fleetv1.RolloutPolicy) (all []Incident) {
 		return all
 	}
 	return append(all, f.unlistedFaults(p, byCluster)...)
+}
+
+// isSettled reports whether a cluster has reached the target after its upgrade failed, for example by hand, and no other cluster
+// depends on that result. Its incident stays open until another attempt, which it does not need.
+func (f *Fleet) isSettled(p *fleetv1.RolloutPolicy, incident release.Incident) bool {
+	cu := observe.ByName(f.State.UpgradesOf(p.Namespace, incident.Cluster))[incident.Upgrade]
+	if cu == nil || incident.Witness || incident.RequiresAction || f.breaks(p, incident) {
+		return false
+	}
+	ro := f.State.Rollout(p.Namespace, cu.Spec.Rollout.Name)
+	return ro != nil && ro.Status.EndedAt != nil && f.State.Recovered(ro, cu)
 }
 
 // shownIncidents returns the incident that says most about each cluster.
