@@ -98,6 +98,14 @@ var mutants = []mutant{
 		file: "policy/soak.go", old: "case w.Soak <= 0 && !w.health.checked:", new: "case !w.Canary, w.Soak <= 0 && !w.health.checked:",
 	},
 	{
+		name: "default-check", guarantee: 2, pkg: "test/virtual", test: "TestTheShortestPolicyKeepsTheGuarantees",
+		file: "fleet/api/v1alpha1/defaults.go", old: "if isTurnedOff || !ro.hasDefaults() {", new: "if isTurnedOff || true {",
+	},
+	{
+		name: "default-soak", guarantee: 2, pkg: "test/virtual", test: "TestTheShortestPolicyKeepsTheGuarantees",
+		file: "fleet/api/v1alpha1/defaults.go", old: "case s.Canaries.None != nil, !ro.hasDefaults():", new: "case true:",
+	},
+	{
 		name: "undone-artifact", guarantee: 2, pkg: "policy/release", test: "TestOnlyAUserTriesAStoppedImageAgain",
 		file: "policy/release/findings.go", old: "if c.staysUndone(u) {", new: "if false {",
 	},

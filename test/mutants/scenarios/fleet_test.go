@@ -23,6 +23,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -78,7 +79,7 @@ anyTime: true
 canaries: {names: [mgmt/shop/canary]}
 waves: [{name: rest, rest: true, maxConcurrency: 1}]`
 
-// apply creates a policy. Each field, in YAML, replaces that of defaultSpec.
+// apply creates a lenient policy, in which no default stands in for a disabled gate. Each field, in YAML, replaces that of defaultSpec.
 func (f *fleet) apply(name string, fields ...string) {
 	f.t.Helper()
 	spec := map[string]json.RawMessage{}
@@ -87,7 +88,10 @@ func (f *fleet) apply(name string, fields ...string) {
 	}
 	merged, err := json.Marshal(spec)
 	f.must(err)
-	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, fmt.Sprintf("{metadata: {name: %s}, spec: %s}", name, merged))
+	p := &fleetv1.RolloutPolicy{}
+	p.Name = name
+	f.must(yaml.UnmarshalStrict(merged, &p.Spec))
+	f.Create(lenient.Policy(p))
 }
 
 func (f *fleet) edit(policy string, change func(*fleetv1.RolloutPolicySpec)) {
