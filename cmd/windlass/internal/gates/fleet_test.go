@@ -16,6 +16,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -98,7 +99,7 @@ func waves(early string) string {
 	return "waves: [{name: early, " + selects("ahead", "held") + ", " + early + "}, {name: rest, rest: true}]"
 }
 
-// apply creates a policy. Each field, in YAML, replaces the default.
+// apply creates a lenient policy, so that only the gate of the scenario holds a cluster back. Each field, in YAML, replaces the default.
 func (f *fleet) apply(name string, fields ...string) {
 	f.t.Helper()
 	defaults := []string{
@@ -114,7 +115,10 @@ func (f *fleet) apply(name string, fields ...string) {
 	}
 	merged, err := json.Marshal(spec)
 	f.must(err)
-	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, fmt.Sprintf("{metadata: {name: %s}, spec: %s}", name, merged))
+	p := &fleetv1.RolloutPolicy{}
+	p.Name = name
+	f.must(yaml.UnmarshalStrict(merged, &p.Spec))
+	f.Create(lenient.Policy(p))
 	f.Run(time.Second)
 }
 

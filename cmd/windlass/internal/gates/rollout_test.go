@@ -192,14 +192,17 @@ func rolloutScenarios() map[string]scenario {
 		"no broken cluster with the same label takes its slot": {
 			reason: policy.ReasonPartnerBroken,
 			edit: func(c *virtual.Cluster) {
-				c.Labels["site"] = map[string]string{"canary": "a", "held": "a", "ahead": "b", "later": "c"}[c.Name]
+				c.Labels["site"] = map[string]string{"canary": "b", "held": "a", "ahead": "a", "later": "c"}[c.Name]
 			},
 			close: func(f *fleet) {
+				f.freeze("scope: {clusters: [mgmt/shop/held]}") // until its partner is broken. A broken canary would suspend the release.
 				f.apply("k8s", "limits: [{perLabel: site, max: 1}]")
-				f.awaitStart("ahead")
-				f.setReady("canary-cp-2", false)
+				f.await("the upgrade of ahead", func() bool { return f.upgrade("ahead").Status.Phase == fleetv1.UpgradeSucceeded })
+				f.setReady("ahead-cp-2", false)
+				f.Run(time.Minute)
+				f.unfreeze()
 			},
-			open: func(f *fleet) { f.setReady("canary-cp-2", true) },
+			open: func(f *fleet) { f.setReady("ahead-cp-2", true) },
 		},
 		"no cluster that manages it, or that it manages, is in progress": {
 			reason: policy.ReasonMaxConcurrency,
