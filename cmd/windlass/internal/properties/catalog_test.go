@@ -116,7 +116,11 @@ func (f *randomFleet) createCatalog() {
 		f.note("the new catalog has %+v", versions)
 	}
 	h.record(nil, versions, f.Clock.Now())
-	f.Create(&fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: catalogName}, Spec: fleetv1.VersionCatalogSpec{Versions: versions}})
+	spec := fleetv1.VersionCatalogSpec{Versions: versions}
+	if !f.shortest && f.relaxes("keepValuesFor") {
+		spec.KeepValuesFor = &metav1.Duration{}
+	}
+	f.Create(&fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: catalogName}, Spec: spec})
 }
 
 func (f *randomFleet) deleteCatalog() {

@@ -13,9 +13,10 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-// drawChecks gives half of the fleets some checks.
+// drawChecks gives half of the fleets some checks, unless they have the shortest policy. Most others have workloads for the default check.
 func (f *randomFleet) drawChecks() {
-	if f.oneIn(2, "without checks") {
+	hasChecks := !f.shortest && !f.oneIn(2, "without checks")
+	if !hasChecks && !oneOf(f, "workload access", false, true, true) {
 		return
 	}
 	f.jobTime = oneOf(f, "a Job takes", time.Minute, time.Minute, 4*time.Minute, 12*time.Minute, 35*time.Minute)
@@ -23,6 +24,9 @@ func (f *randomFleet) drawChecks() {
 		f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 		f.SetJobTime(mgmt, name, f.jobTime)
 		f.checkedClusters = append(f.checkedClusters, name)
+	}
+	if !hasChecks {
+		return
 	}
 	f.setChecks(false)
 	for _, point := range []fleetv1.CheckPoint{fleetv1.BeforeWave, fleetv1.BeforeCluster, fleetv1.AfterCluster, fleetv1.Soak, fleetv1.Finally} {
@@ -39,7 +43,7 @@ func (f *randomFleet) drawChecks() {
 func (f *randomFleet) jobTimeout() time.Duration { return f.jobTime + 9*time.Minute }
 
 func (f *randomFleet) checkEvents() []fleetEvent {
-	if len(f.checks) == 0 {
+	if len(f.checkedClusters) == 0 {
 		return nil
 	}
 	set := func(state virtual.Workloads) func() {
@@ -60,9 +64,13 @@ func (f *randomFleet) judgeRun(before client.Object, run *fleetv1.CheckRun) {
 	if !is || previous.Status.Result == run.Status.Result || run.Status.Result == fleetv1.CheckUnknown || run.Spec.Cluster == nil {
 		return
 	}
-	name := run.Spec.Cluster.Name
-	state := f.Workloads(mgmt, name)
-	if state == virtual.WorkloadsUnreachable || run.Spec.Check == "workloads" && run.Status.Result == fleetv1.CheckFailed && state != virtual.WorkloadsBroken {
+	state := f.Workloads(mgmt, run.Spec.Cluster.Name)
+	if len(f.checkedClusters) == 0 { // With workloadAccess: None, the default check has no workloads that could fail it.
+		state = virtual.WorkloadsAvailable
+	}
+	checksWorkloads := run.Spec.Check == "workloads" || run.Spec.Check == "default-workloads"
+	failsNeedlessly := checksWorkloads && run.Status.Result == fleetv1.CheckFailed && state != virtual.WorkloadsBroken
+	if state == virtual.WorkloadsUnreachable || failsNeedlessly {
 		f.lies = append(f.lies, fmt.Sprintf("run %s has %s while the workloads are %s", run.Name, run.Status.Result, state))
 	}
 }

@@ -27,6 +27,8 @@ func (f *randomFleet) withImageSource(c virtual.Cluster) virtual.Cluster {
 	if f.oneIn(2, "copied templates") {
 		f.note("%s has no ClusterClass", c.Name)
 		c.Infrastructure = &namedImage
+		c.Image = virtual.InitialImage // imageCheck would stop an image without a version in its name after one with a version.
+		f.PublishImage(c.Image, virtual.Image{})
 	} else {
 		c.ImageVariable = "amiID"
 	}

@@ -33,7 +33,11 @@ func (f *randomFleet) wait() {
 		f.awaitRollback()
 	}
 	if starts := f.starts; f.oneIn(2, "after a start") {
-		f.RunUntil(10*time.Minute, func() bool { return f.starts > starts })
+		limit := 10 * time.Minute
+		if f.shortest && f.oneIn(2, "even after a soak") {
+			limit += longestSoak
+		}
+		f.RunUntil(limit, func() bool { return f.starts > starts })
 		f.Run(time.Duration(oneOf(f, "seconds", 0, 5, 20, 50)) * time.Second)
 		return
 	}

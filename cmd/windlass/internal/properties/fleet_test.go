@@ -4,14 +4,10 @@
 package properties_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/clitest"
@@ -29,6 +25,8 @@ type randomFleet struct {
 	t *testCase
 	// replace is the upgrade method. With builds, all clusters run RKE2. With git, a ClusterRepository declares most clusters.
 	replace, builds, git bool
+	// shortest means that its policies have only the required fields.
+	shortest bool
 	// repairs means that its first release is a bad patch, which most policies roll back.
 	repairs  bool
 	judge    *virtual.Judge
@@ -49,7 +47,8 @@ type randomFleet struct {
 	lies       []string
 	writes     map[writePeriod]int
 	commands   int
-	// checks apply to all policies, and can run in checkedClusters. weakChecks means that they were edited to pass always.
+	// checks apply to all policies. They and the default check can run in checkedClusters.
+	// weakChecks means that they were edited to pass always.
 	checks          []fleetv1.PolicyCheck
 	checkedClusters []string
 	weakChecks      bool
@@ -99,6 +98,7 @@ func drawFleet(t *testCase, prepare func(*randomFleet)) *randomFleet {
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{},
 		advisedAt: map[string]time.Time{}, tiers: map[string]string{}, upgradedBy: map[string]string{},
 	}
+	f.shortest = f.oneIn(3, "the shortest policy")
 	prepare(f)
 	f.replace = !f.oneIn(3, "in place")
 	f.repairs = f.replace && !f.settings.minorPolicy && f.oneIn(4, "a bad patch")
@@ -181,6 +181,9 @@ func (f *randomFleet) drawCluster(i int) {
 	f.addTier(&c)
 	f.note("cluster %+v", c)
 	f.AddCluster(mgmt, c)
+	if f.shortest && !f.replace {
+		f.Annotate(mgmt, "Cluster", c.Name, map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"})
+	}
 	if c.Git == virtual.MarkVersionAndImage && !c.Class && f.oneIn(6, "a pool without a marker") {
 		f.note("  the image of md has no marker")
 		f.Owner(mgmt, c.Name).UnmarkPool("md")
@@ -287,35 +290,6 @@ func (f *randomFleet) addPolicy() {
 	}
 }
 
-// createPolicy draws the other settings of a policy.
-func (f *randomFleet) createPolicy(name string, target fleetv1.Target, patchedBy ...string) {
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.RolloutPolicySpec{
-		PatchedBy: patchedBy, Announce: new(f.settings.announce),
-		Target: target, Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
-		Waves:  []fleetv1.Wave{{Name: "rest", Rest: new(true), MaxFailures: new(intstr.FromInt(oneOf(f, "maxFailures", 0, 1)))}},
-		Checks: f.checks, Priority: new(oneOf[int32](f, "priority", 0, 1, 2)),
-		CatchUp: &fleetv1.CatchUp{Until: &metav1.Duration{Duration: catchUp}},
-		Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Timeout: &metav1.Duration{Duration: machineTimeout}}},
-	}}
-	p.Spec.Upgrade.FinishInWindow = new(f.settings.finishInWindow)
-	f.drawRecovery(&p.Spec)
-	soak := oneOf(f, "soak", nil, nil, &metav1.Duration{Duration: 20 * time.Minute})
-	if p.Spec.Waves[0].SoakDuration = soak; f.oneIn(2, "canary") {
-		p.Spec.Canaries = fleetv1.Canaries{Names: []string{"mgmt/shop/eu-1"}, SoakDuration: soak}
-	}
-	if !f.replace {
-		p.Spec.Upgrade.SingleControlPlane = fleetv1.SingleControlPlaneAllow
-	}
-	f.drawStaging(p)
-	f.drawLimits(&p.Spec)
-	f.drawApprovals(&p.Spec)
-	delete(f.stops.pausedAt, p.Name)
-	f.stops.restrict(p)
-	spec, _ := json.Marshal(p.Spec)
-	f.note("policy %s: %s", p.Name, spec)
-	f.Create(p)
-}
-
 func (f *randomFleet) names(kind string) []string {
 	var names []string
 	for _, o := range f.Objects(mgmt, kind) {
@@ -352,7 +326,7 @@ func (f *randomFleet) repair() {
 		f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 		f.SetJobTime(mgmt, name, f.jobTime)
 	}
-	if len(f.checks) > 0 {
+	if len(f.checkedClusters) > 0 {
 		f.setChecks(false)
 	}
 	if f.pipeline.field != "" {

@@ -40,12 +40,13 @@ type forecastCase struct {
 func newForecastCase(t *testCase) *forecastCase {
 	f := &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}
 	c := &forecastCase{randomFleet: f, minor: oneOf(f, "minor", 30, 33, 36, 39, 40), patch: oneOf(f, "patch", 2, 5, 9, 10, 11, 20)}
+	f.shortest = f.oneIn(4, "the shortest policy")
 	f.replace = f.oneIn(2, "replace")
 	f.RefreshTime, f.BootTime, f.DrainTime = machineTime, machineTime, 0
 	f.NodeLeaseTime = time.Second
 	f.LeaderTime = 0 // A forecast assumes that a check which passes takes no time.
 	members := []string{"east", "west"}[:oneOf(f, "management clusters", 1, 2)]
-	several := f.oneIn(3, "several versions")
+	several := !f.shortest && f.oneIn(3, "several versions")
 	c.drawReleases(several)
 	for _, name := range members {
 		c.addManagementCluster(name)
@@ -91,6 +92,7 @@ func (c *forecastCase) addCluster(member string, i int, several bool) {
 	}
 	f.note("cluster in %s: %+v", member, cluster)
 	f.AddCluster(member, cluster)
+	f.Annotate(member, "Cluster", cluster.Name, map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"})
 	f.SetWorkloads(member, cluster.Name, virtual.WorkloadsAvailable)
 	c.paths = append(c.paths, member+"/"+virtual.ClusterNamespace+"/"+cluster.Name)
 }
@@ -119,38 +121,71 @@ func (c *forecastCase) drawSteps(several bool) fleetv1.Target {
 }
 
 func (c *forecastCase) drawPolicy(several bool) {
-	f := c.randomFleet
-	soak := func() *metav1.Duration { return oneOf(f, "soak", nil, &metav1.Duration{Duration: 2 * machineTime}) }
-	concurrency := func() *intstr.IntOrString { return new(intstr.FromInt(oneOf(f, "maxConcurrency", 1, 2, 3))) }
 	spec := fleetv1.RolloutPolicySpec{
-		Target: c.drawSteps(several), Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)}, AnyTime: new(true),
+		Target: c.drawSteps(several), Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{Names: c.paths[:1]}, AnyTime: new(true),
 		Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Expected: &metav1.Duration{Duration: machineTime}}},
 	}
-	if !f.replace {
-		spec.Upgrade.SingleControlPlane, spec.Upgrade.MaxConcurrentMachines = fleetv1.SingleControlPlaneAllow, new(oneOf[int32](f, "machines", 1, 2))
+	if !c.shortest {
+		c.drawWaves(&spec)
+		c.drawSettings(&spec, several)
 	}
-	if c.bad != nil || f.oneIn(2, "canary") {
-		spec.Canaries = fleetv1.Canaries{Names: c.paths[:1], SoakDuration: soak()}
+	if c.bad != nil {
+		spec.Upgrade.Machine.Timeout = &metav1.Duration{Duration: bootTimeout}
+	} else if c.oneIn(2, "calendar") {
+		spec.AnyTime, spec.Calendars = nil, []string{c.drawCalendar()}
+	}
+	c.policy = &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: "k8s"}, Spec: spec}
+	c.note("policy %s", c.document(c.policy))
+}
+
+func (c *forecastCase) drawWaves(spec *fleetv1.RolloutPolicySpec) {
+	f := c.randomFleet
+	soak := func() *metav1.Duration { return oneOf(f, "soak", nil, &metav1.Duration{Duration: 2 * machineTime}) }
+	concurrency := func() *intstr.IntOrString {
+		if n := oneOf(f, "maxConcurrency", 1, 2, 3); n > 1 {
+			return new(intstr.FromInt(n))
+		}
+		return nil
+	}
+	if c.bad == nil && !f.oneIn(2, "canary") {
+		spec.Canaries = fleetv1.Canaries{None: new(true)}
+	} else if spec.Canaries.SoakDuration = soak(); spec.Canaries.SoakDuration == nil && f.relaxes("soakDuration") {
+		spec.Canaries.SoakDuration = &metav1.Duration{}
+	}
+	if f.oneIn(4, "default waves") {
+		return
 	}
 	if f.oneIn(3, "early wave") {
 		spec.Waves = []fleetv1.Wave{{Name: "early", Percent: new(int32(50)), MaxConcurrency: concurrency(), SoakDuration: soak()}}
 	}
 	spec.Waves = append(spec.Waves, fleetv1.Wave{Name: "rest", Rest: new(true), MaxConcurrency: concurrency()})
+}
+
+func (c *forecastCase) drawSettings(spec *fleetv1.RolloutPolicySpec, several bool) {
+	f := c.randomFleet
+	if !f.replace && oneOf(f, "machines", 1, 2) > 1 {
+		spec.Upgrade.MaxConcurrentMachines = new(int32(2))
+	}
 	if f.oneIn(3, "limit") {
 		spec.Limits = []fleetv1.Limit{{Per: "ManagementCluster", Max: oneOf[int32](f, "max", 1, 2)}}
 	}
 	if f.oneIn(3, "checks") {
 		spec.Checks = c.drawPassingChecks(several)
 	}
-	if c.bad != nil {
-		spec.Recovery = fleetv1.RecoveryAutomatic
-		spec.Rollback = oneOf(f, "rollback", fleetv1.RollbackImages, fleetv1.RollbackPatches, fleetv1.RollbackNever)
-		spec.Upgrade.Machine.Timeout = &metav1.Duration{Duration: bootTimeout}
-	} else if f.oneIn(2, "calendar") {
-		spec.AnyTime, spec.Calendars = nil, []string{c.drawCalendar()}
+	// The default check also runs in the soak of canaries, which drawPassingChecks avoids for several versions.
+	if several && spec.Canaries.None == nil || f.relaxes("check") {
+		spec.CheckWorkloads = new(false)
 	}
-	c.policy = &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: "k8s"}, Spec: spec}
-	f.note("policy %s", c.document(c.policy))
+	if f.relaxes("finishInWindow") {
+		spec.Upgrade.FinishInWindow = new(false)
+	}
+	if c.bad == nil {
+		if f.relaxes("recovery") {
+			spec.Recovery = fleetv1.RecoveryManual
+		}
+	} else if rollback := oneOf(f, "rollback", fleetv1.RollbackImages, fleetv1.RollbackPatches, fleetv1.RollbackNever); rollback != fleetv1.RollbackPatches {
+		spec.Rollback = rollback
+	}
 }
 
 // drawPassingChecks creates a Check, and returns its entries in a policy.

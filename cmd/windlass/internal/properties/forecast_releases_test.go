@@ -5,6 +5,8 @@ package properties_test
 
 import (
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"slices"
 	"time"
 
@@ -59,9 +61,36 @@ func (c *forecastCase) drawCatalog(several bool) *fleetv1.Follow {
 	case several:
 		catalog.Spec.Versions = append(catalog.Spec.Versions, c.release(1, goodImage))
 	}
+	// A correction would replace a bad image before that has reached the default minAge.
+	isPublic := c.bad == nil && c.oneIn(2, "a public source")
+	if isPublic {
+		catalog.Spec.Source = fleetv1.SourceKubernetes
+		catalog.Spec.URL = c.serveReleases(catalog.Spec.Versions)
+	}
 	c.note("catalog %s", c.document(catalog))
 	c.Create(catalog)
-	return &fleetv1.Follow{Catalog: catalog.Name, MinAge: oneOf(c.randomFleet, "minAge", nil, &metav1.Duration{Duration: machineTime})}
+	follow := &fleetv1.Follow{Catalog: catalog.Name}
+	if !c.shortest && !isPublic {
+		follow.MinAge = oneOf(c.randomFleet, "minAge", nil, &metav1.Duration{Duration: machineTime})
+	}
+	return follow
+}
+
+// serveReleases returns the URL of a mirror of the source Kubernetes. It has one release of each minor version, the oldest first.
+func (c *forecastCase) serveReleases(releases []fleetv1.ListedVersion) string {
+	files := map[string]string{"/stable.txt": releases[len(releases)-1].Version}
+	for i, r := range releases {
+		files[fmt.Sprintf("/stable-1.%d.txt", c.minor+i)] = r.Version
+	}
+	mirror := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if version, found := files[r.URL.Path]; found {
+			_, _ = fmt.Fprint(w, version) // The hub reports a broken response.
+			return
+		}
+		http.NotFound(w, r)
+	}))
+	c.t.Cleanup(mirror.Close)
+	return mirror.URL
 }
 
 func (c *forecastCase) release(minor int, image string) fleetv1.ListedVersion {

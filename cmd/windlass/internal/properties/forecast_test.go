@@ -71,12 +71,16 @@ func checkForecasts(t *testCase) {
 	c.Create(c.policy)
 	for range 2 {
 		wait := time.Duration(oneOf(c.randomFleet, "machines", 0, 1, 2, 3, 5))*machineTime + time.Duration(oneOf(c.randomFleet, "seconds", 5, 70, 200))*time.Second
+		if c.oneIn(3, "after the next start") { // Otherwise each export would precede the end of the default minAge or soak.
+			started := c.startedClusters()
+			c.RunUntil(4*24*time.Hour, func() bool { return c.startedClusters() > started || c.finished() })
+		}
 		if !c.RunUntil(wait, c.finished) {
 			forecasts[c.Clock.Now()] = c.forecast(file)
 		}
 	}
-	if !c.RunUntil(12*time.Hour, c.finished) {
-		t.Fatalf("the rollouts do not end: %+v", c.outcomes(start))
+	if !c.RunUntil(4*24*time.Hour, c.finished) {
+		c.violates("dead end", "the rollouts do not end: %+v", c.outcomes(start))
 	}
 	for _, at := range slices.SortedFunc(maps.Keys(forecasts), time.Time.Compare) {
 		want := withLatestRollbackEnds(c.outcomes(at), forecasts[at])
@@ -95,6 +99,15 @@ func withLatestRollbackEnds(actual, forecasts []rolloutOutcome) []rolloutOutcome
 		}
 	}
 	return actual
+}
+
+func (c *forecastCase) startedClusters() (count int) {
+	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](c.Env) {
+		if cu.Status.StartedAt != nil {
+			count++
+		}
+	}
+	return count
 }
 
 func (c *forecastCase) finished() bool {

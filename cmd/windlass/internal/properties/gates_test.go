@@ -10,7 +10,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -36,7 +35,7 @@ type approvers struct {
 // drawGates draws what concerns all policies.
 func (f *randomFleet) drawGates() {
 	f.staged = f.oneIn(3, "staging and production")
-	if f.oneIn(3, "approvals") {
+	if !f.shortest && f.oneIn(3, "approvals") {
 		f.approvers.delay = oneOf(f, "approvers take", 30*time.Second, 30*time.Second, 2*time.Minute, 15*time.Minute, 2*time.Hour)
 	}
 	virtual.Edit(f.Env, mgmt, func(mc *fleetv1.ManagementCluster) {
@@ -73,28 +72,31 @@ func (f *randomFleet) selects(policy, cluster string) bool {
 func (f *randomFleet) drawProductionTarget() fleetv1.Target {
 	t := f.drawFollowingTarget()
 	t.Follow.After = patchPolicy
-	t.Follow.MinAge = oneOf(f, "minAge", nil, nil, &metav1.Duration{Duration: 10 * time.Minute})
+	if !f.shortest {
+		t.Follow.MinAge = oneOf(f, "minAge", nil, nil, &metav1.Duration{Duration: 10 * time.Minute})
+	}
 	return t
 }
 
-// drawStaging restricts a policy to its tier.
-func (f *randomFleet) drawStaging(p *fleetv1.RolloutPolicy) {
+// selectTier restricts a policy to its tier.
+func (f *randomFleet) selectTier(p *fleetv1.RolloutPolicy) {
 	if !f.hasTier(p.Name) {
 		return
 	}
 	p.Spec.Clusters = fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{tierLabel: p.Name}}}
-	if p.Name == productionPolicy && len(p.Spec.Canaries.Names) > 0 {
+	if p.Name == productionPolicy {
 		p.Spec.Canaries.Names = []string{"mgmt/shop/" + productionCanary}
-		if p.RecoversAutomatically(nil) && f.oneIn(3, "afterTimeout") {
-			p.Spec.Target.Follow.AfterTimeout = &metav1.Duration{Duration: time.Hour}
-		}
+	}
+}
+
+func (f *randomFleet) drawAfterTimeout(p *fleetv1.RolloutPolicy) {
+	isProduction := f.staged && p.Name == productionPolicy
+	if isProduction && len(p.Spec.Canaries.Names) > 0 && p.Spec.Recovery != fleetv1.RecoveryManual && f.oneIn(3, "afterTimeout") {
+		p.Spec.Target.Follow.AfterTimeout = &metav1.Duration{Duration: time.Hour}
 	}
 }
 
 func (f *randomFleet) drawLimits(p *fleetv1.RolloutPolicySpec) {
-	if n := oneOf(f, "maxConcurrency", 1, 2, 3); n > 1 {
-		p.Waves[0].MaxConcurrency = new(intstr.FromInt(n))
-	}
 	switch oneOf(f, "limit", "none", "none", "one per management cluster", "two per management cluster", "one per region") {
 	case "one per management cluster":
 		p.Limits = []fleetv1.Limit{{Per: fleetv1.LimitPerManagementCluster, Max: 1}}

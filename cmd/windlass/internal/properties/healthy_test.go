@@ -46,6 +46,7 @@ func checkHealthyFleet(t *testCase) {
 
 func newHealthyFleet(t *testCase) *healthyFleet {
 	f := &healthyFleet{randomFleet: &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}, patch: 4}
+	f.shortest = f.oneIn(2, "the shortest policy")
 	f.images, f.climbs = f.oneIn(2, "images"), !f.oneIn(3, "only patches")
 	f.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: copiedKinds})
 	f.judge = f.StartJudge(mgmt)
@@ -59,7 +60,11 @@ func newHealthyFleet(t *testCase) *healthyFleet {
 		f.freezeForAWhile()
 	}
 	f.follow("staging", "")
-	f.follow("production", ", after: staging, minAge: "+oneOf(f.randomFleet, "minAge", "10m", "3h"))
+	if f.shortest {
+		f.follow("production", ", after: staging")
+	} else {
+		f.follow("production", ", after: staging, minAge: "+oneOf(f.randomFleet, "minAge", "10m", "3h"))
+	}
 	return f
 }
 
@@ -71,9 +76,13 @@ func (f *healthyFleet) follow(name, rules string) {
 	if f.climbs {
 		target, rules = target+", minorUpgrade: Allow", rules+", upTo: v1.34"
 	}
+	soak, settings := "", oneOf(f.randomFleet, "time", "anyTime: true", "calendars: [windows]")
+	if !f.shortest {
+		soak = ", soakDuration: 30m"
+		settings += oneOf(f.randomFleet, "recovery", "", ", recovery: Manual") + oneOf(f.randomFleet, "catch-up", "", ", catchUp: {behind: Report}")
+	}
 	manifest := fmt.Sprintf("{metadata: {name: %s}, spec: {target: {%s, follow: {catalog: upstream%s}}, clusters: {selector: {matchLabels: {tier: %[1]s}}}, "+
-		"canaries: {names: [mgmt/shop/%[1]s], soakDuration: 30m}, waves: [{name: rest, rest: true}], %[4]s}}",
-		name, target, rules, oneOf(f.randomFleet, "time", "anyTime: true", "calendars: [windows]"))
+		"canaries: {names: [mgmt/shop/%[1]s]%[4]s}, %[5]s}}", name, target, rules, soak, settings)
 	f.note("%s", manifest)
 	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, manifest)
 }
@@ -86,6 +95,7 @@ func (f *healthyFleet) add(name, tier, version string) {
 		c.ImageVariable = "amiID"
 	}
 	f.AddCluster(mgmt, c)
+	f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 }
 
 // addCluster adds a cluster with an old patch of the minor version that the policies end at.

@@ -206,7 +206,7 @@ func TestAHistoryHasTheRevertOfAnImage(t *testing.T) {
 
 func TestReportsSayWhenAndWhyAReleaseWasBlocked(t *testing.T) {
 	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
-		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge = nil })
+		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge.Duration = 0 })
 		f.publish(urgentPatch)
 		f.await(3*time.Hour, urgentPatch, "s1")
 		f.want("catalog block upstream v1.33.9 --reason="+strings.Repeat("ü", 257), "--reason has 257 characters")

@@ -27,7 +27,7 @@ import (
 // onRoute runs a scenario in a fleet that has no minAge and short soaks, once its catalog has the next minor version.
 func onRoute(t *testing.T, r route, scenario func(*stagedFleet)) {
 	t.Helper()
-	onRoutes(t, []route{r}, func(f *stagedFleet) {
+	onRoutesWithDefaults(t, []route{r}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.offer(nextMinor)
 		scenario(f)

@@ -12,6 +12,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -39,7 +40,7 @@ func onBothKinds(t *testing.T, some []route, scenario func(*stagedFleet, minorKi
 // offerMinor publishes the next minor version to patch policies without waits.
 func (f *stagedFleet) offerMinor() {
 	f.editBoth(atOnce)
-	f.editBoth(func(s *fleetv1.RolloutPolicySpec) { s.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade} })
+	f.editBoth(catchingUp)
 	if f.route != inPlace {
 		virtual.Edit(f.Env, catalogName, func(c *fleetv1.VersionCatalog) {
 			c.Spec.Versions = []fleetv1.ListedVersion{{Version: virtual.InitialVersion}}
@@ -62,7 +63,8 @@ func (f *stagedFleet) createMinor(name string, kind minorKind) {
 		}
 		head = fmt.Sprintf("clusters: {all: true}, anyTime: true, target: {minorUpgrade: Allow, %s, version: %s}", method, nextMinor)
 	}
-	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, fmt.Sprintf(`{metadata: {name: %s}, spec: {%s,
+	p := &fleetv1.RolloutPolicy{}
+	manifest := fmt.Sprintf(`{metadata: {name: %s}, spec: {%s,
   canaries: {names: [mgmt/shop/s1], soakDuration: %s},
   waves: [
     {name: production-canaries, names: [mgmt/shop/p1], soakDuration: %[3]s, approval: {count: 1}},
@@ -70,7 +72,10 @@ func (f *stagedFleet) createMinor(name string, kind minorKind) {
     {name: last, names: [mgmt/shop/s2]},
     {name: new, rest: true, approval: {count: 1}}],
   upgrade: {singleControlPlane: Allow, machine: {expected: 150s}},
-  change: {requestedBy: author}, catchUp: {behind: Upgrade}, recovery: Automatic, rollback: Patches}}`, name, head, longSoak))
+  change: {requestedBy: author}, catchUp: {behind: Upgrade}}}`, name, head, longSoak)
+	f.require(yaml.UnmarshalStrict([]byte(manifest), p) == nil, manifest)
+	leniently(&p.Spec)
+	f.Create(p)
 	f.User = "approver"
 	f.Run(time.Second)
 }

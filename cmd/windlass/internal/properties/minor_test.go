@@ -93,7 +93,7 @@ func TestATeamThatStaysBehindKeepsItsPatchesAndAllKeepTheirWindows(t *testing.T)
 func (f *stagedFleet) startMinorInOnePolicy() {
 	f.edit("production", func(s *fleetv1.RolloutPolicySpec) {
 		s.Target.MinorUpgrade = fleetv1.MinorUpgradeAllow
-		s.Target.Follow = &fleetv1.Follow{Catalog: catalogName, UpTo: "v1.34", Revisions: s.Target.Follow.Revisions}
+		s.Target.Follow = &fleetv1.Follow{Catalog: catalogName, UpTo: "v1.34", MinAge: &metav1.Duration{}, Revisions: s.Target.Follow.Revisions}
 	})
 	f.publish(nextMinor)
 	f.await(4*time.Hour, nextMinor, "p1")

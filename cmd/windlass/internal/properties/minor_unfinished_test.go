@@ -130,7 +130,7 @@ func TestAMinorUpgradeWaitsForTheSoakChecksOfAPatchWithoutASoakDuration(t *testi
 		f.offerMinor()
 		f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
 		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) {
-			s.Canaries.SoakDuration = nil
+			s.Canaries.SoakDuration = &metav1.Duration{}
 			s.Checks = []fleetv1.PolicyCheck{{Name: "smoke", At: fleetv1.Soak}}
 		})
 		f.publish(urgentPatch)

@@ -49,10 +49,11 @@ func onStagingKinds(t *testing.T, clusters int, matches func(stagingKind) bool, 
 		}
 		t.Run(fmt.Sprintf("%s,%s,canaries=%t", kind.route, kind.recovery, kind.canaries), func(t *testing.T) {
 			f := newStagedFleet(t, kind.route, clusters, 3)
+			f.editBoth(leniently)
 			f.offerMinor()
 			f.edit("staging", func(s *fleetv1.RolloutPolicySpec) {
-				s.CatchUp = nil
-				s.Canaries.SoakDuration = nil
+				s.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindReport}
+				s.Canaries.SoakDuration = &metav1.Duration{}
 				if !kind.canaries {
 					s.Canaries = fleetv1.Canaries{None: new(true)}
 				}

@@ -18,13 +18,14 @@ import (
 const badPatch = "v1.33.9"
 
 func (f *randomFleet) drawRecovery(p *fleetv1.RolloutPolicySpec) {
-	p.Recovery = oneOf(f, "recovery", fleetv1.RecoveryManual, fleetv1.RecoveryAutomatic)
-	if p.Recovery == fleetv1.RecoveryAutomatic {
-		p.Rollback = oneOf(f, "rollback", fleetv1.RollbackNever, fleetv1.RollbackImages, fleetv1.RollbackPatches)
+	if recovery := oneOf(f, "recovery", fleetv1.RecoveryManual, fleetv1.RecoveryAutomatic); recovery == fleetv1.RecoveryManual {
+		p.Recovery = recovery
+	} else if rollback := oneOf(f, "rollback", fleetv1.RollbackNever, fleetv1.RollbackImages, fleetv1.RollbackPatches); rollback != fleetv1.RollbackPatches {
+		p.Rollback = rollback
 	}
 	if f.repairs && !f.oneIn(5, "leaves it to the operator") {
-		p.Recovery = fleetv1.RecoveryAutomatic
-		p.Rollback = fleetv1.RollbackPatches
+		p.Recovery = ""
+		p.Rollback = ""
 	}
 }
 

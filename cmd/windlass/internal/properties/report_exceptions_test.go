@@ -105,7 +105,7 @@ func TestAClusterPastItsEndOfLifeIsAMiss(t *testing.T) {
 
 func TestAClusterThatIsDeletedAfterItsPatchWasPatchedInTime(t *testing.T) {
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
-		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge = nil })
+		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge.Duration = 0 })
 		f.publish(urgentPatch)
 		f.wantOnly(3*time.Hour, urgentPatch, "s1")
 		f.RemoveCluster(mgmt, "s1")
@@ -191,7 +191,7 @@ func TestTheReportNamesAMergeOutsideAWindow(t *testing.T) {
 
 func TestTheHistoryOfAClusterDoesNotWaitForACancelledRollout(t *testing.T) {
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
-		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge = nil })
+		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge.Duration = 0 })
 		f.publish(urgentPatch)
 		f.wantOnly(time.Hour, urgentPatch, "s1")
 		f.want("report --cluster s2", "v1.33.9: Pending")

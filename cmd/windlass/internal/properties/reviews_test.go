@@ -51,6 +51,9 @@ func (f *randomFleet) configureRepository() {
 	case proposes:
 		f.editRepository(func(s *fleetv1.ClusterRepositorySpec) {
 			s.PushBranch = pushBranch
+			if f.relaxes("onSyncTimeout") {
+				s.OnSyncTimeout = fleetv1.OnSyncTimeoutWait
+			}
 			s.ReviewTimeout = &metav1.Duration{Duration: reviewTimeout}
 		})
 		f.Git.OnProposal = func(b virtual.GitBranch) { f.After(0, func() { f.assignReviewer(b) }) }

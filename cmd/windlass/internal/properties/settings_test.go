@@ -24,7 +24,7 @@ const (
 	westernDelay            = 20 * time.Minute
 )
 
-// draftedSettings are the settings of windlass policy new that a randomFleet may have.
+// draftedSettings are what a randomFleet may have of a draft. Without finishInWindow or announce, its policies turn those off.
 type draftedSettings struct{ calendarsByCluster, finishInWindow, announce, minorPolicy bool }
 
 func (f *randomFleet) drawSettings() {

@@ -22,6 +22,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -117,9 +118,7 @@ spec:
   waves: [{name: rest, rest: true}]
   upgrade: {singleControlPlane: Allow, machine: {expected: 150s}}
   change: {requestedBy: author}
-  anyTime: true
-  recovery: Automatic
-  rollback: Patches`, name, target, stagedMinAge, stagedSoak))
+  anyTime: true`, name, target, stagedMinAge, stagedSoak))
 }
 
 func (f *stagedFleet) noteStart(s virtual.Start) string {
@@ -242,13 +241,30 @@ func (f *stagedFleet) wantOnly(after time.Duration, v string, clusters ...string
 	f.require(slices.Equal(f.running(v), clusters), fmt.Sprintf("%v run %s, want %v", f.running(v), v, clusters))
 }
 
-// onRoutes runs a scenario with two clusters in staging and three in production. make test-long runs the first route.
-func onRoutes(t *testing.T, some []route, scenario func(*stagedFleet)) {
+// onRoutesWithDefaults runs a scenario with two clusters in staging and three in production. make test-long runs the first route.
+func onRoutesWithDefaults(t *testing.T, some []route, scenario func(*stagedFleet)) {
 	t.Helper()
 	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
 	for _, i := range sample.Below(t, len(some)) {
 		t.Run(string(some[i]), func(t *testing.T) { scenario(newStagedFleet(t, some[i], 2, 3)) })
 	}
+}
+
+// onRoutes is onRoutesWithDefaults for a scenario that is about something else than the defaults.
+func onRoutes(t *testing.T, some []route, scenario func(*stagedFleet)) {
+	t.Helper()
+	onRoutesWithDefaults(t, some, func(f *stagedFleet) {
+		f.editBoth(leniently)
+		scenario(f)
+	})
+}
+
+// leniently turns off the defaults of a policy, except for those of its recovery.
+func leniently(s *fleetv1.RolloutPolicySpec) {
+	lenient.Spec(s)
+	s.Recovery = ""
+	s.Rollback = ""
+	s.Upgrade.NoDrain = s.Target.ClusterAPI == nil
 }
 
 // atOnce removes minAge, and shortens the soak.

@@ -19,7 +19,7 @@ import (
 )
 
 // This file judges that a fleet gets anywhere: a cluster proceeds or a required action covers it, and a healthy one needs no cancel or
-// skip. It reads the nodes, phases, the objects that a required action names, and the test's own record. It reads no reason or message.
+// skip. It reads the nodes, phases, the objects that a required action names, and the test's own record. No reason or message excuses a wait.
 
 const (
 	// longestSilence is how long a rollout may make no progress without a required action. longestPause replaces it while the owner
@@ -38,6 +38,9 @@ func (f *randomFleet) covered() func(cluster, policy string) bool {
 }
 
 func (f *randomFleet) covers(item advice.Item, cluster, policy string) bool {
+	if item.Reason == "WorkloadsUnchecked" { // It stops no cluster, so it explains no wait.
+		return false
+	}
 	namesCluster := func(c advice.Cause) bool { return path.Base(c.Cluster) == cluster }
 	if item.Kind == "ManagementCluster" || path.Base(item.Name) == cluster || slices.ContainsFunc(item.Causes, namesCluster) {
 		return true
@@ -183,7 +186,7 @@ func (f *randomFleet) failuresElsewhere(ro *fleetv1.Rollout) (names []string) {
 
 func (f *randomFleet) recoversAutomatically(ro *fleetv1.Rollout) bool {
 	return slices.ContainsFunc(virtual.List[*fleetv1.RolloutPolicy](f.Env), func(p *fleetv1.RolloutPolicy) bool {
-		return p.UID == ro.Spec.Policy.UID && p.RecoversAutomatically(nil)
+		return p.UID == ro.Spec.Policy.UID && p.Spec.Recovery != fleetv1.RecoveryManual
 	})
 }
 

@@ -30,6 +30,8 @@ type stops struct {
 	exclusions []exclusion
 	// byCluster means that the calendar selects all clusters but one, which has another.
 	byCluster bool
+	// shortest means that the policies then name both in calendars.
+	shortest bool
 	// pausedAt is by policy.
 	pausedAt map[string]time.Time
 	catalog  catalogHistory
@@ -84,7 +86,7 @@ func (f *randomFleet) stopOf(s virtual.Start) string {
 
 // drawStops gives a third of the fleets a calendar. Its window is closed at first, or closes during the events.
 func (f *randomFleet) drawStops() {
-	f.stops = stops{pausedAt: map[string]time.Time{}, catalog: newCatalogHistory(), byCluster: f.settings.calendarsByCluster}
+	f.stops = stops{pausedAt: map[string]time.Time{}, catalog: newCatalogHistory(), byCluster: f.settings.calendarsByCluster, shortest: f.shortest}
 	if f.stops.byCluster || f.settings.finishInWindow || f.oneIn(3, "calendar") {
 		f.stops.closesAt = f.Clock.Now().Add(time.Duration(oneOf(f, "closes in", -25, 13, 18, 35, 600)) * time.Minute)
 		f.note("the window closes at %s for %s", f.stops.closesAt.Format(time.TimeOnly), closedTime)
@@ -104,6 +106,8 @@ func (s stops) restrict(p *fleetv1.RolloutPolicy) {
 	case len(p.Spec.PatchedBy) > 0: // It has the windows of its patch policy.
 	case s.closesAt.IsZero():
 		p.Spec.AnyTime = new(true)
+	case s.byCluster && s.shortest:
+		p.Spec.Calendars = []string{calendarName, west}
 	case s.byCluster:
 		p.Spec.CalendarsByCluster = []string{calendarName, west}
 	default:

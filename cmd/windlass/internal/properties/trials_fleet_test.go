@@ -33,6 +33,8 @@ type trialFleet struct {
 	rollsBack bool
 	// checksApplication means that the canaries have a check that finds a broken application.
 	checksApplication bool
+	// soak is that of the canaries, and of each trial.
+	soak time.Duration
 	// releases has the newest one of each minor version.
 	releases map[string]*trialRelease
 	images   []*trialImage
@@ -108,26 +110,50 @@ func (f *trialFleet) add(c *trialCluster) {
 }
 
 func (f *trialFleet) drawPolicy() {
-	recovery := oneOf(f.randomFleet, "recovery", fleetv1.RecoveryAutomatic, fleetv1.RecoveryAutomatic, fleetv1.RecoveryManual)
-	f.automatic = recovery == fleetv1.RecoveryAutomatic
-	onFailure := "recovery: " + string(recovery)
-	f.rollsBack = f.automatic && f.oneIn(2, "rollback")
-	if f.rollsBack {
-		onFailure += ", rollback: " + oneOf(f.randomFleet, "undoes", "Images", "Patches")
+	// These are the effects of the defaults.
+	f.automatic = true
+	f.rollsBack = true
+	f.checksApplication = true
+	f.soak = longestSoak
+	var settings, canaries string
+	if !f.oneIn(4, "the shortest policy") {
+		settings, canaries = f.drawSettings()
 	}
-	gates := func(soaks ...string) string {
-		return oneOf(f.randomFleet, "soak", soaks...) + oneOf(f.randomFleet, "approval", "", "", "", ", approval: {count: 1}", ", approval: {count: 2}")
-	}
-	wave := func() string {
-		return gates("", "", ", soakDuration: 3m") + oneOf(f.randomFleet, "limits", "", ", maxConcurrency: 3", ", maxConcurrency: 3, maxFailures: 2")
-	}
-	manifest := fmt.Sprintf(`{metadata: {name: k8s}, spec: {%s, clusters: {all: true}, anyTime: true, change: {requestedBy: jane},
+	manifest := fmt.Sprintf(`{metadata: {name: k8s}, spec: {clusters: {all: true}, anyTime: true,
 		target: {follow: {catalog: upstream}, clusterAPI: `+imageOrVariable+`}, upgrade: {machine: {timeout: 10m}},
-		canaries: {selector: {matchLabels: {wave: canaries}}%s},
-		waves: [{name: early, selector: {matchLabels: {wave: early}}%s}, {name: rest, rest: true%s}],
-		checks: [%s]}}`, onFailure, gates("", ", soakDuration: 6m", ", soakDuration: 6m"), wave(), wave(), strings.Join(f.drawWaveChecks(), ", "))
+		canaries: {selector: {matchLabels: {wave: canaries}}%s}%s}}`, canaries, settings)
 	f.note("%s", manifest)
 	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, manifest)
+}
+
+// drawSettings returns further fields of the policy and of its canaries, each after a comma.
+func (f *trialFleet) drawSettings() (settings, canaries string) {
+	f.automatic = !f.oneIn(3, "manual recovery")
+	f.rollsBack = f.automatic && f.oneIn(2, "rollback")
+	switch {
+	case !f.automatic:
+		settings = ", recovery: Manual"
+	case !f.rollsBack:
+		settings = ", rollback: Never"
+	case f.oneIn(2, "only images"):
+		settings = ", rollback: Images"
+	}
+	if f.relaxes("check") {
+		settings += ", checkWorkloads: false"
+		f.checksApplication = false
+	}
+	approval := func() string {
+		return oneOf(f.randomFleet, "approval", "", "", "", ", approval: {count: 1}", ", approval: {count: 2}")
+	}
+	wave := func() string {
+		return oneOf(f.randomFleet, "soak", "", "", ", soakDuration: 3m") + approval() +
+			oneOf(f.randomFleet, "limits", "", ", maxConcurrency: 3", ", maxConcurrency: 3, maxFailures: 2")
+	}
+	settings += fmt.Sprintf(`, change: {requestedBy: jane},
+		waves: [{name: early, selector: {matchLabels: {wave: early}}%s}, {name: rest, rest: true%s}],
+		checks: [%s]`, wave(), wave(), strings.Join(f.drawWaveChecks(), ", "))
+	f.soak = oneOf(f.randomFleet, "soak of the canaries", 0, 6*time.Minute, 6*time.Minute)
+	return settings, ", soakDuration: " + f.soak.String() + approval()
 }
 
 // drawWaveChecks returns at least one entry of spec.checks. Each has a Check of its own, so that no result stands for another.

@@ -103,7 +103,7 @@ func (f *trialFleet) await(limit time.Duration, done func() bool) bool {
 // awaitReleaseOrStop requires that the fleet gets its images or rolls back a bad one, or that status lists a stop with commands that
 // the hub accepts.
 func (f *trialFleet) awaitReleaseOrStop() {
-	ended := f.await(6*time.Hour, func() bool {
+	ended := f.await(6*time.Hour+3*f.soak, func() bool {
 		return f.hasOrUndidEachRelease() || len(f.listedStops()) > 0 || f.waitsForPerson()
 	})
 	if !ended {
@@ -179,7 +179,7 @@ func (f *trialFleet) finishWithGoodRelease() {
 	for _, minor := range slices.Sorted(maps.Keys(f.releases)) {
 		f.drawRelease(minor, goodImage)
 	}
-	reached := f.await(10*time.Hour, func() bool {
+	reached := f.await(10*time.Hour+4*f.soak, func() bool {
 		if !f.automatic {
 			f.cancelStopped(earlier)
 		}

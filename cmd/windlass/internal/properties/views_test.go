@@ -72,11 +72,14 @@ func newViewedFleet(t *testCase) *viewedFleet {
 	f.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {"+retention+"versions: [{version: "+virtual.InitialVersion+"}]}}")
 	target := `target: {follow: {catalog: upstream}, channel: "${version}/stable"}`
 	if f.replace {
-		target = "rollback: Images, target: {follow: {catalog: upstream}, clusterAPI: " + imageOrVariable + "}"
+		target = "target: {follow: {catalog: upstream}, clusterAPI: " + imageOrVariable + "}"
+	}
+	if !f.oneIn(2, "default settings") {
+		target += ", rollback: Images, checkWorkloads: false, announce: false, catchUp: {behind: Report}"
 	}
 	f.note("%s%s", retention, target)
-	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: k8s}, spec: {clusters: {all: true}, anyTime: true, recovery: Automatic, `+target+`,
-		upgrade: {machine: {timeout: 10m}}, canaries: {names: [mgmt/shop/canary], soakDuration: 1m}, waves: [{name: rest, rest: true}]}}`)
+	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: k8s}, spec: {clusters: {all: true}, anyTime: true, `+target+`,
+		upgrade: {machine: {timeout: 10m}}, canaries: {names: [mgmt/shop/canary], soakDuration: 1m}}}`)
 	f.StartHub()
 	f.Run(2 * time.Minute)
 	return f
@@ -90,6 +93,7 @@ func (f *viewedFleet) add(name string) {
 		c = f.withImageSource(c)
 	}
 	f.AddCluster(mgmt, c)
+	f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 }
 
 // publish adds a patch or an image to the catalog.
