@@ -160,7 +160,7 @@ func (c checkedCluster) guide(ctx context.Context) {
 	}).Should(Succeed())
 	c.Expect(record.Spec.Clusters[0].Message).To(HaveSuffix("Verified with kubelet versions, the API server's /version, Nodes, k8sd's Upgrades"))
 	c.Expect(fmt.Sprint(record.Spec.Clusters[0].Checks)).To(MatchRegexp(`^\[{change-ticket BeforeWave Passed } {etcd-backup BeforeCluster Passed Job \S+ completed} ` +
-		`{workloads AfterCluster Passed 1 workload available} {error-rate Soak Passed the value is 0.001}]$`))
+		`{error-rate Soak Passed the value is 0.001} {workloads AfterCluster Passed 1 workload available} {workloads Soak Passed 1 workload available}]$`))
 	c.Eventually(ctx, func(g Gomega) {
 		runs := &fleetv1.CheckRunList{}
 		g.Expect(world.Hub.List(ctx, runs, client.MatchingLabels{observe.RolloutLabel: ro.Name})).To(Succeed())
