@@ -25,8 +25,8 @@ type Plan struct {
 	Direct bool
 	// Repositories, if set, provides the files of the clusters that Git declares.
 	Repositories forecast.ReadRepository
-	// Inspect, if set, gets the commits of each plan.
-	Inspect func([]forecast.Repository)
+	// Inspect, if set, gets the forecast of each policy.
+	Inspect func(forecast.SeriesSummary)
 }
 
 // Run prints the plan. now is the default of From. If the files contain no inventory, hub reads it from the namespace
@@ -148,10 +148,8 @@ func (p Plan) print(out io.Writer, r request, stored *fleetv1.RolloutPolicy, pla
 	if err != nil {
 		return nil, err
 	}
-	for _, step := range o.Steps {
-		if p.Inspect != nil {
-			p.Inspect(step.Plan.Repositories)
-		}
+	if p.Inspect != nil {
+		p.Inspect(o)
 	}
 	if cmp.Or(p.Output, "text") != "text" {
 		return nil, p.printForecast(out, r, o)

@@ -39,6 +39,8 @@ type SeriesSummary struct {
 	Warnings []string `json:"warnings,omitempty"`
 	// Upcoming describes what the next release would run into in the clusters that no step includes, and any unheld snaps.
 	Upcoming []string `json:"upcoming,omitempty"`
+	// DoubtfulNames is true if a warning is about the cluster names in the policy.
+	DoubtfulNames bool `json:"-"`
 	// Refreshes is as in Overview, for the next release of a policy without steps.
 	Refreshes []string `json:"refreshes,omitempty"`
 	// Missing, Optional and Register are as in Overview, for all steps and for later releases.
@@ -114,6 +116,7 @@ func (s *Series) summary() SeriesSummary {
 		o.Steps = append(o.Steps, item.with(needed))
 	}
 	o.Upcoming = s.upcoming()
+	o.DoubtfulNames = len(s.nameWarnings[o.Policy]) > 0
 	if !o.hasRollout(o.Policy) {
 		o.Upcoming = append(o.Upcoming, s.nameWarnings[o.Policy]...)
 	}

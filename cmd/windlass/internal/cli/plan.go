@@ -65,7 +65,7 @@ func planCommand(o *options) *cobra.Command {
 	flags := command.Flags()
 	commonFlags(flags, &p.plan.Common)
 	flags.StringArrayVar(&p.checkouts, "checkout", nil, "Local clone to read instead of the Git server: DIR, or NAME=DIR for one ClusterRepository; can be repeated")
-	flags.StringVar(&p.failOn, "fail-on", "", "Exit with code 2 if a commit is refused or its files were not read (refused), or also if it has a warning (warning)")
+	flags.StringVar(&p.failOn, "fail-on", "", "Exit with code 2 if a commit is refused or its files were not read (refused), or also if it has a warning or the policy names a missing cluster (warning)")
 	flags.StringArrayVar(&p.contexts, "member-context", nil, "Context of your kubeconfig for a management cluster to read instead of the hub; can be repeated")
 	flags.StringVar(&p.kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: as for kubectl")
 	flags.StringSliceVar(&p.namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
@@ -106,7 +106,16 @@ func (p *planOptions) print(c *cobra.Command) error {
 	return nil
 }
 
-func (p *planOptions) addFindings(all []forecast.Repository) {
+func (p *planOptions) addFindings(o forecast.SeriesSummary) {
+	if p.failOn == "warning" && o.DoubtfulNames {
+		p.findings = append(p.findings, "policy "+o.Policy+" has a name that matches no cluster")
+	}
+	for _, step := range o.Steps {
+		p.addCommitFindings(step.Plan.Repositories)
+	}
+}
+
+func (p *planOptions) addCommitFindings(all []forecast.Repository) {
 	for _, repo := range all {
 		for _, c := range repo.Commits {
 			switch {
