@@ -138,8 +138,18 @@ func (s *RolloutPolicySpec) defaultChecks() (rules []PolicyCheck) {
 		rules = append(rules, PolicyCheck{At: AfterMachine})
 	}
 	rules = append(rules, PolicyCheck{At: AfterCluster})
+	var soaking []string
 	if s.Canaries.None == nil {
-		rules = append(rules, PolicyCheck{At: Soak, Waves: []string{WaveCanaries}})
+		soaking = append(soaking, WaveCanaries)
+	}
+	for _, w := range s.Waves {
+		// A minor upgrade has the canaries of production in a later wave.
+		if s.Target.MinorUpgrade == MinorUpgradeAllow && w.SoakDuration != nil {
+			soaking = append(soaking, w.Name)
+		}
+	}
+	if len(soaking) > 0 {
+		rules = append(rules, PolicyCheck{At: Soak, Waves: soaking})
 	}
 	return rules
 }

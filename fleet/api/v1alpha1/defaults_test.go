@@ -105,6 +105,10 @@ func TestTheDefaultCheckRunsWhereThePolicyChecksNoWorkloads(t *testing.T) {
 		"in place":                        {spec: "canaries: {none: true}", want: []string{"workloads AfterMachine []", "workloads AfterCluster []"}},
 		"turned off":                      {spec: "checkWorkloads: false"},
 		"a Rollout of an earlier release": {spec: replaces, rollout: &fleetv1.Rollout{}},
+		"each soak of a minor upgrade": {
+			spec: "target: {clusterAPI: {}, minorUpgrade: Allow}, waves: [{name: early, percent: 5, soakDuration: 24h}, {name: rest, rest: true}]",
+			want: []string{"workloads AfterCluster []", "workloads Soak [canaries early]"},
+		},
 		"it yields at one point": {
 			spec: replaces + ", checks: [{name: apps, at: AfterCluster}]",
 			want: []string{"workloads Soak [canaries]"},
