@@ -56,7 +56,9 @@ func (s subject) baseline(ctx context.Context, hub client.Reader) (*fleetv1.Base
 // keepsBaseline reports whether a run also records the last good state. An upgrade that has changed nothing has had no run before it, and
 // its cluster is observed like any other.
 func (s subject) keepsBaseline(ctx context.Context, hub client.Reader) (bool, error) {
-	if s.spec.Builtin != fleetv1.BuiltinWorkloads || s.run.Spec.At != fleetv1.AfterCluster || s.policy == nil {
+	at := s.run.Spec.At
+	followsUpgrade := (at == fleetv1.AfterCluster || at == fleetv1.Soak) && !s.run.Spec.Observes
+	if s.spec.Builtin != fleetv1.BuiltinWorkloads || !followsUpgrade || s.policy == nil {
 		return false, nil
 	}
 	own, err := s.ownBaseline(ctx, hub)
