@@ -117,6 +117,7 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 	s.DeclaredBy = workload.DeclaredBy(&w)
 	s.GitOps = gitops.Tool{}.Status(w.Cluster.Meta)
 	s.Conditions = []metav1.Condition{healthy(w), paused(w)}
+	s.Deleting = w.Cluster.Deleting
 	s.SingleControlPlaneAllowed = w.Cluster.Annotations[fleetv1.AllowSingleControlPlaneAnnotation] == "true"
 	s.Fingerprints, s.RunsHub = fingerprint.OfCluster(w.Cluster, w.Machines), w.Cluster.Annotations[fleetv1.RunsHubAnnotation] == "true"
 	s.RunsManagementCluster = fleetv1.BoundTo(fleetv1.MaxText, w.Cluster.Annotations[fleetv1.RunsManagementClusterAnnotation])

@@ -41,6 +41,8 @@ func (c *converter) workload(wc *fleetv1.WorkloadCluster) *release.Workload {
 	w.RollsBackPatches = value(c.series.Inventory.Members[wc.Spec.ManagementCluster]).Spec.RollbackPatches
 	w.Ready = meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
 	w.Health, w.HealthSince = health(wc, c.series.Inventory.Members[wc.Spec.ManagementCluster])
+	w.Deleting = wc.Status.Deleting
+	w.Unsupported = wc.Status.Unsupported != ""
 	w.Claimed = wc.Status.ClaimedBy != ""
 	w.Held = len(wc.Status.Holds) > 0
 	if v := wc.Status.Verified; v.WentBack() {

@@ -62,7 +62,7 @@ func (o *observer) isObserved(u *Upgrade) bool { //nolint:cyclop // The cases ar
 	switch {
 	case found && x.OwnFault:
 		return true
-	case o.last[u.Path] != u, u.Skip:
+	case o.last[u.Path] != u, u.Skip, o.workloadOf(u).Deleting:
 		return false
 	case found && x.IsOpen() && x.Cause != CauseFinal && !x.IsOnlyReported():
 		return u.runsArtifact() || u.failed() || !u.FinalAt.IsZero() || u.isStoppedMidway()
@@ -75,7 +75,7 @@ func (o *observer) isObserved(u *Upgrade) bool { //nolint:cyclop // The cases ar
 	case x.IsOnlyReported():
 		return true
 	case u.isStoppedMidway(): // Its last machine has had the time to finish.
-		return o.isRecent(u) && o.now.Sub(u.Since) >= SuspendAfter
+		return o.isRecent(u) && o.now.Sub(u.Since) >= SuspendAfter && !o.workloadOf(u).Unsupported
 	}
 	return o.isRecent(u) || o.isInSoak(u)
 }

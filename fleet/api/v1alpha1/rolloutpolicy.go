@@ -164,7 +164,8 @@ type RolloutPolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self`,message="spec.anyTime: can only be true; otherwise omit it"
 	AnyTime *bool `json:"anyTime,omitempty"`
 	// checkWorkloads runs the built-in check Workloads after each cluster, in place also after each machine, and throughout the soak of
-	// the canaries, wherever checks has no Check with that builtin. It needs no Check object. Default: true.
+	// the canaries, or each soak of a minor upgrade. It does so wherever checks has no Check with that builtin, and needs no
+	// Check object. Default: true.
 	// +optional
 	CheckWorkloads *bool `json:"checkWorkloads,omitempty"`
 	// checks names further Checks to run, and when.

@@ -223,6 +223,9 @@ type WorkloadClusterStatus struct {
 	// singleControlPlaneAllowed is true if the cluster owner accepts API downtime during an upgrade.
 	// +optional
 	SingleControlPlaneAllowed bool `json:"singleControlPlaneAllowed,omitempty"`
+	// deleting is true while the Cluster is being deleted.
+	// +optional
+	Deleting bool `json:"deleting,omitempty"`
 	// replaceImage is the value of the annotation fleet.windlass.dev/replace-image.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512

@@ -327,7 +327,8 @@ spec:
               checkWorkloads:
                 description: |-
                   checkWorkloads runs the built-in check Workloads after each cluster, in place also after each machine, and throughout the soak of
-                  the canaries, wherever checks has no Check with that builtin. It needs no Check object. Default: true.
+                  the canaries, or each soak of a minor upgrade. It does so wherever checks has no Check with that builtin, and needs no
+                  Check object. Default: true.
                 type: boolean
               checks:
                 description: checks names further Checks to run, and when.

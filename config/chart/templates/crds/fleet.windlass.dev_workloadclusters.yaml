@@ -725,6 +725,9 @@ spec:
                   defers upgrades.
                 format: date-time
                 type: string
+              deleting:
+                description: deleting is true while the Cluster is being deleted.
+                type: boolean
               durations:
                 description: durations are the measured times of in-place machine
                   upgrades, by role.
