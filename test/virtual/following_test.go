@@ -21,7 +21,7 @@ func (f *fixture) addStaging(clusters ...string) {
 	for _, name := range clusters {
 		f.Owner(mgmt, name).SetLabel("tier", "staging")
 	}
-	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: staging}, spec: {recovery: Automatic, anyTime: true,
+	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: staging}, spec: {rollback: Never, checkWorkloads: false, catchUp: {behind: Report}, anyTime: true,
 		clusters: {selector: {matchLabels: {tier: staging}}}, canaries: {none: true}, waves: [{name: all, rest: true}],
 		target: {follow: {catalog: upstream}, clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}},
 		checks: [{name: workloads, at: AfterCluster}]}}`)

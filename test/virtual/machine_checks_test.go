@@ -250,7 +250,7 @@ func TestNoCheckAfterTheOnlyMachinePassesOnAFrozenStatus(t *testing.T) {
 			f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "gate"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
 			results := map[fleetv1.CheckResult]bool{}
 			f.OnChange = func(_, after client.Object) {
-				if run, is := after.(*fleetv1.CheckRun); is && run.Spec.At == at && run.Status.Result != "" && !run.Status.Running {
+				if run, is := after.(*fleetv1.CheckRun); is && run.Spec.At == at && !run.Spec.Observes && run.Status.Result != "" && !run.Status.Running {
 					results[run.Status.Result] = true
 				}
 			}

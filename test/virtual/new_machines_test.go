@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -226,6 +227,7 @@ func TestAWorkerWithTheOldMinorVersionStopsNoRelease(t *testing.T) {
 			f.skip(7 * time.Hour) // The hub reads the catalog.
 			f.edit(func(s *fleetv1.RolloutPolicySpec) {
 				edit(s)
+				lenient.Spec(s)
 				s.Paused = false
 			})
 			f.Run(2 * time.Hour)

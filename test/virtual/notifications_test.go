@@ -66,13 +66,13 @@ func TestEachRequiredActionHasOneNotification(t *testing.T) {
 			"AwaitingApproval",
 			[]string{"ApprovalWanted"},
 		},
-		"a soak that has stopped": {
+		"a canary that breaks in its soak": {
 			func(f *fixture) {
 				f.apply(replaceWith("good"), func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration = minutes(60) })
 				f.Run(30 * time.Minute)
 				f.EditNode(f.Created[1], func(n *virtual.Node) { n.NotReady = true })
 			},
-			"SoakStopped",
+			"VersionSuspended.*ClusterBroken",
 			[]string{"Stalled"},
 		},
 	} {

@@ -83,7 +83,7 @@ func TestAControlPlaneThatAVersionWouldBreakIsIneligible(t *testing.T) {
 			"VersionPinned.*kubernetesVersion of AzureASOManagedControlPlane/eu-cp",
 		},
 		"a URL of k0s":        {virtual.K0s, "k0sConfigSpec", status{"downloadURL": "https://example.com/k0s"}, "VersionPinned.*downloadURL"},
-		"k0s without a surge": {virtual.K0s, "updateStrategy", "InPlace", "SingleControlPlane.*upgrade.singleControlPlane: Allow"},
+		"k0s without a surge": {virtual.K0s, "updateStrategy", "InPlace", "SingleControlPlane.*allow-single-control-plane=true"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: c.kind, ControlPlane: 1})

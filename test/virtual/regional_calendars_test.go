@@ -150,7 +150,7 @@ func TestADeadWorkerOfAPoolThatIsPausedBetweenWindowsRequiresAction(t *testing.T
 	f.wantStatus("^No action required", "eu2: .* stay paused until Thu 10 Sep 2026 02:00 UTC")
 	f.EditNode("eu2-md-3", func(n *virtual.Node) { n.NotReady = true })
 	f.Run(40 * time.Minute)
-	f.wantStatus("^1 action required", "eu2-md .* has 1 unready machine, and is not remediated", "--hold=MachineDeployment/shop/eu2-md")
+	f.wantStatus("^eu2 is broken. 1 action required", "eu2-md .* has 1 unready machine, and is not remediated", "--hold=MachineDeployment/shop/eu2-md")
 	f.CreateFromYAML(&fleetv1.RolloutAction{}, fmt.Sprintf(`{metadata: {name: now}, spec: {rollout: %s, verb: UpgradeNow, clusters: [mgmt/shop/eu2],
 		bypass: [Calendar], until: "2026-09-09T12:00:00Z", reason: test, by: operator@example.com}}`, f.rollout().Name))
 	f.await(4*time.Hour, "eu2", "^Succeeded")

@@ -4,6 +4,7 @@
 package virtual_test
 
 import (
+	"errors"
 	"testing"
 	"time"
 
@@ -108,6 +109,20 @@ var shortestPolicyScenarios = map[string]func(*fixture){
 		f.setBudget("web", "b-md-1", "b-md-2")
 		f.release(newVersion, "new")
 		f.wantFleet(8*time.Hour, 1, "new", initial+"+new", "new", "new")
+	},
+	"a canary that its owner deletes after the soak does not stop the release": func(f *fixture) {
+		f.release(newVersion, "new")
+		f.await(time.Hour, "a", "^Succeeded")
+		freeze := f.freeze()
+		f.Run(5 * time.Hour)
+		c := f.Object(mgmt, "Cluster", "a").DeepCopy()
+		c.SetFinalizers([]string{"example.com/keep"})
+		if err := errors.Join(f.Client(mgmt).Update(f.t.Context(), c), f.Client(mgmt).Delete(f.t.Context(), c)); err != nil {
+			f.t.Fatal(err)
+		}
+		f.Run(time.Hour)
+		f.Delete(freeze)
+		f.wantFleet(2*time.Hour, 1, "new", "new", "new", "new")
 	},
 	"guarantee 8: a deleted canary is replaced": func(f *fixture) {
 		f.Run(5 * time.Minute)
