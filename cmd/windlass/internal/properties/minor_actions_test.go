@@ -50,7 +50,7 @@ func (u onCall) start(changes ...func(*fleetv1.RolloutPolicySpec)) {
 	if u.route == inPlace {
 		target = `channel: "${minor}-classic/stable", snapsHeld: true, follow: {revisions: true, `
 	}
-	u.CreateFromYAML(&fleetv1.RolloutPolicy{}, fmt.Sprintf(`
+	u.createLenient(fmt.Sprintf(`
 metadata: {name: %s}
 spec:
   patchedBy: [staging, production]
@@ -62,7 +62,7 @@ spec:
   upgrade: {singleControlPlane: Allow, machine: {expected: 150s}}
   change: {requestedBy: author}
   catchUp: {behind: Upgrade}
-  recovery: Automatic`, onCallPolicy, target))
+  rollback: Never`, onCallPolicy, target))
 	for _, change := range changes {
 		u.edit(onCallPolicy, change)
 	}

@@ -12,7 +12,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -63,8 +62,7 @@ func (f *stagedFleet) createMinor(name string, kind minorKind) {
 		}
 		head = fmt.Sprintf("clusters: {all: true}, anyTime: true, target: {minorUpgrade: Allow, %s, version: %s}", method, nextMinor)
 	}
-	p := &fleetv1.RolloutPolicy{}
-	manifest := fmt.Sprintf(`{metadata: {name: %s}, spec: {%s,
+	f.createLenient(fmt.Sprintf(`{metadata: {name: %s}, spec: {%s,
   canaries: {names: [mgmt/shop/s1], soakDuration: %s},
   waves: [
     {name: production-canaries, names: [mgmt/shop/p1], soakDuration: %[3]s, approval: {count: 1}},
@@ -72,10 +70,7 @@ func (f *stagedFleet) createMinor(name string, kind minorKind) {
     {name: last, names: [mgmt/shop/s2]},
     {name: new, rest: true, approval: {count: 1}}],
   upgrade: {singleControlPlane: Allow, machine: {expected: 150s}},
-  change: {requestedBy: author}, catchUp: {behind: Upgrade}}}`, name, head, longSoak)
-	f.require(yaml.UnmarshalStrict([]byte(manifest), p) == nil, manifest)
-	leniently(&p.Spec)
-	f.Create(p)
+  change: {requestedBy: author}, catchUp: {behind: Upgrade}}}`, name, head, longSoak))
 	f.User = "approver"
 	f.Run(time.Second)
 }

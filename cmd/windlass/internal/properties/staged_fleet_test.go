@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/cli"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -259,11 +260,22 @@ func onRoutes(t *testing.T, some []route, scenario func(*stagedFleet)) {
 	})
 }
 
+// createLenient creates a policy from YAML, with leniently.
+func (f *stagedFleet) createLenient(manifest string) {
+	p := &fleetv1.RolloutPolicy{}
+	if err := yaml.UnmarshalStrict([]byte(manifest), p); err != nil {
+		f.t.Fatalf("%v in %s", err, manifest)
+	}
+	leniently(&p.Spec)
+	f.Create(p)
+}
+
 // leniently turns off the defaults of a policy, except for those of its recovery.
 func leniently(s *fleetv1.RolloutPolicySpec) {
+	recovery, rollback := s.Recovery, s.Rollback
 	lenient.Spec(s)
-	s.Recovery = ""
-	s.Rollback = ""
+	s.Recovery = recovery
+	s.Rollback = rollback
 	s.Upgrade.NoDrain = s.Target.ClusterAPI == nil
 }
 
