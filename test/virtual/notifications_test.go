@@ -73,7 +73,7 @@ func TestEachRequiredActionHasOneNotification(t *testing.T) {
 				f.EditNode(f.Created[1], func(n *virtual.Node) { n.NotReady = true })
 			},
 			"VersionSuspended.*ClusterBroken",
-			[]string{"Stalled"},
+			[]string{"ActionRequired", "ActionRequired"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
