@@ -34,7 +34,7 @@ func regionalPolicy(name string, spec ...string) string {
 		"spec: {target: {version: v1.33.9, clusterAPI: {}}, " + strings.Join(spec, ", ") + "}}\n"
 }
 
-const allInOneWave = "clusters: {all: true}, canaries: {names: [mgmt/shop/lab], soakDuration: 0s}, waves: [{name: rest, rest: true}]"
+const allInOneWave = "clusters: {all: true}, canaries: {names: [mgmt/shop/lab]}, waves: [{name: rest, rest: true}]"
 
 func TestPlanWarnsOfUpgradesThatNobodyExpects(t *testing.T) {
 	s := regionalSession(t)
@@ -118,7 +118,9 @@ func TestADraftWithAWindowGivesStagingEnoughTime(t *testing.T) {
 func TestASimulatedEventConcernsOnlyItsOwnRelease(t *testing.T) {
 	s := regionalSession(t)
 	s.saveInventory()
-	s.write("policy.yaml", strings.Replace(regionalPolicy("prod", allInOneWave, "anyTime: true"), "version: v1.33.9", "follow: {catalog: k8s}", 1)+
+	// The inventory is stamped with the real time, from which a soak would count.
+	edit := strings.NewReplacer("version: v1.33.9", "follow: {catalog: k8s}", "lab]", "lab], soakDuration: 0s")
+	s.write("policy.yaml", edit.Replace(regionalPolicy("prod", allInOneWave, "anyTime: true"))+
 		"---\n{apiVersion: fleet.windlass.dev/v1alpha1, kind: VersionCatalog, metadata: {name: k8s, namespace: fleet}, spec: {versions: [{version: v1.33.5}]}}\n")
 	s.write("events.yaml", "- {at: 2026-09-08T09:00:00Z, kind: ReleasePublished, version: v1.33.6}\n- {at: 2026-09-08T10:00:00Z, kind: RolloutCancelled, version: v1.33.6}\n")
 	out := s.quietly("simulate -f ./policy.yaml -f ./fleet.yaml --events ./events.yaml --from 2026-09-01")
