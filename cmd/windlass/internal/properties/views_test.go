@@ -229,7 +229,8 @@ func (f *viewedFleet) checkViews() {
 	expect("status", lacking, decoded[report.Report](f, "status").Policies[0].BehindClusters)
 	expect("explain", lacking, slices.DeleteFunc(f.clusters(), func(name string) bool {
 		out := f.run("explain", name)
-		return !strings.Contains(out, "It lacks the target") && !strings.Contains(out, "Policy k8s has not started")
+		catchesUp := strings.Contains(out, "Next upgrade: "+f.good.version+" at ")
+		return !catchesUp && !strings.Contains(out, "It lacks the target") && !strings.Contains(out, "Policy k8s has not started")
 	}))
 	expect("plan", nil, f.plannedBeyond(lacking))
 
