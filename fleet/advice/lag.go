@@ -77,7 +77,7 @@ func (s subject) longLags(listed []Item) []observe.ClusterLag {
 	if s.Catalog(s.namespace, s.follow().Catalog) == nil || len(s.hub()) > 0 {
 		return nil
 	}
-	minAges := s.minAges()
+	minAges := s.minAges(s.stages())
 	return slices.DeleteFunc(s.Series(s.ownPolicy()).Lags(s.now), func(l observe.ClusterLag) bool {
 		return !l.Exceeds(minAges, s.now) || l.Cluster.Status.Unsupported != "" || isListed(l.Cluster, listed) || isPostponedByOwner(s, l)
 	})
@@ -140,12 +140,13 @@ func OverdueAfter(s *hubstate.State, p *fleetv1.RolloutPolicy) time.Duration {
 	if p == nil {
 		return release.LagGrace
 	}
-	return subject{advisor: advisor{State: s}, namespace: p.Namespace, policyName: p.Name}.minAges() + release.LagGrace
+	own := subject{advisor: advisor{State: s}, namespace: p.Namespace, policyName: p.Name}
+	return own.minAges(own.stages()) + release.LagGrace
 }
 
-func (s subject) minAges() (sum time.Duration) {
-	for _, p := range s.stages() {
-		sum += s.minAgeOf(p)
+func (a advisor) minAges(stages []*fleetv1.RolloutPolicy) (sum time.Duration) {
+	for _, p := range stages {
+		sum += a.minAgeOf(p)
 	}
 	return sum
 }
@@ -153,7 +154,7 @@ func (s subject) minAges() (sum time.Duration) {
 // circumstances follows the wait of a cluster back through the policies that have yet to verify its release.
 func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 	keep := s.Catalog(s.namespace, s.catalogName()).Spec.Retention()
-	c := release.Circumstances{MinAges: s.minAges()}
+	c := release.Circumstances{MinAges: s.minAges(s.stages())}
 	c.KeepsValues = keep > 0 && keep >= c.MinAges
 	// A channel keeps nothing, but one bad revision and its correction must not require action.
 	if stages := s.Series(s.ownPolicy()).Stages; stages.FollowsRevisions(s.ownPolicy()) {
@@ -248,7 +249,7 @@ func (a advisor) waitsBriefly(ro *fleetv1.Rollout) bool {
 }
 
 func keepValues(s subject) []Step {
-	patch := fmt.Sprintf(`{"spec":{"keepValuesFor":%q}}`, text.Setting(max(fleetv1.DefaultKeepValuesFor, s.minAges()+release.LagGrace)))
+	patch := fmt.Sprintf(`{"spec":{"keepValuesFor":%q}}`, text.Setting(max(fleetv1.DefaultKeepValuesFor, s.minAges(s.stages())+release.LagGrace)))
 	when := "raise spec.keepValuesFor, so that a replaced image can still qualify"
 	return kubectl(when, "patch", []string{"versioncatalog", s.catalogName()}, "--type=merge", "-p", patch)
 }

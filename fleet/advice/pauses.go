@@ -119,7 +119,7 @@ func isPostponedByOwner(s subject, l observe.ClusterLag) bool {
 			limit = s.Fleet(ro).DeferralMax
 		}
 	}
-	due := policy.Later(first, l.Since.Add(s.minAges()+release.LagGrace))
+	due := policy.Later(first, l.Since.Add(s.minAges(s.stages())+release.LagGrace))
 	if !policy.LimitsDeferral(limit) {
 		due = first
 		limit = policy.DeferralPatience

@@ -34,7 +34,7 @@ func (s subject) awaitsImages() bool {
 	if catalog == nil {
 		return false
 	}
-	series, minAges := s.Series(s.ownPolicy()), s.minAges()
+	series, minAges := s.Series(s.ownPolicy()), s.minAges(s.stages())
 	for _, step := range s.ownPolicy().Status.Steps {
 		if names, _ := series.MissingValues(step.Next); step.Next == "" || len(names) == 0 {
 			continue

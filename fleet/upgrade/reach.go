@@ -107,7 +107,7 @@ func engineAbsent(mc *fleetv1.ManagementCluster) bool {
 
 // withSealer reads the key of the management cluster only for a cluster that has hidden values.
 func (reach Reach) withSealer(ctx context.Context, hub, secrets client.Reader, mc *fleetv1.ManagementCluster, cu *fleetv1.ClusterUpgrade) (Reach, error) {
-	if cu.Spec.ClusterAPI == nil || !reach.Ready {
+	if !hubobserve.Traits(cu).WritesVersion || !reach.Ready {
 		return reach, nil
 	}
 	wc := &fleetv1.WorkloadCluster{}

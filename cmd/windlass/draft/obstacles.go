@@ -47,7 +47,7 @@ func (d *draft) findObstacles(objects *files.Objects, now time.Time) error {
 	fleet := preflight.NewFleet(&alone, now)
 	var found warnings.ByText
 	d.obstacles.stopped = map[*fleetv1.WorkloadCluster]bool{}
-	series := observe.Series{Policy: p, Inventory: observe.Inventory{Members: observe.ByName(objects.Members), Clusters: objects.Clusters}}
+	series := observe.Namespace{Inventory: observe.Inventory{Members: observe.ByName(objects.Members), Clusters: objects.Clusters}}.Series(p)
 	for _, wc := range series.WithoutCalendar(objects.Calendars) {
 		d.obstacles.stopped[wc] = true
 		found.Add(wc.Path(), "the hub will not upgrade it, because "+observe.WhyNoCalendar(p, objects.Calendars)+". Correct its labels, or add a calendar for it")

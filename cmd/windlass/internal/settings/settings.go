@@ -65,8 +65,10 @@ func minAge(p Policy) string {
 	return text.Setting(p.MinAge(observe.ByName(p.Catalogs)[p.Target.Catalog()]))
 }
 
+func isInPlace(p Policy) bool { return observe.Method(p.Target.ClusterAPI).Traits().InstallsSnap }
+
 func revisions(p Policy) string {
-	if p.Target.Follow == nil || p.Target.ClusterAPI != nil {
+	if p.Target.Follow == nil || !isInPlace(p) {
 		return ""
 	}
 	return strconv.FormatBool(p.FollowsRevisions(p.Policies, p.Catalogs))
@@ -96,7 +98,7 @@ func behind(p Policy) string {
 
 func continuouslyApplied(p Policy) string {
 	switch {
-	case p.Target.ClusterAPI == nil:
+	case isInPlace(p):
 		return ""
 	case p.OmitsContinuouslyApplied():
 		return string(fleetv1.ContinuouslyAppliedOmit)
@@ -106,7 +108,7 @@ func continuouslyApplied(p Policy) string {
 
 // noDrain concerns only minor upgrades in place.
 func noDrain(p Policy) string {
-	if p.Target.ClusterAPI != nil || p.Target.MinorUpgrade != fleetv1.MinorUpgradeAllow {
+	if !isInPlace(p) || p.Target.MinorUpgrade != fleetv1.MinorUpgradeAllow {
 		return ""
 	}
 	return strconv.FormatBool(p.Upgrade != nil && p.Upgrade.NoDrain)
