@@ -60,7 +60,9 @@ func (f *callFixture) publishWatched(image string) {
 }
 
 func endCatchUpAfter(d time.Duration) func(*fleetv1.RolloutPolicySpec) {
-	return func(s *fleetv1.RolloutPolicySpec) { s.CatchUp = &fleetv1.CatchUp{Until: &metav1.Duration{Duration: d}} }
+	return func(s *fleetv1.RolloutPolicySpec) {
+		s.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindReport, Until: &metav1.Duration{Duration: d}}
+	}
 }
 
 func TestAFaultThatLastsAcrossReleasesCallsOnce(t *testing.T) {
@@ -231,8 +233,11 @@ func TestTimeWithoutTheHubCountsTowardNoPatience(t *testing.T) {
 		before func(*fixture)
 		want   []string
 	}{
-		"a healthy soak":          {before: func(*fixture) {}},
-		"a soak that has stopped": {func(f *fixture) { f.breakWorkers("eu1") }, []string{"status SoakStopped", "Stalled Deciding eu1"}},
+		"a healthy soak": {before: func(*fixture) {}},
+		"a broken canary": {
+			func(f *fixture) { f.breakWorkers("eu1") },
+			[]string{"status VersionSuspended", "status ClusterBroken eu1", "ActionRequired VersionSuspended", "ActionRequired ClusterBroken eu1"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -245,7 +250,7 @@ func TestTimeWithoutTheHubCountsTowardNoPatience(t *testing.T) {
 			f.StopHub()
 			f.Run(day)
 			f.StartHub()
-			f.wantCalls(110 * time.Minute)
+			f.wantCalls(100 * time.Minute)
 			f.wantCalls(time.Hour, tc.want...)
 		})
 	}

@@ -40,8 +40,11 @@ func newGateForger(t *testing.T, canaries, settings string) gateForger {
 	f.StartHub()
 	f.Run(time.Minute)
 	f.StopHub()
+	if !strings.Contains(settings, "recovery:") {
+		settings = "recovery: Manual, " + settings
+	}
 	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, fmt.Sprintf(`{metadata: {name: k8s}, spec: {target: {version: v1.33.9, clusterAPI: {}},
-		clusters: {all: true}, anyTime: true, change: {requestedBy: jane}, canaries: {%s},
+		clusters: {all: true}, anyTime: true, checkWorkloads: false, change: {requestedBy: jane}, canaries: {%s},
 		waves: [{name: early, names: [mgmt/shop/early], soakDuration: 3h}, {name: rest, rest: true, maxConcurrency: 2}], %s}}`, canaries, settings))
 	return f
 }
@@ -141,7 +144,7 @@ func (f gateForger) perform(a *fleetv1.RolloutAction) {
 // linkStages puts eu into a policy staging and us into a policy production, and names both in patchedBy.
 func (f gateForger) linkStages() {
 	const stage = `{metadata: {name: %s}, spec: {target: {follow: {catalog: upstream%s}, clusterAPI: {}}, clusters: {names: [mgmt/shop/%s]},
-		anyTime: true, canaries: {none: true}, waves: [{name: rest, rest: true}]}}`
+		anyTime: true, checkWorkloads: false, canaries: {none: true}, waves: [{name: rest, rest: true}]}}`
 	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, fmt.Sprintf(stage, "staging", "", "eu"))
 	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, fmt.Sprintf(stage, "production", ", after: staging", "us"))
 	virtual.Edit(f.Env, policyName, func(p *fleetv1.RolloutPolicy) { p.Spec.PatchedBy = []string{"staging", "production"} })
@@ -247,7 +250,7 @@ func TestTheJudgeFindsBrokenGuarantees(t *testing.T) {
 	const (
 		soaking  = "names: [mgmt/shop/eu, mgmt/shop/eu2], soakDuration: 1h"
 		approved = soaking + ", approval: {count: 2}"
-		recovers = "recovery: Automatic"
+		recovers = "recovery: Automatic, rollback: Never"
 		second   = "guarantee 2.* is changed: it is the second cluster"
 		further  = "guarantee 2.* is changed: it is a further cluster"
 		unstaged = "guarantee 3.* has not passed in a cluster of policy staging"

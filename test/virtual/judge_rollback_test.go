@@ -46,7 +46,7 @@ func newRepairForger(t *testing.T, mode fleetv1.Rollback) *repairForger {
 	f.StopHub()
 	f.setValues(newVersion, "good")
 	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, fmt.Sprintf(`{metadata: {name: k8s}, spec: {target: {follow: {catalog: upstream}, clusterAPI: {}},
-		clusters: {all: true}, anyTime: true, recovery: Automatic, rollback: %s, canaries: {names: [mgmt/shop/eu], soakDuration: 1h},
+		clusters: {all: true}, anyTime: true, checkWorkloads: false, rollback: %s, canaries: {names: [mgmt/shop/eu], soakDuration: 1h},
 		waves: [{name: rest, rest: true}]}}`, mode))
 	return f
 }

@@ -22,9 +22,9 @@ func newAdoptionFixture(t *testing.T, setting fleetv1.ContinuouslyApplied) gitFi
 	}
 	f := gitFixture{newFixture(t, virtual.ManagementCluster{}, plain("eu"), plain("us")), newVersion}
 	f.apply(fleetv1.Target{Version: newVersion, ClusterAPI: &fleetv1.ClusterAPITarget{}}, func(spec *fleetv1.RolloutPolicySpec) {
-		spec.Clusters.ContinuouslyApplied = setting
 		spec.Recovery = fleetv1.RecoveryAutomatic
 	})
+	f.edit(func(spec *fleetv1.RolloutPolicySpec) { spec.Clusters.ContinuouslyApplied = setting })
 	f.planFrozen(func() {
 		entry := map[string]any{"manager": "kustomize-controller", "fieldsV1": map[string]any{"f:spec": map[string]any{"f:version": map[string]any{}}}}
 		f.SetField(mgmt, virtual.Kubeadm, "eu-cp", []any{entry}, "metadata", "managedFields")
