@@ -236,7 +236,7 @@ func TestTimeWithoutTheHubCountsTowardNoPatience(t *testing.T) {
 		"a healthy soak": {before: func(*fixture) {}},
 		"a broken canary": {
 			func(f *fixture) { f.breakWorkers("eu1") },
-			[]string{"status VersionSuspended", "status ClusterBroken eu1", "ActionRequired VersionSuspended", "ActionRequired ClusterBroken eu1"},
+			[]string{"status VersionSuspended", "status ClusterBroken eu1", "ActionRequired VersionSuspended eu1", "ActionRequired ClusterBroken eu1"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
