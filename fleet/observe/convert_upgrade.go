@@ -37,7 +37,8 @@ func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
 
 		Phase: policy.ClusterPhase(status.Phase), Reason: status.Reason, Message: status.Message, Summary: failureSummary(status),
 		CreatedAt: cu.CreationTimestamp.Time, StartedAt: fleetv1.Instant(status.StartedAt), EndedAt: fleetv1.Instant(status.EndedAt),
-		Since: fleetv1.Instant(status.Since), Machine: status.CurrentMachine,
+		EarlierStartedAt: fleetv1.Instant(status.EarlierStartedAt),
+		Since:            fleetv1.Instant(status.Since), Machine: status.CurrentMachine,
 		Written: writestate.First(status).Started(), Proven: status.ProvenSince != nil, Contradicted: cu.Contradicted(),
 		LocalFailure: value(status.LocalFailure).Reason, FinalAt: finalAtOfUpgrade(cu), Settled: status.Settled,
 		Canary: spec.Canary, BypassesChecks: bypassesChecks(cu), NoInstance: status.NoInstance, Declined: isDeclined(status),

@@ -156,6 +156,8 @@ type Upgrade struct {
 	// Summary is Message without advice about a machine.
 	Reason, Message, Summary      string
 	CreatedAt, StartedAt, EndedAt time.Time
+	// EarlierStartedAt is the start of an attempt that has changed the cluster, once a retry or a deferral has cleared StartedAt.
+	EarlierStartedAt time.Time
 	// Since is when it got its reason, and Machine the one at which it works or has failed.
 	Since   time.Time
 	Machine string

@@ -158,5 +158,5 @@ func (u *Upgrade) changedAt() time.Time {
 	if !u.succeeded() && !u.Proven && u.Retries == 0 && !u.Written {
 		return time.Time{}
 	}
-	return cmp.Or(u.StartedAt, u.EndedAt, u.CreatedAt)
+	return cmp.Or(u.StartedAt, u.EndedAt, u.EarlierStartedAt, u.CreatedAt)
 }
