@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/panics"
 	"github.com/windlass-dev/windlass/fleet/metrics"
 	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -53,6 +54,7 @@ func fleet(t *testing.T) *virtual.Env {
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: eu}, spec: {target: {revision: "1", architecture: amd64, version: v1.33.5}, anyTime: true,
   clusters: {names: [mgmt-a/shop/eu-1, mgmt-a/shop/eu-2, mgmt-a/shop/eu-3]}, canaries: {names: [mgmt-a/shop/eu-1, mgmt-a/shop/eu-2]},
   waves: [{name: rest, rest: true}]}}`)
+	virtual.Edit(e, "eu", func(p *fleetv1.RolloutPolicy) { lenient.Spec(&p.Spec) })
 	e.Run(2 * time.Hour)
 	e.EditNode("eu-2-cp-2", func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails} })
 	virtual.Edit(e, "eu", func(p *fleetv1.RolloutPolicy) { p.Spec.Target.Revision, p.Spec.Target.Version = new("2"), "v1.33.9" })
@@ -60,6 +62,7 @@ func fleet(t *testing.T) *virtual.Env {
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: us}, spec: {target: {revision: "2", architecture: amd64, version: v1.33.9}, calendars: [nights],
   clusters: {names: [mgmt-a/shop/us-1, mgmt-a/shop/us-2, mgmt-a/shop/us-3]}, canaries: {none: true}, checks: [{name: smoke, at: AfterCluster}],
   waves: [{name: all, rest: true, maxConcurrency: 3, maxFailures: 2}]}}`)
+	virtual.Edit(e, "us", func(p *fleetv1.RolloutPolicy) { lenient.Spec(&p.Spec) })
 	e.Run(2 * time.Hour)
 	e.CreateFromYAML(&fleetv1.VersionCatalog{}, `{metadata: {name: unread}, spec: {versions: [{version: v1.34.1}]}}`)
 	addCredentials(e)

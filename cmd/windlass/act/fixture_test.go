@@ -17,6 +17,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -53,6 +54,7 @@ func newFixture(t *testing.T) fixture {
   clusters: {all: true}, canaries: {names: [mgmt-a/shop/lab]}, calendars: [weeknights], change: {requestedBy: rita@example.com},
   waves: [{name: first, selector: {matchLabels: {stage: first}}, maxConcurrency: 3, maxFailures: 2},
     {name: early, rest: true, maxConcurrency: 1, maxFailures: 1, soakDuration: 24h, approval: {count: 2}}]}}`)
+	virtual.Edit(w.Env, "k8s-1-33", func(p *fleetv1.RolloutPolicy) { lenient.Spec(&p.Spec) })
 	w.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: k8s-1-34}, spec: {target: {clusterAPI: {}, follow: {catalog: missing}},
   clusters: {selector: {matchLabels: {stage: next}}}, canaries: {none: true}, waves: [{name: all, rest: true}], anyTime: true}}`)
 	w.Run(10 * time.Minute)

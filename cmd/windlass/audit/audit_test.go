@@ -17,6 +17,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/record"
 	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -47,6 +48,7 @@ func started(t *testing.T) *virtual.Env {
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: k8s-1-33}, spec: {target: {channel: 1.33-classic/stable, version: v1.33.9},
   clusters: {all: true}, canaries: {names: [mgmt-a/shop/eu-1]}, calendars: [daily], change: {reference: CHG0042, requestedBy: rob@example.com},
   waves: [{name: rest, rest: true, maxConcurrency: 2, maxFailures: 1, approval: {count: 1}}]}}`)
+	virtual.Edit(e, "k8s-1-33", func(p *fleetv1.RolloutPolicy) { lenient.Spec(&p.Spec) })
 	e.Run(150 * time.Minute)
 	return e
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/test/lenient"
 )
 
 // simulated returns the dashboard of two clusters of three machines, which take 30 minutes each from noon. The first of the second cluster fails.
@@ -25,6 +26,7 @@ func simulated(t *testing.T) *board {
 		Target: in.Policies[0].Spec.Target, Clusters: fleetv1.ClusterSelection{All: new(true)}, AnyTime: new(true),
 		Canaries: fleetv1.Canaries{Names: []string{"mgmt-a/shop/waiting"}}, Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}},
 	}}
+	lenient.Spec(&p.Spec)
 	objects := &files.Objects{
 		Policies: []*fleetv1.RolloutPolicy{p}, Members: in.State().ManagementClusters[:1], Clusters: in.State().WorkloadClusters[3:5],
 	}

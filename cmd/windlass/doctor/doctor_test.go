@@ -391,7 +391,7 @@ func TestClustersThatNoPolicyUpgrades(t *testing.T) {
 		{Reason: "ClusterPaused", Message: "spec.paused is set", Clusters: []string{"mgmt-a/shop/paused"}},
 		{
 			Reason: "AccessReadOnly", Message: "the hub has read-only access to management cluster mgmt-b",
-			Clusters: []string{"mgmt-b/shop/us-1", "mgmt-b/shop/us-2"}, Command: "windlass register mgmt-b -n fleet --member-context=… --access=Upgrade --namespaces=shop",
+			Clusters: []string{"mgmt-b/shop/us-1", "mgmt-b/shop/us-2"}, Command: "windlass register mgmt-b -n fleet --member-context=… --access=Upgrade",
 		},
 	}
 	d := w.diagnose(t)

@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -67,7 +68,7 @@ func (s stage) policy(name, region, target, rest, more string) stage {
 	if len(p.Spec.Calendars) == 0 {
 		p.Spec.AnyTime = new(true)
 	}
-	s.Create(p)
+	s.Create(lenient.Policy(p))
 	return s
 }
 
