@@ -48,23 +48,29 @@ func (s *rolloutSnapshot) approvals(w *wave, gate *Wave) (given []string, why *W
 	case len(given) < needed:
 		why = wait(ReasonAwaitingApproval, "wave %s has %d of %d approvals for plan %s%s", w.Name, len(given), needed,
 			ShortDigest(s.Digest), s.valuesNote(w))
-		if len(given) > 0 {
-			why.Message += ": from " + strings.Join(given, ", ")
-		}
-		if s.requesterMissing() {
-			why.Message += "; no approval is valid until the policy sets spec.change.requestedBy"
-		}
-		if len(given) >= gate.Approvals {
-			why.Message += fmt.Sprintf("; ManagementCluster %s requires %d (minApprovals)", gate.MinApprovalsOf, needed)
-		}
-		if gate.ApprovalsLowered {
-			why.Message += "; the lower count in the policy applies from the next rollout"
-		}
+		why.Message += describeMissingApprovals(gate, given, s.requesterMissing())
 		if s.Caveat != "" {
 			why.Message += "; warning: " + s.Caveat
 		}
 	}
 	return given, why
+}
+
+// describeMissingApprovals continues the message of a wave that has too few approvals.
+func describeMissingApprovals(gate *Wave, given []string, requesterMissing bool) (details string) {
+	if len(given) > 0 {
+		details += ": from " + strings.Join(given, ", ")
+	}
+	if requesterMissing {
+		details += "; no approval is valid until the policy sets spec.change.requestedBy"
+	}
+	if len(given) >= gate.Approvals {
+		details += fmt.Sprintf("; ManagementCluster %s requires %d (minApprovals)", gate.MinApprovalsOf, gate.ApprovalsNeeded())
+	}
+	if gate.ApprovalsLowered {
+		details += "; the lower count in the policy applies from the next rollout"
+	}
+	return details
 }
 
 // valuesNote names the artifacts of a wave in parentheses, so that approvers can tell two images of one version apart. It is empty if

@@ -146,7 +146,7 @@ func OverdueAfter(s *hubstate.State, p *fleetv1.RolloutPolicy) time.Duration {
 
 func (a advisor) minAges(stages []*fleetv1.RolloutPolicy) (sum time.Duration) {
 	for _, p := range stages {
-		sum += a.minAgeOf(p)
+		sum += minAgeOf(a.State, p)
 	}
 	return sum
 }

@@ -13,6 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -108,7 +109,7 @@ func (r *replay) reachesAll() bool {
 		if len(own) == 0 {
 			continue
 		}
-		ready := policy.Later(r.published.Add(r.minAgeOf(r.object)), r.passedBefore(p))
+		ready := policy.Later(r.published.Add(minAgeOf(r.State, r.object)), r.passedBefore(p))
 		for _, t := range r.timetables(own, p, r.object) {
 			if r.finish(t, ready).After(r.replaced) {
 				r.addWindow(t, ready)
@@ -131,7 +132,7 @@ func (r *replay) passedBefore(p *fleetv1.RolloutPolicy) time.Time {
 	}
 	passed := r.published
 	for _, stage := range stages[:len(stages)-1] {
-		ready := passed.Add(r.minAgeOf(stage))
+		ready := passed.Add(minAgeOf(r.State, stage))
 		for _, t := range r.timetables(r.Series(stage).Selected(), stage) {
 			if r.hurriesStaging {
 				r.addWindow(t, ready)
@@ -142,8 +143,8 @@ func (r *replay) passedBefore(p *fleetv1.RolloutPolicy) time.Time {
 	return passed.Add(r.lead)
 }
 
-func (a advisor) minAgeOf(p *fleetv1.RolloutPolicy) time.Duration {
-	return p.Spec.MinAge(a.Catalog(p.Namespace, p.Spec.Target.Catalog()))
+func minAgeOf(s *hubstate.State, p *fleetv1.RolloutPolicy) time.Duration {
+	return p.Spec.MinAge(s.Catalog(p.Namespace, p.Spec.Target.Catalog()))
 }
 
 func soaksOf(p *fleetv1.RolloutPolicy) (sum time.Duration) {

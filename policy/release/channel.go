@@ -75,12 +75,7 @@ func (s *State) Channel(r *Record) Channel {
 	if !s.follows() {
 		return c
 	}
-	chosenAt := r.CreatedAt
-	for _, other := range s.Rollouts { // A restart or a catch-up qualifies nothing.
-		if other.Version == r.Version {
-			chosenAt = policy.Earlier(chosenAt, other.CreatedAt)
-		}
-	}
+	chosenAt := firstCreatedAt(s.Rollouts, r)
 	for _, v := range s.inChannel(MinorNumber(r.Version)) {
 		if v.Withdrawn {
 			continue
@@ -182,4 +177,15 @@ func (s *State) omitMoved(in *plan.Input, r *Record) {
 			return channel.hasMovedFor(w) && !r.Target.refreshesByRevision(w)
 		})
 	}
+}
+
+// firstCreatedAt returns when the first rollout of a version was created. A restart or a catch-up qualifies nothing.
+func firstCreatedAt(rollouts []*Record, r *Record) time.Time {
+	first := r.CreatedAt
+	for _, other := range rollouts {
+		if other.Version == r.Version {
+			first = policy.Earlier(first, other.CreatedAt)
+		}
+	}
+	return first
 }

@@ -32,8 +32,7 @@ func (s *step) explained() Outcome {
 	if !s.needed && o.Reason == policy.ReasonStepCancelled {
 		o = o.waitingFor(policy.ReasonNoNewerVersion, "no cluster needs it")
 	}
-	isIdle := o.Reason == "" && o.Next == ""
-	hasNothingNewer := isIdle || o.Reason == policy.ReasonNoNewerVersion
+	hasNothingNewer := o.hasNothingNewer()
 	missing := Offer{Version: s.Last.Version, Waiting: s.Last.MissingValues}
 	switch {
 	case s.Withdrawn.Version != "" && hasNothingNewer:
@@ -140,4 +139,9 @@ func withoutStep(c Cluster, steps []*step) (reason, message string) {
 		return policy.ReasonSkewTooWide, fmt.Sprintf("it runs %s, and the policy has no version of %s", MinorName(c.Minor), MinorName(c.Minor+1))
 	}
 	return "", ""
+}
+
+func (o Outcome) hasNothingNewer() bool {
+	isIdle := o.Reason == "" && o.Next == ""
+	return isIdle || o.Reason == policy.ReasonNoNewerVersion
 }

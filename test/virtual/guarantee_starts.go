@@ -4,6 +4,7 @@
 package virtual
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -161,6 +162,11 @@ func (h *history) stopOf(u *seenUpgrade) string {
 			return "rollout " + a.Spec.Rollout + " is cancelled"
 		}
 	}
+	return cmp.Or(h.refusedRelease(u), h.freezeOf(u, fleetv1.FreezeNoNewMachines))
+}
+
+// refusedRelease finds a release that the catalog blocks, or that is above the maxVersions of a policy.
+func (h *history) refusedRelease(u *seenUpgrade) string {
 	target := h.targetOf(u)
 	listed, catalog := h.listing(h.policyOf(u), target.Version)
 	goesBack := h.isRollback(u) && !h.isCorrection(u)
@@ -172,7 +178,7 @@ func (h *history) stopOf(u *seenUpgrade) string {
 			return "policy " + p.Name + " does not allow " + target.Version
 		}
 	}
-	return h.freezeOf(u, fleetv1.FreezeNoNewMachines)
+	return ""
 }
 
 func isAboveMax(t fleetv1.Target, version string) bool {

@@ -4,6 +4,7 @@
 package draft_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -97,10 +98,11 @@ func TestDoubtAboutOneClusterRelaxesNothingForTheOthers(t *testing.T) {
 					t.Errorf("policy %s is relaxed:\n%s", p.Name, result.YAML)
 				}
 			}
-			notes := strings.Join(result.Risks, "\n")
+			lines := slices.Clone(result.Risks)
 			for _, step := range result.Steps {
-				notes += "\n" + step.Command
+				lines = append(lines, step.Command)
 			}
+			notes := strings.Join(lines, "\n")
 			namesCluster := strings.Contains(notes, "will not upgrade") || strings.Contains(notes, "annotate") || strings.Contains(notes, "afterTimeout")
 			if !strings.Contains(notes, tc.note) || tc.note == "" && namesCluster {
 				t.Errorf("got the notes\n%s\nwant %q", notes, tc.note)

@@ -56,7 +56,10 @@ func summarize(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1
 			lines = append(lines, "Warning: "+plain.Cause(c.Reason, c.Message))
 		}
 	}
-	lines = append(lines, describeToken(r, mc, expires))
+	return append(lines, describeToken(r, mc, expires), describeNextStep(r, mc, program))
+}
+
+func describeNextStep(r Registration, mc *fleetv1.ManagementCluster, program string) string {
 	next := "Next: " + program + " policy new --follow -n " + mc.Namespace + " generates a starter policy for its clusters (docs/start/first-rollout.md)."
 	if r.Spec.Access != fleetv1.AccessUpgrade {
 		next += " The hub has read-only access; to allow upgrades, register again with --access Upgrade"
@@ -65,7 +68,7 @@ func summarize(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1
 		}
 		next += "."
 	}
-	return append(lines, next)
+	return next
 }
 
 func describeApprovals(spec fleetv1.ManagementClusterSpec) []string {

@@ -22,8 +22,9 @@ import (
 // Some methods take the Rollout for which they are asked; nil means the next one. See RolloutSpec.Defaults.
 
 const (
-	// DefaultSoak is the soak of the canaries, and DefaultFollowSoak that of a policy with follow, which no user watches.
-	DefaultSoak       = 30 * time.Minute
+	// DefaultSoak is the soak of the canaries.
+	DefaultSoak = 30 * time.Minute
+	// DefaultFollowSoak is their soak in a policy with follow, whose rollouts no user watches.
 	DefaultFollowSoak = 4 * time.Hour
 	// DefaultMinAge is how long a release from a public source waits, so that its publisher can withdraw it.
 	DefaultMinAge = 72 * time.Hour
