@@ -10,6 +10,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -172,11 +173,15 @@ func (f *Fleet) createSecrets(ctx context.Context, scenario []*unstructured.Unst
 		if err != nil {
 			return err
 		}
-		err = f.Hub.Client.Create(ctx, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: o.GetName(), Labels: o.GetLabels()},
-			Data:       data,
-		})
-		if err != nil {
+		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: o.GetName(), Labels: o.GetLabels()}, Data: data}
+		if f.Members[o.GetName()] == nil { // The changelog asks for this before an upgrade.
+			server, err := url.Parse(f.Git.HTTPS.URL)
+			if err != nil {
+				return err
+			}
+			secret.Annotations = map[string]string{fleetv1.GitServerAnnotation: server.Host}
+		}
+		if err := f.Hub.Client.Create(ctx, secret); err != nil {
 			return err
 		}
 	}

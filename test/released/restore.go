@@ -50,7 +50,7 @@ func (f *Fleet) Restore(ctx context.Context) error {
 		}
 	}
 	for _, o := range s.Hub {
-		if err := errors.Join(backdateFinished(o), f.World.Store(ctx, f.Hub, o)); err != nil {
+		if err := errors.Join(backdateFinished(o), keepOverdueCommits(o), f.World.Store(ctx, f.Hub, o)); err != nil {
 			return err
 		}
 	}
@@ -202,4 +202,13 @@ func (f *Fleet) backdatePolicies(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// keepOverdueCommits takes the upgrade step for commits that must not be reverted. A recorded commit is as old as its record.
+func keepOverdueCommits(o *unstructured.Unstructured) error {
+	spec, _, _ := unstructured.NestedMap(o.Object, "spec")
+	if o.GetKind() != "ClusterRepository" || spec["pushBranch"] != nil || spec["onSyncTimeout"] != nil {
+		return nil
+	}
+	return unstructured.SetNestedField(o.Object, "Wait", "spec", "onSyncTimeout")
 }
