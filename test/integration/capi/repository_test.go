@@ -120,7 +120,7 @@ var _ = Describe("a fleet that Git partly declares", Ordered, func() {
 		Expect(hub.git.Requests()).To(BeZero(), "requests of an idle hub")
 		hub.publish(ctx, "feb")
 		p := imagePolicy()
-		p.Spec.Canaries = fleetv1.Canaries{Names: []string{path.Join(stack.Name, charted, charted)}}
+		p.Spec.Canaries = fleetv1.Canaries{Names: []string{path.Join(stack.Name, charted, charted)}, SoakDuration: &metav1.Duration{}}
 		p.Spec.Waves[0].MaxConcurrency = new(intstr.FromInt32(2))
 		Expect(hub.plan(ctx, p)).To(SatisfyAll(
 			ContainSubstring(fileOf(charted)+":3: 1.35.0 -> 1.35.1"), ContainSubstring(fileOf(classed)+":27: gpu-jan -> gpu-feb")))
