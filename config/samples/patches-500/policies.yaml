@@ -32,4 +32,4 @@ spec:
   limits:
   - {per: ManagementCluster, max: 3}
   calendars: [weeknights]
-  upgrade: {machine: {expected: 10m}}
+  upgrade: {machine: {expected: 10m}, finishInWindow: false} # a cluster may continue in the next night
