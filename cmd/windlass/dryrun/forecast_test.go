@@ -169,3 +169,22 @@ func TestPlanPrintsTheRolloutOfStagingOnce(t *testing.T) {
 		})
 	}
 }
+
+func TestASoakCountsFromTheUpgradeIfTheInventoryIsNewer(t *testing.T) {
+	const canary = "clusters: {all: true}, canaries: {names: [m/shop/a]}"
+	catalog := object("VersionCatalog", "releases", "spec: {versions: [{version: v1.35.6}]}")
+	for name, objects := range map[string]string{
+		"one version":  rolloutPolicy("p", oneVersion, canary),
+		"two versions": rolloutPolicy("p", twoVersions, canary),
+		"follow":       rolloutPolicy("p", following, canary) + catalog,
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := dryrun.Simulation{Common: common(file(t, "fleet.yaml", twoClusters()+objects)), Until: "2026-11-03", MustSucceed: true}
+			s.From = "2026-11-02" // The inventory is from December.
+			var out bytes.Buffer
+			if err := s.Run(&out, now); err != nil {
+				t.Errorf("%v:\n%s", err, &out)
+			}
+		})
+	}
+}

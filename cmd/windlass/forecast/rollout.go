@@ -116,6 +116,13 @@ func planned(hub observe.Hub, inv observe.Inventory, at time.Time) (*Rollout, er
 
 func newRollout(hub observe.Hub, at time.Time) *Rollout {
 	fleet := observe.Fleet(hub)
+	// A forecast may start before its inventory was read, and assumes that the clusters had the same health then. A soak would
+	// otherwise count from the time of the inventory.
+	for i := range fleet.Clusters {
+		if c := &fleet.Clusters[i]; c.HealthSince.After(at) {
+			c.HealthSince = at
+		}
+	}
 	if hub.Rollout.IsRollback() { // Without the upgrade that it undoes, which the hub here lacks, it counts as obsolete.
 		fleet.Superseded = false
 		for i := range fleet.CheckRules { // Its checks are its result, so they have no recovery period.
