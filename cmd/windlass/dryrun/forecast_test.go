@@ -188,3 +188,22 @@ func TestASoakCountsFromTheUpgradeIfTheInventoryIsNewer(t *testing.T) {
 		})
 	}
 }
+
+func TestAnEventWithAnUnknownCheckListsTheOthers(t *testing.T) {
+	for name, tc := range map[string]struct{ policy, want string }{
+		"the default check":     {rolloutPolicy("p", oneVersion, noCanaries), "; available: workloads"},
+		"two versions":          {rolloutPolicy("p", twoVersions, noCanaries, soakCheck), "; available: apps, workloads"},
+		"no check is turned on": {rolloutPolicy("p", oneVersion, noCanaries, "checkWorkloads: false"), ", which has none"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := dryrun.Simulation{
+				Common: common(file(t, "fleet.yaml", twoClusters()+tc.policy)),
+				Events: file(t, "events.yaml", "- {at: 2026-12-28, kind: CheckFails, cluster: m/shop/a, name: workload}"),
+			}
+			want := `name: "workload" is not a check of the rollout` + tc.want
+			if err := s.Run(&bytes.Buffer{}, now); err == nil || !strings.Contains(err.Error(), want) {
+				t.Errorf("got the error %v, want %q", err, want)
+			}
+		})
+	}
+}

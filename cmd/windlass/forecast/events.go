@@ -242,9 +242,24 @@ func (r *Rollout) checkNames(h eventFields) error {
 	if h.Kind == simulate.ReviewTakes && !slices.ContainsFunc(r.Hub.Repositories, proposes) {
 		return errors.New("ReviewTakes needs a ClusterRepository with pushBranch in the files")
 	}
-	isNamed := func(c fleetv1.PolicyCheck) bool { return c.Name == h.Name }
-	if (h.Kind == simulate.CheckFails || h.Kind == simulate.CheckPasses) && !slices.ContainsFunc(r.Policy.Spec.ChecksOf(nil, r.Hub.Checks), isNamed) {
-		return fmt.Errorf("name: %q is not in spec.checks of the policy", h.Name)
+	if h.Kind == simulate.CheckFails || h.Kind == simulate.CheckPasses {
+		return r.requireCheck(h.Name)
 	}
 	return nil
+}
+
+// requireCheck rejects a check that the rollout does not run. The error lists the others, since the default check is in no file.
+func (r *Rollout) requireCheck(name string) error {
+	var names []string
+	for _, rule := range r.Policy.Spec.ChecksOf(r.Hub.Rollout, r.Hub.Checks) {
+		names = append(names, rule.Name)
+	}
+	if slices.Contains(names, name) {
+		return nil
+	}
+	if len(names) == 0 {
+		return fmt.Errorf("name: %q is not a check of the rollout, which has none", name)
+	}
+	slices.Sort(names)
+	return fmt.Errorf("name: %q is not a check of the rollout; available: %s", name, strings.Join(slices.Compact(names), ", "))
 }
