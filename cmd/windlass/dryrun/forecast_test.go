@@ -207,3 +207,24 @@ func TestAnEventWithAnUnknownCheckListsTheOthers(t *testing.T) {
 		})
 	}
 }
+
+func TestPlanWarnsIfTheDefaultCheckCannotReadWorkloads(t *testing.T) {
+	for name, tc := range map[string]struct {
+		access, setting string
+		wantWarning     bool
+	}{
+		"upgrades without workload access": {access: "access: Upgrade", wantWarning: true},
+		"workload access":                  {access: "access: Upgrade, workloadAccess: Read"},
+		"a user has chosen None":           {access: "access: Upgrade, workloadAccess: None"},
+		"a read-only registration":         {access: "access: ReadOnly"},
+		"the check is turned off":          {access: "access: Upgrade", setting: "checkWorkloads: false"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			objects := strings.Replace(twoClusters(), "access: Upgrade", tc.access, 1) + rolloutPolicy("p", oneVersion, noCanaries, tc.setting)
+			out := planned(t, dryrun.Plan{Common: common(file(t, "fleet.yaml", objects))})
+			if got := strings.Contains(out, "no workload access in m,"); got != tc.wantWarning {
+				t.Errorf("warning: %t, want %t:\n%s", got, tc.wantWarning, out)
+			}
+		})
+	}
+}

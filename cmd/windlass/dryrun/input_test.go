@@ -205,7 +205,9 @@ func TestAClusterWhoseWorkersAreNewerThanItsControlPlaneIsNamed(t *testing.T) {
 // Users review a plan before they grant the hub upgrade access.
 func TestPlanShowsTheFullScheduleWithReadOnlyAccess(t *testing.T) {
 	const b = "engine: Agent, refresh: K8sd, access: Upgrade}\nstatus:\n  conditions: [{type: Ready, status: \"True\", reason: "
-	readOnly := changed(t, "access: Upgrade", "access: ReadOnly")
+	// Only a registration that allows upgrades gets the warning about workload access, so mgmt-a has made its choice.
+	upgrades := changed(t, "{name: mgmt-a}, engine", "{name: mgmt-a}, workloadAccess: None, engine")
+	readOnly := edited(t, upgrades, "access: Upgrade", "access: ReadOnly")
 	path := edited(t, readOnly, b+"Available", b+"UpgradeNotPermitted, message: may not patch machines")
 	const missing = "\n" +
 		"The hub is not yet allowed to upgrade 2 management clusters of this plan:\n" +
@@ -216,7 +218,7 @@ func TestPlanShowsTheFullScheduleWithReadOnlyAccess(t *testing.T) {
 		"plan":     func(path string) string { return planned(t, dryrun.Plan{Common: common(path)}) },
 		"simulate": func(path string) string { return simulated(t, dryrun.Simulation{Common: common(path), Approve: true}) },
 	} {
-		allowed := run(fleet)
+		allowed := run(upgrades)
 		schedule, _, _ := strings.Cut(allowed, "\nSettings in force")
 		if diff := cmp.Diff(schedule+missing+allowed[len(schedule):], run(path)); diff != "" {
 			t.Errorf("%s (-with all rights +without):\n%s", command, diff)

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	offline "github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	fleetinventory "github.com/windlass-dev/windlass/fleet/inventory"
 	"github.com/windlass-dev/windlass/policy"
@@ -40,6 +41,25 @@ func (r *Rollout) checkWarnings() (warnings []string) {
 		}
 	}
 	return slices.Compact(slices.Sorted(slices.Values(warnings)))
+}
+
+// withoutWorkloadAccess returns the management clusters for which the hub would require action, because they allow upgrades, but not the
+// default check. A user who has registered one with None has accepted that, and a read-only one gets the access together with upgrades.
+func (r *Rollout) withoutWorkloadAccess() []string {
+	if !slices.ContainsFunc(r.Hub.CheckRules(), func(rule fleetv1.PolicyCheck) bool { return rule.Default }) {
+		return nil
+	}
+	lacking := map[string]bool{}
+	for _, cu := range r.Hub.Upgrades {
+		mc := r.Hub.Members[cu.Spec.ManagementCluster]
+		if cu.Spec.Ineligible != nil || mc == nil || offline.IsOffline(mc) {
+			continue
+		}
+		if mc.Spec.Access == fleetv1.AccessUpgrade && mc.Spec.WorkloadAccess == "" {
+			lacking[mc.Name] = true
+		}
+	}
+	return slices.Sorted(maps.Keys(lacking))
 }
 
 func missingCheck(name string) string {
@@ -81,5 +101,12 @@ func (p *printer) checks(rules []fleetv1.PolicyCheck) {
 	}
 	if len(all) > 0 {
 		p.wrapped("  ", "    ", "Checks: "+strings.Join(all, "; ")+". The times assume that they pass at once.")
+	}
+}
+
+func (p *printer) uncheckedWorkloads(members []string) {
+	if len(members) > 0 {
+		p.wrapped("  ", "    ", "Warning: the hub has no workload access in "+policy.JoinNames(members)+", so it checks only nodes there. "+
+			"Register with --workload-access Read, or accept that with None.")
 	}
 }

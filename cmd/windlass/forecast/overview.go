@@ -53,6 +53,8 @@ type Overview struct {
 	Freezes   []Freeze   `json:"freezes,omitempty"`
 	// Checks are the checks of the policy.
 	Checks []fleetv1.PolicyCheck `json:"checks,omitempty"`
+	// WithoutWorkloadAccess names the management clusters in whose clusters the default check would read only the nodes.
+	WithoutWorkloadAccess []string `json:"-"`
 	// NotSuited are the ineligible clusters, which cannot be upgraded to the target.
 	NotSuited []Cluster `json:"notSuited,omitempty"`
 	// Skewed has a message for each planned cluster whose workers are newer than its control plane.
@@ -136,7 +138,7 @@ func (r *Rollout) Overview() Overview {
 		Minor: r.Plan.Minor, AtTarget: len(r.Plan.AtTarget), Ineligible: len(r.Plan.Ineligible), Skewed: r.Plan.Skewed,
 		Calendars: r.calendars(), Checks: r.Hub.CheckRules(), ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing, Warnings: r.warnings(),
 		Templates: r.templateChanges(), Values: target.Values, Variables: r.variableChanges(), Refreshes: r.refreshes(),
-		Repair: r.Hub.Rollout.Spec.Rollback.Summary(),
+		Repair: r.Hub.Rollout.Spec.Rollback.Summary(), WithoutWorkloadAccess: r.withoutWorkloadAccess(),
 	}
 	if r.continued {
 		h.Continues, h.AtTarget = r.Hub.Rollout.Name, int(r.Hub.Rollout.Status.Plan.AtTarget)

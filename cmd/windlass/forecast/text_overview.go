@@ -47,6 +47,7 @@ func (p *printer) overview(h Overview) {
 		p.freeze(f)
 	}
 	p.checks(h.Checks)
+	p.uncheckedWorkloads(h.WithoutWorkloadAccess)
 	if len(h.Values) > 0 {
 		p.wrapped("  ", "    ", "The release has "+strings.Join(images.Values(h.Values), ", ")+".")
 	}
