@@ -70,12 +70,14 @@ func leastCritical(clusters []*fleetv1.WorkloadCluster) *fleetv1.WorkloadCluster
 	})
 }
 
-// withoutWorkloadAccess returns the management clusters whose registrations keep checks from reading some of the clusters.
+// withoutWorkloadAccess returns the management clusters whose registrations keep checks from reading some of the clusters, even after the
+// draft's register command.
 func withoutWorkloadAccess(objects *files.Objects) (names []string) {
 	members := count(objects.Clusters, memberOf)
 	for _, mc := range objects.Members {
 		hasClusters := slices.ContainsFunc(members, func(m valueCount) bool { return m.name == mc.Name })
-		if hasClusters && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) {
+		getsItWithUpgrades := mc.Spec.Access != fleetv1.AccessUpgrade && mc.Spec.WorkloadAccess == "" && mc.Spec.Engine != fleetv1.EngineAgent
+		if hasClusters && !getsItWithUpgrades && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) {
 			names = append(names, mc.Name)
 		}
 	}

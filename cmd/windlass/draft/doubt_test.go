@@ -104,8 +104,37 @@ func TestDoubtAboutOneClusterRelaxesNothingForTheOthers(t *testing.T) {
 			}
 			notes := strings.Join(lines, "\n")
 			namesCluster := strings.Contains(notes, "will not upgrade") || strings.Contains(notes, "annotate") || strings.Contains(notes, "afterTimeout")
-			if !strings.Contains(notes, tc.note) || tc.note == "" && namesCluster {
+			if !strings.Contains(notes, tc.note) {
 				t.Errorf("got the notes\n%s\nwant %q", notes, tc.note)
+			}
+			if tc.note == "" && namesCluster {
+				t.Errorf("got the notes\n%s\nwant none about a cluster that waits", notes)
+			}
+		})
+	}
+}
+
+func TestADraftAsksForNoWorkloadAccessThatUpgradesInclude(t *testing.T) {
+	type spec = fleetv1.ManagementClusterSpec
+	for name, tc := range map[string]struct {
+		registration spec
+		want         []string
+	}{
+		"read-only":                        {registration: spec{Access: fleetv1.AccessReadOnly}},
+		"read-only with an agent":          {registration: spec{Access: fleetv1.AccessReadOnly, Engine: fleetv1.EngineAgent}, want: []string{"mgmt-eu"}},
+		"read-only with None":              {registration: spec{Access: fleetv1.AccessReadOnly, WorkloadAccess: fleetv1.WorkloadAccessNone}, want: []string{"mgmt-eu"}},
+		"upgrades without workload access": {registration: spec{Access: fleetv1.AccessUpgrade}, want: []string{"mgmt-eu"}},
+		"upgrades with workload access":    {registration: spec{Access: fleetv1.AccessUpgrade, WorkloadAccess: fleetv1.WorkloadAccessRead}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			objects := hub(replaced("a"))
+			objects.Members[0].Spec = tc.registration
+			result, err := draft.Request{Namespace: "fleet", Follow: true}.Generate(objects, now)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(tc.want, result.WithoutWorkloadAccess); diff != "" {
+				t.Errorf("management clusters (-want +got):\n%s", diff)
 			}
 		})
 	}
