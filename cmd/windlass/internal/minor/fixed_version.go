@@ -107,8 +107,8 @@ func without(all, some requirements) requirements {
 	})
 }
 
-// setWindows gives each cluster at most the windows that it has for patches. The calendars that a policy names apply to all its clusters,
-// so if those of the stages differ, it returns copies that select the clusters of their stage.
+// setWindows gives each cluster at most the windows that it has for patches. The common calendars of a policy apply to all its
+// clusters, so if those of the stages differ, it returns copies that select the clusters of their stage. Regional ones are never copied.
 func (d *drafter) setWindows(p *fleetv1.RolloutPolicy, stages []*stage) (copies []*fleetv1.MaintenanceCalendar, err error) {
 	for _, s := range stages { // Regional calendars keep their meaning in calendarsByCluster, where those of the stages can be united.
 		s.RolloutPolicy = s.DeepCopy()
