@@ -54,7 +54,8 @@ func (r *Rollout) refreshes() []string {
 	if !followsChannel(r.Policy.Spec.Target) {
 		return nil
 	}
-	stages, v := observe.Stages{Policies: r.Hub.Policies, Catalogs: r.Hub.Catalogs}.With(r.Hub.Catalog), r.Hub.Rollout.Spec.Target.Version
+	stages := observe.Stages{Policies: r.Hub.Policies, Catalogs: r.Hub.Catalogs}.With(r.Hub.Catalog)
+	v := r.Hub.Rollout.Spec.Target.Version
 	var found warnings.ByText
 	for cu, wc := range r.inPlace {
 		cause := ""

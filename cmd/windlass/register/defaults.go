@@ -72,7 +72,10 @@ func (d defaults) workloadAccess(s Settings, old fleetv1.ManagementClusterSpec) 
 // and a registrar can edit one. A default then applies only if it is granted already.
 func (p *Registrar) allowedDefaults(ctx context.Context, old *fleetv1.ManagementCluster, o Options) (defaults, error) {
 	all := defaults{workloads: true, aborts: true, guard: true}
-	if isNew := old.UID == "" && o.HubOut == ""; isNew || p.Member == nil {
+	if old.UID == "" && o.HubOut == "" { // The hub was asked, and has no such registration.
+		return all, nil
+	}
+	if p.Member == nil { // Nothing is applied, and the user reviews the file.
 		return all, nil
 	}
 	evidence, err := p.readOwnership(ctx, old, o.MemberOut != "")
@@ -92,7 +95,9 @@ func (p *Registrar) allowedDefaults(ctx context.Context, old *fleetv1.Management
 	}
 	has := func(role string) bool { return len(granted[role]) > 0 }
 	if has(upgradeRole) {
-		all.workloads = has(secretsRole) && has(clusterAPIRole) == has(kubeadmConfigsRole)
+		// Workload access binds the role for Secrets, and with --cluster-api also that for KubeadmConfigs.
+		hasMatchingConfigsRole := has(kubeadmConfigsRole) == has(clusterAPIRole)
+		all.workloads = has(secretsRole) && hasMatchingConfigsRole
 	}
 	if has(clusterAPIRole) {
 		all.aborts = has(rollbackRole)

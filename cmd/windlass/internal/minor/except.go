@@ -75,14 +75,24 @@ func (d *drafter) restrictions(f *fleet) (clusters fleetv1.ClusterSelection) {
 	if except.Names = distinct(except.Names); len(except.Names)+len(except.Selectors) > 0 {
 		clusters.Except = &except
 	}
-	// The default omits them too, but requires action unless a policy has written that.
-	clusters.ContinuouslyApplied = f.stages[0].Spec.Clusters.ContinuouslyApplied
+	clusters.ContinuouslyApplied = f.continuouslyApplied()
+	return clusters
+}
+
+// continuouslyApplied is Include only if all stages write that. The default omits such clusters too, but requires action, so the draft
+// keeps an Omit that any stage has written.
+func (f *fleet) continuouslyApplied() fleetv1.ContinuouslyApplied {
+	result := fleetv1.ContinuouslyAppliedInclude
 	for _, s := range f.stages {
-		if own := s.Spec.Clusters.ContinuouslyApplied; own != fleetv1.ContinuouslyAppliedInclude && clusters.ContinuouslyApplied != fleetv1.ContinuouslyAppliedOmit {
-			clusters.ContinuouslyApplied = own
+		own := s.Spec.Clusters.ContinuouslyApplied
+		if own == fleetv1.ContinuouslyAppliedOmit {
+			return own
+		}
+		if own == "" {
+			result = ""
 		}
 	}
-	return clusters
+	return result
 }
 
 // labelSelector converts a selector, unless that compares numbers.

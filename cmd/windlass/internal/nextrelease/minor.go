@@ -52,7 +52,8 @@ func NewRoute(s observe.Series, waiting []*fleetv1.WorkloadCluster, calendars []
 func windowsOf(p *fleetv1.RolloutPolicy, inv observe.Inventory, calendars []*fleetv1.MaintenanceCalendar, further []string) (all []window.Set) {
 	clusters, seen := observe.Namespace{Inventory: inv}.Series(p).Selected(), map[string]bool{}
 	for i, selecting := range observe.SelectingCalendars(calendars, clusters) {
-		names, zone := slices.Concat(selecting, observe.CommonCalendars(p, calendars), further), observe.Zone(clusters[i], inv.Members[clusters[i].Spec.ManagementCluster])
+		names := slices.Concat(selecting, observe.CommonCalendars(p, calendars), further)
+		zone := observe.Zone(clusters[i], inv.Members[clusters[i].Spec.ManagementCluster])
 		key := fmt.Sprint(names, zone)
 		if seen[key] {
 			continue

@@ -140,6 +140,7 @@ func (r *Recording) rolloutAt(at time.Time, f policy.Fleet) *fleetv1.Rollout {
 	ro, last := r.hub.Rollout.DeepCopy(), r.decided.at(at)
 	ro.CreationTimestamp.Time, ro.Status = policy.Earlier(ro.CreationTimestamp.Time, r.start), r.decisions.at(at).status
 	ro.Status = report.Rollout(ro, f, policy.Decide(f, last), last)
-	ro.Status.Digest, ro.Status.Checks = f.Digest, r.hub.CheckRules()
+	ro.Status.Digest = f.Digest
+	ro.Status.Checks = r.hub.CheckRules()
 	return ro
 }
