@@ -274,6 +274,8 @@ type Cluster struct {
 	Urgent *Urgent
 	// LeftMinor means that it is Ineligible or Reverted because another rollout has taken it to a later minor version.
 	LeftMinor bool
+	// PastMinor means that it is healthy, and that all its machines run a later minor version than the target, whoever has installed that.
+	PastMinor bool
 	// Others is how other policies constrain its upgrade.
 	Others OtherPolicies
 	// AnyTime is the stored result of Expedite.BypassesCalendars.

@@ -20,6 +20,7 @@ type state struct {
 func (s *rolloutSnapshot) state() state {
 	for _, rule := range []func(*rolloutSnapshot) *state{
 		overtaken,          // no cluster is left to protect
+		outlived,           // nor is one left to repair
 		stopped,            // not planned yet, canceled, superseded or already halted
 		versionBlocked,     // by the catalog
 		canaryUnsuccessful, // invariant "Canaries go first"
@@ -53,6 +54,19 @@ func overtaken(s *rolloutSnapshot) *state {
 		}
 	}
 	return s.nothingToDo()
+}
+
+// outlived ends a halted rollout whose clusters all run a later minor version by now. No release of its own minor version would ever
+// supersede it, and no retry could succeed.
+func outlived(s *rolloutSnapshot) *state {
+	if s.Stopped != PhaseHalted || !s.Recovers || s.Cancelled || s.Superseded || s.incomplete != nil {
+		return nil
+	}
+	remains := func(c *Cluster) bool { return c.InFlight() || !c.PastMinor }
+	if len(s.Clusters) == 0 || s.findCluster(remains) != nil {
+		return nil
+	}
+	return &state{PhaseCompletedWithFailures, ReasonClustersNotUpgraded, "it had halted, and all its clusters now run a later minor version"}
 }
 
 func (s *rolloutSnapshot) nothingToDo() *state {

@@ -303,6 +303,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others 
 		c.Health, c.HealthSince = health(wc, b.hub.Members[cu.Spec.ManagementCluster])
 		c.PausedSince, c.UnpausedAt = pause(wc)
 		c.Removed, c.Rival = wc == nil, competitors[cu.Spec.WorkloadCluster]
+		c.PastMinor = c.Health == policy.Healthy && isPastMinor(b.hub.Rollout, wc)
 		hasLostArtifact := revert.Since(wc, cu) || b.isOverwritten(cu)
 		if hasLostArtifact && b.hub.Rollout.Status.Artifact(cu.Spec.Artifact).Evidence != fleetv1.ArtifactFailed {
 			loseArtifact(&c)
