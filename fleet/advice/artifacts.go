@@ -53,7 +53,12 @@ func (a advisor) withFailedArtifacts(ro *fleetv1.Rollout, left []Cause) []Cause 
 func (a advisor) isRolledBack(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
 	undone := func(other *fleetv1.ClusterUpgrade) bool {
 		rollback := a.rollbackOf(other)
-		return rollback != nil && rollback.Status.Phase != fleetv1.RolloutCancelled && other.Spec.Artifact == cu.Spec.Artifact
+		if rollback == nil || rollback.Status.Phase == fleetv1.RolloutCancelled || other.Spec.Artifact != cu.Spec.Artifact {
+			return false
+		}
+		// After a correction, only a new publication brings the failed image back, and whoever has made that expects a rollout.
+		isPublishedAgain := rollback.Spec.Rollback.Correction && rollback.CreationTimestamp.Before(&ro.CreationTimestamp)
+		return !isPublishedAgain
 	}
 	switch artifact := ro.Status.Artifact(cu.Spec.Artifact); {
 	case cu.Status.Phase == fleetv1.UpgradeFailed, cu.Status.Phase == fleetv1.UpgradeSucceeded:
