@@ -56,6 +56,10 @@ type randomFleet struct {
 	jobKeepers []*virtual.Hub
 	// failedAt is when each ClusterUpgrade failed last, and movedAt when the move of a cluster ends.
 	failedAt, movedAt map[string]time.Time
+	// failedAtObstacle has the ClusterUpgrades whose cluster had an obstacle when they failed last. A rollback may have removed that since.
+	failedAtObstacle map[string]bool
+	// replacedImages has the versions whose image the operator has replaced for all clusters, because it did not fit one.
+	replacedImages map[string]bool
 	repairedAt        time.Time
 	// advisedAt is when the operator last followed advice that makes a cluster fail.
 	advisedAt map[string]time.Time
@@ -96,6 +100,7 @@ func drawFleet(t *testCase, prepare func(*randomFleet)) *randomFleet {
 	f := &randomFleet{
 		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{},
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{},
+		failedAtObstacle: map[string]bool{}, replacedImages: map[string]bool{},
 		advisedAt: map[string]time.Time{}, tiers: map[string]string{}, upgradedBy: map[string]string{},
 	}
 	f.shortest = f.oneIn(3, "the shortest policy")

@@ -126,7 +126,8 @@ func (f *randomFleet) ways() (commands []string) {
 			if open && !approves(step) && (isAction(step) || catalogCommand.MatchString(step.Command("", ""))) {
 				commands = append(commands, step.Command("", ""))
 			}
-			if command := reviewCommand(step); open && command != "" {
+			// The action of a broken cluster names the proposal of its rollback.
+			if command := reviewCommand(step); command != "" && (open || item.Kind == "WorkloadCluster") {
 				commands = append(commands, command)
 			}
 		}

@@ -157,6 +157,7 @@ func (f *randomFleet) observePhase(cu *fleetv1.ClusterUpgrade) {
 	switch cu.Status.Phase {
 	case fleetv1.UpgradeFailed:
 		f.failedAt[cu.Name] = f.Clock.Now()
+		f.failedAtObstacle[cu.Name] = f.Obstacle(mgmt, cu.Spec.Cluster.Name, f.rollouts[cu.Spec.Rollout.Name].target) != ""
 	case fleetv1.UpgradeSucceeded:
 		f.successes++
 		f.upgradedBy[cu.Spec.Cluster.Name] = f.rollouts[cu.Spec.Rollout.Name].policy
@@ -220,6 +221,7 @@ func (f *randomFleet) checkLeftovers() {
 		f.decideWithdrawnReleases()
 		f.acceptUnverifiedReleases()
 		f.releaseHolds() // The rollouts that these commands have started can leave holds, too.
+		f.RunUntil(time.Hour, func() bool { return len(f.Leftovers(mgmt)) == 0 })
 	}
 	noJob := func(line string) bool { return !strings.HasPrefix(line, "Job ") }
 	if left := f.Leftovers(mgmt); (len(f.movedAt) > 0 || len(f.jobKeepers) > 0 && f.jobKeepers[0] != f.Hub) && len(left) > 0 && !slices.ContainsFunc(left, noJob) {

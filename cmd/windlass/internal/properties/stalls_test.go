@@ -229,7 +229,7 @@ func (f *randomFleet) hasFailedAnew(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgr
 	}
 	if cu.Status.Phase == fleetv1.UpgradeFailed {
 		lastFault := slices.MaxFunc([]time.Time{f.repairedAt, f.advisedAt[name]}, time.Time.Compare)
-		return cu.Status.Retries == 0 && f.failedAt[cu.Name].Sub(lastFault) > f.settleTime()
+		return cu.Status.Retries == 0 && !f.failedAtObstacle[cu.Name] && f.failedAt[cu.Name].Sub(lastFault) > f.settleTime()
 	}
 	return ro.Status.EndedAt != nil && cu.Status.Phase == fleetv1.UpgradeDeferred
 }

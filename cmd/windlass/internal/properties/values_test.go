@@ -253,6 +253,9 @@ func (f *randomFleet) addMissingValues() {
 			f.violates("dead end", "%s has no effect", step.Command("", ""))
 		}
 		added = append(added, version)
+		if mayNeedSelector(step) {
+			f.replacedImages[version] = true
+		}
 		f.runCommand(strings.Replace(step.Command("", ""), "…", strings.ReplaceAll(f.buildImage(anyRegion).Value, " ", "-"), 1))
 		entry, values := f.catalogEntry(version)
 		f.stops.catalog.record(nil, []fleetv1.ListedVersion{entry}, f.Clock.Now())
@@ -263,8 +266,12 @@ func (f *randomFleet) addMissingValues() {
 
 func (f *randomFleet) missingValue() (advice.Step, bool) {
 	for _, item := range f.required() {
-		if len(item.Steps) > 0 && addsValue(item.Steps[0]) {
-			return item.Steps[0], true
+		if len(item.Steps) == 0 || !addsValue(item.Steps[0]) {
+			continue
+		}
+		// If one image does not fit all clusters, the operator continues with the other steps.
+		if step := item.Steps[0]; !mayNeedSelector(step) || !f.replacedImages[step.Args[1]] {
+			return step, true
 		}
 	}
 	return advice.Step{}, false
@@ -313,3 +320,5 @@ func (f *randomFleet) checkNewestImage() {
 		f.violates("needless stop", "no rollout installs %s", targetText(last.target))
 	}
 }
+
+func mayNeedSelector(step advice.Step) bool { return strings.Contains(step.When, "with -l") }
