@@ -81,7 +81,7 @@ func (c wording) now() string {
 	case StateExempt:
 		now = c.afterSomeMachines(cmp.Or(c.Stop(), "paused by its owner"))
 	case StateWaiting:
-		now = c.afterSomeMachines(cmp.Or(c.recovery(), c.failure(), c.wait()))
+		now = c.afterSomeMachines(cmp.Or(c.waitAfterFailure(), c.recovery(), c.failure(), c.wait()))
 	case StateBehind:
 		now = c.lack()
 	case StateUpToDate:
@@ -274,6 +274,18 @@ func withReason(what, reason string) string {
 		return what
 	}
 	return what + ": " + reason
+}
+
+// waitAfterFailure describes a cluster whose last upgrade has failed for good, and that waits for one by another rollout.
+func (c wording) waitAfterFailure() string {
+	last := c.history.LastChange()
+	if c.Incident == nil || c.Progress.Activity != Waiting || last == nil || last.Status.Phase != fleetv1.UpgradeFailed {
+		return ""
+	}
+	if ro := c.rolloutOf(last); ro.Status.EndedAt != nil && last.Spec.RolledBackBy == "" {
+		return "its upgrade to " + ro.Spec.Target.Version + " has failed; " + c.wait()
+	}
+	return ""
 }
 
 // recovery describes a fault that has ended, or a repair after which nothing else has happened.
