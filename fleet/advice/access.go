@@ -80,8 +80,8 @@ func (a access) with(t *fleetv1.ClusterAPITarget) access {
 	return a
 }
 
-// getsReadByDefault reports whether --access=Upgrade would add workload access to a registration.
-func getsReadByDefault(mc *fleetv1.ManagementCluster) bool {
+// GetsReadByDefault reports whether --access=Upgrade would add workload access to a registration.
+func GetsReadByDefault(mc *fleetv1.ManagementCluster) bool {
 	return mc.Spec.Access != fleetv1.AccessUpgrade && mc.Spec.WorkloadAccess == "" && mc.Spec.Engine != fleetv1.EngineAgent
 }
 
@@ -119,8 +119,9 @@ func (a access) flags(mc *fleetv1.ManagementCluster, clusters []*fleetv1.Workloa
 		flags = append(flags, rollbackPatchesFlag)
 	}
 	flags = append(flags, a.extensions(mc)...)
-	getsConfigMaps := (a.clusterAPI || mc.Spec.ClusterAPI) && !replacesMachines(mc)
-	getsSecrets := getsConfigMaps || getsReadByDefault(mc) || a.missingLevel(mc) != ""
+	willReplaceMachines := a.clusterAPI || mc.Spec.ClusterAPI
+	getsConfigMaps := willReplaceMachines && !replacesMachines(mc)
+	getsSecrets := getsConfigMaps || GetsReadByDefault(mc) || a.missingLevel(mc) != ""
 	if getsSecrets && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) {
 		flags = append(flags, NamespacesFlag(mc, clusters)...)
 	}
@@ -144,7 +145,7 @@ func (a access) extensions(mc *fleetv1.ManagementCluster) (flags []string) {
 // missingLevel returns the highest workload access that is needed, unless the registration has it or gets it by default.
 func (a access) missingLevel(mc *fleetv1.ManagementCluster) fleetv1.WorkloadAccess {
 	granted := mc.Spec.WorkloadAccess
-	if getsReadByDefault(mc) {
+	if GetsReadByDefault(mc) {
 		granted = fleetv1.WorkloadAccessRead
 	}
 	for _, level := range []fleetv1.WorkloadAccess{fleetv1.WorkloadAccessRunJobs, fleetv1.WorkloadAccessRead} {

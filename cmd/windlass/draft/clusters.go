@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -76,8 +77,7 @@ func withoutWorkloadAccess(objects *files.Objects) (names []string) {
 	members := count(objects.Clusters, memberOf)
 	for _, mc := range objects.Members {
 		hasClusters := slices.ContainsFunc(members, func(m valueCount) bool { return m.name == mc.Name })
-		getsItWithUpgrades := mc.Spec.Access != fleetv1.AccessUpgrade && mc.Spec.WorkloadAccess == "" && mc.Spec.Engine != fleetv1.EngineAgent
-		if hasClusters && !getsItWithUpgrades && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) {
+		if hasClusters && !advice.GetsReadByDefault(mc) && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) {
 			names = append(names, mc.Name)
 		}
 	}

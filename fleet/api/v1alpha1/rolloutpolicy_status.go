@@ -93,8 +93,8 @@ type RolloutPolicyStatus struct {
 	// +optional
 	ActionRequired *RequiredAction `json:"actionRequired,omitempty"`
 
-	// suspensions are the artifacts that policies with this one in follow.after must not install. With automatic recovery, those of
-	// incidents also stop this policy.
+	// suspensions are the artifacts that policies with this one in follow.after must not install. Those of incidents
+	// also stop this policy.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
