@@ -29,7 +29,7 @@ func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Ite
 		if followed || len(upgrades) == 0 {
 			continue
 		}
-		next := upgrades[len(upgrades)-1]
+		next := nextUpgrade(x, upgrades)
 		wc := a.ClusterOf(next)
 		if wc == nil || !(repair{a, next}).isListed(x, wc) || slices.ContainsFunc(listed, func(item Item) bool { return a.covers(item, x, next) }) {
 			continue
@@ -54,6 +54,17 @@ func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Ite
 		}
 	}
 	return items
+}
+
+// nextUpgrade returns the last of the upgrades of a broken cluster. An unfinished rollback in Git takes precedence, because the rollout of
+// the corrected release may be newer, and only waits for it.
+func nextUpgrade(x release.Incident, upgrades []*fleetv1.ClusterUpgrade) *fleetv1.ClusterUpgrade {
+	for _, cu := range upgrades {
+		if cu.Spec.Rollout.Name == x.Rollback && cu.Spec.Repository != nil && cu.Status.EndedAt == nil && cu.Status.Claimed {
+			return cu
+		}
+	}
+	return upgrades[len(upgrades)-1]
 }
 
 // repair is the last upgrade of a broken cluster. A release breaks a cluster, its repair awaits a merge, and the workers then await
@@ -146,7 +157,7 @@ func (a advisor) upgradesBy(p *fleetv1.RolloutPolicy, path string) []*fleetv1.Cl
 
 func (a advisor) incidentItem(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, x release.Incident, all []release.Incident) Item {
 	upgrades := a.upgradesBy(p, x.Cluster)
-	s := a.subjectOf(wc).with(upgrades[len(upgrades)-1])
+	s := a.subjectOf(wc).with(nextUpgrade(x, upgrades))
 	s.name = x.Cluster
 	s.isBroken = x.Result != release.NotHealed // A fault that outlasts a rollback is not one of the release.
 	s.policyName = p.Name
@@ -219,6 +230,8 @@ func declareUnrelated(s subject) []Step {
 func hurryRepair(s subject) []Step {
 	switch ro := s.ownRollout(); {
 	case ro.IsRollback() && isRunning(ro), !ro.IsRollback() && s.dismissal != "":
+		return nil
+	case !ro.IsRollback() && !s.clusters[0].Spec.Repair: // It is the upgrade that has broken the cluster.
 		return nil
 	case waitOf(ro).Freeze != "":
 		return bypass("freeze", "start its repair now, in spite of the Freeze")(s)
