@@ -264,7 +264,7 @@ func (s *rolloutSnapshot) soakTrial(a *artifact, c *Cluster, length time.Duratio
 	s.addToSoak(&health, c)
 	progress := soak{over: true}
 	if length > 0 || health.checked {
-		progress = health.soak(s.decisionTime, a.stored.SoakClock, max(length, time.Second)) // Checks run at least once.
+		progress = health.soak(s.decisionTime, a.clockOf(c), max(length, time.Second)) // Checks run at least once.
 	}
 	if progress.over {
 		a.record(EvidencePassed, c.Path)
@@ -274,6 +274,14 @@ func (s *rolloutSnapshot) soakTrial(a *artifact, c *Cluster, length time.Duratio
 	a.ArtifactState = ArtifactState{Name: a.Name, Evidence: EvidenceUntested, Cluster: c.Path, SoakClock: progress.clock, SoakUntil: progress.until}
 	a.soakWait = s.waitForSoak(&progress, "the trial of "+a.label(), c.Path, length, health.check)
 	s.awaitedByTrials = append(s.awaitedByTrials, progress.awaited...)
+}
+
+// clockOf returns the stored progress of a trial. Two clusters soak at once if a lost one returns, and neither gets the time of the other.
+func (a *artifact) clockOf(c *Cluster) Clock {
+	if a.stored.Cluster != c.Path {
+		return Clock{}
+	}
+	return a.stored.SoakClock
 }
 
 // label returns the name of the artifact for messages.

@@ -308,6 +308,8 @@ type Cluster struct {
 	// Removed means that the cluster has left the inventory, so its health stays unknown. That also holds if it is Reverted: another
 	// client has undone its successful upgrade.
 	Removed, Reverted bool
+	// Regained means that a Reverted cluster runs its artifact again. It stays Reverted until the caller has stored since when.
+	Regained bool
 	// PausedSince is set while the Cluster is paused. Otherwise UnpausedAt is when its last pause ended, if that is known.
 	PausedSince, UnpausedAt time.Time
 	// Checks are its runs during the soak, once it has succeeded, and its Finally runs, once it has started.

@@ -100,7 +100,7 @@ func (f *Fleet) addToSoak(h *waveHealth, c *Cluster) {
 }
 
 // addLost adds a lost witness to the evidence. Deleting or pausing it does not clear a failure of its artifact. A canary that is unpaused
-// later needs a soak of its own, since that of its wave has ended without it.
+// later, or that returns to its artifact, needs a soak of its own, since that of its wave has ended without it.
 func (s *rolloutSnapshot) addLost(a *artifact, c *Cluster) {
 	hasFailed := a.stored.Evidence == EvidenceFailed && a.stored.Cluster == c.Path
 	switch failure := s.trialFailure(a, c); {
@@ -108,7 +108,8 @@ func (s *rolloutSnapshot) addLost(a *artifact, c *Cluster) {
 		a.fail(c, a.deletedIn(c))
 	case hasFailed && !c.isDeleted() && failure != nil:
 		a.fail(c, failure)
-	case !a.passed() && !c.isDeleted():
+	case a.passed():
+	case !c.isDeleted(), c.Regained:
 		s.markTrial(c, true)
 	}
 }

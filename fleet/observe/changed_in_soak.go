@@ -11,6 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/writestate"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // A canary soaks on v1.35.8, and its owner upgrades it to v1.35.9. It stays healthy and passes its checks, but that says nothing about
@@ -21,8 +22,7 @@ const inventoryLag = time.Minute
 
 // wasChangedInSoak reports whether an upgraded cluster has got another version or image while its artifact has no result. wc may be nil.
 func wasChangedInSoak(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
-	isInstalled := cu.Status.Phase == fleetv1.UpgradeSucceeded && cu.Spec.RolledBackBy == "" && !ro.IsRollback()
-	if wc == nil || !isInstalled || ro.Status.Artifact(cu.Spec.Artifact).Evidence != fleetv1.ArtifactUntested {
+	if wc == nil || !awaitsResult(ro, cu) {
 		return false
 	}
 	isCurrent := fleetv1.Instant(wc.Status.ObservedTime).Sub(fleetv1.Instant(cu.Status.EndedAt)) > inventoryLag
@@ -37,7 +37,36 @@ func wasChangedInSoak(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleet
 	if !isCurrent {
 		return false
 	}
-	return assignment.IsUndoneIn(controlPlane) || lacksWrittenValue(ro.Spec.Target, cu, wc) || hasOtherSource(cu, wc)
+	return slices.ContainsFunc(machinesOf(wc).Groups, assignment.IsUndoneIn) || lacksWrittenValue(ro.Spec.Target, cu, wc) || hasOtherSource(cu, wc)
+}
+
+// applyStoredLoss keeps a cluster from soaking until its return is stored, and then lets its soak count from that. Without that record, a
+// canary that was healthy with the old image for six hours would pass the new one at the moment of its return. wc may be nil.
+func applyStoredLoss(c *policy.Cluster, ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) {
+	c.HealthSince = policy.Later(c.HealthSince, fleetv1.Instant(cu.Spec.ArtifactRegainedAt))
+	if wc == nil || c.Reverted || !cu.Spec.ArtifactLost || !awaitsResult(ro, cu) {
+		return
+	}
+	c.Regained = Completed(ro.Spec.Target, cu, wc)
+	loseArtifact(c)
+}
+
+// WithLoss returns the spec of an upgrade with the loss or the return of its artifact.
+func WithLoss(spec fleetv1.ClusterUpgradeSpec, ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, c *policy.Cluster, now time.Time) fleetv1.ClusterUpgradeSpec {
+	switch {
+	case c.Regained:
+		spec.ArtifactLost = false
+		spec.ArtifactRegainedAt = fleetv1.WholeSeconds(now.Add(time.Second)) // A soak never ends early.
+	case c.Reverted && awaitsResult(ro, cu):
+		spec.ArtifactLost = true
+	}
+	return spec
+}
+
+// awaitsResult reports whether an upgrade has installed an artifact that has neither passed nor failed.
+func awaitsResult(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	isInstalled := cu.Status.Phase == fleetv1.UpgradeSucceeded && cu.Spec.RolledBackBy == "" && !ro.IsRollback()
+	return isInstalled && ro.Status.Artifact(cu.Spec.Artifact).Evidence == fleetv1.ArtifactUntested
 }
 
 // hasOtherSource reports whether a cluster has been given another ClusterClass, machine template or channel. The version may be the same,
@@ -71,9 +100,20 @@ func hasOtherChannel(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bo
 	})
 }
 
-// lacksWrittenValue reports whether a variable or an image field that an upgrade has set would have to be set again.
+// lacksWrittenValue reports whether a variable or an image field that an upgrade has set would have to be set again, or is overridden.
+// A pool that was added since may have any image.
 func lacksWrittenValue(t fleetv1.Target, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
-	return len(cu.Spec.Variables) > 0 && slices.ContainsFunc(VariableChanges(t, wc), func(needed fleetv1.VariableChange) bool {
+	if len(cu.Spec.Variables) == 0 {
+		return false
+	}
+	hasOtherPool := slices.ContainsFunc(wc.Status.Pools, func(pool fleetv1.OwnerStatus) bool {
+		return !slices.ContainsFunc(cu.Spec.Owners, func(o fleetv1.UpgradeOwner) bool { return o.Kind == pool.Kind && o.Name == pool.Name })
+	})
+	if !hasOtherPool {
+		filled, _ := ClusterTarget(t, wc)
+		return !hasVariables(wc, filled.ClusterAPI) || !hasTemplateImages(wc, filled.ClusterAPI)
+	}
+	return slices.ContainsFunc(VariableChanges(t, wc), func(needed fleetv1.VariableChange) bool {
 		return slices.ContainsFunc(cu.Spec.Variables, func(written fleetv1.VariableChange) bool {
 			return written.VariableRef == needed.VariableRef && written.To == needed.To
 		})

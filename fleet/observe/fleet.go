@@ -309,6 +309,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others 
 			loseArtifact(&c)
 		}
 		others.apply(&c, cu, wc)
+		applyStoredLoss(&c, b.hub.Rollout, cu, wc)
 		c.Others.Busy = c.Others.Busy || b.awaitsRepair(cu)
 		list = append(list, c)
 	}

@@ -26,6 +26,12 @@ func intents(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) (s
 	byName, changed := observe.ByName(h.Upgrades), map[string]bool{}
 	behindAtStart, outsideWindow := lagsAtStart(h, d, byName, now), workOutsideWindows(h, f, now)
 	starts := &start.Recorder{Hub: h, Fleet: f, Decision: d, Now: now}
+	reverted := map[string]*policy.Cluster{}
+	for i := range f.Clusters {
+		if c := &f.Clusters[i]; c.Reverted {
+			reverted[c.ID] = c
+		}
+	}
 	var wants []desiredSpec
 	for _, change := range d.Intents {
 		changed[change.ID] = true
@@ -55,6 +61,9 @@ func intents(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) (s
 		spec.AnyTime = anyTime(cu, spec.Intent)
 		spec.OutsideWindow = outsideWindow(cu, spec)
 		spec.Start = starts.WithoutIntent(cu, spec)
+		if c := reverted[cu.Name]; c != nil {
+			spec = observe.WithLoss(spec, h.Rollout, cu, c, now)
+		}
 		if mayDiffer(&spec, &cu.Spec) {
 			wants = append(wants, desiredSpec{cu, spec})
 		}
@@ -79,7 +88,7 @@ func changedSpecs(wants []desiredSpec) (stops, others []desiredSpec) {
 // mayDiffer compares the fields that change without the intent. Most upgrades have no hold, and need no deep comparison.
 func mayDiffer(a, b *fleetv1.ClusterUpgradeSpec) bool {
 	return a.Trial != b.Trial || a.AnyTime != b.AnyTime || a.Hold != b.Hold || a.NotAfterFor != b.NotAfterFor || a.NotAfterPool != b.NotAfterPool ||
-		a.WindowEnd != b.WindowEnd || a.OutsideWindow != b.OutsideWindow || a.Start != b.Start
+		a.WindowEnd != b.WindowEnd || a.OutsideWindow != b.OutsideWindow || a.Start != b.Start || a.ArtifactLost != b.ArtifactLost
 }
 
 func isTrial(cu *fleetv1.ClusterUpgrade, d policy.Decision) bool {

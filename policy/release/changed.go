@@ -11,8 +11,8 @@ import (
 )
 
 // A canary soaks on v1.35.6, and its owner upgrades it to v1.35.7. It stays healthy, but its soak would pass a release that it no longer
-// runs. This file finds a cluster whose version another client has changed after its upgrade. It reads only the control plane, because
-// new workers may join with another patch at any time.
+// runs. This file finds a cluster whose version another client has changed after its upgrade. New workers may join with another patch
+// or revision at any time, so only a control plane can be ahead, and a node group is behind only if none of its machines has the release.
 
 // versionOf returns the version that is assigned to a node group, or an empty string.
 func (a Assignment) versionOf(g NodeGroup) string {
@@ -40,8 +40,14 @@ func (a Assignment) IsOvertakenIn(controlPlane NodeGroup, reached []string) bool
 	})
 }
 
-// IsUndoneIn reports whether all machines of a control plane have an older version than the assigned one.
-func (a Assignment) IsUndoneIn(controlPlane NodeGroup) bool {
-	isOlder := func(kubelet string) bool { return version.Downgrades(a.versionOf(controlPlane), kubelet) }
-	return len(controlPlane.Kubelets) > 0 && lists.Every(controlPlane.Kubelets, isOlder)
+// IsUndoneIn reports whether a node group has returned to an earlier version or snap revision than the assigned one.
+func (a Assignment) IsUndoneIn(g NodeGroup) bool {
+	target := a.versionOf(g)
+	if target == "" || len(g.Kubelets) == 0 {
+		return false
+	}
+	isOlder := func(kubelet string) bool { return version.Downgrades(target, kubelet) }
+	revisions := a.Revisions.compare(target, []NodeGroup{g})
+	hasOlderRevision := revisions.older > 0 && revisions.current == 0
+	return hasOlderRevision || lists.Every(g.Kubelets, isOlder)
 }

@@ -21,6 +21,8 @@ import (
 type soak struct {
 	// nodes has what each node ran at the success. It is nil before that, and once the cluster has passed or no longer runs it.
 	nodes map[string]installation
+	// left has those nodes while another client has replaced their release. The soak starts again if the cluster returns to it.
+	left map[string]installation
 	// healthySince is zero while one of those nodes is not ready. A failure of a Soak check moves it.
 	healthySince time.Time
 	passed       bool
@@ -56,7 +58,11 @@ func (h *history) observeChange(u *seenUpgrade) {
 	u.changedAt = h.env.Clock.Now()
 	h.recordPasses()
 	for _, other := range h.upgrades {
-		if other.clusterUID == u.clusterUID && other.soak.nodes != nil {
+		if other.clusterUID != u.clusterUID {
+			continue
+		}
+		other.soak.left = nil
+		if other.soak.nodes != nil {
 			other.soak = soak{upgradedFurther: u.raisesMinor}
 		}
 	}
@@ -65,6 +71,9 @@ func (h *history) observeChange(u *seenUpgrade) {
 // observeSoaks is called after each change in a cluster.
 func (h *history) observeSoaks(cluster string) {
 	for _, u := range h.upgrades {
+		if u.cluster == cluster && u.soak.left != nil {
+			h.observeReturn(u)
+		}
 		if u.cluster != cluster || u.soak.nodes == nil || h.hasPassed(u) {
 			continue
 		}
@@ -72,13 +81,26 @@ func (h *history) observeSoaks(cluster string) {
 		now := c.installations()
 		isUnready := func(node string) bool { return now[node] != installation{} && !h.env.NodeState(node).Ready }
 		switch {
-		case c.object == nil, c.object.GetUID() != u.clusterUID, hasLeft(u.soak.nodes, now):
+		case c.object == nil, c.object.GetUID() != u.clusterUID:
 			u.soak.nodes = nil
+		case hasLeft(u.soak.nodes, now):
+			u.soak = soak{left: u.soak.nodes}
 		case slices.ContainsFunc(slices.Collect(maps.Keys(u.soak.nodes)), isUnready):
 			u.soak.healthySince = time.Time{}
 		case u.soak.healthySince.IsZero():
 			u.soak.healthySince = h.env.Clock.Now()
 		}
+	}
+}
+
+// observeReturn starts the soak of a cluster again once it runs what it had left.
+func (h *history) observeReturn(u *seenUpgrade) {
+	c := h.env.view(u.server, u.cluster)
+	if c.object == nil || c.object.GetUID() != u.clusterUID || len(c.goals()) > 0 {
+		return
+	}
+	if now := c.installations(); !hasLeft(u.soak.left, now) {
+		u.soak = soak{nodes: now, healthySince: h.env.Clock.Now()}
 	}
 }
 

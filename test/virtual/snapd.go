@@ -62,6 +62,9 @@ func (e *Env) RefreshByHand(name, target string) {
 	if !c.changesNothing(e.NodeState(name)) && !e.storeIsDown(e.nodes[name].cluster) {
 		e.EditNode(name, func(n *Node) { n.changes = append(slices.Clip(n.changes), c) })
 	}
+	if e.history != nil { // Another revision of the same version changes no object.
+		e.After(5*time.Minute, func() { e.history.observeSoaks(e.nodes[name].cluster.name) })
+	}
 }
 
 // RestartK8sd restarts that service on a node. It repeats a post-refresh step that has failed.

@@ -160,6 +160,14 @@ type ClusterUpgradeSpec struct {
 	// +optional
 	Trial bool `json:"trial,omitempty"`
 
+	// artifactLost is true while the cluster no longer runs that artifact after its success, and the artifact has no result.
+	// +optional
+	ArtifactLost bool `json:"artifactLost,omitempty"`
+
+	// artifactRegainedAt is when it last returned to the artifact after such a loss. Its soak counts from then.
+	// +optional
+	ArtifactRegainedAt *metav1.Time `json:"artifactRegainedAt,omitempty"`
+
 	// failures counts the failures of the cluster in earlier rollouts of the policy since its last success.
 	// +optional
 	// +kubebuilder:validation:Minimum=0

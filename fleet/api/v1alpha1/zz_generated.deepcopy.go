@@ -8,7 +8,7 @@
 package v1alpha1
 
 import (
-	"k8s.io/apimachinery/pkg/apis/meta/v1"
+	v1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
@@ -1198,6 +1198,10 @@ func (in *ClusterUpgradeSpec) DeepCopyInto(out *ClusterUpgradeSpec) {
 		in, out := &in.Snap, &out.Snap
 		*out = new(SnapTarget)
 		(*in).DeepCopyInto(*out)
+	}
+	if in.ArtifactRegainedAt != nil {
+		in, out := &in.ArtifactRegainedAt, &out.ArtifactRegainedAt
+		*out = (*in).DeepCopy()
 	}
 	if in.Owners != nil {
 		in, out := &in.Owners, &out.Owners
