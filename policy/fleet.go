@@ -91,6 +91,9 @@ type Fleet struct {
 	WaveChecks map[string][]Check
 	// Limits apply across waves, in addition to the limits of waves and management clusters.
 	Limits []Limit
+	// Changing are the clusters of the namespace whose machines are being replaced although no upgrade has a slot for them. They count
+	// against Limits and Member.MaxConcurrentClusters.
+	Changing []ChangingCluster
 	// ReserveBudget counts clusters in progress against the failure budget, as if they had failed (invariant "Failure budget").
 	ReserveBudget bool
 	// Unreachable configures the handling of unreachable management clusters.
@@ -168,6 +171,14 @@ type Limit struct {
 	Elsewhere map[string]int
 	// Broken has the paths of the clusters that an upgrade has broken and that are not in progress, by group. They count too.
 	Broken map[string][]string
+	// Overdue is the same for those whose proposal has released its slot, and can still be merged.
+	Overdue map[string][]string
+}
+
+// ChangingCluster has the same fields as a Cluster.
+type ChangingCluster struct {
+	Path, Member string
+	Groups       []string
 }
 
 // Unreachable configures the handling of clusters in progress whose management cluster is unreachable

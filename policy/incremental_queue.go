@@ -130,7 +130,7 @@ func (q *startQueue) next(from int) int {
 	}
 	q.timed.refresh(q.s, q.reset)
 	for _, key := range q.freed {
-		if line := q.lines[key]; len(line) > 0 && !q.s.slots.full(key) {
+		if line := q.lines[key]; len(line) > 0 && !q.s.slots.full(key, "") {
 			q.due.set(line[0], true) // The others follow when it leaves the line.
 		}
 	}

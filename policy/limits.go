@@ -12,7 +12,9 @@ import (
 
 // The two clusters of a site back each other up, so their policies limit the label site to one cluster at a time. If each rollout counted
 // only its own clusters, two rollouts could take both at once. The limits of a policy and of a management cluster therefore count the
-// clusters of all rollouts. A cluster starts only if these and its wave have a free slot, and it takes the slots at once, so that the
+// clusters of all rollouts, and those whose machines are changing without one.
+//
+// A cluster starts only if these and its wave have a free slot, and it takes the slots at once, so that the
 // next cluster of the same decision sees them taken.
 
 // slots counts the clusters in progress for each kind of limit.
@@ -65,14 +67,34 @@ func (s *slots) keys(c *Cluster) iter.Seq[slotKey] {
 	}
 }
 
-// full reports whether a group has no free slot. All rollouts count.
-func (s *slots) full(key slotKey) bool {
+// full reports whether a group has no free slot for the cluster with a path, which may be empty.
+func (s *slots) full(key slotKey, path string) bool {
 	if key.limit == memberLimit {
 		most := s.fleet.Members[key.group].MaxConcurrentClusters
-		return most > 0 && s.inMember(key.group) >= most
+		return most > 0 && s.used(key, path) >= most
 	}
-	limit := &s.fleet.Limits[key.limit]
-	return s.byGroup[key.limit][key.group]+limit.Elsewhere[key.group] >= max(1, limit.Max)
+	return s.used(key, path) >= max(1, s.fleet.Limits[key.limit].Max)
+}
+
+// used counts the clusters of a group that are in progress in any rollout, or changing without one. The cluster with the path does not
+// wait for a slot that it holds itself.
+func (s *slots) used(key slotKey, path string) (n int) {
+	for _, other := range s.fleet.Changing {
+		if other.Path != path && other.isIn(key) {
+			n++
+		}
+	}
+	if key.limit == memberLimit {
+		return n + s.inMember(key.group)
+	}
+	return n + s.byGroup[key.limit][key.group] + s.fleet.Limits[key.limit].Elsewhere[key.group]
+}
+
+func (c ChangingCluster) isIn(key slotKey) bool {
+	if key.limit == memberLimit {
+		return c.Member == key.group
+	}
+	return c.Groups[key.limit] == key.group
 }
 
 // take counts a cluster that is already in progress.
@@ -177,10 +199,11 @@ func (s *slots) waveHasRoom() bool { return s.waveFull() == nil && s.budgetReser
 
 // memberFull returns a wait if the management cluster has reached maxConcurrentClusters, across all policies.
 func (s *slots) memberFull(c *Cluster) *Waiting {
-	if !s.full(s.key(c, memberLimit)) {
+	key := s.key(c, memberLimit)
+	if !s.full(key, c.Path) {
 		return nil
 	}
-	most, active := s.fleet.Members[c.Member].MaxConcurrentClusters, s.inMember(c.Member)
+	most, active := s.fleet.Members[c.Member].MaxConcurrentClusters, s.used(key, c.Path)
 	return wait(ReasonMaxConcurrency, "management cluster %s allows at most %s at once, and has %d in progress", c.Member,
 		text.Count(most, "upgrade"), active)
 }
@@ -188,7 +211,7 @@ func (s *slots) memberFull(c *Cluster) *Waiting {
 // fullLimit returns the index of the first of Fleet.Limits that has no slot for a cluster, or else memberLimit.
 func (s *slots) fullLimit(c *Cluster) int {
 	for k := range s.fleet.Limits {
-		if s.full(s.key(c, k)) {
+		if s.full(s.key(c, k), c.Path) {
 			return k
 		}
 	}
@@ -202,7 +225,7 @@ func (s *slots) groupFull(c *Cluster) *Waiting {
 		return nil
 	}
 	limit, group := s.fleet.Limits[k], s.group(c, k)
-	use := slotUse{slotKey{k, group}, s.byGroup[k][group] + limit.Elsewhere[group]}
+	use := slotUse{slotKey{k, group}, s.used(slotKey{k, group}, c.Path)}
 	if why := s.groupWaits[use]; why != nil {
 		return why
 	}

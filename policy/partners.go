@@ -12,26 +12,30 @@ import (
 // Its slot is free now, but upgrading a2 would leave the site without a working cluster. A broken cluster therefore keeps counting against
 // the limit, and its partners are deferred.
 
-// brokenPartners is groupFull with the broken clusters.
+// brokenPartners is groupFull with the broken clusters, and with those whose overdue proposal may be merged at any time.
 func (s *slots) brokenPartners(c *Cluster, now time.Time) (why *Waiting) {
 	if c.urgent(now) { // A user has named it.
 		return nil
 	}
 	for k, limit := range s.fleet.Limits {
-		group, most := s.group(c, k), max(1, limit.Max)
-		broken, active := limit.Broken[group], s.byGroup[k][group]+limit.Elsewhere[group]
+		key, most := s.key(c, k), max(1, limit.Max)
+		broken, overdue := limit.Broken[key.group], limit.Overdue[key.group]
+		stuck, active := slices.Concat(broken, overdue), s.used(key, c.Path)
 		switch {
-		case len(broken) == 0, slices.Contains(broken, c.Path): // Its own upgrade may be the repair.
-		case len(broken) >= most:
+		case len(stuck) == 0, slices.Contains(stuck, c.Path): // Its own upgrade may be the repair.
+		case len(stuck) >= most && len(broken) > 0:
 			return wait(ReasonPartnerBroken, "an upgrade has broken %s, with the same label %s=%s; it waits until that is healthy, skipped or deleted",
-				JoinNames(broken), limit.Label, group)
-		case len(broken)+active >= most:
-			why = wait(ReasonMaxConcurrency, "%d of at most %d clusters with %s=%s in progress or broken", len(broken)+active, most, limit.Label, group)
+				JoinNames(broken), limit.Label, key.group)
+		case len(stuck) >= most:
+			return wait(ReasonPartnerBroken, "%s has the same label %s=%s, and an overdue proposal; it waits until that is merged, deleted or skipped",
+				JoinNames(overdue), limit.Label, key.group)
+		case len(stuck)+active >= most:
+			why = wait(ReasonMaxConcurrency, "%d of at most %d clusters with %s=%s in progress or broken", len(stuck)+active, most, limit.Label, key.group)
 		}
 	}
 	return why
 }
 
 func (f *Fleet) hasBrokenPartners() bool {
-	return slices.ContainsFunc(f.Limits, func(l Limit) bool { return len(l.Broken) > 0 })
+	return slices.ContainsFunc(f.Limits, func(l Limit) bool { return len(l.Broken)+len(l.Overdue) > 0 })
 }

@@ -226,8 +226,8 @@ var (
 		"the policy has a calendar for each group of clusters, and none selects this one: correct its labels or the `clusterSelector` of a calendar", ReleasesSlot, SharedCause)
 	ReasonMinorUpgradeUnfinished = declare(OfCluster, "MinorUpgradeUnfinished", "its minor upgrade is not finished", ByEvent,
 		"another policy has started a minor upgrade there, so it gets no patch until that is finished or accepted", event("its turn"), ReleasesSlot, Covered, SitsOut, NamesEffect)
-	ReasonPartnerBroken = declare(OfCluster, "PartnerBroken", "a cluster of the same group is broken", ByEvent,
-		"upgrades have broken as many clusters with the same label as `limits` allows in progress", event("healthy"), ReleasesSlot, Slow)
+	ReasonPartnerBroken = declare(OfCluster, "PartnerBroken", "a cluster of the same group is broken or stuck", ByEvent,
+		"as many clusters with the same label as `limits` allows in progress are broken, or have a proposal beyond `reviewTimeout`", event("healthy"), ReleasesSlot, Slow)
 	ReasonDeferredByOwner = declare(OfCluster, "DeferredByOwner", "is deferred by its cluster owner", AtInstant,
 		"Deferred: the cluster owner set `defer-until` or `hold`", ReleasesSlot, UserStop)
 )

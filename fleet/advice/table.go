@@ -107,7 +107,7 @@ var table = byReason(
 	on(policy.ReasonWaitingForCheck).offer(allowChecksOfWave, checkRuns, repeatChecks, bypassChecks, editChecks),
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(allowChecks, checkRuns, repeatChecks, bypassChecks, editChecks, skip),
 	on(policy.ReasonNoCalendar).offer(inManagementCluster("correct the labels of the cluster", "edit"), editCalendar),
-	on(policy.ReasonPartnerBroken).offer(onClusters(1, "repair its partner, or upgrade it anyway", "upgrade-now", "--for=8h"), skip),
+	on(policy.ReasonPartnerBroken).offer(onClusters(1, "resolve the problem of its partner, or upgrade it anyway", "upgrade-now", "--for=8h"), skip),
 	on(policy.ReasonDeferredByOwner).offer(editCluster, bypass("deferral", "upgrade it although its owner defers it"), skip),
 	on(policy.ReasonVersionRefused).offer(allowCopies, correctEarlierVersion, edit, editCluster, skip),
 	on(policy.ReasonSingleControlPlane).offer(allowSingleControlPlane, editCluster, skip),

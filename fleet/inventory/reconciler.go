@@ -30,6 +30,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=workloadclusters,verbs=get;list;watch;create;patch;delete
@@ -191,6 +192,10 @@ func (r *Reconciler) record(
 	kubeconfig.addTo(&status, &wc.Status, ref.Key(), now)
 	status.Conditions = append(status.Conditions, reached...)
 	expires := addStability(&status, &wc.Status, w, now)
+	if until := changingUntil(&w); now.Before(until) {
+		status.Changing = true
+		expires = policy.Earlier(expires, until)
+	}
 	wrote, later, err = r.writeStatus(ctx, wc, status)
 	if !expires.IsZero() {
 		later = ratelimit.Soonest(later, expires.Sub(now))
@@ -246,6 +251,7 @@ func onlyMachinesChanged(before, after fleetv1.WorkloadClusterStatus) bool {
 	after.ControlPlane, after.Pools, after.Machines = before.ControlPlane, before.Pools, before.Machines
 	after.Kubelets, after.Template, after.JoinedUpTo = before.Kubelets, before.Template, before.JoinedUpTo
 	after.Durations, after.Replacements = before.Durations, before.Replacements
+	after.Changing = before.Changing
 	return equality.Semantic.DeepEqual(before, after)
 }
 

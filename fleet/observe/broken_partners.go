@@ -43,6 +43,21 @@ func (b *builder) brokenByLabel(label string) (byValue map[string][]string) {
 	return byValue
 }
 
+// overdueByLabel returns policy.Limit.Overdue.
+func (b *builder) overdueByLabel(label string) (byValue map[string][]string) {
+	for _, cu := range b.hub.Upgrades {
+		wc := b.recorded(cu)
+		if wc == nil || wc.Labels[label] == "" || cu.Status.AwaitedProposal() == nil || InFlight(cu) {
+			continue
+		}
+		if byValue == nil {
+			byValue = map[string][]string{}
+		}
+		byValue[wc.Labels[label]] = distinct(append(byValue[wc.Labels[label]], wc.Path()))
+	}
+	return byValue
+}
+
 func startOrCreation(cu *fleetv1.ClusterUpgrade) time.Time {
 	return cmp.Or(cu.Status.StartedAt, &cu.CreationTimestamp).Time
 }

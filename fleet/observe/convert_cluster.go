@@ -42,6 +42,7 @@ func (c *converter) workload(wc *fleetv1.WorkloadCluster) *release.Workload {
 	w.Ready = meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
 	w.Health, w.HealthSince = health(wc, c.series.Inventory.Members[wc.Spec.ManagementCluster])
 	w.Deleting = wc.Status.Deleting
+	w.Changing = wc.Status.Changing
 	w.Unsupported = wc.Status.Unsupported != ""
 	w.Claimed = wc.Status.ClaimedBy != ""
 	w.Held = len(wc.Status.Holds) > 0
@@ -179,7 +180,7 @@ func AffectsRollout(before, after *fleetv1.WorkloadCluster) bool {
 		!isSameHost(a, b) || (a.ObservedTime == nil) != (b.ObservedTime == nil) ||
 		before.Annotations[fleetv1.CommittedValuesAnnotation] != after.Annotations[fleetv1.CommittedValuesAnnotation] ||
 		healthOf(before) != healthOf(after) || a.ClaimedBy != "" && b.ClaimedBy == "" ||
-		!hasSameMachines(a, b)
+		a.Changing != b.Changing || !hasSameMachines(a, b)
 }
 
 // hasSameMachines compares the node groups, the measured times of their machines, and the record of their minor upgrade.

@@ -123,6 +123,7 @@ func Fleet(h Hub) policy.Fleet {
 		OnMovedHalt:  ro.Spec.Target.OnMoved != fleetv1.OnMovedContinue,
 		Waves:        b.waves(),
 		Limits:       b.limits(),
+		Changing:     b.changing(),
 		Freezes:      b.freezes(),
 		Approvals:    b.approvals(),
 		LastWaiting:  lastWaiting(ro),
@@ -202,10 +203,12 @@ type builder struct {
 	otherActive, otherStepsActive int
 	// elsewhere are the upgrades in progress in all other Rollouts.
 	elsewhere []*fleetv1.ClusterUpgrade
+	// hasSlot has the WorkloadClusters of all upgrades in progress.
+	hasSlot map[types.UID]bool
 }
 
 func newBuilder(h *Hub) *builder {
-	b := &builder{hub: h, byName: ByName(h.WorkloadClusters), hosts: NewHosts(h.Members), active: map[string]int{}}
+	b := &builder{hub: h, byName: ByName(h.WorkloadClusters), hosts: NewHosts(h.Members), active: map[string]int{}, hasSlot: map[types.UID]bool{}}
 	ended := map[types.UID]bool{}
 	for _, ro := range h.Rollouts {
 		ended[ro.UID] = ro.Status.EndedAt != nil
@@ -226,6 +229,7 @@ func newBuilder(h *Hub) *builder {
 			continue
 		}
 		b.active[cu.Spec.ManagementCluster]++
+		b.hasSlot[cu.Spec.WorkloadCluster.UID] = true
 		b.countSibling(cu)
 		if !isOwn {
 			b.elsewhere = append(b.elsewhere, cu)

@@ -21,10 +21,30 @@ func (b *builder) limits() []policy.Limit {
 		}
 		if s.PerLabel != "" && !b.hub.Rollout.IsRollback() {
 			l.Broken = b.brokenByLabel(s.PerLabel)
+			l.Overdue = b.overdueByLabel(s.PerLabel)
 		}
 		list = append(list, l)
 	}
 	return list
+}
+
+// changing returns policy.Fleet.Changing.
+func (b *builder) changing() (all []policy.ChangingCluster) {
+	for _, wc := range b.hub.WorkloadClusters {
+		if !wc.Status.Changing || b.hasSlot[wc.UID] {
+			continue
+		}
+		c := policy.ChangingCluster{Path: wc.Path(), Member: wc.Spec.ManagementCluster}
+		for _, s := range value(b.hub.Policy).Spec.Limits {
+			group := c.Member
+			if s.PerLabel != "" {
+				group = wc.Labels[s.PerLabel]
+			}
+			c.Groups = append(c.Groups, group)
+		}
+		all = append(all, c)
+	}
+	return all
 }
 
 // groups returns the groups in which the limits count a cluster.

@@ -118,10 +118,11 @@ func (m *minorProposals) yieldsFrom(cu *fleetv1.ClusterUpgrade, p patchRollout) 
 	isUrgent := p.isUrgentFor(patch)
 	if cu.Status.AwaitedProposal() == nil {
 		goesFirst := isUrgent || m.hasWithdrawn
-		isInTheWay := patch != nil || m.competesForSlots(cu, p)
+		isInTheWay := patch != nil || m.competesForSlots(cu, p) || m.blocksPartner(cu, p)
 		return time.Time{}, goesFirst && isInTheWay
 	}
 	needsSlot := InFlight(cu) && value(p.Status.Waiting).Reason == policy.ReasonMaxConcurrency && m.competesForSlots(cu, p)
+	needsSlot = needsSlot || m.blocksPartner(cu, p)
 	if isUrgent {
 		return time.Time{}, patch != nil || needsSlot
 	}
@@ -155,6 +156,20 @@ func (m *minorProposals) competesForSlots(cu *fleetv1.ClusterUpgrade, p patchRol
 		mayStart := !isStopped || patch.Status.Reason == policy.ReasonClaimedByOther
 		sharesLimit := sharesAll || patch.Spec.ManagementCluster == cu.Spec.ManagementCluster
 		if mayStart && sharesLimit {
+			return true
+		}
+	}
+	return false
+}
+
+// blocksPartner reports whether a patch has deferred a cluster that shares a perLabel limit with a proposal.
+func (m *minorProposals) blocksPartner(cu *fleetv1.ClusterUpgrade, p patchRollout) bool {
+	for _, patch := range p.left {
+		isPartner := func(l fleetv1.Limit) bool {
+			return l.PerLabel != "" && m.builder.group(l, patch) == m.builder.group(l, cu)
+		}
+		isBlocked := value(patch.Spec.Hold).Reason == policy.ReasonPartnerBroken || patch.Status.Reason == policy.ReasonPartnerBroken
+		if isBlocked && slices.ContainsFunc(p.policy.Spec.Limits, isPartner) {
 			return true
 		}
 	}

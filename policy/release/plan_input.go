@@ -34,7 +34,7 @@ func (s *State) Input(r *Record) (plan.Input, error) {
 	repairs := s.Repairs(r)
 	for i := range in.Candidates {
 		c := &in.Candidates[i]
-		c.First = repairs.goesFirst(c.ID, c.Path)
+		c.First = repairs.goesFirst(c.ID, c.Path) || s.Fleet.Workload(c.ID).Changing // The latter already counts against the limits.
 		c.Unchecked = c.Unchecked || repairs.MayBeCorrected(c.Path)
 		if s.Policy.Recovers && s.Status.Lag != nil {
 			c.LagSince = s.Status.Lag(c.ID).Since

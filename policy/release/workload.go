@@ -36,6 +36,8 @@ type Workload struct {
 	HealthSince time.Time
 	// Deleting means that its owner is deleting it, so that its faults say nothing about a release.
 	Deleting bool
+	// Changing means that Cluster API is replacing its machines.
+	Changing bool
 	// Unsupported means that a part of it cannot be verified, such as a machine without a node group. That alone makes it unhealthy.
 	Unsupported bool
 	// Claimed means that an upgrade is in progress, and Unchecked that the policy's checks have not passed after the last one.

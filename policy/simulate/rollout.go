@@ -119,6 +119,7 @@ func (r *rollout) unhealthyFromUpgrade(c *policy.Cluster) bool {
 
 // clone copies the parts that a simulation changes.
 func clone(f policy.Fleet) policy.Fleet {
+	f.Changing = nil // They are not simulated, so they would never finish.
 	f.Waves = slices.Clone(f.Waves)
 	f.Clusters = slices.Clone(f.Clusters)
 	f.Members = maps.Clone(f.Members)

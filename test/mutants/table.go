@@ -106,6 +106,10 @@ var mutants = []mutant{
 		file: "fleet/api/v1alpha1/defaults.go", old: "case s.Canaries.None != nil, !ro.hasDefaults():", new: "case true:",
 	},
 	{
+		name: "regained-artifact", guarantee: 2, pkg: "test/virtual", test: "TestTheSoakStartsAgainWhenACanaryReturnsToItsImage",
+		file: "fleet/observe/changed_in_soak.go", old: "spec.ArtifactLost = true", new: "spec.ArtifactLost = false",
+	},
+	{
 		name: "undone-artifact", guarantee: 2, pkg: "policy/release", test: "TestOnlyAUserTriesAStoppedImageAgain",
 		file: "policy/release/findings.go", old: "if c.staysUndone(u) {", new: "if false {",
 	},
@@ -135,11 +139,19 @@ var mutants = []mutant{
 	},
 	{
 		name: "policy-limit", guarantee: 5, pkg: scenarios, test: "TestLimits/policy-limit",
-		file: "policy/limits.go", old: "+limit.Elsewhere[key.group] >=", new: " >=",
+		file: "policy/limits.go", old: " + s.fleet.Limits[key.limit].Elsewhere[key.group]", new: "",
+	},
+	{
+		name: "changing-partner", guarantee: 5, pkg: "test/virtual", test: "TestThePartnerOfAChangingClusterWaitsUntilThatIsAtRest",
+		file: "policy/limits.go", old: "if other.Path != path && other.isIn(key) {", new: "if other.Path == path && other.isIn(key) {",
+	},
+	{
+		name: "overdue-proposal", guarantee: 5, pkg: "test/virtual", test: "TestThePartnerOfAnOverdueProposalWaitsUntilThatIs",
+		file: "policy/partners.go", old: "len(l.Broken)+len(l.Overdue) > 0", new: "len(l.Broken) > 0",
 	},
 	{
 		name: "management-cluster-limit", guarantee: 5, pkg: scenarios, test: "TestLimits/management-cluster-limit",
-		file: "policy/limits.go", old: "return most > 0 && s.inMember(key.group) >= most", new: "return most > 0 && false",
+		file: "policy/limits.go", old: "return most > 0 && s.used(key, path) >= most", new: "return most > 0 && false",
 	},
 	{
 		name: "control-plane-health", guarantee: 6, pkg: scenarios, test: "TestNodesAndResults/control-plane-health",

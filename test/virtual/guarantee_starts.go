@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
@@ -23,6 +24,7 @@ func (h *history) judgeAdmission(u *seenUpgrade) {
 	if !u.changed {
 		u.before = h.env.view(u.server, u.cluster).nodeSpecs()
 		u.first = h.goesFirst(u)
+		u.exceededLimit = h.joinsReplacement(u)
 		h.report(u, "starts", guarantee(1, h.lacksCheck(u, fleetv1.BeforeWave)), guarantee(1, h.freezeOf(u, fleetv1.FreezeNoNewClusters)))
 		h.report(u, "starts", guarantee(2, h.overtakesCanary(u)), guarantee(3, h.overtakesStaging(u)))
 		h.report(u, "starts", guarantee(4, h.lacksFix(u)), guarantee(4, h.rollsBackUnasked(u)))
@@ -272,7 +274,56 @@ func (h *history) exceedsLimit(u *seenUpgrade) string {
 			return fmt.Sprintf("%s is %d, and %s is in progress", l.name, l.max, sharing[0].cluster)
 		}
 	}
+	return cmp.Or(u.exceededLimit, h.joinsProposal(u))
+}
+
+// joinsProposal finds a start beside open proposals that fill a perLabel limit, with or without a slot. They can be merged at any time.
+func (h *history) joinsProposal(u *seenUpgrade) string {
+	if h.isRollback(u) || h.requested(u, fleetv1.VerbUpgradeNow) {
+		return ""
+	}
+	for _, l := range u.admittedWith.Limits {
+		var open []string
+		for _, other := range h.upgrades {
+			isPartner := other.cluster != u.cluster && u.labels[l.PerLabel] != "" && other.labels[l.PerLabel] == u.labels[l.PerLabel]
+			if isPartner && other.admission < u.admission && h.awaitsMerge(other) {
+				open = append(open, other.cluster)
+			}
+		}
+		if len(open) >= int(l.Max) {
+			return fmt.Sprintf("the limit per %s is %d, and %s awaits its merge", l.PerLabel, l.Max, open[0])
+		}
+	}
 	return ""
+}
+
+// joinsReplacement finds a start beside clusters whose control planes Cluster API is replacing, whoever has requested that. It is called
+// with the intent, since the checks before an upgrade take time.
+func (h *history) joinsReplacement(u *seenUpgrade) string {
+	var replacing []*seenUpgrade
+	for _, cluster := range h.env.Objects(u.server, "Cluster") {
+		if c := h.env.view(u.server, cluster.GetName()); c.name != u.cluster && c.replacesControlPlane() {
+			replacing = append(replacing, &seenUpgrade{subject: c.subject(fleetv1.Target{})})
+		}
+	}
+	for _, l := range h.limitsOf(u) {
+		sharing := slices.DeleteFunc(slices.Clone(replacing), func(other *seenUpgrade) bool { return !l.counts(other) })
+		if len(sharing) >= l.max {
+			return fmt.Sprintf("%s is %d, and the control plane of %s is being replaced", l.name, l.max, sharing[0].cluster)
+		}
+	}
+	return ""
+}
+
+// replacesControlPlane reports whether a control plane has outdated machines, and a recent new one that the hub can have seen.
+func (c clusterView) replacesControlPlane() bool {
+	return !c.paused() && slices.ContainsFunc(c.groups, func(g *group) bool {
+		isRecent := func(m *unstructured.Unstructured) bool {
+			age := c.env.Clock.Since(m.GetCreationTimestamp().Time)
+			return !g.outdated(m) && age > 3*time.Minute && age < 15*time.Minute
+		}
+		return g.isControlPlane() && !g.paused() && slices.ContainsFunc(g.machines, g.outdated) && slices.ContainsFunc(g.machines, isRecent)
+	})
 }
 
 type limit struct {
@@ -299,10 +350,19 @@ func (h *history) limitsOf(u *seenUpgrade) (all []limit) {
 		return other.rollout == u.rollout && other.wave == u.wave && h.env.members[other.server].Unreachable == ""
 	}
 	if waves := u.admittedWith.Waves; u.wave != "" {
-		most := max(h.concurrency(u, waveOf(u.admittedWith, u.wave)), h.concurrency(u, waves[len(waves)-1]))
+		most := h.concurrency(u, waveOf(u.admittedWith, u.wave))
+		if h.catchesUp(u) {
+			most = max(most, h.concurrency(u, waves[len(waves)-1]))
+		}
 		all = append(all, limit{"maxConcurrency", most, sameWave})
 	}
 	return all
+}
+
+// catchesUp reports whether a cluster starts after its wave has closed, or in a Rollout for clusters that are behind.
+func (h *history) catchesUp(u *seenUpgrade) bool {
+	ro := h.rollouts[u.rollout]
+	return ro.Spec.Behind || slices.ContainsFunc(ro.Status.Waves, func(w fleetv1.WaveStatus) bool { return w.Name == u.approvedAs && w.ClosedAt != nil })
 }
 
 // concurrency returns maxConcurrency of a wave. A percentage refers to its clusters, which are at most those of the whole Rollout.

@@ -68,6 +68,8 @@ type seenUpgrade struct {
 	admission int
 	// missingApproval is what it lacked then. That matters only if it gets a machine, and not if it merely repeats its checks.
 	missingApproval string
+	// exceededLimit is the same for a limit that changing clusters had filled.
+	exceededLimit string
 	// before has the nodeSpecs of each node group at its start.
 	before map[string][]nodeSpec
 	// changed means that Windlass has started one of its machines, first at changedAt.

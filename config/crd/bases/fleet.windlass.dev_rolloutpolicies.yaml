@@ -2593,8 +2593,8 @@ spec:
                 x-kubernetes-list-type: atomic
               suspensions:
                 description: |-
-                  suspensions are the artifacts that policies with this one in follow.after must not install. With automatic recovery, those of
-                  incidents also stop this policy.
+                  suspensions are the artifacts that policies with this one in follow.after must not install. Those of incidents
+                  also stop this policy.
                 items:
                   description: Suspension is an artifact that the policies which follow
                     this one do not install, even if it was verified.

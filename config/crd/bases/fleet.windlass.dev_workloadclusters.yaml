@@ -120,6 +120,11 @@ spec:
           status:
             description: status is the observed state.
             properties:
+              changing:
+                description: changing is true while Cluster API replaces outdated
+                  machines, whoever has started that, and has made progress in the
+                  last 30 minutes.
+                type: boolean
               claimedBy:
                 description: claimedBy is the rollout that holds the claim, as "<hub>/<namespace>/<rollout>".
                 maxLength: 512

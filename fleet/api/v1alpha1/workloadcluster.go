@@ -223,6 +223,9 @@ type WorkloadClusterStatus struct {
 	// singleControlPlaneAllowed is true if the cluster owner accepts API downtime during an upgrade.
 	// +optional
 	SingleControlPlaneAllowed bool `json:"singleControlPlaneAllowed,omitempty"`
+	// changing is true while Cluster API replaces outdated machines, whoever has started that, and has made progress in the last 30 minutes.
+	// +optional
+	Changing bool `json:"changing,omitempty"`
 	// deleting is true while the Cluster is being deleted.
 	// +optional
 	Deleting bool `json:"deleting,omitempty"`

@@ -100,6 +100,15 @@ spec:
                   installs; see status.artifacts of the Rollout.
                 maxLength: 512
                 type: string
+              artifactLost:
+                description: artifactLost is true while the cluster no longer runs
+                  that artifact after its success, and the artifact has no result.
+                type: boolean
+              artifactRegainedAt:
+                description: artifactRegainedAt is when it last returned to the artifact
+                  after such a loss. Its soak counts from then.
+                format: date-time
+                type: string
               behindAtStart:
                 description: behindAtStart is like behindSince, but as of the start
                   of a minor upgrade, which may be weeks after its plan.
