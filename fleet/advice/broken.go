@@ -31,13 +31,17 @@ const rollbackPatience = 10 * time.Minute
 // a cluster that is already listed.
 func (a advisor) broken(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
 	why := conditionProblem(wc.Status.Conditions, fleetv1.HealthyCondition, metav1.ConditionTrue)
-	if why == nil || wc.Status.ClaimedBy != "" || slices.ContainsFunc(listed, func(item Item) bool { return item.concerns(wc) }) {
+	if why == nil || slices.ContainsFunc(listed, func(item Item) bool { return item.concerns(wc) }) {
 		return nil
 	}
 	upgrades := a.UpgradesOf(wc.Namespace, wc.Path())
 	last := hubstate.ClusterHistory(upgrades).LastChange()
-	if last == nil || a.ClusterOf(last) == nil || !a.hasBroken(last, wc, why) {
-		return nil
+	if last == nil || a.ClusterOf(last) == nil || wc.Status.ClaimedBy != "" || !a.hasBroken(last, wc, why) {
+		last = observe.BrokenAtRest(wc, upgrades, a.now)
+		// The rollout of a failed upgrade reports that itself, and so does a rollback.
+		if last == nil || isFailed(last) || a.rollbackOf(last) != nil {
+			return nil
+		}
 	}
 	s, next := a.subjectOf(wc), upgrades[len(upgrades)-1]
 	s.name = wc.Path()

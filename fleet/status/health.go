@@ -75,6 +75,9 @@ func (c *Cluster) faultAfterUpgrade(machines *metav1.Condition) *Fault {
 		return &Fault{Message: "k8sd has not started its controllers after an undone refresh", Breaks: true}
 	}
 	fault := c.faultOfFailedUpgrade(machines)
+	if fault == nil && observe.BrokenAtRest(c.Object, c.history, c.fleet.Time) != nil {
+		fault = &Fault{Message: machines.Message, Breaks: true}
+	}
 	if x := c.Incident; x != nil && x.Broken {
 		fault = cmp.Or(fault, &Fault{Message: x.fault, Breaks: true})
 		fault.Outlook = cmp.Or(fault.Outlook, x.Outlook)

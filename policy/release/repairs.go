@@ -51,12 +51,17 @@ func (r Repairs) goesFirst(id, path string) bool {
 
 func (r Repairs) isBroken(id, path string) bool {
 	broken := slices.ContainsFunc(r.state.Status.Suspensions, func(s Suspension) bool { return s.Cluster == path && s.State == Suspended })
-	return broken || r.Failures[id] > 0 || r.state.isLeftBroken(r.state.Fleet.Workload(id))
+	w := r.state.Fleet.Workload(id)
+	if w != nil && w.LeftBroken {
+		return true
+	}
+	return broken || r.Failures[id] > 0 || r.state.isLeftBroken(w)
 }
 
-// FollowsFailure reports whether a cluster gets this rollout after an earlier one has failed there or broken it.
+// FollowsFailure reports whether a cluster gets this rollout after an earlier one has failed there or broken it, or may yet do so with the
+// machine that it has in progress.
 func (r Repairs) FollowsFailure(id, path string) bool {
-	return r.rollout.isRollback() || r.isBroken(id, path)
+	return r.rollout.isRollback() || r.goesFirst(id, path)
 }
 
 // MayBeCorrected reports whether a correction may bring the release to a cluster first. The rollout then only verifies it.

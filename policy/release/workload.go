@@ -38,6 +38,8 @@ type Workload struct {
 	Deleting bool
 	// Changing means that Cluster API is replacing its machines.
 	Changing bool
+	// LeftBroken means that it has been unhealthy since an upgrade that has not succeeded, whether or not that has failed.
+	LeftBroken bool
 	// Unsupported means that a part of it cannot be verified, such as a machine without a node group. That alone makes it unhealthy.
 	Unsupported bool
 	// Claimed means that an upgrade is in progress, and Unchecked that the policy's checks have not passed after the last one.

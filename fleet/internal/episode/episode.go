@@ -121,6 +121,25 @@ func (o observer) faults() (all []fleetv1.Episode) {
 			})
 		}
 	}
+	return append(all, o.faultsWithoutIncident(all)...)
+}
+
+// faultsWithoutIncident returns the faults that the policy's upgrades have left without failing, except in the clusters of some episodes.
+func (o observer) faultsWithoutIncident(known []fleetv1.Episode) (all []fleetv1.Episode) {
+	for _, wc := range o.Inventory.Clusters {
+		cu := observe.BrokenAtRest(wc, o.Inventory.Upgrades, o.now)
+		if cu == nil || observe.ByName(o.Rollouts)[cu.Spec.Rollout.Name] == nil {
+			continue
+		}
+		if slices.ContainsFunc(known, func(e fleetv1.Episode) bool { return e.Cluster == wc.Path() }) {
+			continue
+		}
+		healthy := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.HealthyCondition)
+		all = append(all, fleetv1.Episode{
+			Kind: fleetv1.EpisodeBroken, Cluster: wc.Path(), Rollout: cu.Spec.Rollout.Name, From: healthy.LastTransitionTime,
+			Message: fleetv1.BoundTo(maxMessage, healthy.Message),
+		})
+	}
 	return all
 }
 
