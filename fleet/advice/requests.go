@@ -42,16 +42,31 @@ func (a advisor) requestsFailedWith(ro *fleetv1.Rollout, reason, problem string)
 	return nil
 }
 
-// failedCleanup returns the item of a cluster in which the hub cannot stop a deleted upgrade.
+// failedCleanup returns the item of a cluster in which the hub cannot stop an upgrade that it has no object of.
 func (a advisor) failedCleanup(wc *fleetv1.WorkloadCluster) []Item {
 	message := wc.CleanupError()
-	if message == "" {
+	if message == "" && !wc.HasOtherHub() {
 		return nil
 	}
 	deleted := &fleetv1.ClusterUpgrade{Spec: fleetv1.ClusterUpgradeSpec{ManagementCluster: wc.Spec.ManagementCluster, Cluster: wc.Spec.Cluster}}
 	s := a.subjectOf(wc).with(deleted)
 	s.name = wc.Path()
+	if wc.HasOtherHub() {
+		message = wc.Status.ClaimedBy + " is unknown here, and its annotations have returned after their removal; this hub leaves the cluster alone"
+		item := s.item(policy.ReasonClaimedByOther, "another hub with the same ID is upgrading cluster "+s.label(),
+			Cause{Why: action(policy.ReasonClaimedByOther, message, nil)})
+		item.Steps = s.offer(nil, takeOver(wc))
+		return []Item{item}
+	}
 	return s.itemsFor(action(policy.ReasonStopFailed, message, nil), "the upgrade of cluster "+s.label()+" was deleted, and may still continue")
+}
+
+// takeOver lets the hub clean up a cluster that it has left to another hub with its ID.
+func takeOver(wc *fleetv1.WorkloadCluster) remedy {
+	return func(subject) []Step {
+		return kubectl("stop the other hub. If the cluster is still listed then, let this one take it over", "annotate",
+			[]string{"workloadcluster", wc.Name}, fleetv1.OtherHubAnnotation+"-")
+	}
 }
 
 // pauseCluster stops Cluster API and the engine without the hub.

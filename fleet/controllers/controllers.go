@@ -80,7 +80,7 @@ func New(o Options) (*Set, error) {
 		Checks: &upgrade.Checks{
 			Hub: o.Hub, Live: o.Live, Members: o.Members, Clock: o.Clock, Events: o.Events, MayWrite: o.MayWrite, Outbound: o.Outbound,
 		},
-		Orphans:  &upgrade.Orphans{Upgrades: upgrades, Live: o.Live},
+		Orphans:  &upgrade.Orphans{Upgrades: upgrades, Live: o.Live, HubNamespace: o.HubNamespace},
 		Failures: &upgrade.FailureRecorder{Upgrades: upgrades},
 		Announcements: &announce.Reconciler{
 			Hub: o.Hub, Members: o.Members, Clock: o.Clock, Events: o.Events, MayWrite: o.MayWrite, HubID: o.HubID, HubNamespace: o.HubNamespace,

@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"slices"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -18,8 +17,6 @@ import (
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/member"
-	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -94,22 +91,18 @@ func (o *Orphans) reportFailure(ctx context.Context, req mcreconcile.Request, ca
 			return nil
 		}
 	}
-	hub, mc := o.Upgrades.Hub, member.Key(req.ClusterName)
-	all, err := objects.Shared[fleetv1.WorkloadCluster](ctx, hub, mc.Namespace)
-	i := slices.IndexFunc(all, func(wc *fleetv1.WorkloadCluster) bool {
-		return wc.Spec.ManagementCluster == mc.Name && wc.Spec.Cluster.Key() == req.NamespacedName
-	})
-	if i < 0 {
+	wc, err := o.workloadCluster(ctx, req)
+	if wc == nil {
 		return err
 	}
-	next := all[i].DeepCopy()
+	next := wc.DeepCopy()
 	if cause == nil {
 		delete(next.Annotations, fleetv1.CleanupFailedAnnotation)
 	} else if next.CleanupError() == "" && next.Status.ClaimedBy != "" {
 		metav1.SetMetaDataAnnotation(&next.ObjectMeta, fleetv1.CleanupFailedAnnotation, next.Status.ClaimedBy+"\n"+fleetv1.Bound(cause.Error()))
 	}
-	if maps.Equal(next.Annotations, all[i].Annotations) {
+	if maps.Equal(next.Annotations, wc.Annotations) {
 		return nil
 	}
-	return client.IgnoreNotFound(hub.Patch(ctx, next, client.MergeFrom(all[i])))
+	return client.IgnoreNotFound(o.Upgrades.Hub.Patch(ctx, next, client.MergeFrom(wc)))
 }

@@ -116,7 +116,7 @@ func (f *FailureRecorder) Reconcile(ctx context.Context, req mcreconcile.Request
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	cluster := capi.ParseCluster(o)
-	if cluster.IsPaused() {
+	if cluster.IsPaused() || wc.HasOtherHub() {
 		return reconcile.Result{RequeueAfter: recordRetryInterval}, nil
 	}
 	switch err := f.record(ctx, m, mc, wc, cluster); {

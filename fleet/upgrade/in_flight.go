@@ -11,7 +11,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
@@ -70,8 +72,23 @@ func (r *Reconciler) MayStart(
 	ctx context.Context, name multicluster.ClusterName, key types.NamespacedName, current func(context.Context, types.NamespacedName) bool,
 ) bool {
 	list, err := listUpgrades(ctx, r.Hub, member.Key(name).Namespace, client.MatchingFields{clusterField: member.Request(name, key).String()})
+	m, engaged := r.Members.Member(name)
+	if err != nil || !engaged || hasUnknownClaim(ctx, m, key, r.HubID, list) {
+		return false
+	}
 	list = slices.DeleteFunc(list, func(cu *fleetv1.ClusterUpgrade) bool { return !hubobserve.InFlight(cu) || isFinished(cu) })
-	return err == nil && (len(list) == 0 || slices.ContainsFunc(list, func(cu *fleetv1.ClusterUpgrade) bool {
+	return len(list) == 0 || slices.ContainsFunc(list, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.Intent == fleetv1.IntentRun && current(ctx, types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name})
-	}))
+	})
+}
+
+// hasUnknownClaim reports whether a cluster may be claimed with the ID of this hub by none of its upgrades. The permission is then that of
+// a deleted upgrade, or of the hub from whose backup this one was restored.
+func hasUnknownClaim(ctx context.Context, m member.Member, key types.NamespacedName, hubID string, known []*fleetv1.ClusterUpgrade) bool {
+	o := capi.Object(m.Kinds.Cluster)
+	if err := m.Cluster.GetClient().Get(ctx, key, o); err != nil {
+		return true
+	}
+	claim, _, _ := drive.ClaimOf(capi.ParseCluster(o)) // An unreadable claim names no hub.
+	return claim.Hub == hubID && !slices.ContainsFunc(known, func(cu *fleetv1.ClusterUpgrade) bool { return cu.UID == claim.UID })
 }

@@ -42,11 +42,14 @@ type Orphans struct {
 	Upgrades *Reconciler
 	// Live reads without the hub's cache, which may not contain a new upgrade yet.
 	Live client.Reader
+	// HubNamespace has the Freeze of a restore.
+	HubNamespace string
 
 	// clearing has the UID of the deleted upgrade for each cluster that is being cleaned up.
 	clearing sync.Map
 	// failures counts the errors in a row of each cleanup.
 	failures sync.Map
+	removals removals
 }
 
 const (
@@ -83,6 +86,16 @@ func (o *Orphans) Reconcile(ctx context.Context, req mcreconcile.Request) (recon
 	s, err := r.readMember(ctx, deletedUpgrade(req, uid, w))
 	if err != nil {
 		return reconcile.Result{}, err
+	}
+	_, isKnown, err := o.isAlive(ctx, uid, "")
+	if err != nil {
+		return reconcile.Result{}, err
+	}
+	if !isKnown && s.State.Present {
+		if wait, err := o.awaitOtherHub(ctx, req, s); wait > 0 || err != nil {
+			return reconcile.Result{RequeueAfter: wait}, err
+		}
+		s.Writer.Client = removalRecorder{Client: s.Writer.Client, removals: &o.removals, cluster: w.Cluster.UID, holder: s.Writer.Holder}
 	}
 	result, err := cleanUp(ctx, s, r.Clock.Now())
 	return result, errors.Join(err, o.reportFailure(ctx, req, err))
@@ -136,7 +149,7 @@ func (o *Orphans) findOrphan(ctx context.Context, req mcreconcile.Request, w mem
 		if is, err := o.exists(ctx, uid); err != nil || is && !cached {
 			return "", err // the cache is old; its event triggers the upgrade itself
 		}
-		log.FromContext(ctx).Info("cleaning up after an upgrade that has ended or was deleted", "uid", uid)
+		log.FromContext(ctx).Info("found annotations of an upgrade that has ended or was deleted", "uid", uid)
 		o.clearing.Store(req, uid)
 		return uid, nil
 	}

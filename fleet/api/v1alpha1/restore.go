@@ -3,6 +3,9 @@
 
 package v1alpha1
 
+// RestoreFreezePrefix starts the name of the Freeze that windlass restore creates in the hub's namespace.
+const RestoreFreezePrefix = "restore-"
+
 // Annotations that windlass restore writes.
 const (
 	// RestoredFromAnnotation holds the time of the backup from which windlass restore has created the object.
@@ -12,3 +15,12 @@ const (
 	// +windlass:annotation=Windlass;RolloutPolicy, VersionCatalog
 	RestoringAnnotation = "fleet.windlass.dev/restoring"
 )
+
+// OtherHubAnnotation holds the claim of another hub with the same ID. This hub leaves the cluster alone while it has that claim.
+// +windlass:annotation=Windlass;WorkloadCluster
+const OtherHubAnnotation = "fleet.windlass.dev/other-hub"
+
+// HasOtherHub reports whether the cluster still has the claim in OtherHubAnnotation.
+func (wc *WorkloadCluster) HasOtherHub() bool {
+	return wc.Status.ClaimedBy != "" && wc.Annotations[OtherHubAnnotation] == wc.Status.ClaimedBy
+}

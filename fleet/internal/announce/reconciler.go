@@ -196,7 +196,7 @@ func (r *Reconciler) annotateAll(ctx context.Context, s *hubstate.State, m *memo
 
 var (
 	errConnecting = errors.New("the management cluster is connecting")
-	errNotNow     = errors.New("the Cluster is unreachable or paused")
+	errNotNow     = errors.New("the Cluster is unreachable, paused or claimed by another hub with this ID")
 )
 
 // annotate updates one Cluster, and returns the value that this hub wants there. last is its previous result.
@@ -227,7 +227,7 @@ func (r *Reconciler) annotate(ctx context.Context, e entry, last string, now tim
 	switch {
 	case value == stored:
 		return value, nil
-	case cluster.IsPaused():
+	case cluster.IsPaused(), e.cluster.HasOtherHub():
 		return "", errNotNow
 	}
 	return value, drive.AnnounceUpgrade(ctx, drive.Member{Client: m.Cluster.GetClient(), Kinds: m.Kinds, MayWrite: r.MayWrite}, cluster, value)
