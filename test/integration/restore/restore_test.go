@@ -102,6 +102,8 @@ var _ = It("restores a hub in mid-rollout, with its renewed token, a skip and th
 	Expect(world.Hub.Get(ctx, renewedKey, restored)).To(Succeed())
 	Expect(restored.Data).To(Equal(renewed.Data))
 	Expect(restored.Annotations).To(HaveKey(fleetv1.RestoredFromAnnotation))
+	Expect(world.Hub.Get(ctx, client.ObjectKeyFromObject(mc), mc)).To(Succeed())
+	Expect(restored.OwnerReferences).To(ConsistOf(HaveField("UID", mc.UID)))
 	Expect(windlass(ctx, archive, "restore", "-", "--hub-id=hub")).To(HavePrefix("Nothing is left to restore"))
 
 	By("lifting its Freeze")

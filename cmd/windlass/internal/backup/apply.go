@@ -38,6 +38,10 @@ func Prepare(ctx context.Context, hub client.Client, hubID string, a *Archive, n
 		return nil, lacksNamespaces(state.missingNamespaces, namespaces)
 	}
 	p := planner{backup: a.id(), hub: state, now: now}.plan(a.TakenAt, namespaces)
+	p.isOfEarlierRelease = a.RoleBindings == nil
+	if p.missingBindings, err = missingRoleBindings(ctx, hub, a.RoleBindings); err != nil {
+		return nil, err
+	}
 	for _, o := range p.create {
 		if err := hub.Create(ctx, o.DeepCopyObject().(client.Object), client.DryRunAll, strict); client.IgnoreAlreadyExists(err) != nil {
 			return nil, fmt.Errorf("nothing was changed, because the hub refuses %s: %w", idOf(o), err)
@@ -67,8 +71,13 @@ func lacksNamespaces(missing []string, namespaces []saved) error {
 // Apply carries out a plan. After an error, another plan continues from there.
 func (p *Plan) Apply(ctx context.Context, hub client.Client) error {
 	for _, o := range p.create {
-		if err := hub.Create(ctx, o.DeepCopyObject().(client.Object), strict); client.IgnoreAlreadyExists(err) != nil {
+		if err := hub.Create(ctx, o.DeepCopyObject().(client.Object), strict, client.FieldOwner(creator)); client.IgnoreAlreadyExists(err) != nil {
 			return fmt.Errorf("creating %s: %w", idOf(o), err)
+		}
+	}
+	for _, o := range p.unowned {
+		if err := retry.RetryOnConflict(retry.DefaultRetry, func() error { return restoreOwners(ctx, hub, o) }); err != nil {
+			return fmt.Errorf("restoring the owners of %s: %w", idOf(o), err)
 		}
 	}
 	catalogs, err := p.catalogUIDs(ctx, hub)

@@ -5,7 +5,7 @@
 //
 // Rollouts are not restored, because their names and their claims depend on UIDs. Each policy is planned again from its clusters,
 // and each stop that only its Rollout knew becomes a Freeze. A restore reads the hub (hub.go), decides (plan.go, stops.go), writes
-// (apply.go) and reports (print.go).
+// (apply.go, owners.go) and reports (print.go).
 package backup
 
 import (
@@ -39,6 +39,8 @@ type Archive struct {
 	TakenAt time.Time `json:"takenAt"`
 	// Items are as the API server has returned them, so that a backup loses no field of a newer hub.
 	Items []*unstructured.Unstructured `json:"items"`
+	// RoleBindings are named by a restore, and not created. They are nil if the release of the backup saved neither them nor managedFields.
+	RoleBindings []roleBinding `json:"roleBindings"`
 }
 
 var errForeign = errors.New("it is not a backup of a Windlass hub")

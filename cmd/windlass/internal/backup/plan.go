@@ -29,6 +29,8 @@ type Plan struct {
 	freeze *fleetv1.Freeze
 	// create is in the order of the writes. It starts with freeze, unless that exists.
 	create []client.Object
+	// unowned has the saved objects whose field managers and owners are still to be written.
+	unowned []client.Object
 	// finish has the saved catalogs and policies whose status is still to be written.
 	finish []client.Object
 	// kept existed before the restore, and deleted were restored by an earlier run.
@@ -36,6 +38,11 @@ type Plan struct {
 	stops         []keptStop
 	// expired are the saved management clusters whose credential no longer works.
 	expired []*fleetv1.ManagementCluster
+	// lostOwners and missingBindings are left to the user.
+	lostOwners      []lostOwner
+	missingBindings []roleBinding
+	// isOfEarlierRelease means that the backup has neither role bindings nor managedFields.
+	isOfEarlierRelease bool
 }
 
 // keptStop is a stop with the Freeze that keeps it, or nil if a record does.
@@ -77,7 +84,7 @@ func (r planner) plan(takenAt time.Time, namespaces []saved) *Plan {
 // hubFreeze returns the active Freeze of this restore. If a user has lifted that too early, it returns another one.
 func (r planner) hubFreeze() (f *fleetv1.Freeze, exists bool) {
 	f = &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: config.Namespace, Name: "restore-" + r.backup, Annotations: fleetv1.NotPruned()},
+		ObjectMeta: metav1.ObjectMeta{Namespace: config.Namespace, Name: fleetv1.RestoreFreezePrefix + r.backup, Annotations: fleetv1.NotPruned()},
 		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "the hub was restored from a backup", By: r.hub.user},
 	}
 	for number := 2; ; number++ {
@@ -88,7 +95,7 @@ func (r planner) hubFreeze() (f *fleetv1.Freeze, exists bool) {
 		if current.Spec.Until == nil {
 			return current, true
 		}
-		f.Name = fmt.Sprintf("restore-%s-%d", r.backup, number)
+		f.Name = fmt.Sprintf("%s%s-%d", fleetv1.RestoreFreezePrefix, r.backup, number)
 	}
 }
 
@@ -125,6 +132,26 @@ func (r planner) planNamespace(p *Plan, s saved) {
 		}
 	}
 	p.expired = append(p.expired, r.expired(s)...)
+	r.planOwners(p, ordered)
+}
+
+// planOwners covers the objects that this run creates, and those that an earlier one has created.
+func (r planner) planOwners(p *Plan, ordered []client.Object) {
+	var restored []client.Object
+	for _, o := range ordered {
+		id := idOf(o)
+		if !slices.Contains(appliedKinds, id.kind) || slices.Contains(p.deleted, id) || slices.Contains(p.kept, id) {
+			continue
+		}
+		current := r.hub.objects[id]
+		if current == nil || lacksOwners(current) {
+			p.unowned = append(p.unowned, o)
+		}
+		if current == nil || len(current.GetOwnerReferences()) == 0 {
+			restored = append(restored, o)
+		}
+	}
+	p.lostOwners = append(p.lostOwners, lostOwners(restored)...)
 }
 
 func (r planner) isLifted(p *Plan, f *fleetv1.Freeze) bool {
@@ -185,7 +212,7 @@ func inOrder(s saved, stops []keptStop) []client.Object {
 }
 
 // restored returns a saved object as it is created. It has no owners: theirs would be unknown UIDs, for which the garbage collector
-// deletes it. The hub owns a renewed token again when it next renews it.
+// deletes it.
 func (r planner) restored(from client.Object) client.Object {
 	o := from.DeepCopyObject().(client.Object)
 	annotations := map[string]string{}

@@ -4,12 +4,15 @@
 package backup
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 	"time"
 
+	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
@@ -70,6 +73,7 @@ func (w Printer) Text(p *Plan) string {
 	if p.freeze != nil {
 		sections = append(sections, paragraph("What happened after the backup is lost: add newer images and blocks to the catalogs, and repeat later "+
 			"skips, rejections, cancellations and Freezes. Open rollouts are planned again, and need new approvals."))
+		sections = append(sections, w.omissions(p)...)
 	}
 	if len(p.stops) > 0 {
 		sections = append(sections, "These stay stopped, each until you run its command:\n"+w.steps("  ", stopSteps(p.stops)...))
@@ -88,6 +92,31 @@ func (w Printer) Text(p *Plan) string {
 	return strings.Join(sections, "\n")
 }
 
+// omissions returns a section for each kind of thing that the old hub had, and that its user has to bring back.
+func (w Printer) omissions(p *Plan) (sections []string) {
+	if p.isOfEarlierRelease {
+		sections = append(sections, paragraph("This backup is from an earlier release, and lacks role bindings and the owners of fields. "+
+			"Create the bindings of your approvers and pipelines again. If you use server-side apply, apply your manifests once before "+
+			"you remove a field from them, and delete from the hub what you have removed since the backup."))
+	}
+	if len(p.missingBindings) > 0 {
+		sections = append(sections, paragraph("Role bindings are not restored, and the hub lacks these. Create those that should still "+
+			"grant access, after any roles of your own:")+w.steps("  ", bindingSteps(p.missingBindings)...))
+	}
+	for _, lost := range p.lostOwners {
+		section := paragraph("%s is restored without its owner, %s %s, whose controller may refuse to update it.",
+			lost.secret, format.Line(lost.owner.Kind), format.Line(lost.owner.Name))
+		if lost.owner.Kind == "SealedSecret" {
+			section += w.steps("  ", advice.Step{
+				When: "Before you apply the SealedSecret, allow that with:", Tool: advice.Kubectl, Verb: "annotate",
+				Args: []string{"secret", lost.secret.name}, Namespace: lost.secret.namespace, Flags: []string{"sealedsecrets.bitnami.com/managed=true"},
+			})
+		}
+		sections = append(sections, section)
+	}
+	return sections
+}
+
 func (w Printer) changes(p *Plan) string {
 	backup := fmt.Sprintf("the backup of %s (%s old)", text.Time(p.takenAt.UTC()), duration.HumanDuration(max(w.Now.Sub(p.takenAt), 0)))
 	var kinds []string
@@ -102,7 +131,7 @@ func (w Printer) changes(p *Plan) string {
 	switch {
 	case len(kinds) > 0:
 		out = paragraph("%s %s: %s.", restored, backup, count(kinds))
-	case len(p.finish) > 0:
+	case len(p.finish)+len(p.unowned) > 0:
 		out = paragraph("%s the restore of %s.", finished, backup)
 	default:
 		out = paragraph("Nothing is left to restore from %s.", backup)
@@ -157,6 +186,28 @@ func registerSteps(expired []*fleetv1.ManagementCluster) (steps []advice.Step) {
 		steps = append(steps, advice.Step{
 			When: fmt.Sprintf("The credential of %s expired on %s", mc.Name, text.Time(mc.Status.CredentialExpiry.UTC())),
 			Verb: "register", Args: []string{mc.Name}, Namespace: mc.Namespace, Flags: []string{"--member-context=…"},
+		})
+	}
+	return steps
+}
+
+func bindingSteps(bindings []roleBinding) (steps []advice.Step) {
+	for _, b := range bindings {
+		kind := "RoleBinding"
+		if b.Namespace == "" {
+			kind = "ClusterRoleBinding"
+		}
+		flags := []string{"--" + strings.ToLower(b.RoleRef.Kind) + "=" + b.RoleRef.Name}
+		for _, s := range b.Subjects {
+			name := s.Name
+			if s.Kind == rbacv1.ServiceAccountKind {
+				name = cmp.Or(s.Namespace, b.Namespace) + ":" + name
+			}
+			flags = append(flags, "--"+strings.ToLower(s.Kind)+"="+name)
+		}
+		steps = append(steps, advice.Step{
+			When: format.Line(kind + " " + path.Join(b.Namespace, b.Name)), Tool: advice.Kubectl, Verb: "create",
+			Args: []string{strings.ToLower(kind), b.Name}, Namespace: b.Namespace, Flags: flags,
 		})
 	}
 	return steps

@@ -54,6 +54,16 @@ func Take(ctx context.Context, hub client.Reader, hubID string, now time.Time) (
 	if len(a.Items) == 0 { // A scheduled backup of a new hub would replace the one that it needs.
 		return nil, nil, errors.New("the hub has no objects to save; check the context")
 	}
+	if warnings, err = a.addSecrets(ctx, hub); err != nil {
+		return nil, nil, err
+	}
+	if a.RoleBindings, err = readRoleBindings(ctx, hub, a.Items); err != nil {
+		return nil, nil, err
+	}
+	return a, warnings, nil
+}
+
+func (a *Archive) addSecrets(ctx context.Context, hub client.Reader) (warnings []string, err error) {
 	for _, ref := range secretsOf(a.Items) {
 		secret := &unstructured.Unstructured{}
 		secret.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
@@ -61,16 +71,18 @@ func Take(ctx context.Context, hub client.Reader, hubID string, now time.Time) (
 		case err == nil:
 			a.add(secret)
 		case !apierrors.IsNotFound(err):
-			return nil, nil, fmt.Errorf("reading Secret %s: %w", ref.key, err)
+			return nil, fmt.Errorf("reading Secret %s: %w", ref.key, err)
 		case ref.neededBy != "":
 			warnings = append(warnings, fmt.Sprintf("Secret %s of %s does not exist, so the backup lacks it", ref.key, ref.neededBy))
 		}
 	}
-	return a, warnings, nil
+	return warnings, nil
 }
 
 func (a *Archive) add(o *unstructured.Unstructured) {
-	o.SetManagedFields(nil)
+	if !slices.Contains(appliedKinds, o.GetKind()) {
+		o.SetManagedFields(nil)
+	}
 	a.Items = append(a.Items, o)
 }
 
