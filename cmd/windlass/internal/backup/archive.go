@@ -23,6 +23,8 @@ const (
 	archiveKind = "WindlassBackup"
 	// archiveFormat must grow if an earlier release would restore an archive wrongly.
 	archiveFormat = 1
+	// maxBytes bounds the memory of a restore. It is above the limit of other input, since a hub keeps its records for over a year.
+	maxBytes = 512 << 20
 )
 
 // header is the part of an archive that no format may change.
@@ -43,15 +45,23 @@ type Archive struct {
 	RoleBindings []roleBinding `json:"roleBindings"`
 }
 
-var errForeign = errors.New("it is not a backup of a Windlass hub")
+var (
+	errForeign  = errors.New("it is not a backup of a Windlass hub")
+	errTooLarge = fmt.Errorf("it exceeds the limit of %d MiB", maxBytes>>20)
+)
 
 // Decode reads an archive. It is one JSON document, so that a truncated one is invalid.
-func Decode(r io.Reader) (*Archive, error) {
+func Decode(r io.Reader) (*Archive, error) { return decode(r, maxBytes) }
+
+func decode(r io.Reader, limit int64) (*Archive, error) {
 	var document json.RawMessage
-	decoder := json.NewDecoder(r)
+	limited := &io.LimitedReader{R: r, N: limit + 1}
+	decoder := json.NewDecoder(limited)
 	err := decoder.Decode(&document)
 	_, isSyntax := errors.AsType[*json.SyntaxError](err)
 	switch {
+	case limited.N == 0:
+		return nil, errTooLarge
 	case errors.Is(err, io.EOF):
 		return nil, errors.New("it is empty")
 	case errors.Is(err, io.ErrUnexpectedEOF):
@@ -63,6 +73,10 @@ func Decode(r io.Reader) (*Archive, error) {
 	case decoder.More():
 		return nil, errors.New("it continues after the end of the backup; keep each backup in a file of its own")
 	}
+	return parse(document)
+}
+
+func parse(document json.RawMessage) (*Archive, error) {
 	a := &Archive{}
 	if json.Unmarshal(document, &a.header) != nil || a.Kind != archiveKind {
 		return nil, errForeign
@@ -81,6 +95,24 @@ func (a *Archive) Encode(w io.Writer) error {
 	encoder := json.NewEncoder(w)
 	encoder.SetIndent("", " ")
 	return encoder.Encode(a)
+}
+
+// sizeWarnings reports an archive that is too large to restore. It is still written, since a user can remove records from it.
+func (a *Archive) sizeWarnings(limit int) ([]string, error) {
+	var size byteCounter
+	if err := a.Encode(&size); err != nil || int(size) <= limit {
+		return nil, err
+	}
+	return []string{fmt.Sprintf("the backup has %d MiB, and a restore reads at most %d MiB; delete old RolloutRecords, "+
+		"or lower historyLimit in the policies", size>>20, limit>>20)}, nil
+}
+
+type byteCounter int
+
+// Write implements io.Writer.
+func (c *byteCounter) Write(data []byte) (int, error) {
+	*c += byteCounter(len(data))
+	return len(data), nil
 }
 
 // id identifies the backup in annotations, and in the names of Freezes.

@@ -64,6 +64,9 @@ func ReadFile(path string) (*Archive, error) {
 		return nil, err
 	}
 	defer func() { _ = file.Close() }() // Nothing was written.
+	if info, err := file.Stat(); err == nil && info.Size() > maxBytes {
+		return nil, fmt.Errorf("reading %s: %w", path, errTooLarge)
+	}
 	a, err := Decode(file)
 	if err != nil {
 		return nil, fmt.Errorf("reading %s: %w", path, err)

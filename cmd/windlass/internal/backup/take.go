@@ -34,7 +34,8 @@ var secretFields = map[string][][]string{
 	"Check":             {{"spec", "prometheus", "secretRef", "name"}, {"spec", "webhook", "secretRef", "name"}},
 }
 
-// Take reads all namespaces of a hub. The warnings name Secrets that objects refer to, and that do not exist.
+// Take reads all namespaces of a hub. The warnings name Secrets that objects refer to, and that do not exist, and a
+// size that a restore would refuse.
 func Take(ctx context.Context, hub client.Reader, hubID string, now time.Time) (a *Archive, warnings []string, err error) {
 	a = &Archive{header: header{archiveKind, archiveFormat}, HubID: hubID, TakenAt: now.UTC().Truncate(time.Second)}
 	for _, kind := range savedKinds {
@@ -60,7 +61,8 @@ func Take(ctx context.Context, hub client.Reader, hubID string, now time.Time) (
 	if a.RoleBindings, err = readRoleBindings(ctx, hub, a.Items); err != nil {
 		return nil, nil, err
 	}
-	return a, warnings, nil
+	tooLarge, err := a.sizeWarnings(maxBytes)
+	return a, append(warnings, tooLarge...), err
 }
 
 func (a *Archive) addSecrets(ctx context.Context, hub client.Reader) (warnings []string, err error) {
