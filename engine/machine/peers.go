@@ -28,9 +28,9 @@ const (
 	peerInterval  = 5 * time.Second
 )
 
-// leaseReader is a Drainer that can read when nodes have last renewed their Leases. The value is empty for a node without one.
+// leaseReader is a Drainer that can read when nodes have last renewed their Leases.
 type leaseReader interface {
-	LeaseRenewals(ctx context.Context, cluster types.NamespacedName, nodes []string) (map[string]string, error)
+	LeaseRenewals(ctx context.Context, cluster types.NamespacedName, nodes []string) (map[string]protocol.NodeLease, error)
 }
 
 // peerState describes the other members of a control plane. It is zero for a worker, and while no attempt is due.

@@ -12,6 +12,8 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
 // A node that is switched off stops renewing its Lease at once. Its Node stays Ready until kube-controller-manager has missed it for a
@@ -77,8 +79,8 @@ func (e *Env) lastRenewal(name string) time.Time {
 }
 
 // LeaseRenewals returns the Node Leases to the engine.
-func (d drainer) LeaseRenewals(_ context.Context, cluster types.NamespacedName, nodes []string) (map[string]string, error) {
-	e, renewals := d.env, map[string]string{}
+func (d drainer) LeaseRenewals(_ context.Context, cluster types.NamespacedName, nodes []string) (map[string]protocol.NodeLease, error) {
+	e, renewals := d.env, map[string]protocol.NodeLease{}
 	for _, name := range nodes {
 		switch at := e.nodes[name].cluster; {
 		case e.hasFault(at, LeaseForbidden):
@@ -86,7 +88,7 @@ func (d drainer) LeaseRenewals(_ context.Context, cluster types.NamespacedName, 
 		case e.hasFault(at, LeaseUnreadable):
 			return nil, errors.New("connecting to cluster " + cluster.String() + ": i/o timeout")
 		}
-		renewals[name] = e.lastRenewal(name).Format(time.RFC3339Nano)
+		renewals[name] = protocol.NodeLease{Renewal: e.lastRenewal(name).Format(time.RFC3339Nano), Duration: 4 * e.NodeLeaseTime}
 	}
 	return renewals, nil
 }

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -21,10 +22,10 @@ import (
 // times here are the engine's own: the time in a Lease is only compared with that of the previous read.
 
 const (
-	// validFor is how long a renewal counts, from the read before it. A kubelet renews its Lease every ten seconds.
-	validFor = 15 * time.Second
-	// reportAfter is when a Lease that does not change, or cannot be read, is no longer a normal wait.
-	reportAfter = 30 * time.Second
+	// defaultInterval is how often a kubelet renews its Lease by default.
+	defaultInterval = 10 * time.Second
+	// reportFailureAfter is when Leases that cannot be read are no longer a normal wait.
+	reportFailureAfter = 30 * time.Second
 	// conditionsCatchUp is how long reads must fail until the conditions decide alone. By then they show a node whose death caused that.
 	conditionsCatchUp = 3 * time.Minute
 	// keepFor is how long the samples of a cluster are kept after its last read.
@@ -45,10 +46,14 @@ type lease struct {
 	firstRead, lastRead time.Time
 	// aliveAfter is the last read of its previous value, if there was one.
 	aliveAfter time.Time
+	duration   time.Duration
 }
 
-// With returns the samples after a read that started at a time. renewals has a value for each node, which is empty without a Lease.
-func (s Samples) With(renewals map[string]string, err error, at time.Time) Samples {
+// interval returns how often the kubelet renews the Lease. A shorter one than the default does not count, since reads take time too.
+func (l lease) interval() time.Duration { return max(l.duration/4, defaultInterval) }
+
+// With returns the samples after a read that started at a time. read has an entry for each node.
+func (s Samples) With(read map[string]protocol.NodeLease, err error, at time.Time) Samples {
 	next := Samples{leases: map[string]lease{}, triedAt: at, err: err}
 	maps.Copy(next.leases, s.leases)
 	if err != nil {
@@ -58,7 +63,8 @@ func (s Samples) With(renewals map[string]string, err error, at time.Time) Sampl
 		}
 		return next
 	}
-	for node, renewal := range renewals {
+	for node, current := range read {
+		renewal := current.Renewal
 		l, known := next.leases[node]
 		switch {
 		case !known, renewal == "" && l.renewal != "": // The deletion of a Lease is no sign of life.
@@ -67,6 +73,7 @@ func (s Samples) With(renewals map[string]string, err error, at time.Time) Sampl
 			l = lease{renewal: renewal, firstRead: at, aliveAfter: l.lastRead}
 		}
 		l.lastRead = at
+		l.duration = current.Duration
 		next.leases[node] = l
 	}
 	return next
@@ -89,6 +96,9 @@ func (s Samples) Check(peers []capi.Machine, now time.Time) (w Wait) {
 	}
 	for _, peer := range peers {
 		l := s.leases[peer.NodeName]
+		// A renewal counts for longer than the interval. Otherwise those of several peers might never count at the same time.
+		validFor := l.interval() * 3 / 2
+		reportAfter := l.interval() * 3
 		switch {
 		case now.Sub(l.aliveAfter) <= validFor:
 		case l.lastRead.Sub(l.firstRead) >= reportAfter:
@@ -106,7 +116,7 @@ func (s Samples) checkFailure() Wait {
 	switch failsFor := s.triedAt.Sub(s.failingSince); {
 	case apierrors.IsForbidden(s.err), failsFor >= conditionsCatchUp:
 		return Wait{}
-	case failsFor >= reportAfter:
+	case failsFor >= reportFailureAfter:
 		return Wait{Unreadable, message}
 	}
 	return Wait{Unconfirmed, message}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/internal/quorum"
+	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
 func TestAPeerIsAliveOnlyIfItsLeaseHasJustChanged(t *testing.T) {
@@ -57,12 +58,37 @@ func TestAPeerIsAliveOnlyIfItsLeaseHasJustChanged(t *testing.T) {
 				if r.restart {
 					s = s.WithRestart("c")
 				} else {
-					s = s.With(map[string]string{"c": r.renewal}, r.err, start.Add(time.Duration(r.second)*time.Second))
+					s = s.With(map[string]protocol.NodeLease{"c": {Renewal: r.renewal}}, r.err, start.Add(time.Duration(r.second)*time.Second))
 				}
 			}
 			got := s.Check([]capi.Machine{{NodeName: "c"}}, start.Add(time.Duration(c.now)*time.Second))
 			if diff := cmp.Diff(c.want, got.Reason); diff != "" {
 				t.Errorf("(-want +got):\n%s\n%s", diff, got.Message)
+			}
+		})
+	}
+}
+
+func TestTheLimitsScaleWithTheDurationOfALease(t *testing.T) {
+	for name, c := range map[string]struct {
+		leaseSeconds, secondsAfterRenewal int
+		want                              quorum.Reason
+	}{
+		"a renewal counts for one and a half intervals": {120, 44, ""},
+		"the next one is awaited":                       {120, 45, quorum.Unconfirmed},
+		"two missed renewals are a normal wait":         {120, 89, quorum.Unconfirmed},
+		"three are not":                                 {120, 90, quorum.Unhealthy},
+		"a short Lease has the limits of the default":   {4, 14, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			renewed := time.Date(2027, 1, 4, 0, 0, 0, 0, time.UTC)
+			now := renewed.Add(time.Duration(c.secondsAfterRenewal) * time.Second)
+			lease := func(renewal string) map[string]protocol.NodeLease {
+				return map[string]protocol.NodeLease{"c": {Renewal: renewal, Duration: time.Duration(c.leaseSeconds) * time.Second}}
+			}
+			s := quorum.Samples{}.With(lease("a"), nil, renewed.Add(-time.Second)).With(lease("b"), nil, renewed).With(lease("b"), nil, now)
+			if diff := cmp.Diff(c.want, s.Check([]capi.Machine{{NodeName: "c"}}, now).Reason); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
 	}
