@@ -130,9 +130,11 @@ func TestAMachineWithoutANodeWaitsWithAReasonAndLosesNothing(t *testing.T) {
 	w := newFixture(t, requested())
 	w.annotate(map[string]string{keys.Status: "done", keys.Release: otherTarget})
 	w.change(func(m *unstructured.Unstructured) { unstructured.RemoveNestedField(m.Object, "status", "nodeRef") })
-	before := w.machine().GetAnnotations()
+	want := w.machine().GetAnnotations()
+	delete(want, keys.Status) // The record takes its place.
+	want[protocol.InstalledKey] = protocol.Installed{Target: otherTarget}.Format()
 	w.settle(24 * time.Hour)
-	same(t, "annotations", before, w.machine().GetAnnotations())
+	same(t, "annotations", want, w.machine().GetAnnotations())
 	w.change(func(m *unstructured.Unstructured) {
 		_ = unstructured.SetNestedField(m.Object, "node-0", "status", "nodeRef", "name")
 	})

@@ -64,12 +64,12 @@ func (o Observation) requested(now time.Time) Step {
 		return wait(Withdrawn)
 	case o.Foreign: // the other controllers may be refreshing this machine
 		return wait(ForeignUpgrade)
+	case o.Marks.Status == protocol.StatusDone: // A client would take the result of the previous request for that of this one.
+		return withoutPreviousResult(o.Marks, o.Installed)
 	case err != nil:
 		return o.refuse(now, a, err)
 	case a.Quarantined && o.isLast(a):
 		return wait(Quarantined)
-	case o.Revoked != "" && !o.continuesRevoked():
-		return wait(OldChangeRunning)
 	}
 	if step, waits := o.waitBeforeAttempt(now, a); waits {
 		return step
@@ -92,6 +92,8 @@ func (o Observation) requested(now time.Time) Step {
 // waitBeforeAttempt returns a wait if a valid request cannot be carried out now.
 func (o Observation) waitBeforeAttempt(now time.Time, a protocol.Attempt) (Step, bool) {
 	switch {
+	case o.Revoked != "" && !o.continuesRevoked():
+		return wait(OldChangeRunning), true
 	case o.NodeName == "":
 		return wait(NoNode), true
 	case o.KubeletVersion == "":

@@ -122,6 +122,15 @@ func (o Observation) forgetChange() Step {
 	return write(member.Patch{keys.Status: nil, keys.ChangeID: nil})
 }
 
+// withoutPreviousResult removes the status done. On a machine without a record, only that status shows that its release is installed.
+func withoutPreviousResult(marks protocol.Marks, record *protocol.Installed) Step {
+	p := member.Patch{keys.Status: nil}
+	if record == nil && marks.Release != "" {
+		p[protocol.InstalledKey] = protocol.Installed{Target: marks.Release, Revision: protocol.RevisionOf(marks.Release)}.Format()
+	}
+	return write(p)
+}
+
 // cleanUp removes the annotations of an upgrade that is not requested any more.
 func (o Observation) cleanUp() Step {
 	p := member.Patch{keys.ChangeID: nil, keys.LastFailed: nil, protocol.AttemptKey: nil}

@@ -247,14 +247,14 @@ func TestAVersionThatFittedBeforeProvesNothing(t *testing.T) {
 	same(t, "refreshes", 2, w.node.posts)
 }
 
-func TestNothingIsErasedBeforeTheNodeHasAccepted(t *testing.T) {
+func TestTheReleaseIsNotErasedBeforeTheNodeHasAccepted(t *testing.T) {
 	w := newFixture(t, requested())
 	w.annotate(map[string]string{keys.Status: "done", keys.Release: "channel=1.33-classic/stable"})
 	w.node.refreshes = []func() (string, error){refuses(k8sd.Rejected, "500"), accepts("2")[0]}
 	w.node.statuses = reports(done)
 	w.settle(time.Hour)
 	same(t, "trace", []string{
-		"{to,status=done,release=channel=1.33-classic/stable}",
+		"{to,release=channel=1.33-classic/stable}",
 		"{to,status=failed,last-failed,release=channel=1.33-classic/stable}",
 		"{to,status=in-progress,change-id=2,last-failed}",
 		"{to,status=done,change-id=2,last-failed}",
@@ -274,6 +274,7 @@ func TestReleaseRecordsTheInstalledTargetNotTheLatestRequest(t *testing.T) {
 		"{to,status=in-progress,change-id=1}",
 		"{to,status=done,change-id=1}",
 		"{to,status=done,release=" + target + "}",
+		"{to,release=" + target + "}",
 		"{to,status=in-progress,change-id=2}",
 		"{to,status=done,change-id=2}",
 		"{status=done,release=" + other + "}",
