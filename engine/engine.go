@@ -17,7 +17,6 @@ import (
 	"github.com/go-logr/logr"
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
@@ -78,11 +77,10 @@ type Options struct {
 	LeaseDuration, RenewDeadline, RetryPeriod time.Duration
 }
 
-// Drainer drains nodes and reports whether they are cordoned.
+// Drainer is the client for the API servers of workload clusters.
 type Drainer interface {
 	machine.Drainer
-	// Cordoned reports whether a node is unschedulable, regardless of who cordoned it.
-	Cordoned(ctx context.Context, cluster types.NamespacedName, node string) (bool, error)
+	orchestrate.Nodes
 }
 
 // Defaults of Options.

@@ -22,17 +22,17 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// uncordoned is a Drainer that reports no node as cordoned.
-type uncordoned struct{ engine.Drainer }
+// noWorkers is a Drainer for clusters that have only control plane nodes.
+type noWorkers struct{ engine.Drainer }
 
-func (uncordoned) Cordoned(context.Context, types.NamespacedName, string) (bool, error) {
-	return false, nil
+func (noWorkers) NodesWithProxy(context.Context, types.NamespacedName) (map[string]bool, error) {
+	return map[string]bool{}, nil
 }
 
 // inMemory adapts options to the clusters that newMemory creates.
 func inMemory(o engine.Options) engine.Options {
 	o.K8sd = func(r client.Reader) machine.Refresher { return r.(*memory) }
-	o.Drain = func(client.Reader, func() error) engine.Drainer { return uncordoned{} }
+	o.Drain = func(client.Reader, func() error) engine.Drainer { return noWorkers{} }
 	return o
 }
 

@@ -22,15 +22,6 @@ import (
 // maxWriteAttempts limits how often a Node is written again after a conflict. Its kubelet writes it too.
 const maxWriteAttempts = 3
 
-// Cordoned reports whether a node accepts no new pods, whoever cordoned it.
-func (c *Client) Cordoned(ctx context.Context, cluster types.NamespacedName, node string) (bool, error) {
-	n, err := c.readNode(ctx, cluster, node)
-	if err != nil {
-		return false, err
-	}
-	return n.Spec.Unschedulable, nil
-}
-
 // NodeRevision returns the snap revision that k8sd reports on a Node; empty if it reports none.
 func (c *Client) NodeRevision(ctx context.Context, node k8sd.Node) (string, error) {
 	n, err := c.readNode(ctx, node.Cluster, node.NodeName)

@@ -61,10 +61,6 @@ func TestCordonIsRemovedOnlyByItsCreator(t *testing.T) {
 			client := drainer()
 			p.drained(client)
 			same(t, "drained", c.drained, p.state())
-			cordoned, err := client.Cordoned(t.Context(), p.node.Cluster, p.node.NodeName)
-			if err != nil || cordoned != c.drained.Unschedulable {
-				t.Errorf("Cordoned: %t, %v", cordoned, err)
-			}
 			version := p.read().ResourceVersion
 			p.drained(client)
 			same(t, "resourceVersion after a second look", version, p.read().ResourceVersion)

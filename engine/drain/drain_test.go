@@ -157,8 +157,8 @@ func TestUnreachableNodeIsAnError(t *testing.T) {
 	if err := c.Uncordon(t.Context(), p.node, by); !errors.Is(err, away) {
 		t.Errorf("Uncordon: %v", err)
 	}
-	if _, err := c.Cordoned(t.Context(), p.node.Cluster, p.node.NodeName); !errors.Is(err, away) {
-		t.Errorf("Cordoned: %v", err)
+	if _, err := c.NodeRevision(t.Context(), p.node); !errors.Is(err, away) {
+		t.Errorf("NodeRevision: %v", err)
 	}
 	p.node.NodeName = "nobody"
 	if _, err := drainer().Drain(t.Context(), p.node, by); err == nil {
@@ -180,7 +180,7 @@ func TestAClusterIsReachedByItsKubeconfigSecretIfThatIsComplete(t *testing.T) {
 				ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "eu-kubeconfig"},
 				Data:       map[string][]byte{"value": []byte(c.kubeconfig)},
 			}).Build()
-			_, err := drain.New(drain.Options{Reader: secrets, Outbound: env.Outbound()}).Cordoned(t.Context(), p.node.Cluster, p.node.NodeName)
+			_, err := drain.New(drain.Options{Reader: secrets, Outbound: env.Outbound()}).NodeRevision(t.Context(), p.node)
 			if c.because == "" && err != nil || c.because != "" && (err == nil || !strings.Contains(err.Error(), c.because)) {
 				t.Errorf("got %v, want %q", err, c.because)
 			}

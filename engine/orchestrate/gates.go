@@ -47,6 +47,8 @@ func (o Observation) waitForBusy() (Step, bool) {
 		case !m.Busy:
 		case m.Foreign:
 			return wait(ForeignUpgrade, "machine %s is upgraded by other controllers", m.Name), true
+		case m.Paused:
+			return paused(m.Machine), true
 		case !m.Marked() && m.Marks.Busy():
 			step = wait(AskedByHand, "machine %s has an upgrade request or change id that its node group did not set", m.Name)
 		case step.Action == "":
@@ -56,7 +58,7 @@ func (o Observation) waitForBusy() (Step, bool) {
 	return step, step.Action != ""
 }
 
-func notVerified(o Observation, now time.Time) (Step, bool) {
+func notVerified(o Observation, _ time.Time) (Step, bool) {
 	for _, m := range o.Machines {
 		if m.Deleting || m.Busy {
 			continue
@@ -64,7 +66,7 @@ func notVerified(o Observation, now time.Time) (Step, bool) {
 		if v := o.verify(m); m.Marked() && o.atTarget(m) && !v.Good() {
 			return wait(MachineNotProven, "%s", v.Message), true
 		}
-		if step := unhealthy(m, now); o.Subject.Serial && step.Action != "" && !o.startsUnready(m) {
+		if step := unhealthy(m); o.Subject.Serial && step.Action != "" && !o.startsUnready(m) {
 			return step, true
 		}
 	}
@@ -72,23 +74,40 @@ func notVerified(o Observation, now time.Time) (Step, bool) {
 }
 
 // unhealthy returns a wait if a control plane machine is not healthy: no other machine may go down at the same time.
-func unhealthy(m Machine, now time.Time) Step {
+func unhealthy(m Machine) Step {
 	h, etcd := m.Health(), m.Etcd()
 	switch {
 	case !h.Good():
 		return wait(MachineUnhealthy, "%s", h.Message)
 	case !etcd.Good():
 		return wait(MachineUnhealthy, "%s", etcd.Message)
-	case m.Cordoned:
-		return cordoned(m, now)
 	}
 	return Step{}
 }
 
-func cordoned(m Machine, now time.Time) Step {
-	step := wait(NodeCordoned, "node %s of machine %s is cordoned", m.NodeName, m.Name)
-	step.Recheck = now.Add(nodeCheckInterval)
-	return step
+func paused(m capi.Machine) Step {
+	return wait(MachinePaused, "machine %s is paused by %s", m.Name, capi.PausedAnnotation)
+}
+
+// awaitsPausedMachine keeps a control plane from starting while any machine could not follow, since k8sd would refuse joins until it
+// has. A hub checks that itself, and knows which node groups it upgrades.
+func awaitsPausedMachine(o Observation, now time.Time) (Step, bool) {
+	if !o.manual || !o.startsControlPlane() || o.Plan.Only != "" {
+		return Step{}, false
+	}
+	for _, m := range o.ClusterMachines {
+		if m.Paused && !m.Deleting && !o.atTarget(Machine{Machine: m}) {
+			step := paused(m)
+			step.Recheck = now.Add(nodeCheckInterval) // It may belong to another node group.
+			return step, true
+		}
+	}
+	return Step{}, false
+}
+
+// startsControlPlane reports whether the next machine would be the first of a control plane.
+func (o Observation) startsControlPlane() bool {
+	return o.Subject.Serial && !slices.ContainsFunc(o.Machines, o.atTarget)
 }
 
 func nodesUnknown(o Observation, now time.Time) (Step, bool) {
@@ -101,7 +120,7 @@ func nodesUnknown(o Observation, now time.Time) (Step, bool) {
 	if o.NodesErr == nil {
 		return Step{}, false
 	}
-	step := wait(NodesUnknown, "the cordon status of the nodes is unknown: %s", o.NodesErr)
+	step := wait(NodesUnknown, "the workload cluster cannot be read: %s", o.NodesErr)
 	step.Recheck = now.Add(nodeCheckInterval)
 	return step, true
 }

@@ -17,16 +17,16 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// nodes is a fake Nodes that records which nodes were checked.
+// nodes is a fake Nodes that counts its reads.
 type nodes struct {
-	cordoned map[string]bool
-	err      error
-	asked    []string
+	withProxy map[string]bool
+	err       error
+	reads     int
 }
 
-func (n *nodes) Cordoned(_ context.Context, cluster types.NamespacedName, node string) (bool, error) {
-	n.asked = append(n.asked, cluster.String()+" "+node)
-	return n.cordoned[node], n.err
+func (n *nodes) NodesWithProxy(context.Context, types.NamespacedName) (map[string]bool, error) {
+	n.reads++
+	return n.withProxy, n.err
 }
 
 // set sets a field of an object.
@@ -204,19 +204,14 @@ func TestNoMachineStartsWhileAGateBlocksIt(t *testing.T) {
 			w.setKubeletVersion("cp-2", oldVersion)
 		}},
 		"the control plane would skip a minor": {"cp", orchestrate.VersionSkew, func(w *fixture) { w.setKubeletVersion("cp-2", "v1.32.7") }},
-		"a control plane node is cordoned": {"cp", orchestrate.NodeCordoned, func(w *fixture) {
-			w.nodes = &nodes{cordoned: map[string]bool{"node-cp-2": true}}
-		}},
-		"the node of the machine itself is cordoned": {"cp", orchestrate.NodeCordoned, func(w *fixture) {
-			w.nodes = &nodes{cordoned: map[string]bool{"node-cp-0": true}}
-		}},
-		"all nodes of the pool are cordoned": {"a", orchestrate.NodeCordoned, func(w *fixture) {
-			w.nodes = &nodes{cordoned: map[string]bool{"node-a-0": true, "node-a-1": true}}
+		"all machines of the pool are paused": {"a", orchestrate.MachinePaused, func(w *fixture) {
+			w.annotate("a-0", map[string]string{capi.PausedAnnotation: ""})
+			w.annotate("a-1", map[string]string{capi.PausedAnnotation: ""})
 		}},
 		"a worker has no k8sd-proxy pod": {"cp", orchestrate.ProxyMissing, func(w *fixture) {
-			w.nodes = &proxies{on: map[string]bool{"node-a-0": true}}
+			w.nodes = &nodes{withProxy: map[string]bool{"node-a-0": true}}
 		}},
-		"nodes cannot be read": {"a", orchestrate.NodesUnknown, func(w *fixture) {
+		"nodes cannot be read": {"cp", orchestrate.NodesUnknown, func(w *fixture) {
 			w.nodes = &nodes{err: errors.New("connection refused")}
 		}},
 	} {
@@ -237,40 +232,30 @@ func TestNoMachineStartsWhileAGateBlocksIt(t *testing.T) {
 }
 
 func TestNodesAreCheckedOnlyRightBeforeAMachineStarts(t *testing.T) {
-	n := &nodes{}
+	n := &nodes{withProxy: map[string]bool{"node-a-0": true, "node-a-1": true}}
 	w := newFixture(t, 3, 2)
 	w.nodes = n
 	w.ready(2)
 	w.grant("cp")
 	w.settle("cp")
-	same(t, "asked while the control plane is not ready", []string(nil), n.asked)
+	same(t, "reads while the control plane is not ready", 0, n.reads)
 	w.ready(3)
 	w.settle("cp")
-	same(t, "asked", []string{"shop/eu node-cp-0", "shop/eu node-cp-1", "shop/eu node-cp-2"}, n.asked)
+	same(t, "reads", 1, n.reads)
 	same(t, "marked", []string{"cp-0"}, w.marked())
 }
 
-func TestInAPoolOnlyTheNextNodeIsCheckedAndACordonedOneIsSkipped(t *testing.T) {
-	n := &nodes{cordoned: map[string]bool{"node-a-0": true}}
-	w := newFixture(t, 3, 3)
-	w.nodes = n
-	w.grant("a")
-	w.settle("a")
-	same(t, "asked", []string{"shop/eu node-a-0", "shop/eu node-a-1"}, n.asked)
-	same(t, "marked", []string{"a-1"}, w.marked())
-}
-
-func TestNodesAreCheckedAgainWhileACordonStopsTheUpgrade(t *testing.T) {
+func TestNodesAreCheckedAgainWhileTheyStopTheUpgrade(t *testing.T) {
 	for name, n := range map[string]*nodes{
-		"cordoned": {cordoned: map[string]bool{"node-cp-1": true}},
-		"unknown":  {err: errors.New("connection refused")},
+		"without a proxy": {},
+		"unknown":         {err: errors.New("connection refused")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newFixture(t, 3, 0)
+			w := newFixture(t, 3, 1)
 			w.nodes = n
 			w.grant("cp")
 			same(t, "asked again after", "15s", w.settle("cp").String())
-			n.cordoned, n.err = nil, nil
+			*n = nodes{withProxy: map[string]bool{"node-a-0": true}}
 			w.settle("cp")
 			same(t, "marked", []string{"cp-0"}, w.marked())
 			same(t, "reason shown", orchestrate.Reason(""), w.waits("cp"))
@@ -286,15 +271,4 @@ func TestControlPlaneThatWouldLoseQuorumIsUpgradedIfThePlanAllowsIt(t *testing.T
 		w.settle("cp")
 		same(t, "marked", []string{"cp-0"}, w.marked())
 	}
-}
-
-// proxies is a Nodes that knows which nodes have a k8sd-proxy pod.
-type proxies struct {
-	nodes
-
-	on map[string]bool
-}
-
-func (p *proxies) NodesWithProxy(context.Context, types.NamespacedName) (map[string]bool, error) {
-	return p.on, nil
 }

@@ -22,14 +22,13 @@ type model struct {
 	owner    orchestrate.Owner
 	subject  orchestrate.Subject
 	machines []capi.Machine
-	cordoned map[string]bool
 	holder   *lock.Holder
 	rest     orchestrate.Observation // the other fields of the observation
 }
 
 // newModel returns a control plane or a pool of n healthy machines that need an upgrade and have permission.
 func newModel(serial bool, n int) *model {
-	m := &model{owner: orchestrate.MachineDeployment{}, cordoned: map[string]bool{}}
+	m := &model{owner: orchestrate.MachineDeployment{}}
 	if serial {
 		m.owner = orchestrate.ControlPlane{}
 	}
@@ -58,9 +57,6 @@ func (m *model) observe() orchestrate.Observation {
 	o.Plan, o.PlanErr = protocol.ParsePlan(m.subject.Annotations[protocol.PlanKey])
 	o.Waiting, _ = protocol.ParseWaiting(m.subject.Annotations[protocol.WaitingKey])
 	o.SetMachines(m.owner, m.machines)
-	for i := range o.Machines {
-		o.Machines[i].Cordoned = m.cordoned[o.Machines[i].Name]
-	}
 	return o
 }
 
@@ -161,7 +157,6 @@ func anyModel(t *rapid.T) *model {
 func (m *model) anyMachine(t *rapid.T, i int, p protocol.Plan, seldom func(string) bool) {
 	machine := &m.machines[i]
 	machine.Deleting, machine.Paused = seldom("deleting"), seldom("machine paused")
-	m.cordoned[machine.Name] = seldom("cordoned")
 	machine.KubeletVersion = rapid.SampledFrom([]string{oldVersion, newVersion, "v1.35.0", ""}).Draw(t, "kubelet")
 	if seldom("ill") {
 		machine.NodeReady = rapid.SampledFrom([]capi.Status{capi.False, capi.Unknown}).Draw(t, "ready")

@@ -36,6 +36,7 @@ var requestedRules = [...]rule{
 	notVerified,         // wait until earlier machines are healthy and verified
 	notReady,            // wait until the control plane is ready and can lose one machine
 	notPermitted,        // wait for the permission to start
+	awaitsPausedMachine, // wait with a control plane until all machines can follow
 	nodesUnknown,        // wait if the check of the nodes failed
 }
 
@@ -59,7 +60,7 @@ func Next(o Observation, now time.Time) Step {
 	}
 	step := firstStep(requestedRules[:], o, now, Step{})
 	if step.Action == "" {
-		step = startMachine(o, now)
+		step = startMachine(o)
 	}
 	if step.Action == Wait && now.Before(o.StartBefore) && (step.Recheck.IsZero() || o.StartBefore.Before(step.Recheck)) {
 		step.Recheck = o.StartBefore
@@ -81,13 +82,13 @@ func wait(r Reason, format string, args ...any) Step {
 }
 
 // startMachine starts the first eligible machine, or explains why there is none.
-func startMachine(o Observation, now time.Time) Step {
+func startMachine(o Observation) Step {
 	var firstBlocker Step
 	for _, m := range o.Machines {
 		if !isCandidate(o, m) {
 			continue
 		}
-		step := o.startBlocker(m, now)
+		step := o.startBlocker(m)
 		if step.Action == "" {
 			return o.startMachine(m)
 		}
@@ -112,7 +113,7 @@ func isCandidate(o Observation, m Machine) bool {
 }
 
 // startBlocker returns a wait if this machine cannot start, though its node group allows it.
-func (o Observation) startBlocker(m Machine, now time.Time) Step {
+func (o Observation) startBlocker(m Machine) Step {
 	if step, refused := o.checkVersions(m); refused {
 		return step
 	}
@@ -121,8 +122,6 @@ func (o Observation) startBlocker(m Machine, now time.Time) Step {
 		return wait(MachineUnhealthy, "%s", h.Message)
 	case o.targetFor(m) == "":
 		return wait(Invalid, "the target has no revision for architecture %q of machine %s", m.Architecture, m.Name)
-	case m.Cordoned:
-		return cordoned(m, now)
 	}
 	return Step{}
 }
@@ -133,7 +132,11 @@ func (o Observation) unfinished() Step {
 		return step
 	}
 	for _, m := range o.Machines {
-		if v := o.verify(m); !m.Deleting && !v.Good() && o.Plan.Includes(m.Name) {
+		switch v := o.verify(m); {
+		case m.Deleting, v.Good(), !o.Plan.Includes(m.Name):
+		case m.Paused:
+			return paused(m.Machine)
+		default:
 			return wait(MachineNotProven, "%s", v.Message)
 		}
 	}

@@ -53,7 +53,7 @@ type Observation struct {
 	StartBeforeErr error
 	// Holder is the holder of the cluster's lock. It is nil if the lock is free, or if the node group does not need it.
 	Holder *lock.Holder
-	// NodesErr means that the check for cordoned nodes failed.
+	// NodesErr means that the workload cluster could not be read.
 	NodesErr error
 	// NodeWithoutProxy is the node of a worker on which k8sd cannot be reached.
 	NodeWithoutProxy string
@@ -77,8 +77,6 @@ type Machine struct {
 	Busy bool
 	// Foreign means that another client has requested an upgrade from the providers, or that their change is still on the machine.
 	Foreign bool
-	// Cordoned means that its node is cordoned. This is checked only right before a machine starts.
-	Cordoned bool
 }
 
 // Marked reports whether a node group has requested the machine's upgrade. The plan is on the machine from that moment
@@ -153,8 +151,8 @@ const (
 	WouldDowngrade Reason = protocol.WaitingWouldDowngrade
 	// VersionSkew means that a control plane would skip a minor version, or a worker would be newer than its control plane.
 	VersionSkew Reason = protocol.WaitingVersionSkew
-	// NodeCordoned means that a node is cordoned, so its machine, or any machine of its control plane, cannot start.
-	NodeCordoned Reason = "NodeCordoned"
+	// MachinePaused means that a machine which needs the target is paused.
+	MachinePaused Reason = "MachinePaused"
 	// ProxyMissing means that a worker has no k8sd-proxy pod.
 	ProxyMissing Reason = "ProxyMissing"
 	// NodesUnknown means that the nodes or their Leases cannot be read.

@@ -31,12 +31,12 @@ func forbids(o orchestrate.Observation, name string, now time.Time) string {
 		if m.Quarantined() {
 			return "a quarantined machine"
 		}
-		if o.Subject.Serial && (m.Deleting || m.Cordoned || !m.Health().Good() || !m.Etcd().Good()) {
+		if o.Subject.Serial && (m.Deleting || !m.Health().Good() || !m.Etcd().Good()) {
 			return "another machine of the control plane"
 		}
 		if m.Name == name {
 			found = true
-			if m.Busy || m.Deleting || m.Paused || m.Cordoned || !m.Health().Good() {
+			if m.Busy || m.Deleting || m.Paused || !m.Health().Good() {
 				return "the machine itself"
 			}
 			if version.LaterMinor(m.KubeletVersion, o.Plan.ExpectedVersion) {
@@ -208,7 +208,7 @@ func (m *model) anyEvent(t *rapid.T) {
 			a[keys.To] = target
 		}
 	case 8:
-		m.cordoned[machine.Name] = rapid.Bool().Draw(t, "cordoned")
+		machine.Paused = rapid.Bool().Draw(t, "paused")
 	}
 }
 

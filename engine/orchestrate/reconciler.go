@@ -45,7 +45,7 @@ type Reconciler struct {
 	Member member.Member
 	// Lock excludes other controllers from the control plane. It is nil if no other controller orchestrates upgrades there.
 	Lock *lock.Lock
-	// Nodes is used to check for cordoned nodes right before a machine starts. It is optional.
+	// Nodes connects to the workload clusters. It is optional.
 	Nodes Nodes
 	// Hub is the ID of the hub in which this engine runs, or empty in an agent. Node groups of other engines are ignored (see
 	// protocol.Plan).

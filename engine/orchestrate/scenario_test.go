@@ -36,7 +36,7 @@ func (w *fixture) fails(name string, attempt int) {
 func TestRefusedMachineLeavesNoLockBehind(t *testing.T) {
 	t.Run("found before the lock is taken", func(t *testing.T) {
 		w := newFixture(t, 3, 0)
-		w.nodes = &nodes{cordoned: map[string]bool{"node-cp-2": true}} // nodes are checked last
+		w.nodes = &nodes{err: errCrash} // nodes are checked last
 		w.grant("cp")
 		w.settle("cp")
 		same(t, "lock", "", w.holder())

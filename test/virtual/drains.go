@@ -52,9 +52,13 @@ func (d drainer) Drain(_ context.Context, node k8sd.Node, _ string) ([]machine.P
 	return nil, nil
 }
 
-// Cordoned implements engine.Drainer.
-func (d drainer) Cordoned(_ context.Context, _ types.NamespacedName, node string) (bool, error) {
-	return d.env.nodes[node].Cordoned, nil
+// NodesWithProxy implements engine.Drainer.
+func (d drainer) NodesWithProxy(context.Context, types.NamespacedName) (map[string]bool, error) {
+	all := map[string]bool{}
+	for name, n := range d.env.nodes {
+		all[name] = !n.NoProxy
+	}
+	return all, nil
 }
 
 // Uncordon implements machine.Drainer.

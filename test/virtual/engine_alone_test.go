@@ -228,11 +228,18 @@ var engineAlonePage = map[string]struct {
 		f.Owner(mgmt, "eu").SetPaused(false)
 		f.want(10*time.Minute, aloneControlPlane, doneAtNext, 1, 1, 1)
 	}},
-	"a cordoned node has an event": {3, func(f *engineAlone) {
-		f.EditNode("eu-cp-2", func(n *virtual.Node) { n.Cordoned = true })
+	"cordoned nodes are refreshed": {3, func(f *engineAlone) {
+		f.Owner(mgmt, "eu").SetCordoned("eu-cp-2", true)
+		f.Owner(mgmt, "eu").SetCordoned("eu-md-1", true)
+		f.upgradeBoth()
+	}},
+	"no control plane starts while a worker is paused": {3, func(f *engineAlone) {
+		f.Owner(mgmt, "eu").SetMachinePaused("eu-md-2", true)
 		f.set(aloneControlPlane, f.keys.To, nextChannel)
 		f.want(time.Hour, aloneControlPlane, waitsInProgress, 0, 0, 0)
-		f.wantOneEvent(aloneControlPlane, "^InPlaceUpgradeWaiting .* eu-cp-2 is cordoned")
+		f.wantOneEvent(aloneControlPlane, "^InPlaceUpgradeWaiting .* eu-md-2 is paused")
+		f.Owner(mgmt, "eu").SetMachinePaused("eu-md-2", false)
+		f.want(10*time.Minute, aloneControlPlane, doneAtNext, 1, 1, 1)
 	}},
 	"one failed attempt shows with its time, until the retry": {3, func(f *engineAlone) {
 		f.EditNode("eu-cp-1", func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails, virtual.Succeeds} })

@@ -10,7 +10,7 @@
 //
 // Run skips the periodic reconciles that would find nothing new, unless Settings.EveryPoll is set. Deadlines keep their instants.
 //
-// The hub polls for required actions only in the tests of notifications, and every node has a k8sd-proxy Pod.
+// The hub polls for required actions only in the tests of notifications.
 //
 // # Git
 //

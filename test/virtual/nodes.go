@@ -81,8 +81,8 @@ type Node struct {
 	// NotReady makes its kubelet report that, unlike SwitchOff. DisruptionBudget is the name of a budget that blocks its drain.
 	NotReady         bool
 	DisruptionBudget string
-	// Cordoned means that a user has cordoned it.
-	Cordoned bool
+	// Cordoned means that a user has cordoned it. NoProxy means that the engine finds no k8sd-proxy Pod on it.
+	Cordoned, NoProxy bool
 	// DrainTime overrides Settings.DrainTime, if it is set.
 	DrainTime time.Duration
 

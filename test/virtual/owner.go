@@ -85,6 +85,20 @@ func (o Owner) SetPaused(paused bool) {
 	o.env.SetField(o.cluster.server, "Cluster", o.cluster.name, paused, "spec", "paused")
 }
 
+// SetMachinePaused sets or removes the annotation that pauses one Machine.
+func (o Owner) SetMachinePaused(name string, paused bool) {
+	if paused {
+		o.env.Annotate(o.cluster.server, "Machine", name, map[string]string{capi.PausedAnnotation: ""})
+	} else {
+		o.env.Annotate(o.cluster.server, "Machine", name, nil, capi.PausedAnnotation)
+	}
+}
+
+// SetCordoned cordons or uncordons the Node of a Machine.
+func (o Owner) SetCordoned(name string, cordoned bool) {
+	o.env.EditNode(name, func(n *Node) { n.Cordoned = cordoned })
+}
+
 // AddPool adds a MachineDeployment or a MachinePool with the version of the control plane, and with an Infrastructure also its image.
 // With a ClusterClass, Cluster API creates it when the control plane has the version of the topology.
 func (o Owner) AddPool(kind, name string, replicas int) {

@@ -53,6 +53,7 @@ func (g *group) nodeOf(name string) *corev1.Node {
 	host := g.env.nodes[name]
 	state := host.shownAt(g.env.Clock.Now(), g.env.RestartTime)
 	n := nodeObject(name, state.Kubelet)
+	n.Spec.Unschedulable = host.Cordoned
 	if g.isMachinePool() && !flag(g.object, "spec", "reportsNoVersions") { // A pool without versions has nodeRefs instead.
 		n.Annotations = map[string]string{"cluster.x-k8s.io/owner-kind": "MachinePool", "cluster.x-k8s.io/owner-name": g.object.GetName()}
 	}
