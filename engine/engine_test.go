@@ -22,17 +22,21 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// noWorkers is a Drainer for clusters that have only control plane nodes.
-type noWorkers struct{ engine.Drainer }
+// emptyWorkloads is a Drainer that finds nothing in the workload clusters.
+type emptyWorkloads struct{ engine.Drainer }
 
-func (noWorkers) NodesWithProxy(context.Context, types.NamespacedName) (map[string]bool, error) {
+func (emptyWorkloads) NodesWithProxy(context.Context, types.NamespacedName) (map[string]bool, error) {
 	return map[string]bool{}, nil
+}
+
+func (emptyWorkloads) OpenUpgrade(context.Context, types.NamespacedName) (protocol.K8sdUpgrade, error) {
+	return protocol.K8sdUpgrade{}, nil
 }
 
 // inMemory adapts options to the clusters that newMemory creates.
 func inMemory(o engine.Options) engine.Options {
 	o.K8sd = func(r client.Reader) machine.Refresher { return r.(*memory) }
-	o.Drain = func(client.Reader, func() error) engine.Drainer { return noWorkers{} }
+	o.Drain = func(client.Reader, func() error) engine.Drainer { return emptyWorkloads{} }
 	return o
 }
 

@@ -19,6 +19,8 @@ import (
 
 // nodes is a fake Nodes that counts its reads.
 type nodes struct {
+	orchestrate.Nodes
+
 	withProxy map[string]bool
 	err       error
 	reads     int

@@ -171,7 +171,7 @@ func failed(o Observation, now time.Time) (Step, bool) {
 
 // done finishes the node group when every machine is verified and none is missing. A node group without machines is done
 // only if it should have none.
-func done(o Observation, _ time.Time) (Step, bool) {
+func done(o Observation, now time.Time) (Step, bool) {
 	machines := int32(0)
 	for _, m := range o.Machines {
 		isOmitted := !o.Plan.Includes(m.Name) && !m.Marked()
@@ -186,6 +186,12 @@ func done(o Observation, _ time.Time) (Step, bool) {
 	lacksMachines := o.Subject.Replicas == nil || machines < *o.Subject.Replicas
 	if lacksMachines && o.Plan.Only == "" {
 		return Step{}, false
+	}
+	if step, waits := nodesUnknown(o, now); waits {
+		return step, true
+	}
+	if step, waits := o.k8sd.wait(now); waits {
+		return step, true
 	}
 	return o.finish(), true
 }

@@ -62,6 +62,7 @@ type Observation struct {
 	manual, claimed bool
 	// samples is what the Leases of the control plane nodes have shown. It is nil if they are never read.
 	samples *quorum.Samples
+	k8sd    openUpgrade
 }
 
 // Machine is a machine of the node group.
@@ -153,6 +154,8 @@ const (
 	VersionSkew Reason = protocol.WaitingVersionSkew
 	// MachinePaused means that a machine which needs the target is paused.
 	MachinePaused Reason = "MachinePaused"
+	// K8sdUpgradeOpen means that all nodes are upgraded, and that the engine cannot complete k8sd's Upgrade.
+	K8sdUpgradeOpen Reason = "K8sdUpgradeOpen"
 	// ProxyMissing means that a worker has no k8sd-proxy pod.
 	ProxyMissing Reason = "ProxyMissing"
 	// NodesUnknown means that the nodes or their Leases cannot be read.
@@ -196,4 +199,6 @@ type Step struct {
 	Patch, OwnerPatch member.Patch
 	// Events are recorded for the node group once the patches are written.
 	Events []member.Event
+	// Finishes means that the step reports the request as done.
+	Finishes bool
 }

@@ -68,12 +68,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req Request) (reconcile.Resu
 			return reconcile.Result{}, nil
 		}
 		r.Member.Record(s.Subject.GVK, s.Subject.Meta, r.notices.Unreported(req.Kind, req.NamespacedName, s.unwrittenEvents()...)...)
-		step := Next(s.Observation, r.now())
-		if step.Action == Begin || step.Action == Unlock {
-			if s, step, err = r.revalidate(ctx, req, step); err != nil {
-				again, err := member.RetryIfStale(err)
-				return reconcile.Result{RequeueAfter: again}, err
-			}
+		s, step, err := r.decide(ctx, req, s)
+		if err != nil {
+			again, err := member.RetryIfStale(err)
+			return reconcile.Result{RequeueAfter: again}, err
 		}
 		if step.Action == Wait {
 			log.FromContext(ctx).V(1).Info("waiting", "reason", step.Reason, "message", step.Message)

@@ -11,15 +11,33 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/windlass-dev/windlass/engine/member"
+	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
 // errOutdated means that the step, decided from the cache, is not valid for the live objects.
 var errOutdated = errors.New("the step is no longer valid")
 
-// Nodes reads the nodes of workload clusters.
+// Nodes connects to the API servers of workload clusters.
 type Nodes interface {
 	// NodesWithProxy returns the nodes on which k8sd can be reached.
 	NodesWithProxy(ctx context.Context, cluster types.NamespacedName) (map[string]bool, error)
+	// OpenUpgrade returns the Upgrade of k8sd that waits for Nodes, or the zero value.
+	OpenUpgrade(ctx context.Context, cluster types.NamespacedName) (protocol.K8sdUpgrade, error)
+	// CompleteUpgrade makes k8sd count further Nodes. It returns a conflict if the Upgrade has changed since it was read.
+	CompleteUpgrade(ctx context.Context, cluster types.NamespacedName, u protocol.K8sdUpgrade, nodes []string) error
+}
+
+// decide returns the next step, after the further reads that it needs, with the observation that it is based on.
+func (r *Reconciler) decide(ctx context.Context, req Request, s observedGroup) (observedGroup, Step, error) {
+	step := Next(s.Observation, r.now())
+	switch {
+	case step.Action == Begin, step.Action == Unlock:
+		return r.revalidate(ctx, req, step)
+	case step.Finishes && s.manual && !s.claimed && r.Nodes != nil:
+		err := finishK8sdUpgrade(ctx, r.Nodes, &s, r.Hub == "")
+		return s, Next(s.Observation, r.now()), err
+	}
+	return s, step, nil
 }
 
 // revalidate decides again from live objects before a machine starts or a lock is released. The lock is always read live,

@@ -204,7 +204,7 @@ func (o Observation) fail(note, machine string, why Step, now time.Time) Step {
 }
 
 func (o Observation) finish() Step {
-	step := Step{Action: WriteOwner, Patch: member.Patch{
+	step := Step{Action: WriteOwner, Finishes: true, Patch: member.Patch{
 		onOwner.To: nil, onOwner.Status: protocol.StatusDone, onOwner.Release: o.Marks.To, onOwner.LastFailed: nil, protocol.WaitingKey: nil,
 	}}
 	hasStarted := o.Marks.Status == protocol.StatusInProgress || o.Marks.Status == protocol.StatusFailed
@@ -214,9 +214,9 @@ func (o Observation) finish() Step {
 	case o.Plan.Only != "": // Other machines may lack the release.
 		step.Patch[onOwner.Release] = nil
 	case o.manual && !hasStarted:
-		step.Events = []member.Event{notice.Skipped(o.Marks.To, o.Subject.Name), notice.Done()}
+		step.Events = []member.Event{notice.Skipped(o.Marks.To, o.Subject.Name), o.k8sd.addTo(notice.Done())}
 	default:
-		step.Events = []member.Event{notice.Done()}
+		step.Events = []member.Event{o.k8sd.addTo(notice.Done())}
 	}
 	return step
 }

@@ -18,7 +18,7 @@ func isShown(r Reason) bool {
 		return false
 	case Invalid, MachineQuarantined, AskedByHand, ForeignUpgrade, RolloutRunning, MachineDeleting, MachineNotProven,
 		MachineUnhealthy, MachinesMissing, WouldDowngrade, VersionSkew, NotReady, SingleControlPlane, NoQuorum, ControlPlaneInFlight,
-		NotPermitted, MachinePaused, NodesUnknown, ProxyMissing, Locked:
+		NotPermitted, MachinePaused, NodesUnknown, ProxyMissing, Locked, K8sdUpgradeOpen:
 		return true
 	}
 	return true

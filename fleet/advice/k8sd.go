@@ -6,14 +6,14 @@ package advice
 import (
 	"slices"
 
+	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/snap"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
 // CompleteK8sdUpgrade returns the command that makes k8sd stop waiting for the nodes of an Upgrade.
 func CompleteK8sdUpgrade(name string) string {
-	return snap.CompleteCommand(name)
+	return protocol.CompleteK8sdUpgradeCommand(name)
 }
 
 // resolveK8sdUpgrade offers the write to one of k8sd's Upgrades that the hub may not make, or else a look at them.

@@ -47,6 +47,7 @@ func newWorkloadProxy(n *nodes) (*workloadProxy, error) {
 	mux.HandleFunc("GET "+pods, p.list)
 	mux.HandleFunc("POST "+pods+"/{pod}/portforward", p.portForward)
 	mux.HandleFunc("GET "+cluster+env.LeasePath, func(w http.ResponseWriter, r *http.Request) { env.ServeLease(w, r, time.Now()) })
+	mux.HandleFunc(cluster+"/apis/k8sd.io/", http.NotFound) // As an API server without the CRD does; the in-memory one may not.
 	mux.HandleFunc(cluster+"/", p.forward)
 	p.server.Handler = mux
 	addr, err := env.Serve(&p.server, nil)

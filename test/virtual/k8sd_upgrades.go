@@ -4,6 +4,7 @@
 package virtual
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"time"
@@ -12,7 +13,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
 // K8sdUpgradeKind is the cluster-scoped resource in which k8sd counts the upgraded nodes of a workload cluster.
@@ -299,4 +303,40 @@ func (d k8sdModel) advanceUpgrade() time.Time {
 	}
 	d.write(*u)
 	return time.Time{}
+}
+
+// k8sdOf returns the model of a cluster that the engine names.
+func (d drainer) k8sdOf(cluster types.NamespacedName) k8sdModel {
+	for _, n := range d.env.nodes {
+		if n.cluster.name == cluster.Name {
+			return k8sdModel{d.env, n.cluster}
+		}
+	}
+	return k8sdModel{env: d.env}
+}
+
+// OpenUpgrade implements engine.Drainer.
+func (d drainer) OpenUpgrade(_ context.Context, cluster types.NamespacedName) (protocol.K8sdUpgrade, error) {
+	model := d.k8sdOf(cluster)
+	open := model.open()
+	if open == nil || open.Phase != nodePhase {
+		return protocol.K8sdUpgrade{}, nil
+	}
+	u := protocol.K8sdUpgrade{Name: open.Name, Counted: open.UpgradedNodes}
+	for _, name := range model.nodes() {
+		n := d.env.nodes[name]
+		u.Nodes = append(u.Nodes, protocol.NodeSnap{
+			Name: name, Architecture: n.Architecture, Kubelet: d.env.NodeState(name).Kubelet, Revision: n.reported.number,
+		})
+	}
+	return u, nil
+}
+
+// CompleteUpgrade implements engine.Drainer.
+func (d drainer) CompleteUpgrade(_ context.Context, cluster types.NamespacedName, u protocol.K8sdUpgrade, nodes []string) error {
+	model := d.k8sdOf(cluster)
+	open := model.open()
+	open.UpgradedNodes = slices.Concat(u.Counted, nodes)
+	model.write(*open)
+	return nil
 }

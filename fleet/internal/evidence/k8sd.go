@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
 	"github.com/windlass-dev/windlass/fleet/internal/snap"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -77,7 +78,7 @@ func (w *Workload) AfterRefresh(verified, leaving []capi.Machine) K8sdFinding {
 	if u.Phase == snap.NodeUpgrade {
 		f.Missing = waits.verified
 	}
-	f.Command = snap.CompleteCommand(u.Name)
+	f.Command = protocol.CompleteK8sdUpgradeCommand(u.Name)
 	f.State = cluster.K8sdCountsNodes
 	f.Message = "all nodes are upgraded, but k8sd has not completed its Upgrade " + u.Name + " yet"
 	if len(waits.otherRevision) > 0 {

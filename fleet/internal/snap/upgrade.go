@@ -115,12 +115,6 @@ func (u Upgrade) object() *unstructured.Unstructured {
 	return o
 }
 
-// CompleteCommand returns the command that makes k8sd upgrade its features and complete an Upgrade. It has the same length for any
-// number of Nodes. k8sd then no longer waits for them, so it is only for a cluster whose Nodes are all upgraded.
-func CompleteCommand(name string) string {
-	return "kubectl --context=… patch upgrades.k8sd.io " + name + ` --subresource=status --type=merge -p '{"status":{"phase":"` + FeatureUpgrade + `"}}'`
-}
-
 // DeleteCommand returns the command that deletes a finished Upgrade. Deleting an open one would skip the upgrade of the features.
 func DeleteCommand(name string) string {
 	return "kubectl --context=… delete upgrades.k8sd.io " + name
