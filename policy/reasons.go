@@ -181,8 +181,8 @@ var (
 		"its health is not known, which counts as not healthy", event("healthy"), ReleasesSlot, ForHealth, Transient)
 	ReasonOwnerMissing = declare(OfCluster, "OwnerMissing", "its control plane or a pool is missing", ByPerson,
 		"its control plane no longer exists, or a pool was deleted without its machines", ReleasesSlot)
-	ReasonOwnerPaused = declare(OfCluster, "OwnerPaused", "its control plane or a pool is paused", ByPerson,
-		"the next node group is paused, or its control plane is being deleted", ReleasesSlot, UserStop)
+	ReasonOwnerPaused = declare(OfCluster, "OwnerPaused", "its control plane, a pool or a machine is paused", ByPerson,
+		"a node group, or a Machine that needs a refresh, is paused; or its control plane is being deleted", ReleasesSlot, UserStop)
 	ReasonForeignUpgrade = declare(OfCluster, "ForeignUpgrade", "another tool is changing its machines", ByEvent,
 		"another client is upgrading or replacing its machines", event("its turn"), ReleasesSlot, Slow)
 	ReasonControlPlaneBehind = declare(OfCluster, "ControlPlaneBehind", "its control plane must be upgraded first", ByEvent,

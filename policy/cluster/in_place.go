@@ -29,6 +29,9 @@ func (inPlace) conflict(s *clusterSnapshot) policy.Waiting {
 			return upgradedByOthers(machine.Name)
 		}
 	}
+	if o, found := find(s.planned, func(o Owner) bool { return o.ForeignChange != "" }); found && s.ForeignMachine == "" {
+		return waiting(policy.ReasonForeignUpgrade, "%s: %s", o.ID(), o.ForeignChange)
+	}
 	return upgradedByOthers(s.ForeignMachine)
 }
 

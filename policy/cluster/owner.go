@@ -42,6 +42,10 @@ type Owner struct {
 	Gone bool
 	// Paused names the field or annotation that pauses the node group, if any.
 	Paused string
+	// PausedMachine names a paused machine that the engine would have to refresh, if any.
+	PausedMachine string
+	// ForeignChange describes a rollout or a request of another client for which the engine would wait, if any.
+	ForeignChange string
 	// Held means that the hub has stopped Cluster API from replacing further machines. Released means that another client has
 	// removed that hold.
 	Held, Released bool

@@ -88,6 +88,8 @@ func (all nodeGroups) notReady(allowSingleControlPlane bool) policy.Waiting {
 		switch {
 		case w.Reason != "":
 			return w
+		case o.PausedMachine != "":
+			return waiting(policy.ReasonOwnerPaused, "machine %s of %s is paused", o.PausedMachine, o.ID())
 		case o.Role == ControlPlane && o.needsAllForQuorum() && !o.done() && !allowSingleControlPlane:
 			return waiting(policy.ReasonSingleControlPlane,
 				"%s has no quorum without one machine, and %s", o.ID(), policy.NeedsConsentToDowntime)

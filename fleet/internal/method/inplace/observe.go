@@ -78,6 +78,7 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 		plan.ExpectedVersion = newest // so that the engine refreshes the older machines again
 	}
 	refreshAgain(u.Object, &o)
+	predictWaits(u, g, &o)
 	plan.Only = observeBatch(u, g, &o, plan.MaxConcurrentMachines)
 	o.PlanMatches = g.Annotations[protocol.PlanKey] == plan.Format() && g.Annotations[protocol.GoalKey] == v.goal.Format()
 	o.Write = writestate.Next(o.Write, seeRequest(o))
@@ -188,5 +189,6 @@ func attemptEnds(m capi.Machine, a protocol.Attempt, paused bool) time.Time {
 // isPreparing reports whether the engine drains the node of a machine, or pauses before its next attempt.
 func isPreparing(m capi.Machine, marks protocol.Marks, a protocol.Attempt) bool {
 	_, drains := m.Annotations[protocol.DrainKey]
-	return marks.HasTo && !marks.InFlight(a) && !a.Quarantined && (drains || !a.FailedAt.IsZero())
+	hasStarted := drains || !a.FailedAt.IsZero()
+	return marks.HasTo && hasStarted && !marks.InFlight(a) && !a.Quarantined && !m.Paused
 }
