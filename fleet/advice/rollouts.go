@@ -94,7 +94,7 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 func (a advisor) waitingUpgrades(ro *fleetv1.Rollout, covered []string, retryExpected bool) []*fleetv1.ClusterUpgrade {
 	reason := waitOf(ro).Reason
 	needsResult := reason == policy.ReasonCanaryDeferred || reason == policy.ReasonNoSuccessYet
-	return a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool {
+	waiting := a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool {
 		heldUntilRetry := retryExpected && policy.ReasonIs(cu.Status.Reason, policy.NamesFailure)
 		if !waits(cu) || heldUntilRetry || a.awaitsOwner(cu) || slices.Contains(covered, cu.Status.Reason) {
 			return false
@@ -103,6 +103,10 @@ func (a advisor) waitingUpgrades(ro *fleetv1.Rollout, covered []string, retryExp
 		holdsRollout := needsResult && cu.Status.Phase == fleetv1.UpgradeDeferred && isOwnerStop(cu.Status.Reason)
 		return holdsRollout || !a.settled(ro, cu)
 	})
+	for _, cu := range a.unsettled(ro, retriesBlockedAttempt) {
+		waiting = append(waiting, withBlockedAttempt(cu))
+	}
+	return waiting
 }
 
 // withCancelIfRetrying adds that step to the items of clusters for which the rollout waits without an item of its own.

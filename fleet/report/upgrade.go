@@ -69,6 +69,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	setTimes(&s, cu.Status.Phase, step, at)
 	setCommit(&s, in, at)
 	setBlockedTime(&s, step, at)
+	s.BlockedAttempt = blockedAttempt(step)
 	switch {
 	case step.Starts:
 		s.Rewrites = 0

@@ -44,6 +44,19 @@ func setBlockedTime(s *fleetv1.ClusterUpgradeStatus, step cluster.Step, at metav
 	s.BlockedSeconds, s.BlockedSince = int64(c.Elapsed/time.Second), fleetv1.WholeSeconds(c.Since)
 }
 
+// blockedAttempt returns the value of status.blockedAttempt.
+func blockedAttempt(step cluster.Step) *fleetv1.BlockedAttempt {
+	b := fleetv1.BlockedAttempt(step.BlockedAttempt)
+	if b.Reason == "" {
+		return nil
+	}
+	b.Message = fleetv1.Bound(b.Message)
+	if step.NeedsPerson && step.Reason == b.Reason {
+		b.RequiresAction = true
+	}
+	return &b
+}
+
 // countWindows counts the periods in which machines were allowed to start and one did.
 func countWindows(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, machineStarted bool, at metav1.Time) {
 	open := mayStart(cu, at.Time)

@@ -108,6 +108,7 @@ func (s *clusterSnapshot) setObservation(unjoined string) {
 	s.observeTemplateReleases()
 	if hasProgressed(cu, s.Observation.Owners) {
 		s.Observation.Blocked = policy.Clock{}
+		s.Observation.BlockedAttempt = cluster.BlockedAttempt{}
 	}
 }
 
@@ -127,6 +128,7 @@ func baseObservation(cu *fleetv1.ClusterUpgrade, reach Reach, w *member.World) c
 		ProgressDeadline: ptr.Deref(cu.Spec.Upgrade.ProgressDeadline, metav1.Duration{}).Duration,
 		Worked:           report.Worked(cu.Status),
 		Blocked:          report.Blocked(cu.Status),
+		BlockedAttempt:   cluster.BlockedAttempt(ptr.Deref(cu.Status.BlockedAttempt, fleetv1.BlockedAttempt{})),
 		Claimed:          cu.Status.Claimed,
 		FailedRequest:    report.FailedRequest(cu.Status.FailedRequest),
 		Recovery:         cluster.Recovery{Last: report.LocalFailure(cu.Status.LocalFailure), Retried: cu.Spec.Retries > 0},

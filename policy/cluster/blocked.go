@@ -26,7 +26,7 @@ func (s *clusterSnapshot) deferBlocked(step Step) Step {
 	case !driven, s.attemptFailedLocally(), step.Phase != policy.Holding && step.Phase != policy.Progressing:
 		return step
 	case s.deferring(s.Reason):
-		return s.cleanUpAndDefer(s.Reason, s.Message)
+		return s.cleanUpAndDefer(s.Reason, s.BlockedAttempt.messageFor(s.Reason))
 	case s.isBlocked(step):
 	case s.deferringHasFailed(step):
 		return s.cleanUpAndDefer(step.Reason, step.Message)
@@ -56,11 +56,13 @@ func (s *clusterSnapshot) deferBlocked(step Step) Step {
 
 // cleanUpAndDefer cleans up and then defers the cluster. If the hub may not write to it, the cleanup is postponed.
 func (s *clusterSnapshot) cleanUpAndDefer(reason, message string) Step {
-	end := Step{Phase: policy.Deferred, Reason: reason, Message: message}
+	end := Step{Phase: policy.Deferred, Reason: reason, Message: message, BlockedAttempt: BlockedAttempt{Reason: reason, Message: message}}
 	if !s.Access || s.Claim.State == ClaimOther {
 		return end
 	}
-	return s.cleanUp(Step{Phase: policy.Holding, Reason: reason, Message: message}, end)
+	during := end
+	during.Phase = policy.Holding
+	return s.cleanUp(during, end)
 }
 
 // isBlocked reports whether a cluster-specific reason prevents machines from starting although the rollout allows work.
@@ -103,7 +105,7 @@ func (s *clusterSnapshot) retryBackoff() policy.Waiting {
 	if s.Phase != policy.Deferred || !policy.ReasonIs(s.Reason, policy.ShowsAtWork) || !s.now.Before(again) {
 		return policy.Waiting{}
 	}
-	return policy.Waiting{Reason: s.Reason, Message: s.Message, Until: again}
+	return policy.Waiting{Reason: s.Reason, Message: s.BlockedAttempt.messageFor(s.Reason), Until: again}
 }
 
 // endOverdue treats timed-out refreshes as finished, as the engine would. In a paused cluster or without an engine, they

@@ -13,6 +13,7 @@
 //   - guard.go: The current versions do not allow the upgrade.
 //   - stop.go: The rollout holds the cluster, or its maintenance window has closed.
 //   - blocked.go: The upgrade has been blocked for ten minutes and is deferred.
+//   - blocked_attempt.go: Only another attempt can show whether the cause of that deferral is gone.
 //   - refill.go: A stopped pool still has to replace a deleted machine.
 //   - deletion.go: A node group is being deleted.
 //   - request.go: Another node group is upgraded first.
@@ -62,6 +63,7 @@ func Next(o Observation, now time.Time) Step {
 	if !step.Settled {
 		step.Recheck = policy.Earlier(step.Recheck, s.all.overdueAt())
 	}
+	step = s.BlockedAttempt.carryInto(step, s.all.refreshing() || s.commitPending() || s.proposalPending())
 	step.LocalFailure = s.localFailureIn(step.Phase)
 	step.NoInstance = s.noInstanceAfter(step)
 	step.Stopped, step.Checks = s.stopped(), step.checksToRun()

@@ -61,6 +61,8 @@ type Observation struct {
 	// with Step.CountBlocked and stores it.
 	Blocked policy.Clock
 
+	// BlockedAttempt is the stored Step.BlockedAttempt.
+	BlockedAttempt BlockedAttempt
 	// Claimed means that this upgrade held the claim in the previous reconcile.
 	Claimed bool
 	// Rewrites counts the writes that were repeated because another client reverted them. The caller increments it for

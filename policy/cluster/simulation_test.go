@@ -74,6 +74,7 @@ func (w *simulation) storeStatus(step cluster.Step) {
 	w.o.Blocked = step.CountBlocked(w.o.Blocked, w.now)
 	w.o.Phase, w.o.Reason, w.o.Message, w.o.LastError = step.Phase, step.Reason, step.Message, step.LastError
 	w.o.Settled = step.Settled
+	w.o.BlockedAttempt = step.BlockedAttempt
 	switch {
 	case step.Starts:
 		w.o.StartedAt, w.o.Rewrites = w.now, 0

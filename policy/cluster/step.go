@@ -92,6 +92,8 @@ type Step struct {
 	LastError string
 	// LocalFailure is stored by the caller until another machine is upgraded. It is nil if there is none.
 	LocalFailure *LocalFailure
+	// BlockedAttempt is stored by the caller until another machine is upgraded.
+	BlockedAttempt BlockedAttempt
 	// NoInstance means that the new machines get no instance. The caller stores it until another machine is upgraded.
 	NoInstance bool
 	// Versions is the highest kubelet version of each architecture. It is set in the phase Succeeded.

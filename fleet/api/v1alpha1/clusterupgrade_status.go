@@ -100,6 +100,9 @@ type ClusterUpgradeStatus struct {
 	// blockedSince is the start of the current period in which the cluster is blocked. It is absent while it is not blocked.
 	// +optional
 	BlockedSince *metav1.Time `json:"blockedSince,omitempty"`
+	// blockedAttempt is why the last attempt was deferred, if only another attempt can show whether that still applies.
+	// +optional
+	BlockedAttempt *BlockedAttempt `json:"blockedAttempt,omitempty"`
 	// rewrites counts the writes that were repeated because another client reverted them. After three, the reason is ChangedByOther.
 	// +optional
 	// +kubebuilder:validation:Minimum=0

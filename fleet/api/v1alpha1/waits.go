@@ -51,6 +51,21 @@ type FailedRequest struct {
 	LastSeen metav1.Time `json:"lastSeen"`
 }
 
+// BlockedAttempt is why an attempt was deferred. The hub removes its requests then, so the cluster may no longer show the cause.
+type BlockedAttempt struct {
+	// reason is the reason with which the cluster was deferred.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Reason string `json:"reason"`
+	// message has the cause.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message,omitempty"`
+	// requiresAction means that the cause has required action. That lasts through further attempts, until a machine starts.
+	// +optional
+	RequiresAction bool `json:"requiresAction,omitempty"`
+}
+
 // LocalFailure is a series of failures that are no evidence against the release. It continues in the next Rollout.
 type LocalFailure struct {
 	// reason is one of the reasons of class Local in docs/status.md.

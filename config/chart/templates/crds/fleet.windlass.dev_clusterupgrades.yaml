@@ -1244,6 +1244,26 @@ spec:
                 format: int32
                 minimum: 0
                 type: integer
+              blockedAttempt:
+                description: blockedAttempt is why the last attempt was deferred,
+                  if only another attempt can show whether that still applies.
+                properties:
+                  message:
+                    description: message has the cause.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason is the reason with which the cluster was deferred.
+                    maxLength: 64
+                    type: string
+                  requiresAction:
+                    description: requiresAction means that the cause has required
+                      action. That lasts through further attempts, until a machine
+                      starts.
+                    type: boolean
+                required:
+                - reason
+                type: object
               blockedSeconds:
                 description: |-
                   blockedSeconds is the time in which work was allowed but the cluster's own state kept machines from starting, excluding the
