@@ -45,7 +45,7 @@ type Reconciler struct {
 	Member member.Member
 	// Lock excludes other controllers from the control plane. It is nil if no other controller orchestrates upgrades there.
 	Lock *lock.Lock
-	// Nodes is used to check for cordoned nodes right before a machine starts. It is optional.
+	// Nodes connects to the workload clusters. It is optional.
 	Nodes Nodes
 	// Hub is the ID of the hub in which this engine runs, or empty in an agent. Node groups of other engines are ignored (see
 	// protocol.Plan).
@@ -68,12 +68,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req Request) (reconcile.Resu
 			return reconcile.Result{}, nil
 		}
 		r.Member.Record(s.Subject.GVK, s.Subject.Meta, r.notices.Unreported(req.Kind, req.NamespacedName, s.unwrittenEvents()...)...)
-		step := Next(s.Observation, r.now())
-		if step.Action == Begin || step.Action == Unlock {
-			if s, step, err = r.revalidate(ctx, req, step); err != nil {
-				again, err := member.RetryIfStale(err)
-				return reconcile.Result{RequeueAfter: again}, err
-			}
+		s, step, err := r.decide(ctx, req, s)
+		if err != nil {
+			again, err := member.RetryIfStale(err)
+			return reconcile.Result{RequeueAfter: again}, err
 		}
 		if step.Action == Wait {
 			log.FromContext(ctx).V(1).Info("waiting", "reason", step.Reason, "message", step.Message)
