@@ -10,10 +10,13 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
@@ -27,12 +30,63 @@ func Block(pairs []string, reason string) (Edit, error) {
 	if n := utf8.RuneCountInString(reason); n > maxReason {
 		return Edit{}, fmt.Errorf("--reason has %d characters; shorten it to %d", n, maxReason)
 	}
-	for _, pair := range pairs {
-		if _, err := SetValues([]string{pair}, ""); err != nil {
-			return Edit{}, err
-		}
+	if err := validatePairs(pairs); err != nil {
+		return Edit{}, err
 	}
 	return Edit{Block: len(pairs) == 0, blockedValues: pairs, reason: reason}, nil
+}
+
+// validatePairs allows several values with the same name.
+func validatePairs(pairs []string) error {
+	for _, pair := range pairs {
+		if _, err := SetValues([]string{pair}, ""); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// replacements says how to publish the previous values again in place of current ones that an edit has blocked. The hub does not go back
+// to those by itself, so the version would have no usable image.
+func (r Release) replacements(c *fleetv1.VersionCatalog, edit Edit) []minor.Notice {
+	var steps []advice.Step
+	for _, current := range c.ValuesOf(r.Version) {
+		if !slices.Contains(edit.blockedValues, current.Pair()) {
+			continue
+		}
+		step := advice.Step{Verb: "catalog add", Args: []string{c.Name, r.Version}, Namespace: c.Namespace}
+		if previous, found := r.previousValue(c, current); found {
+			step.When = "To install the previous one in place of " + current.Value + ", publish it again:"
+			step.Flags = []string{"--value", previous.Pair()}
+		} else {
+			step.When = "Publish the previous image or a corrected one in place of " + current.Value + ":"
+			step.Flags = []string{"--value", current.Name + "=…"}
+		}
+		if current.Clusters != nil {
+			step.Flags = append(step.Flags, "-l", metav1.FormatLabelSelector(current.Clusters))
+		}
+		steps = append(steps, step)
+	}
+	if len(steps) == 0 || c.Blocks(r.Version) {
+		return nil
+	}
+	return []minor.Notice{{Message: "Clusters that have a blocked value keep it", Steps: steps}}
+}
+
+// previousValue returns the last unblocked value that an entry has had, if the catalog still keeps one.
+func (r Release) previousValue(c *fleetv1.VersionCatalog, current fleetv1.ReleaseValue) (fleetv1.ReleaseValue, bool) {
+	i := slices.IndexFunc(c.Status.Versions, func(seen fleetv1.SeenVersion) bool { return seen.Version == r.Version })
+	if i < 0 {
+		return fleetv1.ReleaseValue{}, false
+	}
+	for _, published := range slices.Backward(ptr.Deref(c.Status.Versions[i].History, nil)) {
+		for _, v := range published.ReleaseValues() {
+			if sameEntry(v, current) && c.BlockedValue(r.Version, []fleetv1.ReleaseValue{v}) == "" {
+				return v, true
+			}
+		}
+	}
+	return fleetv1.ReleaseValue{}, false
 }
 
 // unknownValues warns about blocked values that the catalog does not have. A running rollout may still have them.

@@ -26,10 +26,16 @@ type Edit struct {
 	// blockedValues have the form NAME=VALUE.
 	blockedValues []string
 	reason        string
+	// unblocks lifts the blocks of unblockedValues, or without any that of the version.
+	unblocks        bool
+	unblockedValues []string
 }
 
 // apply changes the entry, and describes each change of a value.
 func (e Edit) apply(v *fleetv1.ListedVersion) (lines []string) {
+	if e.unblocks {
+		return e.lift(v)
+	}
 	addsBlock := e.Block && !v.Blocked
 	v.Blocked = v.Blocked || e.Block
 	for _, value := range e.values {

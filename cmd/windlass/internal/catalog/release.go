@@ -37,7 +37,7 @@ type Result struct {
 	Report string
 	// Warnings are about values that would not be installed.
 	Warnings []string
-	// Notices are about the minor upgrades that a block does not stop.
+	// Notices are about what is left to do after a block.
 	Notices []minor.Notice
 }
 
@@ -55,11 +55,8 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 		if err := hub.Get(ctx, r.Catalog, &old); err != nil {
 			return err
 		}
-		if len(old.Spec.Unknown) > 0 { // the patch would drop them
-			return fmt.Errorf("it has unknown fields (%s); correct them, or use the CLI of the hub's release", strings.Join(old.Spec.Unknown, ", "))
-		}
-		if len(edit.blockedValues) > 0 && len(old.ValuesOf(r.Version))+len(old.RevisionsOf(r.Version)) == 0 { // Listing the version would publish it.
-			return errors.New("that version has no values; correct it, or omit --value to block the whole version")
+		if err := r.refuse(&old, edit); err != nil {
+			return err
 		}
 		c, lines := r.edited(&old, edit)
 		edited = c.DeepCopy()
@@ -84,7 +81,19 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 	}
 	counts, warnings := r.reach(ctx, hub, edited, edit.values)
 	warnings = slices.Concat(slips, warnings, wrong, r.unknownValues(edited, edit.blockedValues))
-	return Result{Report: report + counts + note, Warnings: warnings, Notices: unstopped(ctx, hub, edited, edit)}, nil
+	notices := append(r.replacements(edited, edit), unstopped(ctx, hub, edited, edit)...)
+	return Result{Report: report + counts + note, Warnings: warnings, Notices: notices}, nil
+}
+
+// refuse returns an error if an edit would do more to a catalog than its user asks for.
+func (r Release) refuse(c *fleetv1.VersionCatalog, edit Edit) error {
+	if len(c.Spec.Unknown) > 0 { // the patch would drop them
+		return fmt.Errorf("it has unknown fields (%s); correct them, or use the CLI of the hub's release", strings.Join(c.Spec.Unknown, ", "))
+	}
+	if len(edit.blockedValues) > 0 && len(c.ValuesOf(r.Version))+len(c.RevisionsOf(r.Version)) == 0 { // Listing the version would publish it.
+		return errors.New("that version has no values; correct it, or omit --value to block the whole version")
+	}
+	return r.refuseUnblock(c, edit)
 }
 
 // edited returns a copy of the catalog with the edit, and describes the result.
@@ -97,6 +106,8 @@ func (r Release) edited(old *fleetv1.VersionCatalog, edit Edit) (c *fleetv1.Vers
 	}
 	lines = append(lines, edit.apply(&c.Spec.Versions[i])...)
 	switch {
+	case old.Blocks(r.Version) && !c.Blocks(r.Version):
+		lines = append(lines, "blocked: true → false")
 	case old.Blocks(r.Version):
 		lines = append(lines, "blocked: true (unchanged)")
 	case c.Blocks(r.Version):

@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file has the warnings of catalog add that need only the catalog.
+// This file has the warnings of catalog add and unblock that need only the catalog.
 
 // aheadOfSource warns about a version that is newer than the newest one that the source has had of its minor version, or of any.
 func (r Release) aheadOfSource(c *fleetv1.VersionCatalog, edit Edit) []string {

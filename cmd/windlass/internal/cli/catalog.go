@@ -42,18 +42,31 @@ func versionCatalogCommand(o *options) *cobra.Command {
 		Use: "block <catalog> <version>", Short: "Block a release in a VersionCatalog",
 		Long: "Policies no longer follow the release, and its rollouts halt. A version without a build blocks all its builds.\n" +
 			"With --value, it blocks only the releases of the version that have this value, such as one node image.\n" +
-			"To unblock it, remove blocked or blockedValues from its entry in the VersionCatalog.",
+			"It then prints how to publish the previous value again. No rollback replaces running Nodes with a blocked release.",
 		Example: "  windlass catalog block upstream v1.34.2 --reason=\"breaks the CNI\"\n" +
 			"  windlass catalog block upstream v1.34.2 --value image=ami-0a1b2c3d",
 	}, func() (catalog.Edit, error) { return catalog.Block(values, reason) })
 	block.Flags().StringVar(&reason, "reason", "", "Why it is blocked, for reports")
 	block.Flags().StringArrayVar(&values, "value", nil, "A current or replaced value as NAME=VALUE; can be repeated. Default: the whole version")
 	command := &cobra.Command{
-		Use: "catalog", Short: "Add or block releases in a VersionCatalog",
+		Use: "catalog", Short: "Add, block or unblock releases in a VersionCatalog",
 		// Without these, a misspelled subcommand would succeed in a pipeline.
 		Args: cobra.NoArgs, RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
-	command.AddCommand(add, block)
+	command.AddCommand(add, block, unblockCommand(o))
+	return command
+}
+
+func unblockCommand(o *options) *cobra.Command {
+	var values []string
+	command := withCatalogEdit(o, &cobra.Command{
+		Use: "unblock <catalog> <version>", Short: "Lift the block of a release in a VersionCatalog",
+		Long: "Policies follow the release again, and clusters can be rolled back to it. The version stays listed in spec.versions.\n" +
+			"Without --value, it lifts only the block of the whole version. Continue a halted rollout with windlass resume.",
+		Example: "  windlass catalog unblock upstream v1.34.2\n" +
+			"  windlass catalog unblock upstream v1.34.2 --value image=ami-0a1b2c3d",
+	}, func() (catalog.Edit, error) { return catalog.Unblock(values) })
+	command.Flags().StringArrayVar(&values, "value", nil, "A blocked value as NAME=VALUE; can be repeated. Default: the whole version")
 	return command
 }
 
