@@ -11,6 +11,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // This file has the remedies for a cluster that a release has broken or left unfinished: a rollback, or else a correction.
@@ -52,11 +53,15 @@ func undoStop(s subject) []Step {
 	return s.rollbackSteps(slices.DeleteFunc(s.stoppedChanges(), s.hasBadArtifact))
 }
 
-// rollbackSteps offers windlass rollback, or else the registration that this needs.
+// rollbackSteps offers windlass rollback, or else the registration or the lifting of a block that this needs.
 func (s subject) rollbackSteps(changes []*fleetv1.ClusterUpgrade) (steps []Step) {
+	var lifts []Step
 	for _, cu := range changes[:min(len(changes), maxRollbackSteps)] {
 		undo, needsFlag := s.rollbackFor(cu)
 		isBroken := s.isBroken || s.hasBadArtifact(cu)
+		if p := s.Policy(cu.Namespace, cu.Labels[observe.PolicyLabel]); p != nil {
+			lifts = append(lifts, liftBlock(s.In(p.Namespace).BlockAgainstReturn(p, cu.Path()), p.Spec.Target.Catalog(), cu)...)
+		}
 		if undo == nil || undo.Correction && !isBroken {
 			continue
 		}
@@ -70,7 +75,42 @@ func (s subject) rollbackSteps(changes []*fleetv1.ClusterUpgrade) (steps []Step)
 		}
 		steps = append(steps, step)
 	}
-	return steps
+	return append(steps, lifts[:min(len(lifts), 1)]...)
+}
+
+// liftBlock has a step if a block keeps the cluster of an upgrade from going back.
+func liftBlock(block release.ReturnBlock, catalog string, cu *fleetv1.ClusterUpgrade) []Step {
+	if block.Message == "" {
+		return nil
+	}
+	when := "if the previous release of " + cu.Spec.Cluster.Name + " is safe to install, lift the block that keeps it from going back"
+	if block.Version == "" {
+		return kubectl(when, "edit", []string{"versioncatalog", catalog})
+	}
+	step := Step{When: when, Verb: "catalog unblock", Args: []string{catalog, block.Version}}
+	if block.Value != "" {
+		step.Flags = []string{"--value", block.Value}
+	}
+	return []Step{step}
+}
+
+// unlessRollback has the steps of a rollout that a block has halted. A rollback gets a correction or the lifting of the block instead.
+func unlessRollback(remedies ...remedy) remedy {
+	return func(s subject) (steps []Step) {
+		ro := s.ownRollout()
+		if !ro.IsRollback() || ro.Spec.Rollback.Correction {
+			for _, r := range remedies {
+				steps = append(steps, r(s)...)
+			}
+			return steps
+		}
+		undone := s.Hub(ro).UndoneUpgrade()
+		if undone == nil || s.rolloutOf(undone) == nil || s.Fleet(ro).Blocked == "" {
+			return nil
+		}
+		s.isBroken = true
+		return append(s.publishCorrection(s.rolloutOf(undone).Spec.Target), s.rollbackSteps([]*fleetv1.ClusterUpgrade{undone})...)
+	}
 }
 
 // rollbackFor returns what windlass rollback would do, or nil if it is refused even with the flag of register.

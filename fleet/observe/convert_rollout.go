@@ -24,6 +24,7 @@ func (c *converter) record(ro *fleetv1.Rollout) *release.Record {
 	r.CreatedAt = ro.CreationTimestamp.Time
 	r.Target = c.target(ro.Spec.Target)
 	r.Wanted = Wants(c.series.Policy, ro.Spec)
+	r.Restores = restorationOf(&ro.Spec)
 	r.Behind = ro.Spec.Behind
 	r.Restart = ro.Spec.Action != "" && !ro.IsRollback()
 	r.First = value(ro.Spec.Recovery).First

@@ -108,8 +108,12 @@ func detailsOf(cu *fleetv1.ClusterUpgrade) (d release.Details) {
 		d.Groups = append(d.Groups, groupHistory(cu, o))
 	}
 	for i := range cu.Status.Owners {
-		if o := &cu.Status.Owners[i]; o.Phase == fleetv1.UpgradeSucceeded {
+		o := &cu.Status.Owners[i]
+		if o.Phase == fleetv1.UpgradeSucceeded {
 			d.Verified = append(d.Verified, o.Kind+"/"+o.Name)
+		}
+		if o.Done > 0 {
+			d.Reached = append(d.Reached, o.Kind+"/"+o.Name)
 		}
 	}
 	return d

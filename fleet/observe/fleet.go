@@ -113,7 +113,7 @@ func Fleet(h Hub) policy.Fleet {
 		Recovers:     h.Policy.RecoversAutomatically(ro),
 		Cancelled:    !ro.DeletionTimestamp.IsZero() || h.Policy == nil,
 		Superseded:   h.Superseded,
-		Blocked:      state.Block(record.Target),
+		Blocked:      release.Blocks{State: state}.OfRollout(record),
 		CatalogHold:  state.Hold(record),
 		ResumedAt:    fleetv1.Instant(ro.Status.ResumedAt),
 		Members:      b.members(),

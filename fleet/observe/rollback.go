@@ -41,6 +41,11 @@ func (s Series) RequestedRollback(path string) (spec fleetv1.RolloutSpec, refusa
 	return c.rollback(*r), ""
 }
 
+// BlockAgainstReturn returns the block that halts the rollback of a cluster, or that would refuse a request for one.
+func (n Namespace) BlockAgainstReturn(p *fleetv1.RolloutPolicy, path string) release.ReturnBlock {
+	return release.Blocks{State: n.Series(p).state()}.AgainstReturn(path)
+}
+
 func (c *converter) rollbacks(due []release.Rollback) (all []fleetv1.RolloutSpec) {
 	for _, r := range due {
 		all = append(all, c.rollback(r))
@@ -72,6 +77,28 @@ func (c *converter) rollback(r release.Rollback) fleetv1.RolloutSpec {
 		spec.Target.Version = undo.NodeGroups[0].Version
 	}
 	return spec
+}
+
+// restorationOf is the inverse of converter.rollback. It is zero for a correction, and for a Rollout that is no rollback.
+func restorationOf(spec *fleetv1.RolloutSpec) (r release.Restoration) {
+	if spec.Rollback == nil || spec.Rollback.Correction {
+		return r
+	}
+	for _, v := range spec.Target.ClusterAPI.VariableList() {
+		r.Images = append(r.Images, release.Image{Field: v.Field(), Pool: v.Pool, Value: v.Value})
+	}
+	for _, image := range spec.Target.ClusterAPI.ImageList() {
+		r.Images = append(r.Images, release.Image{Field: image.Field, Pool: image.Pool, Value: image.Value})
+	}
+	for _, m := range spec.Rollback.Markers {
+		r.Markers = append(r.Markers, release.Change{Field: m.ID, From: m.From, To: m.To})
+	}
+	for _, g := range spec.Rollback.NodeGroups {
+		r.Groups = append(r.Groups, release.GroupRestoration{
+			Kind: g.Kind, Name: g.Name, Version: g.Version, Undoes: g.Undoes, ReplacesNodes: g.ReplacesNodes, Template: g.Template,
+		})
+	}
+	return r
 }
 
 // CanRestore implements release.Fleet with the limits of the API and of the ClusterClass.

@@ -168,13 +168,18 @@ func (back way) whyNotAllowed(groups []GroupRestoration) string {
 	return ""
 }
 
-// wayBack is restoration for a rollback that is about to be created. One that exists waits while its control plane lacks machines.
+// wayBack is restoration for a rollback that is about to be created. One that exists waits while its control plane lacks machines,
+// and halts for a block.
 func (s *State) wayBack(history []*Upgrade, w *Workload, requested bool) (r Restoration, whyNot string) {
 	r, whyNot = s.restoration(history, w, requested)
 	cp := w.controlPlane()
 	aborts := slices.ContainsFunc(r.Groups, func(g GroupRestoration) bool { return g.Kind == cp.Kind && g.Undoes != "" })
 	if aborts && cp.Ready < MinOldMachines && !history[0].NoInstance {
 		whyNot = fmt.Sprintf("%s has fewer than %d healthy machines, and its stuck one may be an etcd member", cp.id(), MinOldMachines)
+	}
+	if whyNot == "" {
+		r.Block = Blocks{s}.ofRestoration(r, history, w)
+		whyNot = r.Block.Message
 	}
 	return r, whyNot
 }

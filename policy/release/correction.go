@@ -78,6 +78,8 @@ func (s *State) givesWayToCorrection(r *Record) bool {
 		return false
 	case s.hasFailedItsChecks(r):
 		return r.isCorrection()
+	case r.isHaltedByBlock():
+		return true
 	}
 	isStuck := func(u *Upgrade) bool { return u.Reason == policy.ReasonVersionRefused || u.failed() && !u.TriedAgain }
 	return !r.Running || slices.ContainsFunc(s.upgradesOf(r), isStuck)

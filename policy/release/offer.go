@@ -91,7 +91,7 @@ func (s *State) newestUnblocked(minor int, last string) (v, why string) {
 	return v, cmp.Or(s.Catalog.Block(v), s.Catalog.withdrawal(v))
 }
 
-// Block returns why the target of a rollout is blocked, which halts it, or an empty string if it is not.
+// Block returns why a target is blocked, or an empty string if it is not. For a rollback, see Blocks.
 func (s *State) Block(t Target) string {
 	if s.Policy.Catalog == "" {
 		return ""

@@ -27,6 +27,8 @@ type Record struct {
 	Repeats, Resumes bool
 	// Undoes is set for a rollback.
 	Undoes *Undo
+	// Restores has the images, markers and node groups of a rollback that is no correction.
+	Restores Restoration
 	// First are the paths of the clusters that an earlier rollout has left unfinished.
 	First []string
 
@@ -191,6 +193,8 @@ type Details struct {
 	Previous, Installed []string
 	// Verified are its node groups that have succeeded, as KIND/NAME.
 	Verified []string
+	// Reached are those in which it has verified at least one machine.
+	Reached []string
 	// Groups are what its node groups had before.
 	Groups []GroupHistory
 }

@@ -25,6 +25,8 @@ type Restoration struct {
 	Values []string
 	// Groups is set if only some node groups return, or if they return to a patch or a named template.
 	Groups []GroupRestoration
+	// Block is set if that is why the cluster cannot return.
+	Block ReturnBlock
 }
 
 // markedImages returns the previous values of the markers, without the names of templates that are derived from another value.

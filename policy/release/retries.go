@@ -18,7 +18,7 @@ import (
 func (s *State) TimedOut(r *Record) (all []*Upgrade) {
 	halted := r.Phase == policy.PhaseHalted
 	haltedOtherwise := halted && !policy.ReasonIs(r.Reason, policy.EndsByRetry)
-	if r.Failed == 0 || haltedOtherwise || s.Block(r.Target) != "" {
+	if r.Failed == 0 || haltedOtherwise || (Blocks{s}).OfRollout(r) != "" {
 		return nil
 	}
 	for _, u := range s.upgradesOf(r) {
@@ -59,7 +59,7 @@ func (s *State) AwaitRecovery(r *Record, w *policy.Waiting, now time.Time) *poli
 // then. It is retried if that has other machine templates now.
 func (s *State) MayRetryWithOtherTemplates(r *Record, u *Upgrade) bool {
 	timedOut := u.Reason == policy.ReasonProgressDeadlineExceeded && u.Settled
-	if !timedOut || u.Skip || u.RolledBackBy != "" || s.Block(r.Target) != "" {
+	if !timedOut || u.Skip || u.RolledBackBy != "" || (Blocks{s}).OfRollout(r) != "" {
 		return false
 	}
 	w := s.Fleet.Workload(u.Cluster)

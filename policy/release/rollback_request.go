@@ -31,9 +31,8 @@ func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
 	if other := s.lastRollbackOf(u); other != nil && other.Running && !other.wasCancelled() && other.Phase != policy.PhaseHalted {
 		return nil, fmt.Sprintf("rollout %s already repairs %s: windlass explain %[2]s -n %[3]s shows what it waits for", other.Name, path, s.Policy.Namespace)
 	}
-	corrections := lists.Filter(history[:last], func(u *Upgrade) bool { return s.rollout(u.Rollout).isCorrection() })
 	var whyNot string
-	if r.To, whyNot = s.wayBack(append(corrections, history[last:]...), w, true); whyNot == "" {
+	if r.To, whyNot = s.wayBack(withoutReturns(history, last, s.rollout), w, true); whyNot == "" {
 		return r, ""
 	}
 	isRepaired := slices.ContainsFunc(history[:last], (*Upgrade).succeeded)
@@ -47,8 +46,26 @@ func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
 	case !u.WritesVersion:
 		refusal += ". Block the release, and let the next one repair the cluster (docs/tasks/roll-back.md)"
 	}
-	if u.WritesVersion {
-		refusal += ". See docs/on-call.md#go-back-by-hand"
+	return nil, refusal + Blocks{s}.otherWayBack(u, r.To.Block)
+}
+
+// otherWayBack ends a refusal with what lets the cluster of an upgrade return nevertheless.
+func (s Blocks) otherWayBack(u *Upgrade, block ReturnBlock) string {
+	switch {
+	case block.Version != "":
+		command := fmt.Sprintf("windlass catalog unblock %s %s -n %s", s.Policy.Catalog, block.Version, s.Policy.Namespace)
+		if block.Value != "" {
+			command += " --value '" + block.Value + "'"
+		}
+		return ". If the blocked release is safe to install, lift the block: " + command
+	case u.WritesVersion && block.Message == "":
+		return ". See docs/on-call.md#go-back-by-hand"
 	}
-	return nil, refusal
+	return ""
+}
+
+// withoutReturns returns the changes of a cluster from an index on, preceded by the corrections that have followed that one.
+func withoutReturns(history []*Upgrade, last int, rollout func(name string) *Record) []*Upgrade {
+	corrections := lists.Filter(history[:last], func(u *Upgrade) bool { return rollout(u.Rollout).isCorrection() })
+	return slices.Concat(corrections, history[last:])
 }

@@ -28,6 +28,8 @@ func (o *observer) resultOf(rollback *Record, x Incident, u *Upgrade) Result {
 	switch {
 	case rollback.Running && slices.ContainsFunc(o.upgradesOf(rollback), isIncomplete):
 		return ""
+	case rollback.isHaltedByBlock():
+		return ""
 	case o.hasFailedItsChecks(rollback), rollback.Phase == policy.PhaseHalted && rollback.RequiresAction:
 		return NotHealed
 	case rollback.Running:

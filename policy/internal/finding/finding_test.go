@@ -24,7 +24,7 @@ func TestAFindingStopsItsClusterItsArtifactOrItsRelease(t *testing.T) {
 		"a failed trial keeps it from all":                  {finding.Ledger, finding.Failed, finding.Start, []string{"eu-1", "eu-2"}},
 		"staging stops other regions too":                   {finding.StagingWitness, finding.Suspended, finding.Start, []string{"eu-1", "eu-2", "us-1"}},
 		"a suspension is no verdict":                        {finding.Witness, finding.Suspended, finding.Keep, nil},
-		"a cluster may return to a blocked image":           {finding.Catalog, finding.Blocked, finding.ReturnTo, nil},
+		"a block selects no older image to return to":       {finding.Catalog, finding.Blocked, finding.ReturnTo, nil},
 		"none returns to one that has failed":               {finding.Witness, finding.Failed, finding.ReturnTo, []string{"eu-1", "eu-2"}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -50,7 +50,7 @@ var table = []struct {
 	state  State
 	stops  stops
 }{
-	// A cluster may return to a blocked image: what has worked there is better than staying broken.
+	// A block does not choose an even older target for a rollback. It refuses the rollback (release.ReturnBlock).
 	{Catalog, Blocked, stops{Start: whole, Continue: whole, Finish: whole, CorrectWith: whole, CountAsBehind: whole, Recommend: whole}},
 	{Catalog, Withdrawn, stops{Start: whole, Continue: whole, Finish: whole, CorrectWith: whole, CountAsBehind: whole, Recommend: whole}},
 	// The policy never proposes such a release, and pauses a rollout that has it.
