@@ -170,7 +170,11 @@ func (h *history) refusedRelease(u *seenUpgrade) string {
 	target := h.targetOf(u)
 	listed, catalog := h.listing(h.policyOf(u), target.Version)
 	goesBack := h.isRollback(u) && !h.isCorrection(u)
-	if isBlocked(listed, target.Values) && h.isSeen(catalog.UID) && !goesBack {
+	blocked := isBlocked(listed, target.Values)
+	if goesBack {
+		blocked = h.replacesNodesWithBlocked(u)
+	}
+	if blocked && h.isSeen(catalog.UID) {
 		return "the catalog blocks " + releaseName(target)
 	}
 	for _, p := range h.governingPolicies(u) {
