@@ -4,8 +4,6 @@
 package observe
 
 import (
-	"crypto/sha256"
-	"encoding/base64"
 	"strings"
 	"sync"
 	"time"
@@ -17,11 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// Limits of status.lag. The shortest lags are omitted, and start to count when there is room.
-const (
-	maxLagGroups   = 100
-	maxLagClusters = 10000
-)
+// maxLagGroups limits status.lag. The shortest lags are omitted, and start to count when there is room.
+const maxLagGroups = 100
 
 // ClusterLag is a cluster that lacks a release.
 type ClusterLag struct {
@@ -85,11 +80,11 @@ func (s Series) lagStatus(lags []ClusterLag) *fleetv1.PolicyLag {
 	}
 	var distinct []release.Lag
 	keys := map[release.Lag][]string{}
-	for _, l := range lags[:min(len(lags), maxLagClusters)] {
+	for _, l := range lags[:min(len(lags), maxRecordedClusters)] {
 		if keys[l.Lag] == nil {
 			distinct = append(distinct, l.Lag)
 		}
-		keys[l.Lag] = append(keys[l.Lag], lagKey(l.Cluster.Name))
+		keys[l.Lag] = append(keys[l.Lag], clusterKey(l.Cluster.Name))
 	}
 	status := &fleetv1.PolicyLag{}
 	for _, l := range distinct[:min(len(distinct), maxLagGroups)] {
@@ -97,7 +92,7 @@ func (s Series) lagStatus(lags []ClusterLag) *fleetv1.PolicyLag {
 			Since: metav1.NewTime(l.Since), Has: l.Has, Wants: l.Wants, Missed: int32(l.Missed), Clusters: strings.Join(keys[l], ","),
 		})
 	}
-	unselected := unselectedLags(s.Policy, s.Inventory.Clusters, s.Selected, lags)
+	unselected := unselectedLags(s.Policy, s.Inventory, s.Selected, lags)
 	status.Groups = append(status.Groups, unselected[:min(len(unselected), maxLagGroups-len(status.Groups))]...)
 	return status
 }
@@ -116,7 +111,7 @@ func recordedLags(p *fleetv1.RolloutPolicy) func(cluster string) release.Lag {
 		}
 		return all
 	})
-	return func(cluster string) release.Lag { return byKey()[lagKey(cluster)] }
+	return func(cluster string) release.Lag { return byKey()[clusterKey(cluster)] }
 }
 
 // distinctLags implements release.Status.Lags.
@@ -131,12 +126,6 @@ func distinctLags(p *fleetv1.RolloutPolicy) (all []release.Lag) {
 
 func lagOf(g fleetv1.LagGroup) release.Lag {
 	return release.Lag{Since: g.Since.Time, Has: g.Has, Wants: g.Wants, Missed: int(g.Missed)}
-}
-
-// lagKey identifies a cluster in eight characters.
-func lagKey(workloadCluster string) string {
-	hash := sha256.Sum256([]byte(workloadCluster))
-	return base64.RawURLEncoding.EncodeToString(hash[:6])
 }
 
 // unfinishedIn names the WorkloadClusters that a running rollout has yet to upgrade. No lag shows a target such as a new machine template.

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"sync"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -16,26 +18,31 @@ import (
 // for that. A policy therefore keeps the lags of the clusters that leave it, and reads those of other policies for the ones that join.
 
 // unselectedLags returns the recorded lags of the clusters that the policy no longer selects, for as long as they run the same version.
+// It also keeps those of clusters that the hub has yet to read.
 func unselectedLags(
-	p *fleetv1.RolloutPolicy, clusters []*fleetv1.WorkloadCluster, selection func() []*fleetv1.WorkloadCluster, current []ClusterLag,
+	p *fleetv1.RolloutPolicy, inv Inventory, selection func() []*fleetv1.WorkloadCluster, current []ClusterLag,
 ) (kept []fleetv1.LagGroup) {
 	recorded := value(p.Status.Lag).Groups
 	if len(recorded) == 0 {
 		return nil
 	}
-	others := make(map[string]*fleetv1.WorkloadCluster, len(clusters))
-	for _, wc := range clusters {
-		others[lagKey(wc.Name)] = wc
-	}
+	clusters, mayAppear := observedByKey(inv), mayLackClusters(inv)
+	lagging := sets.New[string]()
 	for _, l := range current {
-		delete(others, lagKey(l.Cluster.Name))
+		lagging.Insert(clusterKey(l.Cluster.Name))
 	}
 	selected := sync.OnceValue(func() map[string]*fleetv1.WorkloadCluster { return ByName(selection()) })
 	for _, g := range recorded {
 		had, _ := release.SplitArtifact(g.Has)
 		keys := slices.DeleteFunc(strings.Split(g.Clusters, ","), func(key string) bool {
-			wc := others[key]
-			return wc == nil || OldestKubelet(wc) != had || selected()[wc.Name] != nil
+			wc := clusters[key]
+			switch {
+			case lagging.Has(key):
+				return true
+			case wc == nil:
+				return !mayAppear
+			}
+			return OldestKubelet(wc) != had || selected()[wc.Name] != nil
 		})
 		if len(keys) > 0 {
 			g.Clusters = strings.Join(keys, ",")

@@ -165,6 +165,12 @@ func (c *Catalog) WithdrawnRevision(t Target) string {
 	return ""
 }
 
+// isMissing reports whether the catalog does not exist, or has no status yet, as during a restore.
+func (c *Catalog) isMissing() bool {
+	isUnread := c.Edited && len(c.Seen) == 0
+	return !c.Exists || isUnread
+}
+
 // seen returns the zero value for a version that the catalog does not have.
 func (c *Catalog) seen(v string) Seen {
 	return lists.First(c.Seen, func(s Seen) bool { return s.Version == v })

@@ -66,7 +66,9 @@ func LagOf(in LagInput, now time.Time) Lag {
 	if lag.Since.IsZero() {
 		return Lag{}
 	}
-	lag.Since = policy.Later(lag.Since, in.CreatedAt)
+	if in.Recorded == nil || in.Recorded.Since.IsZero() { // A recorded lag is older than the WorkloadCluster after a restore.
+		lag.Since = policy.Later(lag.Since, in.CreatedAt)
+	}
 	switch previous := in.Recorded; {
 	case previous == nil:
 	case previous.Since.IsZero():

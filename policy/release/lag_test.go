@@ -48,6 +48,7 @@ func TestLagOf(t *testing.T) {
 		"a deleted rollout":               {releases: []string{c}, has: a, recorded: lacksB, want: lag(5, a, c, 1)},
 		"an upgrade shortens it":          {releases: []string{c, b}, has: b, recorded: lacksB, want: lag(20, b, c, 0)},
 		"an upgrade keeps the selection":  {releases: []string{patch, b}, has: b, recorded: new(lag(8, a, patch, 0)), want: lag(8, b, patch, 0)},
+		"an upgrade after a restore":      {releases: []string{patch, b}, has: b, created: 15, recorded: new(lag(3, a, patch, 0)), want: lag(3, b, patch, 0)},
 		"a block shortens it":             {releases: []string{c, b, a}, has: a, blocked: b, recorded: lacksB, want: lag(20, a, c, 0)},
 		"a block of another release":      {releases: []string{patch, c}, has: a, blocked: patch, recorded: lacksB, want: lag(5, a, c, 1)},
 		"only a blocked release":          {releases: []string{b, a}, has: a, blocked: b, recorded: lacksB},

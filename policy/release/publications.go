@@ -136,7 +136,7 @@ func (s *State) Lags(now time.Time) (all []ClusterLag) {
 	if s.Policy.OnlyMinorUpgrade { // The patch policies count the lag.
 		return nil
 	}
-	timelines, lostCatalog := s.timelines(), s.follows() && !s.Catalog.Exists
+	timelines, lostCatalog := s.timelines(), s.follows() && s.Catalog.isMissing()
 	for _, group := range s.publicationsByMinor(now) {
 		var releases []Published
 		for _, p := range group.publications {
