@@ -38,6 +38,8 @@ type rollout struct {
 	likelyFrom time.Time
 	// proposals has the predictions, by ID, that hold for pull requests despite the delay.
 	proposals map[string]fleetv1.Prediction
+	// deferredSince returns since when the owner of a cluster has deferred the upgrades of earlier rollouts, or zero.
+	deferredSince func(*fleetv1.WorkloadCluster) time.Time
 	// expedited is Upgrade.Expedited.
 	expedited string
 }
@@ -46,6 +48,9 @@ func (f *Finder) newRollout(ro *fleetv1.Rollout, fleet policy.Fleet, upgrades []
 	r := &rollout{
 		Rollout: ro, fleet: fleet, timetable: policy.NewTimetable(fleet, f.now), now: f.now, from: f.now,
 		clusters: map[string]*policy.Cluster{}, upgrades: observe.ByName(upgrades),
+	}
+	r.deferredSince = func(wc *fleetv1.WorkloadCluster) time.Time {
+		return observe.DeferredSince(wc, f.state.Policies, f.state.UpgradesOf(wc.Namespace, wc.Path()), f.now)
 	}
 	if e, found := observe.Expedited(f.state.Policy(ro.Namespace, ro.Spec.Policy.Name), ro); found && f.now.Before(e.Until.Time) {
 		r.expedited = "by " + e.By + " until " + text.Time(e.Until.UTC())

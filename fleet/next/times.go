@@ -149,7 +149,7 @@ func (r *rollout) deferralEnd(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCl
 	if !observe.OwnerDefers(wc, r.from) || observe.Bypasses(cu, fleetv1.BypassDeferral, r.now) {
 		return time.Time{}
 	}
-	limit := cmp.Or(fleetv1.Instant(cu.Status.DeferredSince), r.from).Add(r.fleet.DeferralMax)
+	limit := cmp.Or(fleetv1.Instant(cu.Status.DeferredSince), r.deferredSince(wc), r.from).Add(r.fleet.DeferralMax)
 	if policy.LimitsDeferral(r.fleet.DeferralMax) && observe.OwnerDefers(wc, limit) {
 		return limit
 	}

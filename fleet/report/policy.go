@@ -26,6 +26,7 @@ func Policy(series observe.Series, d observe.Decision, now time.Time) fleetv1.Ro
 	if series.Policy.Spec.Target.HasSteps() {
 		s := Steps(series, d.Next, now)
 		series.RecordLags(&s, now)
+		s.Deferrals = observe.Deferrals(series.Policy, series.Rollouts, series.Inventory, now)
 		s.Expedited = series.Policy.Status.Expedited
 		s.Yielding = d.Yielding
 		return s
@@ -49,6 +50,7 @@ func Policy(series observe.Series, d observe.Decision, now time.Time) fleetv1.Ro
 	s.Steps = nil
 	s.Ineligible = nil
 	series.RecordLags(&s, now)
+	s.Deferrals = observe.Deferrals(series.Policy, series.Rollouts, series.Inventory, now)
 	return s
 }
 

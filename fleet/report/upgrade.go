@@ -46,6 +46,8 @@ type Input struct {
 	RevertCause string
 	// Seen means that the management cluster was read. If not, node groups and machines keep their last status.
 	Seen bool
+	// DeferredSince is cluster.Deferral.Since, which may come from an earlier rollout.
+	DeferredSince time.Time
 	// WatchedSince is when this hub has started. It does not know when a machine ended that had started before.
 	WatchedSince time.Time
 }
@@ -80,7 +82,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	}
 	var changes machineChanges
 	if in.Seen {
-		s.DeferredSince = since(step.DeferralCounts, s.DeferredSince, at)
+		s.DeferredSince = since(step.DeferralCounts, cmp.Or(s.DeferredSince, fleetv1.WholeSeconds(in.DeferredSince)), at)
 		changes = setProgress(&s, in, wasInterrupted(cu.Status), at)
 	}
 	restart := len(changes.ended) > 0 || !s.LastProgressAt.Equal(cu.Status.LastProgressAt) ||

@@ -134,7 +134,7 @@ func baseObservation(cu *fleetv1.ClusterUpgrade, reach Reach, w *member.World) c
 		Rewrites:         int(cu.Status.Rewrites),
 		WaveOpen:         reach.WaveOpen,
 		Deferral: cluster.Deferral{
-			Since: fleetv1.Instant(cu.Status.DeferredSince),
+			Since: cmp.Or(fleetv1.Instant(cu.Status.DeferredSince), reach.deferredSince),
 			Max:   deferralMax(cu),
 		},
 		BeforeStart:  cluster.BeforeStart(cu.Spec.Upgrade.BeforeStart),

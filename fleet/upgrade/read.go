@@ -48,6 +48,9 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	reach.oldAgent = ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).AgentLacksBatches
 	reach, err := reach.withInventory(ctx, r.Hub, cu, ro)
 	if err == nil {
+		reach.deferredSince, err = earlierDeferral(ctx, r.Hub, cu, r.Clock.Now())
+	}
+	if err == nil {
 		reach, err = reach.withSealer(ctx, r.Hub, r.Secrets, mc, cu)
 	}
 	if err != nil {

@@ -277,7 +277,7 @@ func (s *clusterSnapshot) decide(now time.Time) report.Input {
 	l := report.Input{
 		Owners: s.Observation.Owners, Orders: s.Observation.ProviderOrders, Step: cluster.Next(s.Observation, now),
 		Seen: s.reach.Ready && s.State.Present, States: map[string]string{}, Checked: len(s.checks.Rules) > 0, Evidence: s.evidence,
-		Together: s.Observation.Together, MissingNode: s.Observation.Replacement.MissingNode,
+		Together: s.Observation.Together, MissingNode: s.Observation.Replacement.MissingNode, DeferredSince: s.Observation.Deferral.Since,
 		Claimed: s.Observation.Claim.State == cluster.ClaimOurs || (s.Object.Status.Claimed && !s.reach.Ready),
 	}
 	l.Step = warnOfUnheldPool(l.Step, &s.State, s.Observation.Replacement.Commit)

@@ -49,7 +49,7 @@ func ReadOwnerRequest(annotations map[string]string, deferKey, holdKey string) O
 type Deferral struct {
 	OwnerRequest
 
-	// Since is the stored time from which Max is measured (see Step.DeferralCounts). It is zero until then.
+	// Since is the stored time from which Max is measured (see Step.DeferralCounts), and may precede this upgrade. It is zero until then.
 	Since time.Time
 	// Max limits how long the request is honored. Zero means that it is ignored, and policy.UnlimitedDeferral that it has no limit.
 	Max time.Duration

@@ -163,6 +163,11 @@ func OldestKubelet(groups []NodeGroup) (oldest string) {
 	return oldest
 }
 
+// HasMovedOn reports whether the oldest kubelet of a cluster is newer than the oldest of those that it had when an upgrade was planned.
+func HasMovedOn(oldest string, planned []string) bool {
+	return len(planned) > 0 && version.Newer(oldest, planned[0])
+}
+
 func isVersion(text string) bool { return version.Fits(text, "") }
 
 func withoutUnreported(list []string) []string {

@@ -111,8 +111,8 @@ type ClusterUpgradeStatus struct {
 	// currentWindow is when the first machine of the open maintenance window started, if one has.
 	// +optional
 	CurrentWindow *metav1.Time `json:"currentWindow,omitempty"`
-	// deferredSince is when the cluster owner's request to wait (defer-until, hold) took effect in an open wave. It is honored for at
-	// most deferral.max.
+	// deferredSince is when the cluster owner's request to wait (defer-until, hold) took effect in an open wave, which may be one of an
+	// earlier rollout. It is honored for at most deferral.max.
 	// +optional
 	DeferredSince *metav1.Time `json:"deferredSince,omitempty"`
 	// failedTemplates identifies the machine templates that the ClusterClass had generated when the upgrade failed.

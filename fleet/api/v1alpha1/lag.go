@@ -34,7 +34,8 @@ type LagGroup struct {
 	// +optional
 	Missed int32 `json:"missed,omitempty"`
 
-	// unselected is true if the policy no longer selects them. Their lag continues if a policy with the same catalog does.
+	// unselected is true if the policy no longer selects them, or the hub has yet to read them after a restore.
+	// Their lag continues if a policy with the same catalog does.
 	// +optional
 	Unselected bool `json:"unselected,omitempty"`
 

@@ -103,6 +103,11 @@ type RolloutPolicyStatus struct {
 	// lag records since when clusters have lacked a release, with target.follow.
 	// +optional
 	Lag *PolicyLag `json:"lag,omitempty"`
+	// deferrals records since when cluster owners have deferred their upgrades, the longest first. It outlives Rollouts.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=500
+	Deferrals []DeferralGroup `json:"deferrals,omitempty"`
 
 	// excluded are the blocked and withdrawn versions of the catalog. They stay excluded if that is deleted or replaced.
 	// +optional

@@ -520,7 +520,7 @@ func TestMinorActionAfterTwoSuccessorsWithoutProgress(t *testing.T) {
 	})
 }
 
-func TestADeferralToADateRequiresActionOnlyBeyondItsLimit(t *testing.T) {
+func TestADeferralToADateRequiresNoActionAndEndsAtItsLimit(t *testing.T) {
 	const day = 24 * time.Hour
 	withOnCall(t, []route{withImages}, func(u onCall) {
 		deferFor := func(d time.Duration) {
@@ -533,13 +533,15 @@ func TestADeferralToADateRequiresActionOnlyBeyondItsLimit(t *testing.T) {
 		u.publish(urgentPatch)
 		u.idle(8 * day)
 		u.expect(0)
-		deferFor(18 * day) // A renewal ends with deferral.max, but the next release starts that again.
+		deferFor(18 * day) // A renewal ends with deferral.max, which the next release does not start again.
 		u.expect(time.Minute)
 		u.idle(4 * day)
 		u.publish("v1.33.10")
-		u.idle(8 * day)
+		u.idle(day)
 		u.expect(0)
+		u.want("explain p3", "deferred it")
 		u.idle(3 * day)
-		u.expect(0, "PatchOverdue: describe")
+		u.expect(0)
+		u.want("clusters -o json", "!behindSince")
 	})
 }

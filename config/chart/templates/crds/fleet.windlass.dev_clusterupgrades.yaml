@@ -1542,8 +1542,8 @@ spec:
                 type: string
               deferredSince:
                 description: |-
-                  deferredSince is when the cluster owner's request to wait (defer-until, hold) took effect in an open wave. It is honored for at
-                  most deferral.max.
+                  deferredSince is when the cluster owner's request to wait (defer-until, hold) took effect in an open wave, which may be one of an
+                  earlier rollout. It is honored for at most deferral.max.
                 format: date-time
                 type: string
               earlierStartedAt:

@@ -2075,6 +2075,37 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              deferrals:
+                description: deferrals records since when cluster owners have deferred
+                  their upgrades, the longest first. It outlives Rollouts.
+                items:
+                  description: DeferralGroup is the clusters whose owners have deferred
+                    their upgrades since the same time.
+                  properties:
+                    clusters:
+                      description: clusters has a short hash for each WorkloadCluster,
+                        separated by commas.
+                      maxLength: 90000
+                      type: string
+                    has:
+                      description: has is the oldest kubelet version that they run.
+                        The time no longer counts for a cluster that gets another
+                        one.
+                      maxLength: 128
+                      type: string
+                    since:
+                      description: since is when their request first took effect in
+                        an open wave. deferral.max counts from then, also in later
+                        rollouts.
+                      format: date-time
+                      type: string
+                  required:
+                  - clusters
+                  - since
+                  type: object
+                maxItems: 500
+                type: array
+                x-kubernetes-list-type: atomic
               episodes:
                 description: episodes are the faults, holds, pauses and lags of deleted
                   clusters that last, or that have ended since the last RolloutRecord.
@@ -2422,9 +2453,9 @@ spec:
                           format: date-time
                           type: string
                         unselected:
-                          description: unselected is true if the policy no longer
-                            selects them. Their lag continues if a policy with the
-                            same catalog does.
+                          description: |-
+                            unselected is true if the policy no longer selects them, or the hub has yet to read them after a restore.
+                            Their lag continues if a policy with the same catalog does.
                           type: boolean
                         wants:
                           description: wants is the newest version that has values
