@@ -258,6 +258,7 @@ func policyStatus(p *fleetv1.RolloutPolicy, catalogs map[types.UID]types.UID) fl
 	s := fleetv1.RolloutPolicyStatus{
 		Verified: old.Verified, Unverified: old.Unverified, Artifacts: old.Artifacts, Incidents: old.Incidents, Suspensions: old.Suspensions,
 		Episodes: old.Episodes, Lag: old.Lag, Excluded: old.Excluded, Fixes: old.Fixes, ClusterNames: old.ClusterNames,
+		Deferrals: old.Deferrals,
 	}
 	// The hub cannot follow a trial without its upgrade. A release whose witness has just broken must not reach followers meanwhile.
 	s.Verified = slices.DeleteFunc(s.Verified, func(v fleetv1.VerifiedVersion) bool {
