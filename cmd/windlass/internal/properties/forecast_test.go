@@ -181,12 +181,12 @@ func clustersOf(plan *forecast.Preview) (all []clusterOutcome) {
 	return all
 }
 
-// retryWarning is the only warning that a forecast may have.
-var retryWarning = regexp.MustCompile(`(?m)^Warning: the forecast omits the automatic retry .*$`)
+// statedOmissions are the only warnings that a forecast may have.
+var statedOmissions = regexp.MustCompile(`(?m)^Warning: the forecast omits (the automatic retry|that Rollout \S+ only checks) .*$`)
 
 func (c *forecastCase) steps(command, file string, flags ...string) []forecast.StepSummary {
 	out, code := c.windlass(append([]string{command, "-f", file, "--from", c.Clock.Now().Format(time.RFC3339), "-o", "json"}, flags...)...)
-	data := retryWarning.ReplaceAll([]byte(out), nil)
+	data := statedOmissions.ReplaceAll([]byte(out), nil)
 	if code != 0 || !json.Valid(data) {
 		c.t.Fatalf("%s exits with code %d:\n%s", command, code, out)
 	}
