@@ -113,7 +113,11 @@ func (t timeline) endsWith(u *Upgrade) bool { return slices.Index(t.changesBesid
 
 // hasChangedSince reports whether any other upgrade or rollback has followed one.
 func (t timeline) hasChangedSince(u *Upgrade) bool {
-	return t.lastBy((*Upgrade).changedAt).changedAt().After(u.changedAt())
+	return slices.ContainsFunc(t.upgrades, func(other *Upgrade) bool {
+		// An upgrade that finds its cluster at the target has only an end, and the next one may start in the same second.
+		isNext := u.StartedAt.IsZero() && !other.StartedAt.IsZero() && other.changedAt().Equal(u.changedAt())
+		return isNext || other.changedAt().After(u.changedAt())
+	})
 }
 
 // hasRepeated reports whether the cluster has got the artifact of an upgrade again since.
