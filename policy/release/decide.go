@@ -6,6 +6,7 @@ package release
 import (
 	"cmp"
 	"fmt"
+	"sync"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -88,7 +89,8 @@ func (s *State) NextRollout(selection Selection, now time.Time) (v Verdict) {
 		return v
 	}
 	p := s.Policy
-	p.Preview = s.preview
+	recent := sync.OnceValue(func() recentUpgrades { return s.recentUpgrades(now) })
+	p.Preview = func(proposal Proposal) Preview { return s.preview(proposal, recent()) }
 	if p.OneVersion {
 		p.Steps = make([]Step, 1)
 		p.Steps[0], v.Current, v.Withheld = s.onlyStep()
@@ -101,7 +103,7 @@ func (s *State) NextRollout(selection Selection, now time.Time) (v Verdict) {
 		return v
 	}
 
-	p.InventoryLags = s.inventoryLags(now)
+	p.InventoryLags = recent().inventoryLags()
 	p.Clusters = selection.clustersOf(s)
 	var statuses []StepStatus
 	for _, minor := range s.minors(p.Clusters) {
@@ -115,6 +117,7 @@ func (s *State) NextRollout(selection Selection, now time.Time) (v Verdict) {
 	}
 	d := Next(p, now)
 	v = Verdict{Start: s.proposed(d.Start), Yielding: d.yielding(), Ineligible: d.Ineligible, Recheck: policy.Earlier(d.Recheck, s.nextFreezeChange(now))}
+	v.Recheck = policy.Earlier(v.Recheck, recent().expiry())
 	for i, outcome := range d.Steps {
 		if outcome.Relevant {
 			statuses[i].Outcome = outcome
@@ -190,8 +193,10 @@ func (r *Record) leavesUnfinished(u *Upgrade) bool {
 }
 
 // preview implements Policy.Preview.
-func (s *State) preview(proposal Proposal) Preview {
-	in := s.draftInput(*s.proposed(&proposal).Record)
+func (s *State) preview(proposal Proposal, recent recentUpgrades) Preview {
+	r := s.proposed(&proposal).Record
+	in := s.draftInput(*r)
+	recent.applyTo(&in, r)
 	planned, err := plan.Make(in)
 	return Preview{
 		Upgrades:    planned.Patch + planned.Minor,

@@ -10,7 +10,6 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/lists"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // A user deletes the running Rollout of v1.35.6. If the steps were derived from the Rollouts alone, the policy would see a release
@@ -139,27 +138,4 @@ func (s *State) onlyStep() (step Step, current *Record, withheld policy.Waiting)
 		step.TargetEdited = running
 	}
 	return step, current, withheld
-}
-
-// inventoryLags reports whether a cluster that was upgraded a moment ago is not yet recorded as such. It would miss its next step, or
-// be planned again and count as upgraded by another client.
-func (s *State) inventoryLags(now time.Time) bool {
-	const longest = 5 * time.Minute
-	for id, t := range s.timelines() {
-		u := cmp.Or(t.lastStarted(), t.lastBy((*Upgrade).changedAt))
-		if u == nil || !u.succeeded() || u.Version == "" || now.Sub(u.EndedAt) >= longest {
-			continue
-		}
-		r, w := s.rollout(u.Rollout), s.Fleet.Workload(id)
-		if r == nil || r.Running || w == nil {
-			continue
-		}
-		isOlder := func(g NodeGroup) bool {
-			return slices.ContainsFunc(g.Kubelets, func(kubelet string) bool { return version.Newer(u.Version, kubelet) })
-		}
-		if w.Claimed || slices.ContainsFunc(w.Included(s.Settings.Order), isOlder) {
-			return true
-		}
-	}
-	return false
 }
