@@ -174,7 +174,7 @@ func (s *rolloutSnapshot) hasSoaked(w *wave) bool {
 func (s *rolloutSnapshot) addCanary(a *artifact, c *Cluster) {
 	switch failure := s.trialFailure(a, c); {
 	case s.hasSoaked(&s.waves[c.Wave]):
-		if s.countsAsEvidence(c) && !a.passed() {
+		if s.showsTarget(c) && !a.passed() {
 			a.record(EvidencePassed, c.Path)
 		}
 	case failure != nil:
@@ -212,7 +212,7 @@ func (s *rolloutSnapshot) addCandidate(a *artifact, c *Cluster) {
 func (f *Fleet) canProvideEvidence(c *Cluster) bool {
 	switch {
 	case c.Phase == Succeeded:
-		return f.countsAsEvidence(c)
+		return f.showsTarget(c)
 	case c.Phase == Skipped:
 		return !c.Skip && (f.Cancelled || f.Superseded || f.Stopped.final())
 	}

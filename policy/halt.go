@@ -126,7 +126,7 @@ func targetMoved(s *rolloutSnapshot) *state {
 	var architectures []string
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
-		if !s.countsAsEvidence(c) || s.endedBeforeResume(c) || c.ByRevision {
+		if !s.showsTarget(c) || s.endedBeforeResume(c) || c.ByRevision {
 			continue
 		}
 		architectures = slices.AppendSeq(architectures[:0], maps.Keys(c.Versions))
@@ -174,34 +174,4 @@ func verifiedVersionMismatch(c *Cluster, architecture string, verified map[strin
 		}
 	}
 	return fmt.Sprintf("%s ended on %s on %s, and no canary verified that version", c.Path, reached, architecture)
-}
-
-// verifiedVersions returns the newest version that the canaries reached for each architecture, once their wave is complete.
-// If the target can move, a resume accepts the versions that any cluster had reached by then. Stored versions are kept for
-// architectures without an upgraded canary, and a trial verifies those that have neither.
-func (f *Fleet) verifiedVersions(current int) map[string]string {
-	proven, reached := maps.Clone(f.Proven), map[string]string{}
-	for i := range f.Clusters {
-		c := &f.Clusters[i]
-		verifies := f.endedBeforeResume(c) && !f.Method.Traits().WritesVersion
-		if f.isCanary(c) {
-			verifies = f.endedBeforeResume(c) || c.Wave < current
-		}
-		if !f.countsAsEvidence(c) || !verifies && !c.Trial {
-			continue
-		}
-		for architecture, kubelet := range c.Versions {
-			if !verifies && cmp.Or(proven[architecture], reached[architecture]) != "" {
-				continue
-			}
-			if kubelet != reached[architecture] && version.Newer(kubelet, reached[architecture]) {
-				reached[architecture] = kubelet
-			}
-		}
-	}
-	if proven == nil && len(reached) > 0 {
-		return reached
-	}
-	maps.Copy(proven, reached)
-	return proven
 }
