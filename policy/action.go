@@ -296,7 +296,7 @@ func (a *action) resumeWave() Outcome {
 	o := Outcome{Message: "resumed: past failures, removed clusters, target moves and missed deadlines no longer halt it"}
 	for _, artifact := range a.artifacts.all {
 		if artifact.stored.Evidence == EvidenceFailed && !artifact.undone {
-			o.Trials = append(o.Trials, ArtifactState{Name: artifact.Name, Evidence: EvidenceUntested})
+			o.Trials = append(o.Trials, ArtifactState{Name: artifact.Name, Lookup: artifact.Lookup, Evidence: EvidenceUntested})
 		}
 	}
 	return o
@@ -352,7 +352,7 @@ func (a *action) promote() Outcome {
 	var tried []string
 	for _, artifact := range a.artifacts.all {
 		if artifact.soakWait != nil {
-			o.Trials = append(o.Trials, ArtifactState{Name: artifact.Name, Evidence: EvidencePassed, Cluster: artifact.Cluster})
+			o.Trials = append(o.Trials, ArtifactState{Name: artifact.Name, Lookup: artifact.Lookup, Evidence: EvidencePassed, Cluster: artifact.Cluster})
 			tried = append(tried, artifact.Cluster)
 		}
 	}
@@ -386,7 +386,7 @@ func (a *action) upgradeNow() Outcome {
 		case c.final():
 			return "has ended: it is " + string(c.Phase)
 		case a.artifacts.of(c).failure != nil:
-			return "would get a release that has failed in " + a.artifacts.of(c).Cluster + ": retry that cluster, or resume the rollout"
+			return "would get a release that has failed in " + a.artifacts.of(c).failedIn + ": retry that cluster, or resume the rollout"
 		case c.Review == ReviewOpen: // The action lets its workers follow the merge.
 		// A cluster that is held or waits for a check or for its health is accepted, because the action may let it continue.
 		case c.InFlight() && c.intent() != Hold && !c.awaitsCheckOrHealth():

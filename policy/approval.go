@@ -132,16 +132,16 @@ func (s *rolloutSnapshot) strictestGate(w *wave) *Wave {
 
 // expectsTrial reports whether a cluster that was planned for a wave is a trial, or is likely to become one.
 func (s *rolloutSnapshot) expectsTrial(w *wave) bool {
-	triedEarlier := map[string]bool{}
+	triedEarlier := map[*artifact]bool{}
 	for i := range s.Clusters {
 		switch c := &s.Clusters[i]; {
 		case c.Wave == w.index && c.Trial:
 			return true
 		case c.final() || !s.wouldTry(c):
-		case c.Wave == w.index && (!triedEarlier[c.Artifact] || c.Urgent != nil || c.Retries > 0):
+		case c.Wave == w.index && (!triedEarlier[s.artifacts.of(c)] || c.Urgent != nil || c.Retries > 0):
 			return true
 		case c.Wave >= s.current && c.Wave < w.index:
-			triedEarlier[c.Artifact] = true
+			triedEarlier[s.artifacts.of(c)] = true
 		}
 	}
 	return false

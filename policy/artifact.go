@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // The release v1.35.6 has the image ami-eu for Europe and ami-us for the US, and the canary is in Europe. Its success says nothing about
@@ -29,9 +31,9 @@ const (
 
 // ArtifactState is the evidence about one artifact. The caller stores it between decisions.
 type ArtifactState struct {
-	// Name is the Cluster.Artifact of the clusters that install it.
-	Name     string
-	Evidence Evidence
+	// Name and Lookup are the Cluster.Artifact and the Cluster.Lookup of the clusters that install it.
+	Name, Lookup string
+	Evidence     Evidence
 	// Cluster is the path of the cluster that tries it or has tried it. It is empty until that cluster has been changed.
 	Cluster string
 	// Cancelled means that a user has cancelled its rollout.
@@ -47,8 +49,11 @@ type artifact struct {
 	stored ArtifactState
 	// first is the canary or the other cluster that tries the artifact, if there is one.
 	first *Cluster
-	// failure is set if its canary or its trial has failed.
-	failure *Waiting
+	// failure is set if its canary or its trial has failed, or that of another lookup. failedIn is the path of that cluster.
+	failure  *Waiting
+	failedIn string
+	// hasOtherLookups means that another artifact of the rollout has its name.
+	hasOtherLookups bool
 	// undone means that this failure is final, because the cluster is rolled back.
 	undone bool
 	// soakWait is set while a trial soaks. Canaries soak with their wave.
@@ -63,15 +68,20 @@ type artifact struct {
 	interrupted []*Cluster
 }
 
-func (a *artifact) passed() bool { return a.Evidence == EvidencePassed }
+func (a *artifact) passed() bool { return a.Evidence == EvidencePassed && a.failure == nil }
 
 // artifacts tracks each artifact of a rollout, in the order of their first clusters.
 type artifacts struct {
-	all    []*artifact
-	byName map[string]*artifact
+	all []*artifact
+	// byName has an artifact for each lookup.
+	byName map[string][]*artifact
 }
 
-func (as *artifacts) of(c *Cluster) *artifact { return as.byName[c.Artifact] }
+func (as *artifacts) of(c *Cluster) *artifact { return as.find(c.Artifact, c.Lookup) }
+
+func (as *artifacts) find(name, lookup string) *artifact {
+	return lists.First(as.byName[name], func(a *artifact) bool { return a.Lookup == lookup })
+}
 
 func (as *artifacts) anyPassed() bool { return slices.ContainsFunc(as.all, (*artifact).passed) }
 
@@ -86,14 +96,23 @@ func (as *artifacts) failed() *artifact {
 }
 
 // add starts from the stored state of an artifact. Only a pass is kept, since a retry can undo a failure.
-func (as *artifacts) add(name string, stored []ArtifactState) *artifact {
-	a := &artifact{ArtifactState: ArtifactState{Name: name, Evidence: EvidenceUntested}, stored: storedState(stored, name)}
+func (as *artifacts) add(c *Cluster, stored ArtifactState) *artifact {
+	a := &artifact{ArtifactState: ArtifactState{Name: c.Artifact, Lookup: c.Lookup, Evidence: EvidenceUntested}, stored: stored}
 	if a.stored.Evidence == EvidencePassed {
 		a.record(EvidencePassed, a.stored.Cluster)
 	}
 	as.all = append(as.all, a)
-	as.byName[name] = a
+	for _, other := range as.byName[a.Name] {
+		other.hasOtherLookups = true
+		a.hasOtherLookups = true
+	}
+	as.byName[a.Name] = append(as.byName[a.Name], a)
 	return a
+}
+
+// storedFor returns the stored evidence about the artifact and the lookup of a cluster.
+func (f *Fleet) storedFor(c *Cluster) ArtifactState {
+	return storedState(lists.Filter(f.Artifacts, func(s ArtifactState) bool { return s.Lookup == c.Lookup }), c.Artifact)
 }
 
 // storedState returns the zero value for an unknown artifact.
@@ -105,7 +124,7 @@ func storedState(stored []ArtifactState, name string) ArtifactState {
 }
 
 func (a *artifact) record(evidence Evidence, cluster string) {
-	a.ArtifactState = ArtifactState{Name: a.Name, Evidence: evidence, Cluster: cluster}
+	a.ArtifactState = ArtifactState{Name: a.Name, Lookup: a.Lookup, Evidence: evidence, Cluster: cluster}
 }
 
 // reached reports whether this rollout or an earlier one may have put the artifact on a machine of the cluster.
@@ -115,12 +134,12 @@ func (a *artifact) reached(c *Cluster) bool {
 
 // findArtifacts lists the artifacts of the clusters with their stored evidence.
 func (s *rolloutSnapshot) findArtifacts() {
-	s.artifacts.byName = map[string]*artifact{}
+	s.artifacts.byName = map[string][]*artifact{}
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
 		a := s.artifacts.of(c)
 		if a == nil {
-			a = s.artifacts.add(c.Artifact, s.Artifacts)
+			a = s.artifacts.add(c, s.storedFor(c))
 		}
 		a.hasLastResort = a.hasLastResort || s.isLastResort(c)
 		switch lost := s.isLost(c); {
@@ -162,6 +181,7 @@ func (s *rolloutSnapshot) collectEvidence() {
 			a.soakWait = nil
 		}
 	}
+	s.artifacts.shareResults()
 }
 
 // hasSoaked reports whether a wave is over, including its soak.
@@ -235,6 +255,7 @@ func (a *artifact) hasFailedElsewhere(c *Cluster) bool {
 func (a *artifact) fail(c *Cluster, failure *Waiting) {
 	a.record(EvidenceFailed, c.Path)
 	a.failure = failure
+	a.failedIn = c.Path
 }
 
 // trialFailure returns how a cluster that tries an artifact has failed, or nil. Resuming the rollout sets a failure aside.
@@ -271,13 +292,20 @@ func (s *rolloutSnapshot) soakTrial(a *artifact, c *Cluster, length time.Duratio
 		return
 	}
 	a.first = c
-	a.ArtifactState = ArtifactState{Name: a.Name, Evidence: EvidenceUntested, Cluster: c.Path, SoakClock: progress.clock, SoakUntil: progress.until}
+	a.record(EvidenceUntested, c.Path)
+	a.SoakClock = progress.clock
+	a.SoakUntil = progress.until
 	a.soakWait = s.waitForSoak(&progress, "the trial of "+a.label(), c.Path, length, health.check)
 	s.awaitedByTrials = append(s.awaitedByTrials, progress.awaited...)
 }
 
-// label returns the name of the artifact for messages.
-func (a *artifact) label() string { return cmp.Or(a.Name, "the target") }
+// label returns the name of the artifact for messages, with its lookup if the rollout has several.
+func (a *artifact) label() string {
+	if a.hasOtherLookups {
+		return WithLookup(a.Name, a.Lookup)
+	}
+	return cmp.Or(a.Name, "the target")
+}
 
 // artifactStates returns the evidence to store. It keeps that of artifacts whose clusters the plan omits.
 func (s *rolloutSnapshot) artifactStates(phase Phase) (states []ArtifactState) {
@@ -288,7 +316,7 @@ func (s *rolloutSnapshot) artifactStates(phase Phase) (states []ArtifactState) {
 		}
 	}
 	for _, stored := range s.Artifacts {
-		if s.artifacts.byName[stored.Name] == nil {
+		if s.artifacts.find(stored.Name, stored.Lookup) == nil {
 			states = append(states, stored)
 		}
 	}

@@ -235,6 +235,8 @@ type Cluster struct {
 	Wave int
 	// Artifact names what the cluster installs: the version, with the values that apply to it.
 	Artifact string
+	// Lookup is how providers find its node images, as JoinLookups returns it. The artifact needs a trial for each lookup.
+	Lookup string
 	// ByRevision means that it installs snap revisions. Otherwise ChannelMoved describes the other release that its channel has now, if any.
 	ByRevision   bool
 	ChannelMoved string

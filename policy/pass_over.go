@@ -98,7 +98,7 @@ func (s *rolloutSnapshot) betterCandidate(c *Cluster) *Cluster {
 		return nil
 	}
 	return s.findCluster(func(other *Cluster) bool {
-		if other.Artifact != c.Artifact || s.isLastResort(other) {
+		if other.Artifact != c.Artifact || other.Lookup != c.Lookup || s.isLastResort(other) {
 			return false
 		}
 		return s.isAvailable(other) || other.InFlight()

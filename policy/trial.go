@@ -4,6 +4,7 @@
 package policy
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 )
@@ -42,7 +43,7 @@ func (s *rolloutSnapshot) inCanaryWave(c *Cluster) bool { return s.isCanary(c) &
 // wouldTry reports whether a cluster would be a trial if it started now.
 func (s *rolloutSnapshot) wouldTry(c *Cluster) bool {
 	a := s.artifacts.of(c)
-	if !s.hasTrials || a.Evidence != EvidenceUntested || s.inCanaryWave(c) {
+	if !s.hasTrials || a.Evidence != EvidenceUntested || a.failure != nil || s.inCanaryWave(c) {
 		return false
 	}
 	return a.first == nil || a.first == c
@@ -57,7 +58,7 @@ func (s *rolloutSnapshot) untried(c *Cluster) *Waiting {
 	case s.isCleared(a), s.inCanaryWave(c), a.first == c:
 		return nil
 	case a.failure != nil:
-		return wait(ReasonWaitingForTrial, "%s has failed in %s", a.label(), a.Cluster)
+		return wait(ReasonWaitingForTrial, "%s has failed in %s", cmp.Or(a.Name, "the target"), a.failedIn)
 	case a.first != nil:
 		return s.waitForTrial(c, a)
 	}

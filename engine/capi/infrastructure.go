@@ -18,6 +18,8 @@ type Infrastructure struct {
 	Checksum string
 	// Lookup means that the provider finds an image by the version if none is named.
 	Lookup bool
+	// LookupFields are the fields, beside the version, that decide which image it finds.
+	LookupFields []string
 	// PrivateLookup means that it searches only the user's own images. LookupOwner is a field that has the same effect.
 	PrivateLookup bool
 	LookupOwner   string
@@ -34,26 +36,36 @@ type Infrastructure struct {
 const kindImages = "kindest/node:"
 
 var infrastructures = []Infrastructure{
-	{Name: "AWS", Kind: "AWSMachineTemplate", Images: []string{"ami.id"}, Lookup: true, LookupOwner: "imageLookupOrg"},
-	{Name: "AWS", Kind: "AWSMachinePool", Images: []string{"awsLaunchTemplate.ami.id"}, Lookup: true, LookupOwner: "awsLaunchTemplate.imageLookupOrg"},
-	{Name: "AWS", Kind: "AWSManagedMachinePool", Lookup: true},
-	{Name: "Azure", Kind: "AzureMachineTemplate", Images: azureImages("image"), Lookup: true},
-	{Name: "Azure", Kind: "AzureMachinePool", Images: azureImages("template.image"), Lookup: true},
-	{Name: "Azure", Kind: "AzureManagedMachinePool", Lookup: true},
+	{Name: "AWS", Kind: "AWSMachineTemplate", Images: []string{"ami.id"}, Lookup: true, LookupFields: awsLookup(""), LookupOwner: "imageLookupOrg"},
+	{
+		Name: "AWS", Kind: "AWSMachinePool", Images: []string{"awsLaunchTemplate.ami.id"},
+		Lookup: true, LookupFields: awsLookup("awsLaunchTemplate."), LookupOwner: "awsLaunchTemplate.imageLookupOrg",
+	},
+	{Name: "AWS", Kind: "AWSManagedMachinePool", Lookup: true, LookupFields: append(awsLookup("awsLaunchTemplate."), "amiType")},
+	{Name: "Azure", Kind: "AzureMachineTemplate", Images: azureImages("image"), Lookup: true, LookupFields: []string{"osDisk.osType"}},
+	{Name: "Azure", Kind: "AzureMachinePool", Images: azureImages("template.image"), Lookup: true, LookupFields: []string{"template.osDisk.osType"}},
+	{Name: "Azure", Kind: "AzureManagedMachinePool", Lookup: true, LookupFields: []string{"osType"}},
 	{Name: "Azure", Kind: "AzureASOManagedMachinePool", Lookup: true},
 	{Name: "Docker", Kind: "DevMachineTemplate", Images: []string{"backend.docker.customImage"}, Lookup: true, ByClass: true, PublicImages: kindImages},
 	{Name: "Docker", Kind: "DockerMachineTemplate", Images: []string{"customImage"}, Lookup: true, ByClass: true, PublicImages: kindImages},
 	{Name: "Docker", Kind: "DockerMachinePool", Images: []string{"template.customImage"}, Lookup: true, ByClass: true, PublicImages: kindImages},
 	{Name: "GCP", Kind: "GCPMachineTemplate", Images: []string{"image", "imageFamily"}, Lookup: true, PrivateLookup: true},
-	{Name: "GCP", Kind: "GCPManagedMachinePool", Lookup: true},
+	{Name: "GCP", Kind: "GCPManagedMachinePool", Lookup: true, LookupFields: []string{"imageType"}},
 	{Name: "Hetzner", Kind: "HCloudMachineTemplate", Images: []string{"imageName"}, PlainImages: true},
 	{Name: "KubeVirt", Kind: "KubevirtMachineTemplate", Images: []string{"virtualMachineTemplate.spec.template.spec.volumes[].containerDisk.image"}, LateProviderID: true},
 	{Name: "Metal3", Kind: "Metal3MachineTemplate", Images: []string{"image.url"}, Checksum: "image.checksum"},
-	{Name: "Nutanix", Kind: "NutanixMachineTemplate", Images: []string{"image.name", "image.uuid"}, Lookup: true, PrivateLookup: true},
+	{
+		Name: "Nutanix", Kind: "NutanixMachineTemplate", Images: []string{"image.name", "image.uuid"},
+		Lookup: true, LookupFields: []string{"imageLookup.baseOS", "imageLookup.format"}, PrivateLookup: true,
+	},
 	{Name: "OpenStack", Kind: "OpenStackMachineTemplate", Images: []string{"image.filter.name", "image.id", "image.imageRef.name", "image"}},
 	{Name: "Proxmox", Kind: "ProxmoxMachineTemplate", Images: []string{"templateID", "templateSelector.matchTags[]"}, LateProviderID: true},
 	{Name: "vSphere", Kind: "VSphereMachineTemplate", Images: []string{"template"}},
 	{Name: "vSphere", Kind: "VSphereMachineTemplate.vmware." + InfrastructureGroup, Images: []string{"imageName"}},
+}
+
+func awsLookup(prefix string) []string {
+	return []string{prefix + "ami.eksLookupType", prefix + "imageLookupBaseOS", prefix + "imageLookupFormat", prefix + "imageLookupOrg"}
 }
 
 func azureImages(image string) []string {

@@ -82,6 +82,9 @@ func (a advisor) isUndone(ro *fleetv1.Rollout) (undone bool) {
 // artifactFailure describes where the artifact of a cluster has failed. It returns nil if it has not.
 func artifactFailure(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, reason string) *Why {
 	artifact := ro.Status.Artifact(cu.Spec.Artifact)
+	if cu.Status.Phase == fleetv1.UpgradeSucceeded { // The failure of another lookup keeps nothing from it.
+		artifact = ro.Status.ArtifactOf(cu).Artifact
+	}
 	if artifact.Evidence != fleetv1.ArtifactFailed {
 		return nil
 	}

@@ -63,7 +63,7 @@ func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClust
 	case cu.Status.Phase == fleetv1.UpgradeFailed:
 		return observe.LeftUnhealthy(cu, wc)
 	case cu.Status.Phase == fleetv1.UpgradeSucceeded: // Its soak may have been cut short.
-		artifact := ro.Status.Artifact(cu.Spec.Artifact)
+		artifact := ro.Status.ArtifactOf(cu)
 		return unstable && artifact.Cluster == cu.Path() && artifact.Evidence != fleetv1.ArtifactPassed
 	}
 	return unstable || !isPaused(wc) && a.now.Sub(unhealthy.Since.Time) >= unfinishedPatience

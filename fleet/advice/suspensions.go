@@ -64,7 +64,7 @@ func (a advisor) isRetried(cu *fleetv1.ClusterUpgrade) bool {
 		unfinished := cu.TriedAgain() || !policy.ClusterPhase(cu.Status.Phase).Ended()
 		return unfinished && ro.Status.EndedAt == nil
 	}
-	soaks := ro.Status.EndedAt == nil && ro.Status.Artifact(cu.Spec.Artifact).Evidence == fleetv1.ArtifactUntested
+	soaks := ro.Status.EndedAt == nil && ro.Status.ArtifactOf(cu).Evidence == fleetv1.ArtifactUntested
 	// The suspension ends only when the checks that observe the cluster have passed.
 	return soaks || a.now.Sub(fleetv1.Instant(cu.Status.EndedAt)) < releases.SuspendAfter
 }

@@ -9,7 +9,7 @@ import fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 func (c Checks) NeededAccess(cu *fleetv1.ClusterUpgrade) (level fleetv1.WorkloadAccess, check string) {
 	// A trial that could not start is an ordinary upgrade once its artifact has passed elsewhere.
 	formerTrial := cu.Spec.Trial && !cu.Spec.Canary && cu.Spec.Intent == fleetv1.IntentWait &&
-		c.Rollout.Status.Artifact(cu.Spec.Artifact).Evidence == fleetv1.ArtifactPassed
+		c.Rollout.Status.ArtifactOf(cu).Evidence == fleetv1.ArtifactPassed
 	level = fleetv1.WorkloadAccessNone
 	for _, rule := range c.Rules {
 		applies := c.gates(rule, cu)

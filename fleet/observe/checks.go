@@ -129,7 +129,7 @@ func (c Checks) at(point fleetv1.CheckPoint, cu *fleetv1.ClusterUpgrade, attempt
 
 // gates reports whether a check applies to a cluster. The soak checks of the canaries end with the soak of a trial.
 func (c Checks) gates(rule fleetv1.PolicyCheck, cu *fleetv1.ClusterUpgrade) bool {
-	if rule.At == fleetv1.Soak && cu.Spec.Trial && c.Rollout.Status.Artifact(cu.Spec.Artifact).Evidence == fleetv1.ArtifactPassed {
+	if rule.At == fleetv1.Soak && cu.Spec.Trial && c.Rollout.Status.ArtifactOf(cu).Evidence == fleetv1.ArtifactPassed {
 		return rule.GatesWaveOf(cu)
 	}
 	return rule.Gates(cu)
@@ -213,7 +213,7 @@ func (c Checks) beforeTrials(upgrades []*fleetv1.ClusterUpgrade) (runs []*fleetv
 	for _, rule := range c.Rules {
 		if rule.At == fleetv1.BeforeWave && rule.AppliesTo(fleetv1.WaveCanaries) {
 			runs = append(runs, c.beforeWave(rule, fleetv1.WaveCanaries, upgrades, func(cu *fleetv1.ClusterUpgrade) bool {
-				return !rule.GatesWaveOf(cu) && c.Rollout.Status.Artifact(cu.Spec.Artifact).Evidence != fleetv1.ArtifactPassed
+				return !rule.GatesWaveOf(cu) && c.Rollout.Status.ArtifactOf(cu).Evidence != fleetv1.ArtifactPassed
 			})...)
 		}
 	}

@@ -31,7 +31,7 @@ func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
 	u := &release.Upgrade{
 		Name: cu.Name, Rollout: spec.Rollout.Name, RolloutUID: string(spec.Rollout.UID),
 		Cluster: spec.WorkloadCluster.Name, ClusterUID: string(spec.WorkloadCluster.UID), Path: cu.Path(),
-		Artifact: spec.Artifact, From: spec.From, WritesVersion: Traits(cu).WritesVersion, Declared: spec.Repository != nil,
+		Artifact: spec.Artifact, Lookup: spec.Lookup, From: spec.From, WritesVersion: Traits(cu).WritesVersion, Declared: spec.Repository != nil,
 		Ineligible: value(spec.Ineligible).Reason, Trial: spec.Trial, Repair: spec.Repair, Skip: spec.Skip, TriedAgain: cu.TriedAgain(),
 		LeftOut: cu.LeftOut(), Retries: int(spec.Retries), Failures: int(spec.Failures), RolledBackBy: spec.RolledBackBy,
 

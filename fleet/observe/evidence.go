@@ -5,6 +5,7 @@ package observe
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -61,26 +62,29 @@ func Artifacts(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) (all []fle
 }
 
 func artifactOf(e release.Entry) fleetv1.Artifact {
-	return fleetv1.Artifact{Name: e.Artifact, Evidence: fleetv1.ArtifactEvidence(e.Evidence), Cluster: e.Cluster, Cancelled: e.Cancelled}
+	return fleetv1.Artifact{Name: e.Artifact, Lookup: e.Lookup, Evidence: fleetv1.ArtifactEvidence(e.Evidence), Cluster: e.Cluster, Cancelled: e.Cancelled}
 }
 
 // inheritedArtifacts returns the evidence with which the Rollout starts, for the artifacts of its ClusterUpgrades.
 func (h Hub) inheritedArtifacts(upgrades []*fleetv1.ClusterUpgrade) (all []fleetv1.RolloutArtifact) {
 	state := h.series(Inventory{}).state()
 	known, target := state.Evidence(), targetID(h.Rollout.Spec.Target)
-	listed := map[string]bool{}
 	for _, cu := range upgrades {
-		if listed[cu.Spec.Artifact] || len(all) == fleetv1.MaxArtifacts {
+		hasName := func(a fleetv1.RolloutArtifact) bool { return a.Name == cu.Spec.Artifact }
+		hasLookup := func(a fleetv1.RolloutArtifact) bool { return hasName(a) && a.Lookup == cu.Spec.Lookup }
+		if slices.ContainsFunc(all, hasLookup) || len(all) == fleetv1.MaxArtifacts {
 			continue
 		}
-		e := known.Find(target, cu.Spec.Artifact)
-		if cu.Spec.Ineligible != nil && !e.Stopped() {
-			continue
+		e := known.FindLookup(target, cu.Spec.Artifact, cu.Spec.Lookup)
+		if cu.Spec.Ineligible != nil {
+			// What has stopped any lookup is kept, unless the plan tries the artifact again. Its clusters come before the ineligible ones.
+			if e = known.Find(target, cu.Spec.Artifact); !e.Stopped() || slices.ContainsFunc(all, hasName) {
+				continue
+			}
 		}
 		if state.Policy.OnlyMinorUpgrade {
 			e = release.MinorPolicy{State: state}.InheritedEvidence(e)
 		}
-		listed[cu.Spec.Artifact] = true
 		all = append(all, fleetv1.RolloutArtifact{Artifact: artifactOf(e)})
 	}
 	return all

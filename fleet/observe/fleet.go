@@ -341,7 +341,7 @@ func clusterOf(cu *fleetv1.ClusterUpgrade, wave int) policy.Cluster {
 	c := policy.Cluster{
 		Until: until, NeedsPerson: cu.Status.Until == fleetv1.UntilAct,
 		ID: cu.Name, Path: cu.Path(), Member: cu.Spec.ManagementCluster, Wave: wave,
-		Artifact: cu.Spec.Artifact, Trial: cu.Spec.Trial, Failures: int(cu.Spec.Failures), Starts: int(cu.Status.Starts),
+		Artifact: cu.Spec.Artifact, Lookup: cu.Spec.Lookup, Trial: cu.Spec.Trial, Failures: int(cu.Spec.Failures), Starts: int(cu.Status.Starts),
 		Intent: policy.Intent(cu.Spec.Intent), ReleasingSlot: releasingSlot(cu),
 		Phase: policy.ClusterPhase(cu.Status.Phase), Reason: cu.Status.Reason, Message: cu.Status.Message,
 		Since: fleetv1.Instant(cu.Status.Since), LastError: cu.Status.LastError, Versions: Proven(cu.Status.Versions),

@@ -133,7 +133,7 @@ func (o *otherPolicies) restartSoak(c *policy.Cluster, minor, patch *fleetv1.Clu
 
 // isTrying reports whether an upgrade of the Rollout has gone first, and its artifact has no result yet.
 func (o *otherPolicies) isTrying(cu *fleetv1.ClusterUpgrade) bool {
-	return wentFirst(cu) && o.hub.Rollout.Status.Artifact(cu.Spec.Artifact).Evidence == fleetv1.ArtifactUntested
+	return wentFirst(cu) && o.hub.Rollout.Status.ArtifactOf(cu).Evidence == fleetv1.ArtifactUntested
 }
 
 func wentFirst(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Canary || cu.Spec.Trial }

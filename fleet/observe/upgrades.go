@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -69,6 +70,7 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 		cu := upgradeOf(h, inv, repos, c.series.WithPublishedImages(byID[id], h.Rollout.Spec.Target), wave)
 		cu.Spec.UsualChanges = families.usualChanges(cu.Spec.Variables)
 		cu.Spec.Artifact = artifact(byID[id], cu.Spec.Repository != nil)
+		cu.Spec.Lookup = lookupOf(cu, byID[id])
 		cu.Spec.Failures = int32(repairs.Failures[id])
 		return cu
 	}
@@ -142,6 +144,18 @@ func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.Workload
 	cu.Spec.From = Versions(kubelets)
 	cu.Spec.Upgrade.Drain = h.Policy.Spec.DrainOf(wc, plainTarget(ro.Spec.Target).RaisesMinorOf(kubelets))
 	return cu
+}
+
+// lookupOf returns spec.lookup of a ClusterUpgrade. An in-place upgrade boots no image.
+func lookupOf(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) string {
+	if !Traits(cu).WritesVersion {
+		return ""
+	}
+	var lookups []string
+	for _, o := range OwnersOf(wc, policy.Order(cu.Spec.Upgrade.Order)) {
+		lookups = append(lookups, nodeimage.Lookup(o.KubeletSource))
+	}
+	return fleetv1.BoundTo(fleetv1.MaxText, policy.JoinLookups(lookups))
 }
 
 // Versions returns the different versions among those that machines report, oldest first, up to a limit.

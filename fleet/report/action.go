@@ -51,8 +51,8 @@ func Acted(ro *fleetv1.Rollout, a *fleetv1.RolloutAction, o policy.Outcome, now 
 		}
 	}
 	for _, trial := range o.Trials {
-		if i := slices.IndexFunc(s.Artifacts, func(a fleetv1.RolloutArtifact) bool { return a.Name == trial.Name }); i >= 0 {
-			s.Artifacts[i].Artifact = fleetv1.Artifact{Name: trial.Name, Evidence: fleetv1.ArtifactEvidence(trial.Evidence), Cluster: trial.Cluster}
+		if i := slices.IndexFunc(s.Artifacts, func(a fleetv1.RolloutArtifact) bool { return a.Name == trial.Name && a.Lookup == trial.Lookup }); i >= 0 {
+			s.Artifacts[i].Artifact = artifactOf(trial)
 		}
 	}
 	return s

@@ -81,12 +81,13 @@ func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Ti
 // Artifacts converts the evidence of a decision, up to a limit.
 func Artifacts(states []policy.ArtifactState) (all []fleetv1.RolloutArtifact) {
 	for _, a := range states[:min(len(states), fleetv1.MaxArtifacts)] {
-		all = append(all, fleetv1.RolloutArtifact{
-			Artifact: fleetv1.Artifact{Name: a.Name, Evidence: fleetv1.ArtifactEvidence(a.Evidence), Cluster: a.Cluster, Cancelled: a.Cancelled},
-			Soak:     soakOf(a.SoakClock, a.SoakUntil),
-		})
+		all = append(all, fleetv1.RolloutArtifact{Artifact: artifactOf(a), Soak: soakOf(a.SoakClock, a.SoakUntil)})
 	}
 	return all
+}
+
+func artifactOf(a policy.ArtifactState) fleetv1.Artifact {
+	return fleetv1.Artifact{Name: a.Name, Lookup: a.Lookup, Evidence: fleetv1.ArtifactEvidence(a.Evidence), Cluster: a.Cluster, Cancelled: a.Cancelled}
 }
 
 // requesters returns the users who have requested a rollout, up to a limit.

@@ -71,7 +71,7 @@ func overrideChecks(h observe.Hub, f policy.Fleet, a *fleetv1.RolloutAction, o p
 	for i := range f.Clusters {
 		if c := &f.Clusters[i]; c.Wave >= 0 {
 			upgrade := *upgrades[c.ID]
-			if known := h.Rollout.Status.Artifact(c.Artifact); known.Evidence == fleetv1.ArtifactUntested && known.Cluster == "" {
+			if known := h.Rollout.Status.ArtifactOf(&upgrade); known.Evidence == fleetv1.ArtifactUntested && known.Cluster == "" {
 				upgrade.Spec.Trial = f.Trials.Enabled // It would go first.
 			}
 			if checks, overrides := overridden(c, &upgrade, h.CheckRules(), a, o); overrides {

@@ -258,7 +258,8 @@ func precedesStarts(previous, current *fleetv1.RolloutStatus) bool {
 // evidenceChanged reports whether an artifact has a new result, which is written before the starts that follow from it.
 func evidenceChanged(previous, current *fleetv1.RolloutStatus) bool {
 	return slices.ContainsFunc(current.Artifacts, func(a fleetv1.RolloutArtifact) bool {
-		return a.Cluster != "" && a.Artifact != previous.Artifact(a.Name)
+		isStored := func(stored fleetv1.RolloutArtifact) bool { return stored.Artifact == a.Artifact }
+		return a.Cluster != "" && !slices.ContainsFunc(previous.Artifacts, isStored)
 	})
 }
 

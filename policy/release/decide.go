@@ -183,7 +183,7 @@ func (s *State) pathsIn(r *Record, matches func(*Upgrade) bool) (paths []string)
 
 // leavesUnfinished reports whether a cluster has failed, is partially upgraded, or has not finished its trial.
 func (r *Record) leavesUnfinished(u *Upgrade) bool {
-	switch artifact := r.artifact(u.Artifact); {
+	switch artifact := r.artifactOf(u); {
 	case u.Skip, u.RolledBackBy != "", u.Ineligible != "", u.Phase == policy.Removed:
 		return false
 	case u.succeeded():

@@ -23,6 +23,8 @@ type Entry struct {
 	// Target identifies the target without its values. The same version is another artifact with another ClusterClass.
 	Target   string
 	Artifact string
+	// Lookup is policy.Cluster.Lookup. A pass counts only for that, and a failure or a cancellation for all.
+	Lookup   string
 	Evidence policy.Evidence
 	// Cluster is the path of the cluster that has tried the artifact. If that is still untested, its trial is unfinished.
 	Cluster string
@@ -49,10 +51,17 @@ type Report struct {
 	Artifacts       []policy.ArtifactState
 }
 
-// Find returns the entry of an artifact.
+// Find returns the worst entry among the lookups of an artifact.
 func (l Ledger) Find(target, artifact string) Entry {
-	known := lists.First(l, func(e Entry) bool { return e.Target == target && e.Artifact == artifact })
-	return cmp.Or(known, Entry{Target: target, Artifact: artifact, Evidence: policy.EvidenceUntested})
+	all := lists.Filter(l, func(e Entry) bool { return e.Target == target && e.Artifact == artifact })
+	unfinished := lists.First(all, func(e Entry) bool { return !e.Cleared() })
+	return cmp.Or(lists.First(all, Entry.Stopped), unfinished, cmp.Or(all...), Entry{Target: target, Artifact: artifact, Evidence: policy.EvidenceUntested})
+}
+
+// FindLookup returns the entry for one lookup of an artifact.
+func (l Ledger) FindLookup(target, artifact, lookup string) Entry {
+	known := lists.First(l, func(e Entry) bool { return e.Target == target && e.Artifact == artifact && e.Lookup == lookup })
+	return cmp.Or(known, Entry{Target: target, Artifact: artifact, Lookup: lookup, Evidence: policy.EvidenceUntested})
 }
 
 // With returns the ledger after the reports of some rollouts. Adding the same reports again changes nothing.
@@ -62,9 +71,9 @@ func (l Ledger) With(reports []Report) Ledger {
 		next = slices.DeleteFunc(next, r.outdates)
 		for _, a := range r.Artifacts {
 			known := a.Evidence != policy.EvidenceUntested || a.Cluster != "" || a.Cancelled
-			if known && next.Find(r.Target, a.Name).Number < r.Number {
+			if known && next.FindLookup(r.Target, a.Name, a.Lookup).Number < r.Number {
 				next = append(next, Entry{
-					Target: r.Target, Artifact: a.Name, Evidence: a.Evidence, Cluster: a.Cluster, Cancelled: a.Cancelled,
+					Target: r.Target, Artifact: a.Name, Lookup: a.Lookup, Evidence: a.Evidence, Cluster: a.Cluster, Cancelled: a.Cancelled,
 					Version: r.Version, Number: r.Number,
 				})
 			}
@@ -83,7 +92,7 @@ func (r Report) outdates(e Entry) bool {
 	if !e.Cleared() {
 		return !version.Newer(e.Version, r.Version) // A new image of an older version leaves the newer one on offer.
 	}
-	return e.Target == r.Target && slices.ContainsFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == e.Artifact })
+	return e.Target == r.Target && slices.ContainsFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == e.Artifact && a.Lookup == e.Lookup })
 }
 
 // bounded drops the oldest passes first, which only costs another trial.

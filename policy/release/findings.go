@@ -164,9 +164,9 @@ func (c *collector) readLinked() {
 	}
 }
 
-// passOf returns the entry in which a linked policy has passed an artifact, or the zero value.
-func (l Link) passOf(artifact string) Entry {
-	return lists.First(l.Status.Evidence, func(e Entry) bool { return e.Artifact == artifact && e.Cleared() })
+// passOf returns the entry in which a linked policy has passed an artifact with a lookup, or the zero value.
+func (l Link) passOf(artifact, lookup string) Entry {
+	return lists.First(l.Status.Evidence, func(e Entry) bool { return e.Artifact == artifact && e.Lookup == lookup && e.Cleared() })
 }
 
 func (c *collector) readLedger(l Ledger) {
@@ -187,7 +187,7 @@ func (c *collector) readLastRollouts() {
 			continue
 		}
 		for _, a := range r.Artifacts {
-			if last[a.Name] == nil {
+			if cmp.Or(last[a.Name], r) == r {
 				last[a.Name] = r
 				c.readResult(r, a)
 			}
@@ -203,7 +203,7 @@ func (c *collector) readResult(r *Record, a policy.ArtifactState) {
 		c.add(finding.Cancelled, a.Name, a.Cluster, r.Name)
 	}
 	stopped := r.Phase == policy.PhaseHalted || !r.Running
-	isUndone := func(u *Upgrade) bool { return u.RolledBackBy != "" && u.Artifact == a.Name }
+	isUndone := func(u *Upgrade) bool { return u.RolledBackBy != "" && u.Artifact == a.Name && u.Lookup == a.Lookup }
 	if stopped && a.Evidence != policy.EvidencePassed && slices.ContainsFunc(c.state.upgradesOf(r), isUndone) {
 		c.add(finding.RolledBack, a.Name, a.Cluster, r.Name)
 	}
@@ -214,7 +214,7 @@ func (c *collector) readCorrection(r *Record) {
 	undone := cmp.Or(s.upgrade(r.Undoes.Upgrade), &Upgrade{})
 	x, _ := s.incidentOf(undone)
 	for _, u := range s.upgradesOf(r) {
-		hasPassed := func(other *Record) bool { return other.hasPassed(u.Artifact) }
+		hasPassed := func(other *Record) bool { return other.hasPassedFor(u) }
 		endedUnverified := u.succeeded() && r.Phase == policy.PhaseSuperseded // Its end hides that a Soak check has failed.
 		failsAsBefore := u.Machine != "" && u.Machine == undone.Machine && u.Reason == undone.Reason
 		c.add(finding.Repair{
@@ -242,7 +242,7 @@ func (c *collector) readClusters(upgrades []*Upgrade) {
 			continue
 		}
 		if r := cmp.Or(s.rollout(u.Rollout), &Record{}); u.failed() && !r.isRollback() {
-			attempt := finding.Attempt{MayBlameArtifact: u.MayBlameArtifact(), PassedElsewhere: r.hasPassed(u.Artifact)}
+			attempt := finding.Attempt{MayBlameArtifact: u.MayBlameArtifact(), PassedElsewhere: r.hasPassedFor(u)}
 			c.add(attempt.State(), u.Artifact, u.Path, u.Rollout)
 		}
 		if c.staysUndone(u) {

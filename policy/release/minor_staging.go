@@ -168,7 +168,7 @@ func (m MinorPolicy) InheritedEvidence(own Entry) Entry {
 		return own
 	}
 	for _, l := range m.State.Links {
-		if pass := l.passOf(own.Artifact); pass.Cleared() {
+		if pass := l.passOf(own.Artifact, own.Lookup); pass.Cleared() {
 			return pass
 		}
 	}

@@ -237,6 +237,7 @@ func (s *State) applyFindings(in *plan.Input, r *Record) {
 	for i := range in.Candidates {
 		c := &in.Candidates[i]
 		artifact := r.Target.artifact(s.Fleet.Workload(c.ID))
+		isOwnTrial := func(e Entry) bool { return e.Artifact == artifact && e.Cluster == c.Path }
 		switch f, stops := found.Stops(finding.Start, artifact, c.Path); {
 		case stops && f.Source != finding.Ledger && c.AtTarget: // Its owner has installed it again.
 		case stops && f.Source == finding.Owner:
@@ -244,7 +245,7 @@ func (s *State) applyFindings(in *plan.Input, r *Record) {
 		case stops:
 			c.AtTarget = false
 			c.Refusal = refusal(policy.ReasonFailedBefore, "%s %s; publish a correction, or restart the rollout to try it again", artifact, f.Predicate())
-		case s.Settings.HasCanaries && trials.Find(id, artifact).Cluster == c.Path:
+		case s.Settings.HasCanaries && slices.ContainsFunc(trials, isOwnTrial):
 			c.Unchecked = true
 		}
 	}

@@ -107,9 +107,22 @@ func (r *Record) wasCancelled() bool {
 	return r == nil || r.Phase == policy.PhaseCancelled || r.Deleting
 }
 
-// artifact returns the evidence about an artifact, or the zero value.
+// artifact returns the worst evidence among the lookups of an artifact, or the zero value.
 func (r *Record) artifact(name string) policy.ArtifactState {
-	return lists.First(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == name })
+	with := func(evidence policy.Evidence) policy.ArtifactState {
+		return lists.First(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == name && a.Evidence == evidence })
+	}
+	return cmp.Or(with(policy.EvidenceFailed), with(policy.EvidenceUntested), with(policy.EvidencePassed))
+}
+
+// artifactOf returns the evidence about the artifact and the lookup of an upgrade, or the zero value.
+func (r *Record) artifactOf(u *Upgrade) policy.ArtifactState {
+	return lists.First(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == u.Artifact && a.Lookup == u.Lookup })
+}
+
+// hasPassedFor reports whether the artifact of an upgrade has passed with its lookup.
+func (r *Record) hasPassedFor(u *Upgrade) bool {
+	return r.artifactOf(u).Evidence == policy.EvidencePassed
 }
 
 func (r *Record) hasPassed(name string) bool {
@@ -122,7 +135,7 @@ func (r *Record) hasFailedArtifact() bool {
 
 // failedItsTrial reports whether an upgrade was the first with its artifact, and has failed that.
 func (r *Record) failedItsTrial(u *Upgrade) bool {
-	a := r.artifact(u.Artifact)
+	a := r.artifactOf(u)
 	return a.Evidence == policy.EvidenceFailed && a.Cluster == u.Path
 }
 
@@ -134,6 +147,8 @@ type Upgrade struct {
 	// Version is its target, and empty if it has no node group. From are the kubelet versions at planning.
 	Version, Artifact string
 	From              []string
+	// Lookup is policy.Cluster.Lookup.
+	Lookup string
 	// WritesVersion means that Cluster API replaces the machines, and Declared that the target is committed to Git.
 	WritesVersion, Declared bool
 	// Ineligible is the reason if the plan omits the cluster.

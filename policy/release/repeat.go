@@ -170,23 +170,34 @@ func (s *State) applyIncidents(in *plan.Input, r *Record) {
 // withVerdicts corrects the evidence of a rollout by what the incidents have shown since.
 func (s *State) withVerdicts(report Report) Report {
 	for _, x := range s.Status.Incidents {
-		i := slices.IndexFunc(report.Artifacts, func(a policy.ArtifactState) bool { return a.Name == x.Artifact })
-		if i < 0 || !x.Witness || x.Cause == CauseFinal || report.Number > x.Number {
+		if !x.Witness || x.Cause == CauseFinal || report.Number > x.Number {
 			continue
 		}
-		a := &report.Artifacts[i]
-		ownTrial := a.Cluster == x.Cluster && a.Evidence != policy.EvidencePassed
-		switch {
-		case !s.MayKeep(x.Artifact):
-			if x.State == IncidentFailed {
-				*a = policy.ArtifactState{Name: a.Name, Evidence: policy.EvidenceFailed, Cluster: x.Cluster, Cancelled: a.Cancelled}
-			}
-		case x.hasLapsed() && ownTrial, x.State == IncidentRecovered && x.Result != "":
-			*a = policy.ArtifactState{Name: a.Name, Evidence: policy.EvidenceUntested, Cancelled: a.Cancelled}
-			if x.mayTryAgain() && !s.IsNoWitness(x.Cluster, x.Artifact) {
-				a.Cluster = x.Cluster
+		for i, a := range report.Artifacts {
+			if a.Name == x.Artifact {
+				report.Artifacts[i] = x.correct(a, s)
 			}
 		}
 	}
 	return report
+}
+
+// correct returns the evidence about one lookup of the incident's artifact after its verdict.
+func (x Incident) correct(a policy.ArtifactState, s *State) policy.ArtifactState {
+	corrected := policy.ArtifactState{Name: a.Name, Lookup: a.Lookup, Evidence: policy.EvidenceUntested, Cancelled: a.Cancelled}
+	ownTrial := a.Cluster == x.Cluster && a.Evidence != policy.EvidencePassed
+	switch {
+	case !s.MayKeep(x.Artifact):
+		if x.State == IncidentFailed {
+			corrected.Evidence = policy.EvidenceFailed
+			corrected.Cluster = x.Cluster
+			return corrected
+		}
+	case x.hasLapsed() && ownTrial, x.State == IncidentRecovered && x.Result != "":
+		if x.mayTryAgain() && !s.IsNoWitness(x.Cluster, x.Artifact) {
+			corrected.Cluster = x.Cluster
+		}
+		return corrected
+	}
+	return a
 }

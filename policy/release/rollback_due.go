@@ -128,7 +128,7 @@ func (s *State) mayUndo(r *Record, u *Upgrade, x Incident) bool {
 		return !s.MayKeep(u.Artifact)
 	case r.soakFailure(u) != "", r.isTrying(u):
 		return true
-	case x.Cause.IsObserved() && !r.hasPassed(u.Artifact) && !x.BrokeAt.After(r.EndedAt): // The end of its rollout has cut the soak short.
+	case x.Cause.IsObserved() && !r.hasPassedFor(u) && !x.BrokeAt.After(r.EndedAt): // The end of its rollout has cut the soak short.
 		return true
 	}
 	allowed := s.isStaging() || s.Settings.RollsBackPatches

@@ -132,7 +132,7 @@ func (o *observer) reviewOtherSuspensions() []Suspension {
 
 func (o *observer) installation(u *Upgrade) Installation {
 	r := o.rollout(u.Rollout)
-	c, passed := Installation{Artifact: u.Artifact, Cluster: u.Path}, r.hasPassed(u.Artifact)
+	c, passed := Installation{Artifact: u.Artifact, Cluster: u.Path}, r.hasPassedFor(u)
 	restarted := slices.ContainsFunc(o.Rollouts, func(next *Record) bool { return next.Restart && next.Supersedes(r) })
 	soaked := !u.Trial || passed
 	switch {

@@ -4,6 +4,7 @@
 package release
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -142,19 +143,20 @@ func (s *State) undoneByOthers(r *Record) policy.Waiting {
 // pauses reports whether an incident stops a rollout of its policy. The rollout itself deals with an attempt that has not succeeded,
 // with an artifact that has failed in it, and with the first minutes of a fault that stops its soak.
 func (s *State) pauses(x Incident, r *Record) bool {
-	evidence := r.artifact(x.Artifact).Evidence
+	u := s.upgrade(x.Upgrade)
 	isLeftToRollout := x.Cause == CauseFinal && !s.rollout(x.Rollback).isRequested()
-	if isLeftToRollout || evidence == policy.EvidenceFailed {
+	if isLeftToRollout || r.artifact(x.Artifact).Evidence == policy.EvidenceFailed {
 		return false
 	}
-	if u := s.upgrade(x.Upgrade); u != nil && !u.succeeded() {
+	if u != nil && !u.succeeded() {
 		return false
 	}
 	if !x.IsOpen() || x.hasLapsed() {
 		return r.Number <= x.Number
 	}
 	stopsSoak := x.Cause != CauseCheck || r.Checks.SoakFailures[x.Cluster] != ""
-	if x.State == IncidentBroken && evidence != policy.EvidencePassed && stopsSoak {
+	hasPassed := r.hasPassedFor(cmp.Or(u, &Upgrade{Artifact: x.Artifact}))
+	if x.State == IncidentBroken && !hasPassed && stopsSoak {
 		return false
 	}
 	triesAgain := func(u *Upgrade) bool { return u.Path == x.Cluster && u.Ineligible == "" && !u.Skip && !u.succeeded() }

@@ -74,9 +74,13 @@ func (o *observer) hasAttemptLeft(x Incident, u *Upgrade) bool {
 }
 
 // otherWitnesses returns the upgrades of the witnesses that run the artifact of an incident, and have none of their own. Those of
-// another policy do not count: the artifact may break only this one's clusters.
+// another policy do not count: the artifact may break only this one's clusters. Nor do those with another lookup, which have another image.
 func (o *observer) otherWitnesses(x Incident) []*Upgrade {
+	broken := o.upgrade(x.Upgrade)
 	return lists.Filter(o.running(x.Artifact), func(u *Upgrade) bool {
+		if broken != nil && broken.Lookup != "" && u.Lookup != broken.Lookup {
+			return false
+		}
 		own, found := o.incidentOf(u)
 		hasRecovered := own.State == IncidentEnded && !own.OwnFault
 		return (!found || hasRecovered) && o.isWitness(u)
@@ -102,7 +106,7 @@ func (o *observer) vouches(witness *Upgrade, x Incident, broken *Upgrade) bool {
 func (o *observer) hasWorkedSince(x Incident) bool {
 	return slices.ContainsFunc(o.running(x.Artifact), func(u *Upgrade) bool {
 		r := o.rollout(u.Rollout)
-		soaked := !u.Trial || r.hasPassed(u.Artifact)
+		soaked := !u.Trial || r.hasPassedFor(u)
 		return soaked && r.Number > x.Number
 	})
 }

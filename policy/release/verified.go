@@ -70,7 +70,7 @@ func (r *Record) verification(caveat string) Verification {
 		caveat = cmp.Or(caveat, "a restart accepted its values without upgrading a cluster")
 	}
 	if i := slices.IndexFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Evidence == policy.EvidenceUntested }); i >= 0 {
-		caveat = cmp.Or(caveat, "none of its available clusters had got "+r.Artifacts[i].Name)
+		caveat = cmp.Or(caveat, "none of its available clusters had got "+policy.WithLookup(r.Artifacts[i].Name, r.Artifacts[i].Lookup))
 	}
 	if caveat != "" {
 		v.Rollout = r.Name

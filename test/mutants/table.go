@@ -78,6 +78,11 @@ var mutants = []mutant{
 		file: "policy/gates.go", old: "return s.hasTrials || s.Recovers", new: "return false",
 	},
 	{
+		name: "lookup-trial", guarantee: 2, pkg: scenarios, test: "TestLookups/lookup-trial",
+		file: "fleet/observe/upgrades.go", old: "lookups = append(lookups, nodeimage.Lookup(o.KubeletSource))",
+		new: "lookups = append(lookups, nodeimage.Lookup(o.KubeletSource)[:0])",
+	},
+	{
 		name: "soak-duration", guarantee: 2, pkg: scenarios, test: "TestCanariesAndStaging/soak-duration",
 		file: "policy/soak.go", old: "until := clock.Since.Add(length - clock.Elapsed)", new: "until := clock.Since",
 	},

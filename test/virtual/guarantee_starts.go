@@ -49,6 +49,7 @@ func (h *history) judgeStart(holder claim, isProposal bool) {
 		return
 	}
 	h.report(u, "is changed", guarantee(1, h.lacksCheck(u, fleetv1.BeforeCluster)), guarantee(2, h.joinsTrial(u)), guarantee(5, h.exceedsLimit(u)))
+	h.report(u, "is changed", guarantee(2, h.joinsLookupTrial(u)))
 	h.report(u, "is changed", invariant(28, h.lacksMinorRecord(u)), invariant(28, h.continuesMinorUpgrade(u)))
 	if !isProposal {
 		h.observeChange(u)

@@ -56,10 +56,7 @@ func (p rollbackCommand) describeOthers(ro *fleetv1.Rollout, undone *fleetv1.Clu
 	if ro == nil || ro.Status.EndedAt != nil || ro.Status.Total < 2 {
 		return
 	}
-	passed := slices.ContainsFunc(ro.Status.Artifacts, func(a fleetv1.RolloutArtifact) bool {
-		return a.Name == undone.Spec.Artifact && policy.Evidence(a.Evidence) == policy.EvidencePassed
-	})
-	if passed {
+	if ro.Status.ArtifactOf(undone).Evidence == fleetv1.ArtifactPassed {
 		p.printf("Other clusters still get that release, unless you cancel rollout %s.", ro.Name)
 	} else if undone.Status.Phase == fleetv1.UpgradeSucceeded {
 		p.printf("That release has not passed its soak, so it fails, and rollout %s starts it in no other cluster.", ro.Name)

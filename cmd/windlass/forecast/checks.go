@@ -27,7 +27,7 @@ func (r *Rollout) checkWarnings() (warnings []string) {
 		}
 		needs := spec.NeedsAccess()
 		for _, cu := range r.Hub.Upgrades {
-			applies := rule.Gates(cu) || mayTry[cu.Spec.Artifact] && rule.AppliesTo(fleetv1.WaveCanaries)
+			applies := rule.Gates(cu) || mayTry[policy.WithLookup(cu.Spec.Artifact, cu.Spec.Lookup)] && rule.AppliesTo(fleetv1.WaveCanaries)
 			if name := cu.Spec.ManagementCluster; cu.Spec.Ineligible == nil && applies && !r.Hub.Members[name].Spec.WorkloadAccess.Allows(needs) {
 				lacking[name] = true
 			}

@@ -16,8 +16,10 @@ import (
 type Trial struct {
 	// Artifact is the version with the values that apply to the cluster.
 	Artifact string `json:"artifact"`
-	Cluster  string `json:"cluster"`
-	Wave     string `json:"wave"`
+	// Lookup is how providers find its node images. It is set if another cluster with the artifact has another lookup.
+	Lookup  string `json:"lookup,omitempty"`
+	Cluster string `json:"cluster"`
+	Wave    string `json:"wave"`
 	// Approvals and Soak are its gates. It also has the checks of the canaries.
 	Approvals int    `json:"approvals,omitempty"`
 	Soak      string `json:"soakDuration,omitempty"`
@@ -33,7 +35,7 @@ func (r *Rollout) trials(t *Simulation) (all []Trial) {
 		}
 		if wave := &r.Fleet.Waves[c.Wave]; result.Trial || wave.Canary {
 			all = append(all, Trial{
-				Artifact: c.Artifact, Cluster: c.Path, Wave: wave.Name,
+				Artifact: c.Artifact, Lookup: r.distinctLookup(c), Cluster: c.Path, Wave: wave.Name,
 				Approvals: max(wave.ApprovalsNeeded(), r.Fleet.Trials.Approvals), Soak: format.Duration(r.Fleet.Expedite.Shorten(r.Fleet.Trials.Soak)),
 			})
 		}
@@ -41,15 +43,23 @@ func (r *Rollout) trials(t *Simulation) (all []Trial) {
 	return all
 }
 
-// needTrials returns the artifacts that have not passed, and that no canary gets.
+// distinctLookup returns the value of Trial.Lookup.
+func (r *Rollout) distinctLookup(c *policy.Cluster) string {
+	if slices.ContainsFunc(r.Fleet.Artifacts, func(a policy.ArtifactState) bool { return a.Name == c.Artifact && a.Lookup != c.Lookup }) {
+		return c.Lookup
+	}
+	return ""
+}
+
+// needTrials returns the artifacts that have not passed, and that no canary gets, as policy.WithLookup names them.
 func (r *Rollout) needTrials() map[string]bool {
 	all := map[string]bool{}
 	for _, a := range r.Fleet.Artifacts {
-		all[a.Name] = r.Fleet.Trials.Enabled && a.Evidence != policy.EvidencePassed
+		all[policy.WithLookup(a.Name, a.Lookup)] = r.Fleet.Trials.Enabled && a.Evidence != policy.EvidencePassed
 	}
 	for _, cu := range r.Hub.Upgrades {
 		if cu.Spec.Canary {
-			delete(all, cu.Spec.Artifact)
+			delete(all, policy.WithLookup(cu.Spec.Artifact, cu.Spec.Lookup))
 		}
 	}
 	return all
@@ -58,11 +68,11 @@ func (r *Rollout) needTrials() map[string]bool {
 // trials prints who goes first. It omits canaries that only try the version, which the waves show.
 func (p *printer) trials(h Overview) {
 	for _, t := range h.Trials {
-		switch {
+		switch tried := policy.WithLookup(t.Artifact, t.Lookup); {
 		case t.Wave != fleetv1.WaveCanaries:
-			p.wrapped("  ", "    ", format.Line(fmt.Sprintf("%s tries %s first, in wave %s%s.", t.Cluster, t.Artifact, t.Wave, t.gates(h.Checks))))
-		case t.Artifact != h.Version:
-			p.wrapped("  ", "    ", format.Line(fmt.Sprintf("Canary %s tries %s.", t.Cluster, t.Artifact)))
+			p.wrapped("  ", "    ", format.Line(fmt.Sprintf("%s tries %s first, in wave %s%s.", t.Cluster, tried, t.Wave, t.gates(h.Checks))))
+		case tried != h.Version:
+			p.wrapped("  ", "    ", format.Line(fmt.Sprintf("Canary %s tries %s.", t.Cluster, tried)))
 		}
 	}
 }

@@ -583,6 +583,12 @@ spec:
                 maxItems: 7
                 type: array
                 x-kubernetes-list-type: atomic
+              lookup:
+                description: |-
+                  lookup lists the kinds of machine templates, with their lookup fields, for which a provider finds the node image by the version.
+                  The artifact needs a trial for each.
+                maxLength: 512
+                type: string
               managementCluster:
                 description: managementCluster is the name of its ManagementCluster.
                 maxLength: 40

@@ -3,7 +3,11 @@
 
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
 
 // MaxArtifacts limits status.artifacts of a Rollout.
 const MaxArtifacts = 300
@@ -28,6 +32,10 @@ type Artifact struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=512
 	Name string `json:"name"`
+	// lookup is spec.lookup of the ClusterUpgrades that this entry is about. A failure or a cancellation covers all entries of a name.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Lookup string `json:"lookup,omitempty"`
 
 	// evidence is Passed once a cluster that the hub has upgraded to it has passed its checks and its soak.
 	// +required
@@ -108,14 +116,24 @@ type Suspension struct {
 	GraceUntil *metav1.Time `json:"graceUntil,omitempty"`
 }
 
-// Artifact returns the entry of an artifact, or the zero value.
+// Artifact returns the worst result among the lookups of an artifact, or the zero value.
 func (s *RolloutStatus) Artifact(name string) Artifact {
-	for _, a := range s.Artifacts {
-		if a.Name == name {
-			return a.Artifact
+	for _, evidence := range [...]ArtifactEvidence{ArtifactFailed, ArtifactUntested, ArtifactPassed} {
+		if i := slices.IndexFunc(s.Artifacts, func(a RolloutArtifact) bool { return a.Name == name && a.Evidence == evidence }); i >= 0 {
+			return s.Artifacts[i].Artifact
 		}
 	}
 	return Artifact{}
+}
+
+// ArtifactOf returns the entry with the artifact and the lookup of an upgrade, or the zero value.
+func (s *RolloutStatus) ArtifactOf(cu *ClusterUpgrade) RolloutArtifact {
+	for _, a := range s.Artifacts {
+		if a.Name == cu.Spec.Artifact && a.Lookup == cu.Spec.Lookup {
+			return a
+		}
+	}
+	return RolloutArtifact{}
 }
 
 // FailedArtifacts returns the artifacts that have failed in this Rollout, or that it omits because they had failed before.

@@ -152,6 +152,12 @@ type ClusterUpgradeSpec struct {
 	// +kubebuilder:validation:MaxLength=512
 	Artifact string `json:"artifact,omitempty"`
 
+	// lookup lists the kinds of machine templates, with their lookup fields, for which a provider finds the node image by the version.
+	// The artifact needs a trial for each.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Lookup string `json:"lookup,omitempty"`
+
 	// snap has the revisions of that artifact, if the policy follows revisions.
 	// +optional
 	Snap *SnapTarget `json:"snap,omitempty"`

@@ -48,6 +48,10 @@ type KubeletSource struct {
 	// privateLookup is true if the version selects the node image, and no project publishes such images.
 	// +optional
 	PrivateLookup bool `json:"privateLookup,omitempty"`
+	// lookupFields has FIELD=VALUE for the fields of the machine template by which its provider looks up an image, separated by commas.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	LookupFields string `json:"lookupFields,omitempty"`
 	// object has the image or the script, as <kind>/<name>.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512

@@ -117,7 +117,7 @@ func (r Review) evidence(cu *fleetv1.ClusterUpgrade) (items []string) {
 	} else if at, found := r.verifiedInStaging(); found {
 		items = append(items, fmt.Sprintf("Policy %s verified %s on %s.", r.Staging.Name, r.Rollout.Spec.Target.Version, at.UTC().Format(time.DateOnly)))
 	}
-	switch a := status.Artifact(cu.Spec.Artifact); {
+	switch a := status.ArtifactOf(cu); {
 	case a.Evidence != fleetv1.ArtifactPassed:
 		items = append(items, "No cluster of policy "+policy+" has passed with it yet. This cluster goes first.")
 	case a.Cluster != "":

@@ -45,6 +45,8 @@ type Facts struct {
 	candidates []candidate
 	// hasLookupOwner means that a template limits the provider's lookup to the images of one account.
 	hasLookupOwner bool
+	// lookupFields is KubeletSource.LookupFields.
+	lookupFields string
 	// apiVersions maps each kind to the API version with which a ClusterClass refers to it.
 	apiVersions map[string]string
 
@@ -78,11 +80,12 @@ func Read(o *unstructured.Unstructured, named []fleetv1.TemplateImage) Facts {
 	}
 	leaves := capi.Leaves(o, specPath(o.GetKind())...)
 	images := imageFields(o, leaves, named)
-	owner := capi.InfrastructureOf(kindOf(o)).LookupOwner
+	provider := capi.InfrastructureOf(kindOf(o))
 	return Facts{
 		Found: true, Images: images, candidates: candidates(o, leaves), settings: settings(leaves, images), Pinned: capi.PinnedVersion(o),
 		previousVersion: fleetv1.BoundTo(maxVersion, recordOf(o).PreviousVersion),
-		hasLookupOwner:  slices.ContainsFunc(leaves, func(l capi.Leaf) bool { return l.Path() == owner && l.Value != "" }),
+		hasLookupOwner:  slices.ContainsFunc(leaves, func(l capi.Leaf) bool { return l.Path() == provider.LookupOwner && l.Value != "" }),
+		lookupFields:    lookupFields(provider, leaves),
 	}
 }
 

@@ -60,6 +60,9 @@ func Source(g NodeGroup) *fleetv1.KubeletSource {
 		s.Unless = g.doubt(s)
 	}
 	s.PrivateLookup = g.isPrivateLookup(s)
+	if s.Image() == "" {
+		s.LookupFields = g.Template.lookupFields
+	}
 	g.locate(s)
 	return s
 }

@@ -1038,6 +1038,12 @@ spec:
                       - Passed
                       - Failed
                       type: string
+                    lookup:
+                      description: lookup is spec.lookup of the ClusterUpgrades that
+                        this entry is about. A failure or a cancellation covers all
+                        entries of a name.
+                      maxLength: 512
+                      type: string
                     name:
                       description: name is the version with the values that apply
                         to a cluster, such as "v1.36.7 with image=ami-0b7".

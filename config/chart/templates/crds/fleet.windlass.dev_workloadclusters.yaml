@@ -406,6 +406,12 @@ spec:
                           fleet.windlass.dev/kubelet-source that is ignored.
                         maxLength: 512
                         type: string
+                      lookupFields:
+                        description: lookupFields has FIELD=VALUE for the fields of
+                          the machine template by which its provider looks up an image,
+                          separated by commas.
+                        maxLength: 512
+                        type: string
                       object:
                         description: object has the image or the script, as <kind>/<name>.
                         maxLength: 512
@@ -1198,6 +1204,12 @@ spec:
                         invalidAnnotation:
                           description: invalidAnnotation is a value of the annotation
                             fleet.windlass.dev/kubelet-source that is ignored.
+                          maxLength: 512
+                          type: string
+                        lookupFields:
+                          description: lookupFields has FIELD=VALUE for the fields
+                            of the machine template by which its provider looks up
+                            an image, separated by commas.
                           maxLength: 512
                           type: string
                         object:
