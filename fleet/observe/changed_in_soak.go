@@ -66,7 +66,7 @@ func WithLoss(spec fleetv1.ClusterUpgradeSpec, ro *fleetv1.Rollout, cu *fleetv1.
 // awaitsResult reports whether an upgrade has installed an artifact that has neither passed nor failed.
 func awaitsResult(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
 	isInstalled := cu.Status.Phase == fleetv1.UpgradeSucceeded && cu.Spec.RolledBackBy == "" && !ro.IsRollback()
-	return isInstalled && ro.Status.Artifact(cu.Spec.Artifact).Evidence == fleetv1.ArtifactUntested
+	return isInstalled && ro.Status.ArtifactOf(cu).Evidence == fleetv1.ArtifactUntested
 }
 
 // hasOtherSource reports whether a cluster has been given another ClusterClass, machine template or channel. The version may be the same,
