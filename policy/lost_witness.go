@@ -73,7 +73,7 @@ func (c *Cluster) pausedByOwnerSince() time.Time {
 
 // awaitsResultOf reports whether a witness has got its artifact, and has neither failed its soak nor passed its trial.
 func (f *Fleet) awaitsResultOf(c *Cluster) bool {
-	a := artifact{stored: storedState(f.Artifacts, c.Artifact)}
+	a := artifact{stored: f.storedFor(c)}
 	check, _ := Unpassed(c.Checks, DuringSoak)
 	failed := c.RolledBack || check.Result == CheckFailed && check.Done
 	passedTrial := !f.isCanary(c) && a.stored.Evidence == EvidencePassed && a.stored.Cluster == c.Path

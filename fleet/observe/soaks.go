@@ -67,16 +67,13 @@ func (s clusterSoak) isLong() bool {
 
 // isOpenTrial reports whether the cluster has gone first with an artifact that has not passed.
 func (s clusterSoak) isOpenTrial() bool {
-	return wentFirst(s.upgrade) && s.rollout.Status.Artifact(s.upgrade.Spec.Artifact).Evidence != fleetv1.ArtifactPassed
+	return wentFirst(s.upgrade) && s.rollout.Status.ArtifactOf(s.upgrade).Evidence != fleetv1.ArtifactPassed
 }
 
 // progress returns the stored clock of the cluster's soak, which is nil until its first checks have passed, and its length.
 func (s clusterSoak) progress() (clock *fleetv1.WaveSoak, length time.Duration) {
 	wave, length := s.wave()
-	var artifact fleetv1.RolloutArtifact
-	if i := slices.IndexFunc(s.rollout.Status.Artifacts, func(a fleetv1.RolloutArtifact) bool { return a.Name == s.upgrade.Spec.Artifact }); i >= 0 {
-		artifact = s.rollout.Status.Artifacts[i]
-	}
+	artifact := s.rollout.Status.ArtifactOf(s.upgrade)
 	switch {
 	case s.upgrade.Spec.Trial && s.isOpenTrial():
 		return artifact.Soak, s.trialLength()

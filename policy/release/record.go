@@ -127,10 +127,6 @@ func (r *Record) hasPassedFor(u *Upgrade) bool {
 	return r.artifactOf(u).Evidence == policy.EvidencePassed
 }
 
-func (r *Record) hasPassed(name string) bool {
-	return r.artifact(name).Evidence == policy.EvidencePassed
-}
-
 func (r *Record) hasFailedArtifact() bool {
 	return slices.ContainsFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Evidence == policy.EvidenceFailed })
 }

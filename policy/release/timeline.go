@@ -154,7 +154,7 @@ func (u *Upgrade) hasSoakedIn(r *Record) bool {
 	case r == nil, r.Phase == policy.PhaseSucceeded:
 		return true
 	}
-	return r.hasPassed(u.Artifact) && r.soakFailure(u) == ""
+	return r.hasPassedFor(u) && r.soakFailure(u) == ""
 }
 
 // changedAt is zero if the upgrade has neither changed nor verified its cluster.

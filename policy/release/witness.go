@@ -128,7 +128,7 @@ func (o *observer) isRecent(u *Upgrade) bool {
 
 // isTrying reports whether a rollout is running, and the artifact of an upgrade has not passed in it.
 func (r *Record) isTrying(u *Upgrade) bool {
-	return r.Running && !r.hasPassed(u.Artifact)
+	return r.Running && !r.hasPassedFor(u)
 }
 
 // isAwaited reports whether a cluster of the policy, or of one that follows it, may yet get the release of a rollout.
