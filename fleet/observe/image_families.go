@@ -80,12 +80,13 @@ type families struct {
 	clusters []*fleetv1.WorkloadCluster
 	// replaced has the current images that have a family, by their new image, once for each cluster.
 	replaced map[string][]string
-	// lineages and common keep the results of lineage and mostCommon.
-	lineages, common map[string][]string
+	// lineages, common and related keep the results of lineage, mostCommon and withRelated.
+	lineages, common, related map[string][]string
 }
 
 func (s Series) families(t fleetv1.Target) *families {
 	f := &families{series: s, target: t, replaced: map[string][]string{}, lineages: map[string][]string{}, common: map[string][]string{}}
+	f.related = map[string][]string{}
 	if len(t.ClusterAPI.ImageList())+len(t.ClusterAPI.VariableList()) == 0 {
 		return f
 	}
@@ -134,7 +135,27 @@ func (f *families) usualFor(c fleetv1.VariableChange) []string {
 	if len(common) > 1 {
 		return slices.DeleteFunc(common, func(image string) bool { return fleetv1.SameImageFamily(image, c.From) })
 	}
-	return common
+	if _, known := f.related[c.To]; !known {
+		f.related[c.To] = f.withRelated(common)
+	}
+	return f.related[c.To]
+}
+
+// withRelated adds the images that an upgrade has replaced with some others, or installed in their place. A cluster that has stopped
+// between two images would otherwise be unlike itself, and could get no correction.
+func (f *families) withRelated(images []string) []string {
+	isAmong := func(image string) bool {
+		return slices.ContainsFunc(images, func(other string) bool { return fleetv1.SameImageFamily(other, image) })
+	}
+	belongs, all := remembered(isAmong), slices.Clone(images)
+	for _, cu := range f.series.Inventory.Upgrades {
+		for _, c := range cu.Spec.Variables {
+			if cu.Status.StartedAt != nil && belongs(c.From) {
+				all = append(all, c.To)
+			}
+		}
+	}
+	return onePerFamily(append(all, f.replacedByUpgrades(belongs)...))
 }
 
 // lineage returns one image of each family that belongs to a new image, or that such an image has replaced in a cluster. It is empty
