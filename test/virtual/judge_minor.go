@@ -76,7 +76,11 @@ func (h *history) continuesMinorUpgrade(u *seenUpgrade) string {
 	if record.Version == "" || record.Policy == ro.Spec.Policy.Name || ro.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow || h.isRollback(u) {
 		return ""
 	}
-	if upgraded, earlier := c.countNodesWith(record.Version); upgraded == 0 || earlier == 0 {
+	var included []string
+	for _, g := range c.includedGroups() {
+		included = append(included, c.nodesOf(g.object.GetName())...)
+	}
+	if upgraded, earlier := countKubeletsWith(record.Version, c.kubelets(included)); upgraded == 0 || earlier == 0 {
 		return ""
 	}
 	return fmt.Sprintf("policy %s has not finished its minor upgrade to %s", record.Policy, record.Version)
