@@ -12,7 +12,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // A patch of v1.35 soaks in its canary, while a minor upgrade wants to take the same cluster to v1.36. Each rollout decides alone, so
@@ -218,5 +217,5 @@ func applyLinks(f *policy.Fleet, h *Hub, state *release.State, target release.Ta
 
 // isPastMinor reports whether all machines of a cluster have left the minor version of a Rollout. Only a halted one depends on that.
 func isPastMinor(ro *fleetv1.Rollout, wc *fleetv1.WorkloadCluster) bool {
-	return ro.Status.Phase == fleetv1.RolloutHalted && version.LaterMinor(release.OldestKubelet(machinesOf(wc).Groups), ro.Spec.Target.Version)
+	return ro.Status.Phase == fleetv1.RolloutHalted && machinesOf(wc).IsPastMinorOf(ro.Spec.Target.Version)
 }

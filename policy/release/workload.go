@@ -149,6 +149,11 @@ func Versions(groups []NodeGroup, t plan.Target) (all []string) {
 	return lists.Distinct(all)
 }
 
+// IsPastMinorOf reports whether all machines of a cluster run a later minor version than v.
+func (w *Workload) IsPastMinorOf(v string) bool {
+	return version.LaterMinor(OldestKubelet(w.Groups), v)
+}
+
 // OldestKubelet returns the oldest version that a machine of the node groups runs, or an empty string if none is known. It has no
 // patch if it comes from a hosted control plane whose provider chooses one.
 func OldestKubelet(groups []NodeGroup) (oldest string) {
