@@ -231,7 +231,7 @@ func hurryRepair(s subject) []Step {
 	switch ro := s.ownRollout(); {
 	case ro.IsRollback() && isRunning(ro), !ro.IsRollback() && s.dismissal != "":
 		return nil
-	case !ro.IsRollback() && !s.clusters[0].Spec.Repair: // It is the upgrade that has broken the cluster.
+	case !ro.IsRollback() && len(s.clusters) > 0 && !s.clusters[0].Spec.Repair: // It is the upgrade that has broken the cluster.
 		return nil
 	case waitOf(ro).Freeze != "":
 		return bypass("freeze", "start its repair now, in spite of the Freeze")(s)

@@ -25,7 +25,7 @@ func wasChangedInSoak(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleet
 	if wc == nil || !awaitsResult(ro, cu) {
 		return false
 	}
-	isCurrent := fleetv1.Instant(wc.Status.ObservedTime).Sub(fleetv1.Instant(cu.Status.EndedAt)) > inventoryLag
+	isCurrent := cu.Status.EndedAt != nil && fleetv1.Instant(wc.Status.ObservedTime).Sub(cu.Status.EndedAt.Time) > inventoryLag
 	controlPlane, assignment := groupOf(new(value(wc.Status.ControlPlane))), assignmentOf(cu)
 	var reached []string
 	for _, v := range cu.Status.Versions {

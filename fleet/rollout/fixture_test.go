@@ -31,6 +31,8 @@ import (
 
 const namespace = "fleet"
 
+var start = time.Date(2026, 11, 30, 2, 0, 0, 0, time.UTC)
+
 // hub is the hub's API server with a cache that can be frozen.
 type hub struct {
 	t *testing.T
@@ -60,7 +62,7 @@ type hub struct {
 func newHub(t *testing.T, objects ...client.Object) *hub {
 	t.Helper()
 	h := &hub{
-		t: t, clock: clocktesting.NewFakeClock(time.Date(2026, 11, 30, 2, 0, 0, 0, time.UTC)),
+		t: t, clock: clocktesting.NewFakeClock(start),
 		events: events.NewFakeRecorder(100), verified: true, atWrite: func() error { return nil },
 	}
 	live := interceptor.NewClient(fakeapi.Hub(t, objects...).WithClock(h.clock).Build(), interceptor.Funcs{Create: h.create})
@@ -240,7 +242,7 @@ func newCluster(name string) *fleetv1.WorkloadCluster {
 			Cluster:           fleetv1.ObjectRef{Namespace: "shop", Name: name, UID: types.UID("c-" + name)},
 		},
 		Status: fleetv1.WorkloadClusterStatus{
-			ObservedTime: new(metav1.Now()),
+			ObservedTime: new(metav1.NewTime(start)),
 			Conditions:   []metav1.Condition{{Type: fleetv1.HealthyCondition, Status: metav1.ConditionTrue}},
 			ControlPlane: &fleetv1.OwnerStatus{
 				Kind: "CK8sControlPlane", Name: name + "-cp", Replicas: 3, Ready: 3, ByKubelet: count("v1.33.4"),
