@@ -31,12 +31,17 @@ const (
 	maxSamples        = 500
 )
 
+// machineCheckTime is how long an AfterMachine check waits until the status of workloads is current.
+const machineCheckTime = 15 * time.Second
+
 // workEstimator estimates the remaining work of clusters.
 type workEstimator struct {
 	// byRole is how long a machine of a role takes in this rollout; roles with too few samples are missing.
 	byRole map[fleetv1.OwnerRole]time.Duration
 	// fitCache caches which kubelets fit which version: thousands of clusters use only a few versions.
 	fitCache map[[2]string]bool
+	checks   []fleetv1.PolicyCheck
+	members  map[string]*fleetv1.ManagementCluster
 }
 
 // workEstimator measures the machines of the rollout that succeeded, starting with its last clusters.
@@ -59,7 +64,10 @@ func (b *builder) workEstimator() workEstimator {
 			samples[role] = append(samples[role], m.EndedAt.Sub(m.StartedAt.Time))
 		}
 	}
-	found := workEstimator{map[fleetv1.OwnerRole]time.Duration{}, map[[2]string]bool{}}
+	found := workEstimator{byRole: map[fleetv1.OwnerRole]time.Duration{}, fitCache: map[[2]string]bool{}, members: b.hub.Members}
+	if p := b.hub.Policy; p != nil {
+		found.checks = p.Spec.ChecksOf(b.hub.Rollout, b.hub.Checks)
+	}
 	for role, list := range samples {
 		if len(list) >= minRolloutSamples {
 			found.byRole[role] = cluster.P90(list)
@@ -72,8 +80,7 @@ func (b *builder) workEstimator() workEstimator {
 func (e workEstimator) work(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []policy.Work {
 	var list []policy.Work
 	for _, p := range e.unfinishedGroups(cu, wc) {
-		w := policy.Work{Machines: int(p.machines), AtOnce: 1, Each: e.machineDuration(p.role, cu, wc)}
-		w.Unmeasured = w.Each == cu.Spec.Upgrade.Machine.Timeout.Duration && cu.Spec.Upgrade.Machine.Expected == nil
+		w := e.machinesOf(p, cu, wc)
 		switch {
 		case p.pool != "":
 			w.Each *= time.Duration(w.Machines)
@@ -92,6 +99,25 @@ func (e workEstimator) work(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 		list = append(list, w)
 	}
 	return list
+}
+
+// machinesOf returns the work of a node group, one machine at a time. The checks after each add up to minutes, so they count too.
+func (e workEstimator) machinesOf(p groupWork, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) policy.Work {
+	w := policy.Work{Machines: int(p.machines), AtOnce: 1, Each: e.machineDuration(p.role, cu, wc)}
+	w.Unmeasured = w.Each == cu.Spec.Upgrade.Machine.Timeout.Duration && cu.Spec.Upgrade.Machine.Expected == nil
+	if !w.Unmeasured && e.checksMachines(cu) {
+		w.Each += machineCheckTime
+	}
+	return w
+}
+
+// checksMachines reports whether a check runs after each machine of an upgrade. Without workload access, the default one passes at once.
+func (e workEstimator) checksMachines(cu *fleetv1.ClusterUpgrade) bool {
+	mc := e.members[cu.Spec.ManagementCluster]
+	readsWorkloads := mc != nil && mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
+	return slices.ContainsFunc(e.checks, func(c fleetv1.PolicyCheck) bool {
+		return c.At == fleetv1.AfterMachine && c.AppliesTo(cu.Spec.Wave) && (readsWorkloads || !c.Default)
+	})
 }
 
 // syncAhead returns how long a GitOps tool may take to apply a commit that is not pushed yet. Pools are held meanwhile, so only

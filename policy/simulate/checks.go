@@ -12,22 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// Checks pass at once, unless an event makes one fail in a cluster. Only the wait between two machines counts, since that adds up.
-
-// machineCheckTime is how long an AfterMachine check waits until the status of workloads is current.
-const machineCheckTime = 15 * time.Second
-
-// checkMachines keeps the next machine of a cluster waiting for the checks after one that has ended.
-func (rc *rolloutCluster) checkMachines(endedAt time.Time) {
-	applies := func(rule policy.CheckRule) bool {
-		inWave := len(rule.Waves) == 0 || slices.Contains(rule.Waves, rc.result.Wave)
-		return rule.At == policy.AfterMachine && inWave
-	}
-	if len(rc.work) > 0 && slices.ContainsFunc(rc.fleet.CheckRules, applies) {
-		rc.checkedAt = policy.Later(rc.now, endedAt.Add(machineCheckTime))
-		rc.queue.schedule(rc.checkedAt, rc.reconcile)
-	}
-}
+// Checks pass at once, unless an event makes one fail in a cluster.
 
 // checkState is the result of a check, as set by the most recent event.
 type checkState struct {

@@ -45,7 +45,7 @@ func (rc *rolloutCluster) runBatch(start time.Time, machines int) {
 // mayStartMachine reports whether the management cluster starts another machine, which it decides without contacting the hub.
 func (rc *rolloutCluster) mayStartMachine() bool {
 	return rc.upgrading && rc.running == nil && rc.failure == "" && !rc.deleted && !rc.paused &&
-		rc.health == policy.Healthy && !rc.now.Before(rc.checkedAt) && rc.model().mayStart(rc)
+		rc.health == policy.Healthy && rc.model().mayStart(rc)
 }
 
 // lastContact returns when the hub could last reach the cluster.
@@ -82,7 +82,6 @@ func (rc *rolloutCluster) finishMachines() {
 	rc.work[0].Machines -= ended.Count
 	workIndex := rc.workIndex
 	rc.dropFinishedWork()
-	rc.checkMachines(ended.Until)
 	if rc.workIndex != workIndex {
 		rc.upgrading, rc.held = false, false
 	}

@@ -44,8 +44,6 @@ type rolloutCluster struct {
 	work                   []policy.Work
 	workIndex, total, done int
 	running                *Batch
-	// checkedAt is when the checks after its last machine have passed.
-	checkedAt time.Time
 	// failure is the error with which the next machine has permanently failed.
 	failure string
 	// held is set while the hub keeps Cluster API from continuing with a pool.
