@@ -181,7 +181,7 @@ var (
 		"its health is not known, which counts as not healthy", event("healthy"), ReleasesSlot, ForHealth, Transient)
 	ReasonOwnerMissing = declare(OfCluster, "OwnerMissing", "its control plane or a pool is missing", ByPerson,
 		"its control plane no longer exists, or a pool was deleted without its machines", ReleasesSlot)
-	ReasonOwnerPaused = declare(OfCluster, "OwnerPaused", "its control plane, a pool or a machine is paused", ByPerson,
+	ReasonOwnerPaused = declare(OfCluster, "OwnerPaused", "a node group or a machine is paused", ByPerson,
 		"a node group, or a Machine that needs a refresh, is paused; or its control plane is being deleted", ReleasesSlot, UserStop)
 	ReasonForeignUpgrade = declare(OfCluster, "ForeignUpgrade", "another tool is changing its machines", ByEvent,
 		"another client is upgrading or replacing its machines", event("its turn"), ReleasesSlot, Slow)
@@ -226,7 +226,7 @@ var (
 		"the policy has a calendar for each group of clusters, and none selects this one: correct its labels or the `clusterSelector` of a calendar", ReleasesSlot, SharedCause)
 	ReasonMinorUpgradeUnfinished = declare(OfCluster, "MinorUpgradeUnfinished", "its minor upgrade is not finished", ByEvent,
 		"another policy has started a minor upgrade there, so it gets no patch until that is finished or accepted", event("its turn"), ReleasesSlot, Covered, SitsOut, NamesEffect)
-	ReasonPartnerBroken = declare(OfCluster, "PartnerBroken", "a cluster of the same group is broken or stuck", ByEvent,
+	ReasonPartnerBroken = declare(OfCluster, "PartnerBroken", "its partner is broken or stuck", ByEvent,
 		"as many clusters with the same label as `limits` allows in progress are broken, or have a proposal beyond `reviewTimeout`", event("healthy"), ReleasesSlot, Slow)
 	ReasonDeferredByOwner = declare(OfCluster, "DeferredByOwner", "is deferred by its cluster owner", AtInstant,
 		"Deferred: the cluster owner set `defer-until` or `hold`", ReleasesSlot, UserStop)
