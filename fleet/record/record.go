@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -26,10 +27,11 @@ import (
 // Parts returns the RolloutRecords of a Rollout that ends with this status, in order. Part 1 summarizes the whole
 // rollout; the others have its clusters.
 func Parts(h observe.Hub, s fleetv1.RolloutStatus) []*fleetv1.RolloutRecord {
-	list := clusters(h)
+	list := clusters(h, fleetv1.Instant(s.EndedAt))
 	all := slices.Collect(slices.Chunk(list, clustersPerPart(list)))
 	parts := []*fleetv1.RolloutRecord{part(h.Rollout, 1, len(all)+1)}
 	setSummary(&parts[0].Spec, h, s)
+	countBroken(&parts[0].Spec, h)
 	parts[0].Spec.Approvals = approvals(h, list)
 	for i, some := range all {
 		next := part(h.Rollout, i+2, len(all)+1)
@@ -76,7 +78,7 @@ func part(ro *fleetv1.Rollout, number, parts int) *fleetv1.RolloutRecord {
 }
 
 // clusters returns the clusters of the rollout in plan order.
-func clusters(h observe.Hub) []fleetv1.RecordedCluster {
+func clusters(h observe.Hub, end time.Time) []fleetv1.RecordedCluster {
 	mine := observe.OwnUpgrades(h)
 	slices.SortFunc(mine, func(a, b *fleetv1.ClusterUpgrade) int {
 		return cmp.Or(cmp.Compare(a.Spec.Position, b.Spec.Position), cmp.Compare(a.Name, b.Name))
@@ -85,9 +87,12 @@ func clusters(h observe.Hub) []fleetv1.RecordedCluster {
 	for _, run := range h.CheckRuns {
 		runs[run.Spec.ClusterUpgrade] = append(runs[run.Spec.ClusterUpgrade], run)
 	}
-	list := make([]fleetv1.RecordedCluster, 0, len(mine))
+	list, broken := make([]fleetv1.RecordedCluster, 0, len(mine)), brokenWithoutFailure(h, end)
 	for _, cu := range mine {
 		c := cluster(cu)
+		if slices.Contains(broken, cu) {
+			c.Result = fleetv1.UpgradeFailed
+		}
 		for _, run := range observe.Latest(h.Rollout.Status.Checks, slices.Concat(runs[cu.Name], runs[""]), cu) {
 			c.Checks = append(c.Checks, fleetv1.RecordedCheck{
 				Name: run.Spec.Check, At: run.Spec.At, Result: run.Status.Result, Message: fleetv1.BoundTo(history.MaxMessage, run.Status.Message),
@@ -103,7 +108,7 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 	c := fleetv1.RecordedCluster{
 		Name: cu.Path(), UID: cu.Spec.Cluster.UID, Wave: cu.Spec.Wave, From: cu.Spec.From, Action: cu.Spec.Action,
 		Result: cmp.Or(s.Phase, fleetv1.UpgradePending), Reason: s.Reason, Message: fleetv1.BoundTo(fleetv1.MaxText, s.Message),
-		BehindSince: cu.Spec.BehindSince, StartedAt: cmp.Or(start.Time(s), s.EarlierStartedAt), EndedAt: s.EndedAt,
+		BehindSince: cu.Spec.BehindSince, StartedAt: firstStart(s), EndedAt: s.EndedAt,
 		Attempts: s.Attempts, Windows: s.Windows,
 	}
 	if why := cu.Spec.Ineligible; why != nil {
@@ -139,6 +144,15 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 	}
 	c.Bypass = bypasses(cu, c)
 	return c
+}
+
+// firstStart returns when an upgrade first wrote to its cluster or repository. A retry and a late merge give it a later status.startedAt.
+func firstStart(s *fleetv1.ClusterUpgradeStatus) *metav1.Time {
+	first := cmp.Or(s.EarlierStartedAt, start.Time(s))
+	if c := s.Commit; c != nil && c.Proposal != nil && c.Hash != "" && (first == nil || c.Proposal.Since.Before(first)) {
+		return &c.Proposal.Since
+	}
+	return first
 }
 
 // bypasses returns the restrictions that were lifted for a cluster. Without a recorded start, the spec has only those of the last action.

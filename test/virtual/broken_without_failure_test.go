@@ -35,6 +35,21 @@ func (f revisionFleet) wantBrokenEpisode() {
 	}
 }
 
+func (f revisionFleet) wantRecordedFailure() {
+	f.t.Helper()
+	var failed int32
+	var results []fleetv1.UpgradePhase
+	for _, r := range virtual.List[*fleetv1.RolloutRecord](f.Env) {
+		failed += r.Spec.Failed
+		for _, c := range r.Spec.Clusters {
+			results = append(results, c.Result)
+		}
+	}
+	if failed != 1 || !slices.Contains(results, fleetv1.UpgradeFailed) {
+		f.t.Fatalf("the records count %d failed clusters, and have the results %q", failed, results)
+	}
+}
+
 func (f revisionFleet) wantBroken() {
 	f.t.Helper()
 	f.wantStatus("a is broken", "!No action required", "!--bypass")
@@ -56,8 +71,20 @@ func TestAFixThatIsPublishedBeforeTheTimeoutRepairsTheWorker(t *testing.T) {
 			f.Run(9 * time.Hour)
 			f.wantRevisions(0, 2, "4004 4005 4005 4004 4005")
 			f.wantAdvice("^$")
+			f.wantRecordedFailure()
 		})
 	}
+}
+
+func TestARetryDoesNotEraseAFailureFromTheRecord(t *testing.T) {
+	t.Parallel()
+	f := breakWorker(t)
+	f.await(time.Hour, "a", "^Failed")
+	f.request("again", fleetv1.VerbRetry, "a")
+	f.Run(time.Minute)
+	f.PublishSnap(oldRelease)
+	f.Run(10 * time.Hour)
+	f.wantRecordedFailure()
 }
 
 func TestAClusterStaysBrokenAfter(t *testing.T) {
