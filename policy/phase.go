@@ -106,7 +106,7 @@ func stoppedText(inProgress, notStarted int) string {
 
 func (s *rolloutSnapshot) stillHalted() *state {
 	switch {
-	case s.Blocked != "" && s.StoppedReason != ReasonVersionBlocked:
+	case s.Blocked != "":
 		return versionBlocked(s)
 	case s.StoppedReason == ReasonRetrying:
 		return s.retrying()

@@ -15,6 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"k8s.io/utils/ptr"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -232,6 +234,27 @@ func editCatalog(when string) remedy {
 	return func(s subject) []Step {
 		return stepsIf(s.catalogName() != "", kubectl(when, "edit", []string{"versioncatalog", s.catalogName()})...)
 	}
+}
+
+// unblock lifts the block of a rollout's release. Only an acceptance lifts one that an earlier catalog has left.
+func unblock(s subject) []Step {
+	step := Step{When: "unblock it", Verb: "catalog unblock", Args: []string{s.catalogName(), s.version}}
+	listed := cmp.Or(s.Catalog(s.namespace, s.catalogName()), &fleetv1.VersionCatalog{}).Spec.Versions
+	if i := slices.IndexFunc(listed, func(v fleetv1.ListedVersion) bool { return v.Version == s.version }); i >= 0 {
+		for _, v := range s.ownRollout().Spec.Target.Values {
+			if pair := v.Name + "=" + v.Value; !listed[i].Blocked && slices.Contains(ptr.Deref(listed[i].BlockedValues, nil), pair) {
+				step.Flags = append(step.Flags, "--value", pair)
+			}
+		}
+		if listed[i].Blocked || len(step.Flags) > 0 {
+			return []Step{step}
+		}
+	}
+	isInherited := func(e fleetv1.ExcludedVersion) bool { return e.Blocked && e.Version == s.version }
+	if slices.ContainsFunc(s.ownPolicy().Status.Excluded, isInherited) {
+		return setInCatalog("lift the block of the earlier catalog", "accepted")(s)
+	}
+	return editCatalog("unblock it")(s)
 }
 
 func applyCatalog(s subject) []Step {

@@ -92,7 +92,7 @@ var table = byReason(
 	on(policy.ReasonSoakStopped, policy.ReasonSoaking).offer(inspectSoakingCluster, act("end the soak without that cluster", "promote")),
 	on(policy.ReasonPlanning, policy.ReasonInventoryIncomplete, policy.ReasonCatalogNotRead, fleetv1.ConnectingReason).offer(hubLog, describe),
 	on(policy.ReasonVersionBlocked).offer(act("continue, since it is no longer blocked", "resume"),
-		unlessRollback(goBack, cancelForNext, editCatalog("unblock it"))),
+		unlessRollback(goBack, cancelForNext, unblock)),
 	on(policy.ReasonPlanIncomplete).offer(act("cancel it, then restart it", "cancel")),
 	on(policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected).offer(approve),
 	on(policy.ReasonPaused).offer(unpause),
