@@ -45,6 +45,8 @@ func (a advisor) awaitsOwner(cu *fleetv1.ClusterUpgrade) bool {
 		return false
 	case len(wc.Status.Holds) > 0 && !isPaused(wc): // The hub's holds stop pools that the owner has not paused.
 		return lasted < unfinishedPatience
+	case !observe.Traits(cu).WritesVersion && !isPaused(wc) && len(a.kubelets(cu)) > 1: // k8sd refuses new control plane nodes meanwhile.
+		return lasted < unfinishedPatience
 	case cu.Status.Reason == policy.ReasonDeferredByOwner && !policy.LimitsDeferral(s.Fleet(ro).DeferralMax):
 		return cu.Status.Until != fleetv1.UntilAct
 	}
