@@ -232,12 +232,17 @@ func (o observer) healthDecides(wc *fleetv1.WorkloadCluster) (had bool) {
 		if x.Cluster != wc.Path() {
 			continue
 		}
-		if x.Cause == release.CauseCheck || x.Cause == release.CauseFinal {
+		if x.Cause == release.CauseCheck || x.Cause == release.CauseFinal && !hasFailedAtMachine(o.upgrade(x.Upgrade)) {
 			return false
 		}
 		had = true
 	}
 	return had
+}
+
+// hasFailedAtMachine reports whether an upgrade, which may be nil, has failed for another reason than a check.
+func hasFailedAtMachine(cu *fleetv1.ClusterUpgrade) bool {
+	return cu != nil && cu.Status.Phase == fleetv1.UpgradeFailed && cu.Status.Reason != policy.ReasonCheckFailed
 }
 
 // passesItsChecks reports whether checks observe a cluster, and all of them pass.
