@@ -62,11 +62,17 @@ func (m MinorPolicy) mayGet(t Target) []*Workload {
 	return remaining
 }
 
+// lacksMinor is false for a remaining cluster that only owes its soak. No catch-up includes that: its patch policy decides about its images,
+// and if those of the two policies differ, they would replace its machines in turns.
+func (m MinorPolicy) lacksMinor(w *Workload, unfinished MinorUpgrade) bool {
+	return MinorNumber(w.StepMinor()) < m.minor() || unfinished.Version != ""
+}
+
 // limit restricts a plan to the remaining clusters, and lets a staging cluster go first if the release needs one.
 func (m MinorPolicy) limit(in *plan.Input, r *Record) {
-	remaining := map[string]bool{}
+	remaining, unfinished := map[string]bool{}, UnfinishedMinors(m.State)
 	for _, w := range m.mayGet(r.Target) {
-		remaining[w.ID] = true
+		remaining[w.ID] = !r.Behind && !r.Planned || m.lacksMinor(w, unfinished[w.ID])
 	}
 	upgraded := lists.Filter(in.Candidates, func(c plan.Candidate) bool { return !remaining[c.ID] })
 	left := slices.DeleteFunc(slices.Clone(in.Candidates), func(c plan.Candidate) bool { return !remaining[c.ID] })
@@ -78,7 +84,6 @@ func (m MinorPolicy) limit(in *plan.Input, r *Record) {
 		return
 	}
 	in.Candidates = left
-	unfinished := UnfinishedMinors(m.State)
 	for i := range left {
 		c := &left[i]
 		c.Unchecked = c.Unchecked || c.AtTarget // It still needs its checks or its soak.
