@@ -200,7 +200,7 @@ func (s *State) refuseUnfinishedStep(in *plan.Input, r *Record) {
 
 // mayAdvance reports whether a cluster may leave a step with a version. u is its upgrade in that step, or nil.
 func (s *State) mayAdvance(c *plan.Candidate, u *Upgrade, want string) bool {
-	finished := u == nil || u.succeeded()
+	finished := u == nil || u.succeeded() || u.Ineligible == policy.ReasonDowngrade
 	if finished && s.runs(c, want) {
 		return true
 	}
