@@ -203,6 +203,8 @@ func (f gateForger) do(verb string, args ...string) {
 		f.editNode(args[0], f.breakNode)
 	case "revert":
 		f.editNode(args[0], func(node string) { f.SetKubelet(node, virtual.InitialVersion) })
+	case "pause-cluster":
+		f.Owner(mgmt, args[0]).SetPaused(true)
 	case "freeze":
 		f.freeze()
 	case "pause":
@@ -221,7 +223,7 @@ func (f gateForger) do(verb string, args ...string) {
 		f.store(&fleetv1.Approval{Spec: fleetv1.ApprovalSpec{Rollout: f.rollout().Name, Wave: args[0], By: args[1], Decision: decision}})
 	case "void":
 		f.judge.VoidApprovals()
-	case "Skip", "Cancel", "Promote", "UpgradeNow":
+	case "Skip", "Cancel", "Rollback", "Promote", "UpgradeNow":
 		f.act(fleetv1.Verb(verb), args)
 	case "expedite":
 		f.expedite(policyName, observe.ReleaseID(f.rollout().Spec.Target))
@@ -237,6 +239,10 @@ func (f gateForger) do(verb string, args ...string) {
 		record := &fleetv1.RolloutRecord{}
 		record.Spec.Rollout.UID = f.rollout().UID
 		record.Spec.Clusters = []fleetv1.RecordedCluster{{Name: path(args[0]), Result: fleetv1.UpgradePhase(args[1])}}
+		if len(args) > 2 {
+			at := new(metav1.NewTime(f.Clock.Now().Add(map[string]time.Duration{"now": 0, "yesterday": -24 * time.Hour}[args[2]])))
+			record.Spec.Clusters[0].StartedAt, record.Spec.Clusters[0].EndedAt = at, at
+		}
 		f.store(record)
 	case "bound":
 		f.judge.Violations = append(f.judge.Violations, f.judge.Unreached(func(_, _ string) bool { return false })...)
@@ -336,9 +342,14 @@ func TestTheJudgeFindsBrokenGuarantees(t *testing.T) {
 		"an unhealthy one":            {script: "plan us, upgrade us, break us, incident us, hour"},
 		"a record of a false success": {script: "plan us, start us, history us Succeeded", want: "guarantee 7.* has never run the target"},
 		"a record without its start":  {script: "plan us, start us, history us Pending", want: "guarantee 7.* omits that it was changed"},
+		"a record with a late start":  {script: "plan us, upgrade us, history us Succeeded now", want: "guarantee 7.* after its first change"},
+		"a record with an early end":  {script: "plan us, upgrade us, history us Succeeded yesterday", want: "guarantee 7.* before the start of its last"},
 
-		"a cluster is left behind": {script: "plan us, upgrade us, bound", want: "guarantee 8: us2 lacks v1.33.9"},
-		"after a cancellation":     {script: "plan eu eu2 early us us2 ap, Cancel, bound"},
+		"a cluster is left behind":      {script: "plan us, upgrade us, bound", want: "guarantee 8: us2 lacks v1.33.9"},
+		"a paused one":                  {script: "plan us, upgrade us, pause-cluster us2, bound", want: "guarantee 8: us2 lacks v1.33.9"},
+		"an unhealthy cluster":          {script: "plan us, upgrade us, break us2, bound", want: "guarantee 8: us2 lacks v1.33.9"},
+		"after the rollback of another": {script: "plan us us2, upgrade us, Rollback us, bound", want: "guarantee 8: us2 lacks v1.33.9"},
+		"after a cancellation":          {script: "plan eu eu2 early us us2 ap, Cancel, bound"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -119,11 +119,25 @@ func (h *history) judgeRecord(record *fleetv1.RolloutRecord) {
 		if u.changed && recorded.StartedAt == nil && len(recorded.To) == 0 {
 			h.report(u, "is recorded", guarantee(7, "the record omits that it was changed"))
 		}
+		h.report(u, "is recorded", guarantee(7, u.contradictsTimes(recorded)))
 	}
 }
 
-// Unreached returns the healthy clusters of the management cluster that lack the usable release of a policy, unless a user has stopped
-// that or a required action covers it. A test calls it when its faults and its own bound for a rollout are over.
+// contradictsTimes finds a recorded start after the first machine or merge of an upgrade, and a success before its last machine.
+func (u *seenUpgrade) contradictsTimes(recorded fleetv1.RecordedCluster) string {
+	started, ended := fleetv1.Instant(recorded.StartedAt), fleetv1.Instant(recorded.EndedAt)
+	switch {
+	case !u.changed:
+	case started.Sub(u.changedAt) > timeTolerance:
+		return fmt.Sprintf("its recorded start is %s after its first change", started.Sub(u.changedAt))
+	case recorded.Result == fleetv1.UpgradeSucceeded && u.lastMachineAt.Sub(ended) > timeTolerance:
+		return "its recorded end is before the start of its last machine"
+	}
+	return ""
+}
+
+// Unreached returns the clusters of the management cluster that lack the usable release of a policy, unless a user has stopped that on
+// the hub, or a required action covers it. A test calls it when its faults and its own bound for a rollout are over.
 func (j *Judge) Unreached(covered func(cluster, policy string) bool) (all []string) {
 	h := j.env.history
 	for _, p := range List[*fleetv1.RolloutPolicy](j.env) {
@@ -131,15 +145,23 @@ func (j *Judge) Unreached(covered func(cluster, policy string) bool) (all []stri
 			c := j.view(cluster.GetName())
 			target, found := h.usableRelease(&p.Spec, c)
 			s := c.subject(target)
-			if !found || !h.answersFor(&p.Spec, s, target) || p.Spec.Paused || c.paused() || j.env.Obstacle(j.server, c.name, target) != "" || h.isGivenUp(p, s, target) {
+			if !found || !h.answersFor(&p.Spec, s, target) || p.Spec.Paused || h.isGivenUp(p, s, target) {
 				continue
 			}
-			if problems := j.env.NotAtTarget(j.server, c.name, target); len(problems) > 0 && !covered(c.name, p.Name) {
+			if problems := c.lacksRelease(target); len(problems) > 0 && !covered(c.name, p.Name) {
 				all = append(all, fmt.Sprintf("guarantee 8: %s lacks %s of policy %s, and no action is required: %s", c.name, target.Version, p.Name, problems[0]))
 			}
 		}
 	}
 	return all
+}
+
+// lacksRelease is NotAtTarget for a cluster whose versions allow the target.
+func (c clusterView) lacksRelease(target fleetv1.Target) []string {
+	if c.versionObstacle(target) != "" {
+		return nil
+	}
+	return c.env.NotAtTarget(c.server, c.name, target)
 }
 
 // answersFor reports whether a policy has to give a cluster a release. A minor upgrade returns each cluster to its patch policy.
@@ -215,11 +237,10 @@ func (h *history) isGivenUp(p *fleetv1.RolloutPolicy, s subject, target fleetv1.
 	return isLate && cmp.Or(h.policies[p.UID].Spec.CatchUp, &fleetv1.CatchUp{}).Behind != fleetv1.BehindUpgrade
 }
 
-// isCancelled reports whether a user has cancelled a Rollout, has requested its rollback, or has deleted it or its policy.
+// isCancelled reports whether a user has cancelled a Rollout, or has deleted it or its policy.
 func (h *history) isCancelled(ro *fleetv1.Rollout) bool {
 	for _, a := range h.actions {
-		stops := a.Spec.Verb == fleetv1.VerbCancel || a.Spec.Verb == fleetv1.VerbRollback
-		if stops && a.Spec.Rollout == ro.Name && a.Status.Result != fleetv1.ActionRefused {
+		if a.Spec.Verb == fleetv1.VerbCancel && a.Spec.Rollout == ro.Name && a.Status.Result != fleetv1.ActionRefused {
 			return true
 		}
 	}

@@ -24,7 +24,7 @@ func (h *history) judgeAdmission(u *seenUpgrade) {
 	if !u.changed {
 		u.before = h.env.view(u.server, u.cluster).nodeSpecs()
 		u.first = h.goesFirst(u)
-		u.exceededLimit = h.joinsReplacement(u)
+		u.exceededLimit = cmp.Or(h.joinsReplacement(u), h.joinsProposal(u))
 		h.report(u, "starts", guarantee(1, h.lacksCheck(u, fleetv1.BeforeWave)), guarantee(1, h.freezeOf(u, fleetv1.FreezeNoNewClusters)))
 		h.report(u, "starts", guarantee(2, h.overtakesCanary(u)), guarantee(3, h.overtakesStaging(u)))
 		h.report(u, "starts", guarantee(4, h.lacksFix(u)), guarantee(4, h.rollsBackUnasked(u)))
@@ -42,6 +42,9 @@ func (h *history) judgeStart(holder claim, isProposal bool) {
 	lacksMachine := func(g *group) bool { return len(g.machines) < g.replicas() }
 	if !u.changed || !slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, lacksMachine) {
 		h.report(u, "gets a machine", guarantee(1, h.stopOf(u)), guarantee(1, u.missingApproval))
+	}
+	if !isProposal {
+		u.lastMachineAt = h.env.Clock.Now()
 	}
 	if u.changed {
 		return
@@ -279,10 +282,11 @@ func (h *history) exceedsLimit(u *seenUpgrade) string {
 			return fmt.Sprintf("%s is %d, and %s is in progress", l.name, l.max, sharing[0].cluster)
 		}
 	}
-	return cmp.Or(u.exceededLimit, h.joinsProposal(u))
+	return u.exceededLimit
 }
 
-// joinsProposal finds a start beside open proposals that fill a perLabel limit, with or without a slot. They can be merged at any time.
+// joinsProposal finds a start beside open proposals that fill a perLabel limit, with or without a slot. They can be merged at any time,
+// so it is called with the intent.
 func (h *history) joinsProposal(u *seenUpgrade) string {
 	if h.isRollback(u) || h.requested(u, fleetv1.VerbUpgradeNow) {
 		return ""

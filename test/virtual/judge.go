@@ -99,15 +99,8 @@ func (e *Env) VersionRange(managementCluster, name string) (oldest, newest strin
 // Windlass are no obstacle.
 func (e *Env) Obstacle(managementCluster, name string, target fleetv1.Target) string {
 	c := e.view(managementCluster, name)
-	switch oldest, newest := e.VersionRange(managementCluster, name); {
-	case CompareVersions(newest, target.Version) > 0:
-		return "it has the newer version " + newest
-	case MinorsAhead(target.Version, oldest) > 1:
-		return "it would skip a minor version from " + oldest
-	case target.Channel != nil && CompareVersions(e.Releases["channel="+*target.Channel], target.Version) < 0:
-		return "the channel has an older version"
-	case len(c.groups) > 1 && isRKE2Rebuild(specVersion(c.object), target.Version):
-		return "with a ClusterClass, Cluster API never gives its workers that rebuild"
+	if problem := c.versionObstacle(target); problem != "" {
+		return problem
 	}
 	for _, g := range c.groups {
 		if problem := cmp.Or(c.obstacleIn(g, target), c.reachObstacle(g, target)); problem != "" {
@@ -115,6 +108,21 @@ func (e *Env) Obstacle(managementCluster, name string, target fleetv1.Target) st
 		}
 	}
 	return cmp.Or(c.variableObstacle(target), c.imageObstacle(target), c.templateObstacle(target), c.gitObstacle())
+}
+
+// versionObstacle returns why a release is not meant for a cluster.
+func (c clusterView) versionObstacle(target fleetv1.Target) string {
+	switch oldest, newest := c.env.VersionRange(c.server, c.name); {
+	case CompareVersions(newest, target.Version) > 0:
+		return "it has the newer version " + newest
+	case MinorsAhead(target.Version, oldest) > 1:
+		return "it would skip a minor version from " + oldest
+	case target.Channel != nil && CompareVersions(c.env.Releases["channel="+*target.Channel], target.Version) < 0:
+		return "the channel has an older version"
+	case len(c.groups) > 1 && isRKE2Rebuild(specVersion(c.object), target.Version):
+		return "with a ClusterClass, Cluster API never gives its workers that rebuild"
+	}
+	return ""
 }
 
 // templateObstacle finds a pool that was added with a template of its own, which one template for all workers would replace.

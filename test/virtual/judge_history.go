@@ -68,13 +68,13 @@ type seenUpgrade struct {
 	admission int
 	// missingApproval is what it lacked then. That matters only if it gets a machine, and not if it merely repeats its checks.
 	missingApproval string
-	// exceededLimit is the same for a limit that changing clusters had filled.
+	// exceededLimit is the same for a limit that changing clusters or open proposals had filled.
 	exceededLimit string
 	// before has the nodeSpecs of each node group at its start.
 	before map[string][]nodeSpec
-	// changed means that Windlass has started one of its machines, first at changedAt.
-	changed   bool
-	changedAt time.Time
+	// changed means that Windlass has started one of its machines, first at changedAt and last at lastMachineAt.
+	changed                  bool
+	changedAt, lastMachineAt time.Time
 	// first means that it is no canary, and that its artifact had not passed when it started.
 	first       bool
 	succeededAt time.Time

@@ -52,7 +52,7 @@ func TestACanaryWhoseWorkersOverrideTheImageDoesNotPassIt(t *testing.T) {
 	f := soakingCanary(t)
 	f.PublishImage("own", virtual.Image{})
 	f.Owner(mgmt, "a").SetVariable("md", "amiID", "own")
-	f.wantFleet(4*time.Hour+10*time.Minute, 1, "new+own", "new", initial, initial)
+	f.wantFleet(4*time.Hour, 1, "new+own", "new", initial, initial) // Its own soak would have ended five minutes ago.
 }
 
 func TestACanaryThatReturnsToItsPreviousSnapDoesNotPass(t *testing.T) {
