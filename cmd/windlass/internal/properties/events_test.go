@@ -13,6 +13,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -47,7 +48,7 @@ func (f *randomFleet) wait() {
 // disturb makes one thing happen.
 func (f *randomFleet) disturb() {
 	f.happen("event", slices.Concat(f.faults(), f.operatorEvents(), f.stopEvents(), f.ownerEvents(), f.methodEvents(), f.checkEvents(),
-		f.pipelineEvents(), f.variableEvents(), f.gitEvents(), f.repairEvents(), f.reviewEvents(), f.minorEvents()))
+		f.pipelineEvents(), f.variableEvents(), f.gitEvents(), f.repairEvents(), f.reviewEvents(), f.minorEvents(), f.interruptions()))
 }
 
 // happen draws one of some events.
@@ -223,6 +224,7 @@ func (f *randomFleet) methodEvents() []fleetEvent {
 		return []fleetEvent{
 			{"fail refreshes", 2, f.withNode(func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails} })},
 			{"fail one refresh", 2, f.withNode(func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails, virtual.Succeeds} })},
+			{"pause a machine", 3, f.with(f.Nodes, func(name string) { f.Annotate(mgmt, "Machine", name, map[string]string{capi.PausedAnnotation: ""}) })},
 			{"slow down a node", 2, f.with(f.Nodes, func(name string) { f.slowDown(name) })},
 		}
 	}
@@ -284,6 +286,7 @@ func (f *randomFleet) ownerEvents() []fleetEvent {
 			spec, _ := f.Object(mgmt, "Cluster", name).Object["spec"].(map[string]any)
 			f.Owner(mgmt, name).SetPaused(spec["paused"] != true)
 		})},
+		{"cordon a node", 3, f.withNode(func(n *virtual.Node) { n.Cordoned = true })},
 		{"move a cluster", 4, f.with(f.clusters, func(name string) {
 			takes, err := f.Owner(mgmt, name).Move(mgmt, oneOf(f, "interval", time.Second, 10*time.Second))
 			f.note("  takes %s, error %v", takes, err)

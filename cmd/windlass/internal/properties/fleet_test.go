@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/fakeapi"
@@ -60,7 +61,7 @@ type randomFleet struct {
 	failedAtObstacle map[string]bool
 	// replacedImages has the versions whose image the operator has replaced for all clusters, because it did not fit one.
 	replacedImages map[string]bool
-	repairedAt        time.Time
+	repairedAt     time.Time
 	// advisedAt is when the operator last followed advice that makes a cluster fail.
 	advisedAt map[string]time.Time
 	// starts counts the machines and node groups that Windlass has started, successes the upgrades that it has finished, and addedPools
@@ -322,6 +323,9 @@ func (f *randomFleet) repair() {
 	for _, name := range f.Nodes() {
 		f.EditNode(name, func(n *virtual.Node) { n.Outcomes, n.NotReady, n.DisruptionBudget = nil, false, "" })
 		f.SwitchOn(name)
+	}
+	for _, name := range f.names("Machine") {
+		f.Annotate(mgmt, "Machine", name, nil, capi.PausedAnnotation)
 	}
 	for _, name := range f.names("Cluster") {
 		f.Annotate(mgmt, "Cluster", name, nil, virtual.HookAnnotation)

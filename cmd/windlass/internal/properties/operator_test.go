@@ -50,6 +50,11 @@ func (f *randomFleet) finish() {
 			f.checkStops(f.isStuck)
 			continue
 		}
+		if ways = f.withoutNeedlessCancel(ways); len(ways) == 0 {
+			f.acceptUnverifiedReleases()
+			f.Run(2 * time.Hour)
+			continue
+		}
 		command := slices.MinFunc(ways, func(a, b string) int { return tried[a] - tried[b] })
 		if tried[command]++; isRestart(command) {
 			restarts++
@@ -70,7 +75,17 @@ func givesUp(command string, cu *fleetv1.ClusterUpgrade) bool {
 	if slices.Contains(words, cu.Spec.Rollout.Name) {
 		return words[1] == "cancel" || words[1] == "skip" && strings.Contains(command, cu.Spec.Cluster.Name)
 	}
-	return strings.Contains(command, "block")
+	return strings.Contains(command, "block") && !strings.Contains(command, "unblock")
+}
+
+// withoutNeedlessCancel omits the cancellation of a rollout that has yet to reach a healthy cluster, and has found no fault in its target.
+func (f *randomFleet) withoutNeedlessCancel(ways []string) []string {
+	for _, cu := range f.healthyUpgrades(f.mayStillStart) {
+		ways = slices.DeleteFunc(ways, func(command string) bool {
+			return strings.HasPrefix(command, "windlass cancel "+cu.Spec.Rollout.Name+" ")
+		})
+	}
+	return ways
 }
 
 func isRestart(command string) bool { return strings.HasPrefix(command, "windlass restart ") }
@@ -212,6 +227,9 @@ func (f *randomFleet) runCommand(command string) {
 	if patch := catalogCommand.FindStringSubmatch(command); patch != nil {
 		f.patchCatalog(patch[1])
 		return
+	}
+	if words := strings.Fields(command); strings.HasPrefix(command, "windlass catalog unblock ") && !slices.Contains(words, "--value") {
+		delete(f.stops.catalog.blockedAt, words[4])
 	}
 	if out, code := f.windlass(strings.Fields(command)[1:]...); code != 0 {
 		f.violates("dead end", "%s is refused: %s", command, out)

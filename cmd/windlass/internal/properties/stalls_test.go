@@ -13,6 +13,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -23,7 +24,7 @@ import (
 
 const (
 	// longestSilence is how long a rollout may make no progress without a required action. longestPause replaces it while the owner
-	// of a cluster has paused it.
+	// of a cluster has paused it or one of its machines.
 	longestSilence, longestPause = 36 * time.Hour, 10 * 24 * time.Hour
 	// longestLag is how long a cluster may lack its release after a fault, without a rollout or a required action.
 	longestLag = 21 * 24 * time.Hour
@@ -70,7 +71,7 @@ func (f *randomFleet) checkStalls() {
 	fork.OnChange = fork.recordRollout
 	fork.StartHub()
 	limit := longestSilence
-	if slices.ContainsFunc(f.Objects(mgmt, "Cluster"), isPaused) {
+	if slices.ContainsFunc(slices.Concat(f.Objects(mgmt, "Cluster"), f.Objects(mgmt, "Machine")), isPaused) {
 		limit = longestPause
 	}
 	last, since := "", fork.Clock.Now()
@@ -95,7 +96,8 @@ func (f *randomFleet) checkReach() {
 	for since := f.Clock.Now(); ; {
 		covered := f.covered()
 		unreached := f.judge.Unreached(func(cluster, policy string) bool {
-			return covered(cluster, policy) || f.isTakenByRival(cluster, policy) || f.isCancelled(policy)
+			isCancelledInStaging := f.staged && policy == productionPolicy && f.isCancelled(patchPolicy)
+			return covered(cluster, policy) || f.isTakenByRival(cluster, policy) || f.isCancelled(policy) || isCancelledInStaging
 		})
 		if len(unreached) == 0 {
 			return
@@ -127,9 +129,10 @@ func (f *randomFleet) isCancelled(policy string) bool {
 	})
 }
 
-func isPaused(cluster *unstructured.Unstructured) bool {
-	paused, _, _ := unstructured.NestedBool(cluster.Object, "spec", "paused")
-	return paused
+func isPaused(o *unstructured.Unstructured) bool {
+	paused, _, _ := unstructured.NestedBool(o.Object, "spec", "paused")
+	_, isAnnotated := o.GetAnnotations()[capi.PausedAnnotation]
+	return paused || isAnnotated
 }
 
 // achievements changes when a rollout starts or ends, or a machine or a cluster finishes. Repeated attempts do not change it.
@@ -249,6 +252,18 @@ func (f *randomFleet) isStuck(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 	requiresAction := cu.Status.Until == fleetv1.UntilAct && cu.Status.Phase != fleetv1.UpgradeIneligible && ro.Status.Phase != fleetv1.RolloutHalted
 	isUsable := !f.catalogLacks(ro) && len(f.failuresElsewhere(ro)) == 0
 	return requiresAction && isUsable && !f.hasLostUpgrade(ro.Name) && !slices.ContainsFunc(f.upgradesOf(ro), isAwaited)
+}
+
+// mayStillStart reports whether an upgrade has not ended, in an unfinished rollout whose release is usable.
+func (f *randomFleet) mayStillStart(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	isUsable := !f.catalogLacks(ro) && !f.awaitsNextRelease(ro)
+	isBad := func(other *fleetv1.ClusterUpgrade) bool {
+		name := other.Spec.Cluster.Name
+		return (other.Status.Starts > 0 || other.Spec.Canary) && f.Object(mgmt, "Cluster", name) != nil && f.Obstacle(mgmt, name, ro.Spec.Target) != ""
+	}
+	isUsable = isUsable && !slices.ContainsFunc(f.upgradesOf(ro), isBad)
+	isOpen := ro.Status.EndedAt == nil && cu.Status.EndedAt == nil && cu.Spec.Ineligible == nil
+	return isOpen && isUsable && !f.hasLostUpgrade(ro.Name) && !f.lostCanary(ro.Name)
 }
 
 // hasLostUpgrade reports whether the test has deleted a ClusterUpgrade of a rollout.
