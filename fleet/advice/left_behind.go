@@ -11,9 +11,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -34,7 +32,7 @@ func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 		left, more = append(left, slices.DeleteFunc(behind, s.awaitsNextRelease)...), unnamed
 	}
 	if reason == leftBehind {
-		left = s.withIneligible(ro, s.withOmitted(ro, a.withFailedArtifacts(ro, left)))
+		left = s.withOmitted(ro, a.withFailedArtifacts(ro, left))
 	}
 	if left = slices.DeleteFunc(left, func(c Cause) bool { return isTakenCareOf(s, c.Cluster) || s.isListedAsHeld(c) }); len(left) == 0 {
 		return nil
@@ -42,32 +40,6 @@ func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 	item := s.item(reason, fmt.Sprintf(what, s.label(), text.Count(len(left)+more, "cluster")), left...)
 	item.More = more
 	return []Item{item}
-}
-
-// withIneligible adds the clusters that a rollout could not upgrade a week ago, and that still lack its target. For the patches of a
-// policy with follow, their lag reports them instead.
-func (s subject) withIneligible(ro *fleetv1.Rollout, left []Cause) []Cause {
-	hasLag := s.follow().Catalog != "" && ro.Spec.Target.MinorUpgrade != fleetv1.MinorUpgradeAllow
-	if hasLag || ro.Status.EndedAt == nil || s.now.Sub(ro.Status.EndedAt.Time) < release.LagGrace {
-		return left
-	}
-	selected := observe.ByName(s.Series(s.ownPolicy()).Selected())
-	for _, cu := range s.UpgradesIn(ro) {
-		why, wc := cu.Spec.Ineligible, selected[cu.Spec.WorkloadCluster.Name]
-		isNamed := slices.ContainsFunc(left, func(c Cause) bool { return c.Cluster == cu.Path() })
-		if why != nil && wc != nil && !isNamed && isObstacle(why.Reason) && !observe.Completed(ro.Spec.Target, cu, wc) {
-			left = append(left, Cause{cu.Path(), action(why.Reason, why.Message, ro.Status.EndedAt)})
-		}
-	}
-	return left
-}
-
-// isObstacle reports whether a cluster is ineligible for a release that is meant for it, unlike one with a newer version.
-func isObstacle(reason string) bool {
-	if reason == policy.ReasonUnsupported || reason == policy.ReasonEarlierStepUnfinished {
-		return true
-	}
-	return policy.RequiresAction(reason) && reason != policy.ReasonFailedBefore
 }
 
 // isTakenCareOf reports whether another rollout is going to upgrade a cluster, or its minor upgrade has an item of its own.
