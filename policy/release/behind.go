@@ -55,7 +55,7 @@ func (s *State) Behind(r *Record) ([]string, error) {
 	timelines := timelinesOf(s, s.upgradesOf(r))
 	left := lists.Filter(s.withVerifiedPools(s.Fleet.Selected(), r.Version), func(w *Workload) bool {
 		u := lists.First(timelines[w.ID].upgrades, func(u *Upgrade) bool { return u.ClusterUID == w.UID })
-		return !r.willUpgrade(w, u) && s.isBehind(w, u, r.Target)
+		return !r.willUpgrade(w, u) && s.isBehind(w, u, r.Target) && !w.requestsNewerThan(r.Target)
 	})
 	in, err := s.StepInput(r, left, nil)
 	if err != nil {

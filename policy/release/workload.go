@@ -154,6 +154,11 @@ func (w *Workload) IsPastMinorOf(v string) bool {
 	return version.LaterMinor(OldestKubelet(w.Groups), v)
 }
 
+// requestsNewerThan reports whether the spec of its control plane is past a target, although no machine may have joined with that.
+func (w *Workload) requestsNewerThan(t Target) bool {
+	return t.writesVersion() && slices.ContainsFunc(w.Groups, func(g NodeGroup) bool { return g.ControlPlane && version.Newer(g.Version, t.Version) })
+}
+
 // OldestKubelet returns the oldest version that a machine of the node groups runs, or an empty string if none is known. It has no
 // patch if it comes from a hosted control plane whose provider chooses one.
 func OldestKubelet(groups []NodeGroup) (oldest string) {
