@@ -40,7 +40,7 @@ func (p summary) policyRows() (rows []format.Row) {
 			}
 		}
 		if name != "" {
-			add(none, text.Capitalize(cmp.Or(p.line(entry.Why), "has had nothing to install")))
+			add(none, text.Capitalize(cmp.Or(p.line(entry.Why), "has nothing to install")))
 		}
 	}
 	return rows
