@@ -118,9 +118,9 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 		s.startRollout(virtual.Kubeadm, "target: {clusterAPI: {}, follow: {catalog: upstream}}", withCanary, "anyTime: true, checks: [{name: absent, at: AfterCluster}]")
 		e.Run(time.Hour)
 		virtual.Edit(e, "upstream", func(c *fleetv1.VersionCatalog) { c.Spec.Versions[0].Blocked = true })
-		s.expect(time.Minute, "VersionBlocked: cancel edit", "CheckUnknown: get edit")
+		s.expect(time.Minute, "VersionBlocked: cancel catalog unblock", "CheckUnknown: get edit")
 		virtual.Edit(e, "prod", func(p *fleetv1.RolloutPolicy) { p.Spec.Checks = nil })
-		s.expect(time.Hour, "VersionBlocked: cancel edit")
+		s.expect(time.Hour, "VersionBlocked: cancel catalog unblock")
 	},
 	"retry-waits-for-job": func(s *session, e *virtual.Env) {
 		s.create(&fleetv1.Check{}, "{metadata: {name: smoke}, spec: {job: {cronJob: "+virtual.CronJob+"}}}")

@@ -158,14 +158,10 @@ func TestAClusterIsBrokenOnlyWhileTheMachineOfItsFailedUpgradeIsNotReady(t *test
 		t.Run(fmt.Sprint("in place=", inPlace), func(t *testing.T) {
 			afterFailure(t, func(t *testing.T, recovery fleetv1.Recovery, cancels bool) {
 				v := newStagedViews(t, inPlace, recovery)
-				lasting, ended := "Broken since", "Broken"
-				if recovery == fleetv1.RecoveryManual { // The hub records no periods then.
-					lasting, ended = "Failed", "Failed"
-				}
 				v.breakWorker(node, inPlace)
 				v.awaitFailure(cancels)
 				v.wantHealth(status.Broken)
-				v.wantFailures(lasting)
+				v.wantFailures("Broken since")
 				v.wantStopped()
 
 				setNotReady(node, false)(v)
@@ -173,7 +169,7 @@ func TestAClusterIsBrokenOnlyWhileTheMachineOfItsFailedUpgradeIsNotReady(t *test
 				v.wantHealth(status.Healthy)
 				if recovery == fleetv1.RecoveryManual || cancels { // Otherwise the hub may have retried it.
 					v.env.Run(2 * time.Hour)
-					v.wantFailures(ended)
+					v.wantFailures("Broken")
 					v.wantStopped()
 				}
 			})

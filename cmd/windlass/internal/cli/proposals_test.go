@@ -187,8 +187,8 @@ var proposalScenarios = map[string]func(*gitSession){
 		s.proposal("eu-1")
 		s.env.Git.RejectsDeletions = "you may not delete this branch"
 		virtual.Edit(s.env, "images", func(c *fleetv1.VersionCatalog) { c.Spec.Versions[0].Blocked = true })
-		s.deleteBranch(s.session.expect(10*time.Minute, "VersionBlocked: edit cancel", "ProposalWithdrawn: push apply")["push"])
-		s.session.expect(5*time.Minute, "VersionBlocked: edit cancel")
+		s.deleteBranch(s.session.expect(10*time.Minute, "VersionBlocked: catalog unblock cancel", "ProposalWithdrawn: push apply")["push"])
+		s.session.expect(5*time.Minute, "VersionBlocked: catalog unblock cancel")
 	},
 	"protected": func(s *gitSession) {
 		s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.PushBranch = "" })
