@@ -96,13 +96,14 @@ func (f *randomFleet) hasRollback(rollout string) bool {
 
 // publishCorrections gives another image to each rollout that awaits the next release. The operator cancels one that has none, or that this has not superseded.
 func (f *randomFleet) publishCorrections(idle time.Duration) {
+	const maxCorrections = 3 // No image helps a ClusterClass that ignores it.
 	for _, ro := range f.unfinished() {
 		mayStillEnd := !f.hasRollback(ro.Name) && idle < 2*catchUp
 		if mayStillEnd || !f.awaitsNextRelease(ro) {
 			continue
 		}
 		entry, _ := f.catalogEntry(ro.Spec.Target.Version)
-		if len(ro.Spec.Target.Values) == 0 || entry.Version == "" || slices.Contains(f.pipeline.corrected, ro.Name) {
+		if len(ro.Spec.Target.Values) == 0 || entry.Version == "" || slices.Contains(f.pipeline.corrected, ro.Name) || len(f.pipeline.corrected) >= maxCorrections {
 			f.command("cancel", ro.Name)
 			continue
 		}

@@ -157,12 +157,13 @@ func (f *randomFleet) upgradesOf(ro *fleetv1.Rollout) []*fleetv1.ClusterUpgrade 
 	return slices.DeleteFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.UID != ro.UID })
 }
 
-// awaitsNextRelease reports whether the release of a rollout is no longer usable: it has been rolled back, or with automatic recovery
-// it has failed in a rollout of another policy that has ended. Only the lag then requires action.
+// awaitsNextRelease reports whether the release of a rollout is no longer usable: it has been rolled back, has failed as a correction,
+// or with automatic recovery in a rollout of another policy that has ended. Only the lag then requires action.
 func (f *randomFleet) awaitsNextRelease(ro *fleetv1.Rollout) bool {
 	var verdicts []string
 	for _, rollback := range f.rollbacks() {
-		if rollback.Spec.Rollback.Rollout == ro.Name {
+		hasTriedRelease := rollback.Spec.Rollback.Correction && targetText(rollback.Spec.Target) == targetText(ro.Spec.Target)
+		if rollback.Spec.Rollback.Rollout == ro.Name || hasTriedRelease && f.rollouts[rollback.Name].hasFailure {
 			verdicts = append(verdicts, rollback.Name)
 		}
 	}
