@@ -192,7 +192,7 @@ func TestANewReleaseDoesNotHideAHold(t *testing.T) {
 	f.passDays(4)
 	f.wantAdvice("^$")
 	f.passDays(2)
-	f.wantAdvice("^PatchOverdue; .*database migration")
+	f.wantAdvice("^DeferredByOwner; .*database migration")
 }
 
 // passDays lets each day start with the time for a few upgrades.

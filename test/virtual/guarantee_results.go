@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -75,14 +76,17 @@ func (h *history) judgeFaults(p *fleetv1.RolloutPolicy) {
 	}
 }
 
-// hasFault reports whether a cluster lacks a ready node, or has failed a check that has not passed since.
+// hasFault reports whether a cluster lacks a ready node or control plane, or has failed a check that has not passed since.
 func (h *history) hasFault(u *seenUpgrade) bool {
 	for k := range h.failing {
 		if k.cluster == u.clusterUID {
 			return true
 		}
 	}
-	isUnhealthy := func(g *group) bool { return g.degraded() || len(g.machines) != g.replicas() }
+	isUnhealthy := func(g *group) bool {
+		ready, isReported, _ := unstructured.NestedBool(g.object.Object, "status", "ready") // A hosted control plane has no nodes.
+		return g.degraded() || len(g.machines) != g.replicas() || isReported && !ready
+	}
 	return slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, isUnhealthy) || h.env.Workloads(u.server, u.cluster) == WorkloadsBroken
 }
 

@@ -21,7 +21,7 @@ func (f *fixture) upgradeFromHubWithoutArtifacts() {
 		virtual.Edit(f.Env, ro.Name, func(ro *fleetv1.Rollout) { ro.Status.Artifacts = nil })
 	}
 	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
-		virtual.Edit(f.Env, cu.Name, func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Artifact = "" })
+		virtual.Edit(f.Env, cu.Name, func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Artifact, cu.Spec.Lookup = "", "" })
 	}
 	f.StartHub()
 	f.Run(time.Minute)
@@ -54,9 +54,10 @@ func TestAMigratedPassCoversOnlyTheImagesThatAClusterHasTried(t *testing.T) {
 		f.AddCluster(mgmt, c)
 		f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 	}
-	f.wantFleet(time.Hour, 2, "a", "a", "a", "b", initial)
-	if f.upgrade("eu3").Spec.Trial || !f.upgrade("us1").Spec.Trial {
-		t.Errorf("eu3 has %+v, and us1 %+v; want a trial only in us1", f.upgrade("eu3").Spec, f.upgrade("us1").Spec)
+	f.wantFleet(time.Hour, 2, "a", "a", "a", initial, initial) // The pass names no lookup, so eu3 tries its own.
+	f.wantFleet(3*time.Hour, 2, "a", "a", "a", "b", initial)
+	if !f.upgrade("eu3").Spec.Trial || !f.upgrade("us1").Spec.Trial {
+		t.Errorf("eu3 has %+v, and us1 %+v; want a trial in both", f.upgrade("eu3").Spec, f.upgrade("us1").Spec)
 	}
 	f.wantFleet(4*time.Hour, 2, "a", "a", "a", "b", "b")
 }

@@ -258,7 +258,7 @@ var valueScenarios = map[string]func(*fixture){
 		f.setValues(newVersion, "a")
 		f.request("refused", fleetv1.VerbResume)
 		f.wantFleet(15*time.Minute, 1, "a+initial", "initial")
-		f.wantAdvice("^VersionBlocked.*kubectl edit versioncatalog upstream")
+		f.wantAdvice("^VersionBlocked.*kubectl patch versioncatalog upstream .*accepted")
 		virtual.Edit(f.Env, "upstream", func(c *fleetv1.VersionCatalog) { c.Spec.Versions[1].Accepted = true })
 		f.request("resume", fleetv1.VerbResume)
 	},
