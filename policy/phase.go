@@ -57,13 +57,13 @@ func overtaken(s *rolloutSnapshot) *state {
 }
 
 // outlived ends a halted rollout whose clusters all run a later minor version by now. No release of its own minor version would ever
-// supersede it, and no retry could succeed.
+// supersede it, and no retry could succeed. After a failed Soak check, only the halt may show that its release is bad, so that one stays.
 func outlived(s *rolloutSnapshot) *state {
 	if s.Stopped != PhaseHalted || !s.Recovers || s.Cancelled || s.Superseded || s.incomplete != nil {
 		return nil
 	}
 	remains := func(c *Cluster) bool { return c.InFlight() || !c.PastMinor }
-	if len(s.Clusters) == 0 || s.findCluster(remains) != nil {
+	if len(s.Clusters) == 0 || s.StoppedReason == ReasonSoakCheckFailed || s.findCluster(remains) != nil {
 		return nil
 	}
 	return &state{PhaseCompletedWithFailures, ReasonClustersNotUpgraded, "it had halted, and all its clusters now run a later minor version"}

@@ -44,8 +44,9 @@ func (s subject) timesOut(p *fleetv1.RolloutPolicy) bool {
 func (s subject) notVerified(own, after observe.Series, target fleetv1.Target) []Item {
 	reason, why := policy.ReasonVersionNotVerified, "policy "+after.Policy.Name+" has no rollout that could verify it, and is not going to start one"
 	unpassed := withoutPass(after, s.version)
+	hasFailed := own.Outlook().SetbackInStaging(s.version).Reason == policy.ReasonReleaseFailed
 	switch last := s.currentOf(after); {
-	case s.isUndone(last):
+	case s.isUndone(last), last == nil && hasFailed: // No one should accept that release, and the next one starts as usual.
 		return nil
 	case unpassed != nil:
 		why = fmt.Sprintf("no cluster of policy %s still ran it at the end of its soak and its checks, in rollout %s", after.Policy.Name, unpassed.Name)
