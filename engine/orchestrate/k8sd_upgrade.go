@@ -44,7 +44,7 @@ func finishK8sdUpgrade(ctx context.Context, nodes Nodes, s *observedGroup, isAge
 	}
 	if err != nil {
 		s.NodesErr = err
-		return nil
+		return nil //nolint:nilerr // The observation reports it.
 	}
 	s.k8sd = s.uncounted(u)
 	switch {

@@ -72,15 +72,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	setCommit(&s, in, at)
 	setBlockedTime(&s, step, at)
 	s.BlockedAttempt = blockedAttempt(step)
-	switch {
-	case step.Starts:
-		s.Rewrites = 0
-		if in.Checked {
-			s.Starts++
-		}
-	case step.Rewrites:
-		s.Rewrites++
-	}
+	countWrites(&s, step, in.Checked)
 	var changes machineChanges
 	if in.Seen {
 		s.DeferredSince = since(step.DeferralCounts, cmp.Or(s.DeferredSince, fleetv1.WholeSeconds(in.DeferredSince)), at)
@@ -105,6 +97,19 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 		LastTransitionTime: at,
 	}, step.Phase == policy.Succeeded, working, step.Phase == policy.Failed || step.NeedsPerson)
 	return s
+}
+
+// countWrites updates status.starts and status.rewrites.
+func countWrites(s *fleetv1.ClusterUpgradeStatus, step cluster.Step, isChecked bool) {
+	switch {
+	case step.Starts:
+		s.Rewrites = 0
+		if isChecked {
+			s.Starts++
+		}
+	case step.Rewrites:
+		s.Rewrites++
+	}
 }
 
 // missingNode returns the value of status.missingNode. restart means that the progress deadline starts again.

@@ -26,12 +26,7 @@ func intents(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) (s
 	byName, changed := observe.ByName(h.Upgrades), map[string]bool{}
 	behindAtStart, outsideWindow := lagsAtStart(h, d, byName, now), workOutsideWindows(h, f, now)
 	starts := &start.Recorder{Hub: h, Fleet: f, Decision: d, Now: now}
-	reverted := map[string]*policy.Cluster{}
-	for i := range f.Clusters {
-		if c := &f.Clusters[i]; c.Reverted {
-			reverted[c.ID] = c
-		}
-	}
+	reverted := revertedClusters(f)
 	var wants []desiredSpec
 	for _, change := range d.Intents {
 		changed[change.ID] = true
@@ -69,6 +64,17 @@ func intents(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) (s
 		}
 	}
 	return changedSpecs(wants)
+}
+
+// revertedClusters returns the clusters that have lost their artifact, by the name of their upgrade.
+func revertedClusters(f policy.Fleet) map[string]*policy.Cluster {
+	reverted := map[string]*policy.Cluster{}
+	for i := range f.Clusters {
+		if c := &f.Clusters[i]; c.Reverted {
+			reverted[c.ID] = c
+		}
+	}
+	return reverted
 }
 
 // changedSpecs drops the specs that are stored already, and separates those that stop a cluster.

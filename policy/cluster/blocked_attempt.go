@@ -42,6 +42,11 @@ func (b BlockedAttempt) carryInto(step Step, isWorking bool) Step {
 	return step
 }
 
+// isWorking reports whether a machine, a commit or a proposal of this upgrade is in progress.
+func (s *clusterSnapshot) isWorking() bool {
+	return s.all.refreshing() || s.commitPending() || s.proposalPending()
+}
+
 // refreshing reports whether a machine of this upgrade is in progress.
 func (all nodeGroups) refreshing() bool {
 	_, found := all.findInRequestedGroups(Machine.inFlight)

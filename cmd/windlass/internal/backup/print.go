@@ -76,10 +76,10 @@ func (w Printer) Text(p *Plan) string {
 		sections = append(sections, w.omissions(p)...)
 	}
 	if len(p.stops) > 0 {
-		sections = append(sections, "These stay stopped, each until you run its command:\n"+w.steps("  ", stopSteps(p.stops)...))
+		sections = append(sections, "These stay stopped, each until you run its command:\n"+w.steps(stopSteps(p.stops)...))
 	}
 	if len(p.expired) > 0 {
-		sections = append(sections, "The hub cannot reach these management clusters until you register them again:\n"+w.steps("  ", registerSteps(p.expired)...))
+		sections = append(sections, "The hub cannot reach these management clusters until you register them again:\n"+w.steps(registerSteps(p.expired)...))
 	}
 	switch {
 	case w.DryRun:
@@ -101,13 +101,13 @@ func (w Printer) omissions(p *Plan) (sections []string) {
 	}
 	if len(p.missingBindings) > 0 {
 		sections = append(sections, paragraph("Role bindings are not restored, and the hub lacks these. Create those that should still "+
-			"grant access, after any roles of your own:")+w.steps("  ", bindingSteps(p.missingBindings)...))
+			"grant access, after any roles of your own:")+w.steps(bindingSteps(p.missingBindings)...))
 	}
 	for _, lost := range p.lostOwners {
 		section := paragraph("%s is restored without its owner, %s %s, whose controller may refuse to update it.",
 			lost.secret, format.Line(lost.owner.Kind), format.Line(lost.owner.Name))
 		if lost.owner.Kind == "SealedSecret" {
-			section += w.steps("  ", advice.Step{
+			section += w.steps(advice.Step{
 				When: "Before you apply the SealedSecret, allow that with:", Tool: advice.Kubectl, Verb: "annotate",
 				Args: []string{"secret", lost.secret.name}, Namespace: lost.secret.namespace, Flags: []string{"sealedsecrets.bitnami.com/managed=true"},
 			})
@@ -154,8 +154,8 @@ func names(ids []objectID) string {
 	return policy.JoinNames(all)
 }
 
-func (w Printer) steps(indent string, steps ...advice.Step) string {
-	return hint.Steps(indent, w.Program, steps, w.HubFlags)
+func (w Printer) steps(steps ...advice.Step) string {
+	return hint.Steps("  ", w.Program, steps, w.HubFlags)
 }
 
 func (w Printer) command(s advice.Step) string {

@@ -21,7 +21,7 @@ import (
 // otherwise also grant what was revoked after the backup.
 
 // secretsRole lets the hub read the Secrets of a namespace.
-const secretsRole = "windlass-hub-secrets"
+const secretsRole = "windlass-hub-secrets" //nolint:gosec // It is the name of a role.
 
 // roleBinding is a RoleBinding, or without a namespace a ClusterRoleBinding.
 type roleBinding struct {
