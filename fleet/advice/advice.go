@@ -109,7 +109,7 @@ func (a advisor) problems() []Item {
 	listed = halfway{a}.withSharedActions(listed)
 	listed = a.withoutRepeats(slices.Concat(listed, each(s.WorkloadClusters, a.stoppedK8sd), names, overdue))
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.stalledMinorUpgrade(p, listed) })...)
-	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return forgottenClusters(a, p, listed) })...)
+	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return forgotten{a}.items(p, listed) })...)
 	unchecked := each(s.ManagementClusters, func(mc *fleetv1.ManagementCluster) []Item { return uncheckedWorkloads(s, mc) })
 	return slices.Concat(listed, omittedClusters(s, listed), each(s.Catalogs, a.staleCatalog), a.endsOfLife(listed), expiringKubeconfigs(s), unchecked)
 }

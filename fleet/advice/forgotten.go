@@ -17,9 +17,12 @@ import (
 // A policy with a fixed version cannot include one cluster, or its image fails and is rolled back. Its rollout ends, and no next release
 // will come. This file is the safety net of such policies and of minor upgrades, as lag.go is that of the others.
 
-// forgottenClusters returns an item for the clusters that still lack the target of a policy a week after its last rollout has ended,
+// forgotten finds the clusters that finished rollouts have left without their target.
+type forgotten struct{ advisor }
+
+// items returns an item for the clusters that still lack the target of a policy a week after its last rollout has ended,
 // unless a user has stopped that or they are listed.
-func forgottenClusters(a advisor, p *fleetv1.RolloutPolicy, listed []Item) (items []Item) {
+func (a forgotten) items(p *fleetv1.RolloutPolicy, listed []Item) (items []Item) {
 	if p.Spec.Paused || p.Spec.Target.Follow != nil && !hasPatchPolicies(p) || len(a.hub()) > 0 {
 		return nil
 	}
@@ -29,7 +32,7 @@ func forgottenClusters(a advisor, p *fleetv1.RolloutPolicy, listed []Item) (item
 			continue
 		}
 		s := a.rolloutSubject(ro)
-		left := slices.DeleteFunc(lackingTarget(s, ro, slices.Concat(listed, items)), func(c Cause) bool { return isTakenCareOf(s, c.Cluster) })
+		left := slices.DeleteFunc(a.lackingTarget(ro, slices.Concat(listed, items)), func(c Cause) bool { return isTakenCareOf(s, c.Cluster) })
 		if len(left) > 0 {
 			items = append(items, s.item(leftBehind, fmt.Sprintf(endedWithout, s.label(), text.Count(len(left), "cluster")), left...))
 		}
@@ -38,7 +41,8 @@ func forgottenClusters(a advisor, p *fleetv1.RolloutPolicy, listed []Item) (item
 }
 
 // lackingTarget returns the selected clusters that lack the target of a rollout, except listed ones and those that a user has stopped.
-func lackingTarget(s subject, ro *fleetv1.Rollout, listed []Item) (left []Cause) {
+func (a forgotten) lackingTarget(ro *fleetv1.Rollout, listed []Item) (left []Cause) {
+	s := a.rolloutSubject(ro)
 	series, lagging := s.Series(s.ownPolicy()), map[string]bool{}
 	for _, l := range series.Lags(s.now) {
 		lagging[l.Cluster.Name] = l.Exceeds(0, s.now) && release.SameMinor(observe.ReleaseMinor(s.ownPolicy(), l.Cluster), ro.Spec.Target.Version)
@@ -46,7 +50,7 @@ func lackingTarget(s subject, ro *fleetv1.Rollout, listed []Item) (left []Cause)
 	for _, wc := range series.Selected() {
 		cu := s.upgradeIn(ro.Name, wc)
 		switch {
-		case isListed(wc, listed), cu != nil && isStoppedByUser(s.advisor, cu):
+		case isListed(wc, listed), cu != nil && a.isStoppedByUser(cu):
 		case cu != nil && isObstacle(cu.Spec.Ineligible) && !observe.Completed(ro.Spec.Target, cu, wc):
 			left = append(left, Cause{wc.Path(), action(cu.Spec.Ineligible.Reason, cu.Spec.Ineligible.Message, ro.Status.EndedAt)})
 		case lagging[wc.Name] && !hasPatchPolicies(s.ownPolicy()):
@@ -57,7 +61,7 @@ func lackingTarget(s subject, ro *fleetv1.Rollout, listed []Item) (left []Cause)
 }
 
 // isStoppedByUser reports whether a user has skipped an upgrade, or has requested its rollback.
-func isStoppedByUser(a advisor, cu *fleetv1.ClusterUpgrade) bool {
+func (a forgotten) isStoppedByUser(cu *fleetv1.ClusterUpgrade) bool {
 	rollback := a.rollbackOf(cu)
 	return cu.Spec.Skip || rollback != nil && rollback.Spec.Action != ""
 }

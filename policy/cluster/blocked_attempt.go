@@ -26,8 +26,9 @@ func (b BlockedAttempt) messageFor(reason string) string {
 	return b.Message
 }
 
-// carryInto returns a step with the attempt that the caller stores. isWorking means that a machine or a commit is in progress.
-func (b BlockedAttempt) carryInto(step Step, isWorking bool) Step {
+// carryInto returns a step with the attempt that the caller stores.
+func (b BlockedAttempt) carryInto(step Step, s *clusterSnapshot) Step {
+	isWorking := s.all.refreshing() || s.commitPending() || s.proposalPending()
 	hasOtherCause := step.Phase == policy.Deferred && step.Reason != b.Reason
 	switch {
 	case step.BlockedAttempt.Reason != "": // It is being deferred again.
@@ -40,11 +41,6 @@ func (b BlockedAttempt) carryInto(step Step, isWorking bool) Step {
 		step.NeedsPerson = true
 	}
 	return step
-}
-
-// isWorking reports whether a machine, a commit or a proposal of this upgrade is in progress.
-func (s *clusterSnapshot) isWorking() bool {
-	return s.all.refreshing() || s.commitPending() || s.proposalPending()
 }
 
 // refreshing reports whether a machine of this upgrade is in progress.

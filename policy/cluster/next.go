@@ -63,7 +63,7 @@ func Next(o Observation, now time.Time) Step {
 	if !step.Settled {
 		step.Recheck = policy.Earlier(step.Recheck, s.all.overdueAt())
 	}
-	step = s.BlockedAttempt.carryInto(step, s.isWorking())
+	step = s.BlockedAttempt.carryInto(step, s)
 	step.LocalFailure = s.localFailureIn(step.Phase)
 	step.NoInstance = s.noInstanceAfter(step)
 	step.Stopped, step.Checks = s.stopped(), step.checksToRun()
