@@ -165,12 +165,27 @@ func (s *State) behindInput(r *Record, clusters []*Workload) (plan.Input, error)
 	in = inOneWave(in, in.Waves[len(in.Waves)-1])
 	in.Candidates = slices.DeleteFunc(in.Candidates, lacksValues)
 	s.applyFindings(&in, r)
+	s.omitContested(&in, r)
 	failed := s.failedBefore(r)
 	for i := range in.Candidates {
 		in.Candidates[i].FailedBefore = failed[in.Candidates[i].ID]
 		in.Candidates[i].Unchecked = false // Otherwise each catch-up would repeat a check that an operator has overridden.
 	}
 	return in, nil
+}
+
+// omitContested refuses the clusters in which another policy has replaced the artifact of this one with another of the same version.
+// Otherwise the catch-ups of the two policies would replace the machines in turns.
+func (s *State) omitContested(in *plan.Input, r *Record) {
+	timelines := s.timelines()
+	for i := range in.Candidates {
+		c := &in.Candidates[i]
+		w := s.Fleet.Workload(c.ID)
+		if other := timelines[c.ID].replacedByOtherPolicy(w, r); other != nil && !c.AtTarget {
+			c.Refusal = refusal(policy.ReasonFailedBefore, "policy %s has since installed %s; select it in only one policy, and restart that",
+				other.Policy, other.Artifact)
+		}
+	}
 }
 
 // failedBefore returns the clusters that failed, were skipped or were declined in the rollout before a catch-up, and those that it had

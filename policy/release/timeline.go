@@ -120,6 +120,25 @@ func (t timeline) hasChangedSince(u *Upgrade) bool {
 	})
 }
 
+// replacedByOtherPolicy returns the last change of a cluster, if another policy made it with the version of a rollout, after this policy
+// had installed the artifact of that rollout. Otherwise it returns nil.
+func (t timeline) replacedByOtherPolicy(w *Workload, r *Record) *Upgrade {
+	changes := t.changes(w.UID)
+	if len(changes) == 0 {
+		return nil
+	}
+	last := changes[0]
+	if t.state.rollout(last.Rollout) != nil || last.Version != r.Version {
+		return nil
+	}
+	artifact := r.Target.artifact(w)
+	hadInstalled := func(u *Upgrade) bool { return t.state.rollout(u.Rollout) != nil && u.Artifact == artifact }
+	if !slices.ContainsFunc(changes, hadInstalled) {
+		return nil
+	}
+	return last
+}
+
 // hasRepeated reports whether the cluster has got the artifact of an upgrade again since.
 func (t timeline) hasRepeated(u *Upgrade) bool {
 	return slices.ContainsFunc(t.upgrades, func(later *Upgrade) bool {
