@@ -65,7 +65,7 @@ func (o *observer) isObserved(u *Upgrade) bool { //nolint:cyclop // The cases ar
 	case o.last[u.Path] != u, u.Skip, o.workloadOf(u).Deleting:
 		return false
 	case found && x.IsOpen() && x.Cause != CauseFinal && !x.IsOnlyReported():
-		return u.runsArtifact() || u.failed() || !u.FinalAt.IsZero() || u.isStoppedMidway()
+		return u.runsArtifact() || u.failed() || !u.FinalAt.IsZero() || u.isStoppedMidway() || u.awaitsContinuation()
 	case u.RolledBackBy != "", o.timelines[u.Cluster].hasChangedSince(u):
 		return false
 	case u.runsArtifact() && o.isWitness(u):
@@ -104,6 +104,9 @@ func (u *Upgrade) isStoppedMidway() bool {
 	stopped := u.Phase == policy.Holding || u.Phase == policy.Deferred || u.Phase == policy.Skipped
 	return stopped && u.Written && u.LocalFailure == ""
 }
+
+// awaitsContinuation reports whether an upgrade that was stopped midway waits for its turn again.
+func (u *Upgrade) awaitsContinuation() bool { return u.Phase == policy.Pending && u.Written }
 
 // observesWitness is isObserved for a witness without an incident. An upgrade from before Status.ObservedSince is observed only for as
 // long as it was when it started.
