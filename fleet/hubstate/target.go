@@ -49,6 +49,8 @@ func inventoryDecides(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleet
 	switch {
 	case ro.Spec.Target.RefreshedAfter != nil, cu.Status.Reason == policy.ReasonCheckFailed:
 		return false
+	case checked && cu.Status.Phase == fleetv1.UpgradeVerifying && ro.Status.EndedAt == nil: // The rollout waits for its checks.
+		return false
 	case cu.Status.StartedAt == nil && cu.Status.Starts == 0: // An earlier rollout may have upgraded it, and left its checks to this one.
 		return !checked || !metav1.HasAnnotation(wc.ObjectMeta, fleetv1.UncheckedAnnotation)
 	}
