@@ -310,11 +310,8 @@ func dismissFailures(s subject) []Step {
 // hasFailedInLinkedPolicy reports whether another policy has the fault for which a version is suspended, and thus its required action.
 // That action ends when a user cancels the rollout there.
 func hasFailedInLinkedPolicy(s subject, version string) bool {
-	isCancelled := func(step fleetv1.PolicyStep) bool {
-		return step.Version == version && step.Phase == fleetv1.RolloutCancelled
-	}
 	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool {
-		return hasFailedIn(p, version) && !slices.ContainsFunc(p.Status.Steps, isCancelled)
+		return hasFailedIn(p, version) && !linked{s, p}.hasCancelled(version)
 	})
 }
 

@@ -84,3 +84,22 @@ func skipUndone(s subject) []Step {
 func isSuspendedElsewhere(s subject, version string) bool {
 	return s.awaitsRetryInStaging() || hasFailedInLinkedPolicy(s, version)
 }
+
+// linked is a policy that patchedBy relates to that of a subject.
+type linked struct {
+	subject
+	policy *fleetv1.RolloutPolicy
+}
+
+// hasCancelled reports whether a user has cancelled the policy's last rollout of a version.
+func (l linked) hasCancelled(version string) bool {
+	isCancelled := func(step fleetv1.PolicyStep) bool {
+		return step.Version == version && step.Phase == fleetv1.RolloutCancelled
+	}
+	ro := l.Rollout(l.policy.Namespace, l.policy.Status.Rollout) // A policy with a fixed version has no steps.
+	return slices.ContainsFunc(l.policy.Status.Steps, isCancelled) ||
+		ro != nil && ro.Spec.Target.Version == version && ro.Status.Phase == fleetv1.RolloutCancelled
+}
+
+// hasGivenUp reports whether the version of the subject has a fault in the policy, which nothing is going to end.
+func (l linked) hasGivenUp() bool { return hasFailedIn(l.policy, l.version) && l.hasCancelled(l.version) }
