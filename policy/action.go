@@ -169,6 +169,8 @@ func (a *action) whyNotRetried(c *Cluster) string {
 	switch {
 	case c.RolledBack:
 		return rolledBackText
+	case c.Phase == Failed && a.Blocked != "":
+		return "cannot be retried, because " + a.Blocked + ": cancel the rollout, or unblock the version"
 	case c.Phase == Failed:
 		return ""
 	case c.deferredLocally() && !c.Settled:
@@ -215,6 +217,8 @@ func (a *action) skip() Outcome {
 			return "has ended: it is " + string(c.Phase)
 		case !a.inCanaryWave(c) || a.canaryLeft():
 			return ""
+		case a.Blocked != "":
+			return "is the last canary that could still succeed: cancel the rollout, or unblock the version"
 		case c.retriable():
 			return "is the last canary that could still succeed: retry it, or cancel the rollout"
 		}

@@ -101,6 +101,25 @@ func TestActionValidatesItsClusters(t *testing.T) {
 	}
 }
 
+func TestARetryIsRefusedWhileTheReleaseIsBlocked(t *testing.T) {
+	for name, tc := range map[string]struct {
+		blocked string
+		want    policy.Outcome
+	}{
+		"blocked":   {"v1.33.9 is blocked", policy.Outcome{Refused: true}},
+		"unblocked": {"", policy.Outcome{Clusters: []string{"c0"}, Retrying: true}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := build(fleet(1, 3), sets("Withdraw Failed settled"))
+			f.Blocked, f.Stopped, f.StoppedReason = tc.blocked, policy.PhaseHalted, policy.ReasonVersionBlocked
+			got := policy.Act(f, policy.Action{Name: "again", Verb: policy.VerbRetry, Clusters: []string{"a/ns/c0"}}, noon)
+			if diff := cmp.Diff(tc.want, got, cmpopts.IgnoreFields(policy.Outcome{}, "Message")); diff != "" {
+				t.Errorf("outcome %q (-want +got):\n%s", got.Message, diff)
+			}
+		})
+	}
+}
+
 // The hub restarted after it applied the action to the first cluster.
 func TestPartlyAppliedActionIsCompleted(t *testing.T) {
 	failed := "Withdraw Failed settled"

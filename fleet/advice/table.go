@@ -91,7 +91,7 @@ var table = byReason(
 	on(policy.ReasonSoakWaitsForCheck).offer(allowChecksOfWave, checkRuns, promote),
 	on(policy.ReasonSoakStopped, policy.ReasonSoaking).offer(inspectSoakingCluster, act("end the soak without that cluster", "promote")),
 	on(policy.ReasonPlanning, policy.ReasonInventoryIncomplete, policy.ReasonCatalogNotRead, fleetv1.ConnectingReason).offer(hubLog, describe),
-	on(policy.ReasonVersionBlocked).offer(act("continue, since it is no longer blocked", "resume"),
+	on(policy.ReasonVersionBlocked).offer(act("continue, since it is no longer blocked", "resume"), retry,
 		unlessRollback(goBack, cancelForNext, unblock)),
 	on(policy.ReasonPlanIncomplete).offer(act("cancel it, then restart it", "cancel")),
 	on(policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected).offer(approve),
