@@ -103,7 +103,8 @@ func (p publication) isInstalled(w *Workload, history timeline, order policy.Ord
 	t, last := p.target, history.lastArtifact()
 	succeeded := history.where(func(u *Upgrade) bool { return u.ClusterUID == w.UID && u.succeeded() && u.RolledBackBy == "" }).upgrades
 	if p.rollout != nil && slices.ContainsFunc(succeeded, func(u *Upgrade) bool { return u.RolloutUID == p.rollout.UID }) {
-		return true
+		// With follow, the catalog has replaced this release. A fixed one is still the target, and an owner may have changed its values.
+		return history.state.follows() || t.Resolver.Installed(w)
 	}
 	incomplete := last != nil && (last.Phase == policy.Progressing || last.Phase == policy.Holding || last.failed())
 	if incomplete && t.hasValues() {
