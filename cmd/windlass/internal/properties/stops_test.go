@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -60,6 +61,8 @@ func (f *randomFleet) stopOf(s virtual.Start) string {
 	now, ro := f.Clock.Now(), f.rollouts[s.Rollout]
 	seen := func(at time.Time) bool { return !at.IsZero() && now.Sub(at) >= noticeTime }
 	excludes := func(e exclusion) bool { return seen(e.createdAt) && !now.Before(e.from) && now.Before(e.to) }
+	freezes := virtual.List[*fleetv1.Freeze](f.Env)
+	forbids := func(o *fleetv1.Freeze) bool { return seen(o.CreationTimestamp.Time) && f.isInScope(o.Spec.Scope, s) }
 	closesAt, exclusions := f.stops.closesAt, f.stops.exclusions
 	if f.stops.byCluster && s.Cluster == westernCluster {
 		closesAt = closesAt.Add(westernDelay)
@@ -67,7 +70,7 @@ func (f *randomFleet) stopOf(s virtual.Start) string {
 	}
 	switch {
 	case s.Unheld && (f.Hub == nil || f.stops.unreachable || now.Sub(f.stops.disturbedAt) < time.Minute):
-	case slices.ContainsFunc(virtual.List[*fleetv1.Freeze](f.Env), func(o *fleetv1.Freeze) bool { return seen(o.CreationTimestamp.Time) }):
+	case slices.ContainsFunc(freezes, forbids):
 		return "a Freeze is in force"
 	case !s.Proposal && !now.Before(closesAt) && now.Before(closesAt.Add(closedTime)):
 		return "the window is closed"
@@ -82,6 +85,21 @@ func (f *randomFleet) stopOf(s virtual.Start) string {
 		return f.catalogForbids(ro, s.Version, seen)
 	}
 	return ""
+}
+
+// isInScope reports whether a Freeze covers a start. That of a patch policy also covers the minor upgrade of its clusters.
+func (f *randomFleet) isInScope(scope fleetv1.FreezeScope, s virtual.Start) bool {
+	policies := []string{f.rollouts[s.Rollout].policy}
+	if policies[0] == minorPolicy {
+		policies = append(policies, cmp.Or(f.tiers[s.Cluster], patchPolicy))
+	}
+	switch {
+	case len(scope.Policies) > 0:
+		return slices.ContainsFunc(policies, func(name string) bool { return slices.Contains(scope.Policies, name) })
+	case len(scope.Clusters) > 0:
+		return slices.ContainsFunc(scope.Clusters, func(path string) bool { return strings.HasSuffix(path, "/"+s.Cluster) })
+	}
+	return true
 }
 
 // drawStops gives a third of the fleets a calendar. Its window is closed at first, or closes during the events.
