@@ -166,7 +166,7 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 		c.Advancing = s.hasJustFailedLocally(cu)
 		return c // The next release would not change that.
 	}
-	c.Unverified = own.Reason == policy.ReasonVersionNotVerified
+	c.Unverified = own.Reason == policy.ReasonVersionNotVerified && !hasVerifiedRecently(s.Policy(s.namespace, s.follow().After), own.Minor, s.now)
 	c.Advancing = s.advances(s.ownPolicy(), own)
 	for _, p := range slices.Backward(s.stages()) {
 		step := stepOf(p, l)
@@ -179,6 +179,14 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 		}
 	}
 	return c
+}
+
+// hasVerifiedRecently reports whether a policy, which may be nil, has verified a release of a minor version in the last week. The
+// policy that follows it may still wait, for the correction of that release.
+func hasVerifiedRecently(p *fleetv1.RolloutPolicy, minor string, now time.Time) bool {
+	return p != nil && slices.ContainsFunc(p.Status.Verified, func(v fleetv1.VerifiedVersion) bool {
+		return minorOf(v.Version) == minorOf(minor) && now.Sub(v.At.Time) < release.LagGrace
+	})
 }
 
 // hasJustFailedLocally reports whether a local failure may still end by itself. Afterwards it requires action for its own reason.
