@@ -239,6 +239,9 @@ func (y *year) explains(l line, e patchreport.Event) bool {
 	case "Expedite":
 		return slices.ContainsFunc(y.releases, func(r *release) bool { return r.expedited.contains(e.At.Add(time.Second)) })
 	case "OutsideWindow":
+		if y.now().Sub(e.At) < time.Minute { // The upgrade has only just started, so the ledger may lack its first machine.
+			return !y.isOpen(l.cluster, e.At)
+		}
 		return slices.ContainsFunc(y.entries, entry{e.Kind, l.cluster.name, period{from: e.At}}.matches)
 	}
 	return slices.ContainsFunc(y.actions, func(a entry) bool {
