@@ -22,8 +22,9 @@ CYCLONEDX_GOMOD := $(TOOLS)/cyclonedx-gomod
 AXE := $(TOOLS)/axe.min.js
 SCRIPTS := cmd/tools/scripts
 PROGRAMS := ./cmd/windlass ./cmd/windlass-hub ./cmd/windlass-engine
-TEST_MODULES := test/binaries test/binaries/prometheus test/capistack/binaries
-MODULES := . $(TEST_MODULES) cmd/tools/external
+TEST_MODULES := test/binaries test/binaries/prometheus
+# Cluster API and the tools have the Kubernetes libraries of their own releases.
+MODULES := . $(TEST_MODULES) test/capistack/binaries cmd/tools/external
 
 .PHONY: help
 help: ## Show the targets.
@@ -225,13 +226,14 @@ bench-idle: apiservers ## Measure the CPU and memory of an idle hub, beside the 
 # fuzz and search look for new inputs that break a test. They are for people and not part of CI, since two runs may differ.
 # What they find is written to testdata: commit it, and make test tries it every time.
 FUZZTIME := 60s
+FUZZ = go test -run '^$$' -fuzztime $(FUZZTIME) -fuzzminimizetime 20x -fuzz
 .PHONY: fuzz
 fuzz: ## Look for calendars, fleets, files and Git packs that break a test, FUZZTIME (60s) each. Not part of CI.
-	@$(SCRIPTS)/fuzz.sh $(FUZZTIME) FuzzWindow ./policy/window/
-	@$(SCRIPTS)/fuzz.sh $(FUZZTIME) FuzzDecide ./policy/
-	@$(SCRIPTS)/fuzz.sh $(FUZZTIME) FuzzRead ./cmd/windlass/files/
-	@$(SCRIPTS)/fuzz.sh $(FUZZTIME) FuzzPack ./fleet/internal/git/
-	@$(SCRIPTS)/fuzz.sh $(FUZZTIME) FuzzMarkers ./fleet/internal/git/marker/
+	$(FUZZ) '^FuzzWindow$$' ./policy/window/
+	$(FUZZ) '^FuzzDecide$$' ./policy/
+	$(FUZZ) '^FuzzRead$$' ./cmd/windlass/files/
+	$(FUZZ) '^FuzzPack$$' ./fleet/internal/git/
+	$(FUZZ) '^FuzzMarkers$$' ./fleet/internal/git/marker/
 
 # A failure prints the seed to repeat it with: make test test-scenarios RAPID_SEED=<seed>.
 SEARCHCHECKS := 3000

@@ -24,11 +24,11 @@ jobs:
         persist-credentials: false
     - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
       with:
-        go-version: 1.26.x # go.mod names the oldest patch that works
+        go-version: 1.27.x # go.mod names the oldest patch that works
         check-latest: true
-    - name: Install micromamba, with which the tests get Gitea and oauth2-proxy
+    - name: Install Node.js, and micromamba, with which the tests get Gitea and oauth2-proxy
       run: |
-        "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba
-        sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
+        "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba nodejs=26
+        echo "$RUNNER_TEMP/mamba/bin" >> "$GITHUB_PATH"
     # As root it can install Chromium, and start the hub as a container does.
     - run: sudo env "PATH=$PATH" "HOME=$HOME" .ci/run ${{ matrix.stage }}

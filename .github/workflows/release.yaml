@@ -33,7 +33,7 @@ jobs:
         persist-credentials: false
     - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
       with:
-        go-version: 1.26.x # go.mod names the oldest patch that works
+        go-version: 1.27.x # go.mod names the oldest patch that works
         check-latest: true
         cache: false # other workflows can write to it
     - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2

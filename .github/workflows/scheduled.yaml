@@ -23,7 +23,7 @@ jobs:
         persist-credentials: false
     - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
       with:
-        go-version: 1.26.x # go.mod names the oldest patch that works
+        go-version: 1.27.x # go.mod names the oldest patch that works
         check-latest: true
     - name: Install micromamba, with which the tests get Argo CD and Gitea
       run: |

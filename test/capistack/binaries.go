@@ -27,7 +27,7 @@ func recipes() []env.Recipe {
 	flags := []string{"-ldflags", "-s -w"}
 	const library = "sigs.k8s.io/cluster-api/"
 	return []env.Recipe{
-		{Name: core, Package: library + "core", Flags: flags, Usual: "1 minute"},
+		{Name: core, Package: library + "core", Flags: flags, Usual: "4 minutes"},
 		{Name: bootstrap, Package: library + "bootstrap/kubeadm", Flags: flags, Usual: "15 seconds"},
 		{Name: controlPlane, Package: library + "controlplane/kubeadm", Flags: flags, Usual: "15 seconds"},
 		{Name: infra, Package: "./inmemory", Flags: flags, Usual: "30 seconds"},

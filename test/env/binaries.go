@@ -23,7 +23,7 @@ import (
 // The supported versions of Kubernetes.
 const (
 	// KubernetesVersion is the newest, which is built from source if necessary. Another patch release of its minor is used too.
-	KubernetesVersion = "v1.36.3"
+	KubernetesVersion = "v1.37.3"
 	// OldestKubernetes is the oldest minor version.
 	OldestKubernetes = "1.30"
 )
@@ -139,7 +139,7 @@ func (s Search) download(ctx context.Context, want versions, conda string) strin
 	return conda
 }
 
-// versions is a range of minor versions, such as 1.30 to 1.36.
+// versions is a range of minor versions, such as 1.30 to 1.37.
 type versions struct{ oldest, newest string }
 
 func parseVersions(text string) (versions, error) {
@@ -161,7 +161,7 @@ func (r versions) contains(v *semver.Version) bool {
 	return !v.LessThan(semver.MustParse(r.oldest)) && v.LessThan(new(semver.MustParse(r.newest).IncMinor()))
 }
 
-// String formats the range as "1.30-1.36", or as "1.36" if it has one version.
+// String formats the range as "1.30-1.37", or as "1.37" if it has one version.
 func (r versions) String() string {
 	return strings.Join(slices.Compact([]string{r.oldest, r.newest}), "-")
 }

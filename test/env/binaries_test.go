@@ -37,30 +37,30 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 		built   bool
 	}{
 		"KUBEBUILDER_ASSETS takes precedence": {
-			have: []string{"assets", stored("1.36.2"), repository}, assets: "assets", want: "assets",
+			have: []string{"assets", stored("1.37.2"), repository}, assets: "assets", want: "assets",
 		},
 		"an incomplete KUBEBUILDER_ASSETS is an error": {
-			have: []string{stored("1.36.2"), repository}, partial: []string{"assets"}, assets: "assets",
+			have: []string{stored("1.37.2"), repository}, partial: []string{"assets"}, assets: "assets",
 			wantErr: "KUBEBUILDER_ASSETS",
 		},
 		"setup-envtest's newest patch release comes next": {
-			have: []string{stored("1.36.2"), stored("1.36.10"), repository}, want: stored("1.36.10"),
+			have: []string{stored("1.37.2"), stored("1.37.10"), repository}, want: stored("1.37.10"),
 		},
 		"other minors of setup-envtest do not count": {
 			have: []string{stored("1.35.9"), stored("1.37.0"), repository}, want: repository,
 		},
 		"an incomplete folder of setup-envtest does not count": {
-			partial: []string{stored("1.36.2")}, have: []string{repository}, want: repository,
+			partial: []string{stored("1.37.2")}, have: []string{repository}, want: repository,
 		},
-		"setup-envtest downloads missing binaries": {fetched: stored("1.36.4"), want: stored("1.36.4")},
+		"setup-envtest downloads missing binaries": {fetched: stored("1.37.4"), want: stored("1.37.4")},
 		"a download of another minor is ignored":   {fetched: stored("1.35.9"), want: repository, built: true},
 		"binaries are built if downloads fail":     {want: repository, built: true},
 		"an incomplete build is completed":         {partial: []string{repository}, want: repository, built: true},
 		"any supported version that is stored will do": {
 			version: "any", have: []string{stored("1.29.9"), stored("1.31.2"), stored("1.37.0")}, want: stored("1.31.2"),
 		},
-		"setup-envtest comes before conda-forge":            {version: "any", fetched: stored("1.36.4"), conda: "1.34", want: stored("1.36.4")},
-		"conda-forge comes before the compiler":             {version: "any", conda: "1.34", want: "root/bin/k8s/conda-1.30-1.36"},
+		"setup-envtest comes before conda-forge":            {version: "any", fetched: stored("1.37.4"), conda: "1.34", want: stored("1.37.4")},
+		"conda-forge comes before the compiler":             {version: "any", conda: "1.34", want: "root/bin/k8s/conda-1.30-1.37"},
 		"an older version of conda-forge is not the newest": {conda: "1.34", want: repository, built: true},
 		"the newest is not used for an older version": {
 			version: "1.30", have: []string{repository}, conda: "1.30", want: "root/bin/k8s/conda-1.30",

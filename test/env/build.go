@@ -44,7 +44,7 @@ func kubernetesRecipe(name, usual string) Recipe {
 }
 
 // setupEnvtest is controller-runtime's tool for downloading prebuilt test binaries.
-const setupEnvtest = "sigs.k8s.io/controller-runtime/tools/setup-envtest@v0.24.1"
+const setupEnvtest = "sigs.k8s.io/controller-runtime/tools/setup-envtest@v0.25.3"
 
 // fetchTimeout allows for compiling setup-envtest and for a download over a slow line.
 // Without a network, the connection fails and nothing waits for this timeout.

@@ -11,7 +11,7 @@ import (
 )
 
 // prometheusVersion is the release that the module test/binaries/prometheus builds.
-const prometheusVersion = "v3.11.3"
+const prometheusVersion = "v3.16.0"
 
 // Prometheus returns the path of the Prometheus server: the one on the PATH, or one that an earlier run has left in the repository
 // at root. Otherwise it is downloaded from conda-forge, and compiled only as a last resort.

@@ -17,7 +17,7 @@ import (
 
 func TestPrometheusIsSearchedInOrder(t *testing.T) {
 	const (
-		installed, built, downloaded = "path/prometheus", "bin/prometheus/v3.11.3/prometheus", "bin/prometheus/conda/prometheus"
+		installed, built, downloaded = "path/prometheus", "bin/prometheus/v3.16.0/prometheus", "bin/prometheus/conda/prometheus"
 
 		compile  = `[ "$1" = build ] || exit 0; while [ "$1" != -o ]; do shift; done; : > "$2"`
 		download = `while [ "$1" != --prefix ]; do shift; done; "$MKDIR" -p "$2/bin"; : > "$2/bin/prometheus"`

@@ -9,5 +9,5 @@ set -euo pipefail
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 mkdir -p "$(dirname "$1")"
-npm pack --silent --pack-destination "$scratch" axe-core@4.14.1 > /dev/null
+npm pack --silent --pack-destination "$scratch" axe-core@4.14.2 > /dev/null
 tar xzOf "$scratch"/axe-core-*.tgz package/axe.min.js > "$1"

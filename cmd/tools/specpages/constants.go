@@ -108,7 +108,7 @@ func row(name, detail, text string) string {
 	return strings.ReplaceAll(fmt.Sprintf("| `%s` | %s | %s |\n", name, detail, strings.ToUpper(text[:1])+text[1:]), "|  |", "| |")
 }
 
-var description = regexp.MustCompile(`fqName: "(.*)", help: "(.*)", constLabels: .*, variableLabels: \{(.*)\}\}`)
+var description = regexp.MustCompile(`fqName: "(.*)", help: "(.*)", unit: .*, constLabels: .*, variableLabels: \{(.*)\}\}`)
 
 // writeMetrics writes the table of the hub's metrics, without the label namespace.
 func writeMetrics(file string) error {

@@ -89,12 +89,12 @@ func checkQueries(ctx context.Context, hub string) {
 	Expect(queries).To(HaveLen(1 + strings.Count(string(text), `"expr"`)))
 	for _, query := range queries {
 		Eventually(ctx, func() (model.Value, error) {
-			result, _, err := prometheus.Query(ctx, query, time.Time{})
+			result, _, _, err := prometheus.Query(ctx, query, time.Time{})
 			return result, err
 		}).WithTimeout(time.Minute).ShouldNot(BeEmpty(), query)
 	}
 	Eventually(ctx, func(g Gomega) {
-		rules, err := prometheus.Rules(ctx)
+		rules, err := prometheus.Rules(ctx, nil)
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(rules.Groups).To(ConsistOf(HaveField("Rules", HaveEach(HaveField("Health", BeEquivalentTo(promv1.RuleHealthGood))))))
 	}).WithTimeout(time.Minute).Should(Succeed())
