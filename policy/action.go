@@ -169,7 +169,7 @@ func (a *action) whyNotRetried(c *Cluster) string {
 	switch {
 	case c.RolledBack:
 		return rolledBackText
-	case c.Phase == Failed && a.Blocked != "":
+	case a.Blocked != "":
 		return "cannot be retried, because " + a.Blocked + ": cancel the rollout, or unblock the version"
 	case c.Phase == Failed:
 		return ""

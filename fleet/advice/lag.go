@@ -140,7 +140,7 @@ func OverdueAfter(s *hubstate.State, p *fleetv1.RolloutPolicy) time.Duration {
 	if p == nil {
 		return release.LagGrace
 	}
-	own := subject{advisor: advisor{State: s}, namespace: p.Namespace, policyName: p.Name}
+	own := subject{State: s, namespace: p.Namespace, policyName: p.Name}
 	return own.minAges(own.stages()) + release.LagGrace
 }
 
@@ -166,7 +166,7 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 		c.Advancing = s.hasJustFailedLocally(cu)
 		return c // The next release would not change that.
 	}
-	c.Unverified = own.Reason == policy.ReasonVersionNotVerified && !hasVerifiedRecently(s.Policy(s.namespace, s.follow().After), own.Minor, s.now)
+	c.Unverified = isStagingStuck(own, s.Policy(s.namespace, s.follow().After), s.now)
 	c.Advancing = s.advances(s.ownPolicy(), own)
 	for _, p := range slices.Backward(s.stages()) {
 		step := stepOf(p, l)
@@ -181,12 +181,14 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 	return c
 }
 
-// hasVerifiedRecently reports whether a policy, which may be nil, has verified a release of a minor version in the last week. The
-// policy that follows it may still wait, for the correction of that release.
-func hasVerifiedRecently(p *fleetv1.RolloutPolicy, minor string, now time.Time) bool {
-	return p != nil && slices.ContainsFunc(p.Status.Verified, func(v fleetv1.VerifiedVersion) bool {
-		return minorOf(v.Version) == minorOf(minor) && now.Sub(v.At.Time) < release.LagGrace
-	})
+// isStagingStuck reports whether a step waits for a policy, which may be nil, that has verified no release of its minor
+// version for a week. After a more recent one, the step only waits for the correction of that release.
+func isStagingStuck(step fleetv1.PolicyStep, staging *fleetv1.RolloutPolicy, now time.Time) bool {
+	isRecent := func(v fleetv1.VerifiedVersion) bool {
+		return minorOf(v.Version) == minorOf(step.Minor) && now.Sub(v.At.Time) < release.LagGrace
+	}
+	hasVerified := staging != nil && slices.ContainsFunc(staging.Status.Verified, isRecent)
+	return step.Reason == policy.ReasonVersionNotVerified && !hasVerified
 }
 
 // hasJustFailedLocally reports whether a local failure may still end by itself. Afterwards it requires action for its own reason.

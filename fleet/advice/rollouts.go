@@ -61,10 +61,7 @@ func (s subject) with(clusters ...*fleetv1.ClusterUpgrade) subject {
 // unfinished returns the items of a rollout that has not ended: its own, its failed clusters, and its waiting clusters by reason.
 func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	s, why := a.rolloutSubject(ro), waitOf(ro)
-	failed, stopped, covered := a.unsettled(ro, isFailed), why.Until == fleetv1.UntilAct, []string{policy.ReasonRetrying}
-	if why.Reason == policy.ReasonVersionSuspended && why.Until == fleetv1.UntilEvent {
-		stopped = slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool { return linked{s, p}.hasGivenUp() })
-	}
+	failed, stopped, covered := a.unsettled(ro, isFailed), isStoppedForUser(why, s), []string{policy.ReasonRetrying}
 	retryExpected := false
 	switch {
 	case why.Reason == policy.ReasonVersionSuspended && (!stopped || isSuspendedElsewhere(s, s.version)):

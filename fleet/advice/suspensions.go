@@ -101,5 +101,13 @@ func (l linked) hasCancelled(version string) bool {
 		ro != nil && ro.Spec.Target.Version == version && ro.Status.Phase == fleetv1.RolloutCancelled
 }
 
-// hasGivenUp reports whether the version of the subject has a fault in the policy, which nothing is going to end.
-func (l linked) hasGivenUp() bool { return hasFailedIn(l.policy, l.version) && l.hasCancelled(l.version) }
+// isStoppedForUser reports whether only a user can end the wait of the subject's rollout. That includes a suspension for a fault in a linked
+// policy whose rollout was cancelled, which the rollout itself cannot see.
+func isStoppedForUser(why *Why, s subject) bool {
+	if why.Reason != policy.ReasonVersionSuspended || why.Until != fleetv1.UntilEvent {
+		return why.Until == fleetv1.UntilAct
+	}
+	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool {
+		return hasFailedIn(p, s.version) && linked{s, p}.hasCancelled(s.version)
+	})
+}

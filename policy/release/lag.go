@@ -136,7 +136,7 @@ type Circumstances struct {
 	Advancing bool
 	// Qualifying means that the next release waits for minAge, or advances in an earlier policy.
 	Qualifying bool
-	// Unverified means that the policy in follow.after has verified no release for the cluster, and none at all for a week.
+	// Unverified means that the policy in follow.after has not verified its next release, and no other for a week.
 	Unverified bool
 	// KeepsValues means that replaced values stay installable for long enough to qualify.
 	KeepsValues bool

@@ -106,8 +106,7 @@ func (p publication) isInstalled(w *Workload, history timeline, order policy.Ord
 		// With follow, the catalog has replaced this release. A fixed one is still the target, and an owner may have changed its values.
 		return history.state.follows() || t.Resolver.Installed(w)
 	}
-	incomplete := last != nil && (last.Phase == policy.Progressing || last.Phase == policy.Holding || last.failed())
-	if incomplete && t.hasValues() {
+	if last.isIncomplete() && t.hasValues() {
 		name := t.artifact(w)
 		if name == last.Artifact {
 			return false
@@ -124,6 +123,11 @@ func (p publication) isInstalled(w *Workload, history timeline, order policy.Ord
 		return t.Revisions.Unverified(t.Version, w.Included(order)) == 0
 	}
 	return t.HasRevisions(w.Included(order))
+}
+
+// isIncomplete reports whether an upgrade, which may be nil, is in progress, is held or has failed.
+func (u *Upgrade) isIncomplete() bool {
+	return u != nil && (u.Phase == policy.Progressing || u.Phase == policy.Holding || u.failed())
 }
 
 // ClusterLag is a cluster that lacks a release.
