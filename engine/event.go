@@ -39,8 +39,8 @@ func (r recorder) Eventf(object, related runtime.Object, kind, reason, action, n
 	if err == nil {
 		other, _ := reference.GetReference(nil, related) // most events have none
 		err = r.client.Create(ctx, &eventsv1.Event{
-			ObjectMeta: metav1.ObjectMeta{Namespace: regarding.Namespace, GenerateName: regarding.Name + "-"},
-			EventTime:  metav1.NewMicroTime(r.clock.Now()), Regarding: *regarding, Related: other,
+			Namespace: regarding.Namespace, GenerateName: regarding.Name + "-",
+			EventTime: metav1.NewMicroTime(r.clock.Now()), Regarding: *regarding, Related: other,
 			Type: kind, Reason: reason, Action: action, Note: fmt.Sprintf(note, args...),
 			ReportingController: eventSource, ReportingInstance: hostname(),
 		})

@@ -97,7 +97,7 @@ func (as *artifacts) failed() *artifact {
 
 // add starts from the stored state of an artifact. Only a pass is kept, since a retry can undo a failure.
 func (as *artifacts) add(c *Cluster, stored ArtifactState) *artifact {
-	a := &artifact{ArtifactState: ArtifactState{Name: c.Artifact, Lookup: c.Lookup, Evidence: EvidenceUntested}, stored: stored}
+	a := &artifact{Name: c.Artifact, Lookup: c.Lookup, Evidence: EvidenceUntested, stored: stored}
 	if a.stored.Evidence == EvidencePassed {
 		a.record(EvidencePassed, a.stored.Cluster)
 	}

@@ -33,189 +33,165 @@ func Gates() []gate.Gate {
 // startGates has the most important reason first.
 var startGates = []*startGate{
 	{ // Limits cannot be counted otherwise.
-		Gate: gate.Gate{Name: "all planned clusters are known", Scope: gate.Rollout, Reasons: []string{ReasonPlanIncomplete}},
+		Name: "all planned clusters are known", Scope: gate.Rollout, Reasons: []string{ReasonPlanIncomplete},
 		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.incomplete },
 	},
 	{ // invariant "Isolated outages"
-		Gate: gate.Gate{Name: "the hub reaches its management clusters", Scope: gate.Rollout, Reasons: []string{ReasonHubIsolated}},
+		Name: "the hub reaches its management clusters", Scope: gate.Rollout, Reasons: []string{ReasonHubIsolated},
 		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.isolated },
 	},
 	{ // invariant "Isolated outages"
-		Gate: gate.Gate{Name: "clusters in progress are reachable", Scope: gate.Rollout, Reasons: []string{ReasonMaxUnknown}},
+		Name: "clusters in progress are reachable", Scope: gate.Rollout, Reasons: []string{ReasonMaxUnknown},
 		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.slots.tooManyUnknown() },
 	},
 	{ // It also closes once catch-up has expired.
-		Gate: gate.Gate{
-			Name: "no soak or deferred canary blocks its wave", Scope: gate.Turn, BypassedBy: gate.UpgradeNow,
-			Reasons: []string{ReasonSoaking, ReasonSoakStopped, ReasonSoakWaitsForCheck, ReasonCanaryDeferred, ReasonCatchingUp},
-		},
-		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.delayed() },
+		Name: "no soak or deferred canary blocks its wave", Scope: gate.Turn, BypassedBy: gate.UpgradeNow,
+		Reasons: []string{ReasonSoaking, ReasonSoakStopped, ReasonSoakWaitsForCheck, ReasonCanaryDeferred, ReasonCatchingUp},
+		wait:    func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.delayed() },
 	},
 	{
-		Gate: gate.Gate{Name: "no Freeze stops all clusters", Scope: gate.Turn, BypassedBy: gate.Freeze, Reasons: []string{ReasonFrozen}},
+		Name: "no Freeze stops all clusters", Scope: gate.Turn, BypassedBy: gate.Freeze, Reasons: []string{ReasonFrozen},
 		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.schedules.allFrozen() },
 	},
 	{
-		Gate:               gate.Gate{Name: "no expedited release takes over", Scope: gate.Wave, Reasons: []string{ReasonYieldsToExpedited}},
+		Name: "no expedited release takes over", Scope: gate.Wave, Reasons: []string{ReasonYieldsToExpedited},
 		applies:            func(s *rolloutSnapshot) bool { return s.Expedite.YieldTo != "" },
 		wait:               func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.Expedite.yielding() },
 		needsFullDecisions: true,
 	},
 	{
-		Gate:               gate.Gate{Name: "its release has the expedited fixes", Scope: gate.Wave, Reasons: []string{ReasonFixNotNamed, ReasonYieldsToExpedited}},
+		Name: "its release has the expedited fixes", Scope: gate.Wave, Reasons: []string{ReasonFixNotNamed, ReasonYieldsToExpedited},
 		applies:            func(s *rolloutSnapshot) bool { return s.LacksFix != nil },
 		wait:               func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.LacksFix },
 		needsFullDecisions: true,
 	},
 	{ // It also applies to UpgradeNow, retries and catch-up.
-		Gate: gate.Gate{Name: "its wave is approved", Scope: gate.Group, Reasons: []string{ReasonAwaitingApproval, ReasonApprovalRejected}},
+		Name: "its wave is approved", Scope: gate.Group, Reasons: []string{ReasonAwaitingApproval, ReasonApprovalRejected},
 		wait: (*rolloutSnapshot).unapproved,
 	},
 	{
-		Gate:    gate.Gate{Name: "its patch policy is not paused", Scope: gate.Group, Reasons: []string{ReasonPatchPolicyPaused}},
+		Name: "its patch policy is not paused", Scope: gate.Group, Reasons: []string{ReasonPatchPolicyPaused},
 		applies: func(s *rolloutSnapshot) bool { return s.stages.applies },
 		wait:    func(_ *rolloutSnapshot, c *Cluster) *Waiting { return stagePaused(c) },
 	},
 	{
-		Gate:    gate.Gate{Name: "no minor upgrade of another policy is unfinished", Scope: gate.Cluster, Reasons: []string{ReasonMinorUpgradeUnfinished}},
+		Name: "no minor upgrade of another policy is unfinished", Scope: gate.Cluster, Reasons: []string{ReasonMinorUpgradeUnfinished},
 		applies: func(s *rolloutSnapshot) bool { return s.stages.applies },
 		wait:    func(_ *rolloutSnapshot, c *Cluster) *Waiting { return unfinishedMinorUpgrade(c) },
 	},
 	{
-		Gate:    gate.Gate{Name: "its release has passed in staging", Scope: gate.Group, Reasons: []string{ReasonWaitingForTrial, ReasonNotPassedInStaging}},
+		Name: "its release has passed in staging", Scope: gate.Group, Reasons: []string{ReasonWaitingForTrial, ReasonNotPassedInStaging},
 		applies: func(s *rolloutSnapshot) bool { return s.stages.applies },
 		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.stages.unpassed(c) },
 	},
 	{
-		Gate: gate.Gate{
-			Name: "no check fails in a cluster that has its release", Scope: gate.Group, BypassedBy: gate.Checks,
-			Reasons: []string{ReasonWaitingForCheck},
-		},
+		Name: "no check fails in a cluster that has its release", Scope: gate.Group, BypassedBy: gate.Checks,
+		Reasons:            []string{ReasonWaitingForCheck},
 		applies:            func(s *rolloutSnapshot) bool { return len(s.failingChecks) > 0 },
 		wait:               (*rolloutSnapshot).awaitsFailingCheck,
 		needsFullDecisions: true,
 	},
 	{
-		Gate:    gate.Gate{Name: "its release has passed a canary, or it goes first", Scope: gate.Group, Reasons: []string{ReasonWaitingForTrial}},
+		Name: "its release has passed a canary, or it goes first", Scope: gate.Group, Reasons: []string{ReasonWaitingForTrial},
 		applies: func(s *rolloutSnapshot) bool { return s.hasTrials || s.Recovers },
 		wait:    (*rolloutSnapshot).untried,
 	},
 	{ // invariant "Every stop counts"
-		Gate: gate.Gate{Name: "no Freeze stops the cluster", Scope: gate.Cluster, BypassedBy: gate.Freeze, Reasons: []string{ReasonFrozen}},
+		Name: "no Freeze stops the cluster", Scope: gate.Cluster, BypassedBy: gate.Freeze, Reasons: []string{ReasonFrozen},
 		wait: func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.schedules.frozen(c) },
 	},
 	{
-		Gate: gate.Gate{Name: "its wave has a free slot", Scope: gate.Wave, Reasons: []string{ReasonMaxConcurrency}},
+		Name: "its wave has a free slot", Scope: gate.Wave, Reasons: []string{ReasonMaxConcurrency},
 		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.slots.waveFull() },
 	},
 	{ // invariant "Failure budget"
-		Gate: gate.Gate{Name: "the failure budget allows one more", Scope: gate.Wave, Reasons: []string{ReasonBudgetReserved}},
+		Name: "the failure budget allows one more", Scope: gate.Wave, Reasons: []string{ReasonBudgetReserved},
 		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.slots.budgetReserved() },
 	},
 	{ // invariant "Intent before effect"
-		Gate: gate.Gate{Name: "an earlier start is cleaned up", Scope: gate.Cluster, Reasons: []string{ReasonReleasingSlot}},
+		Name: "an earlier start is cleaned up", Scope: gate.Cluster, Reasons: []string{ReasonReleasingSlot},
 		wait: func(_ *rolloutSnapshot, c *Cluster) *Waiting { return releasingSlot(c) },
 	},
 	{
-		Gate: gate.Gate{
-			Name: "its management cluster is reachable", Scope: gate.Cluster, FoundByUpgrade: true,
-			Reasons: []string{ReasonMemberUnreachable},
-		},
-		wait: (*rolloutSnapshot).unreachable,
+		Name: "its management cluster is reachable", Scope: gate.Cluster, FoundByUpgrade: true,
+		Reasons: []string{ReasonMemberUnreachable},
+		wait:    (*rolloutSnapshot).unreachable,
 	},
 	{
-		Gate: gate.Gate{
-			Name: "its management cluster allows upgrades", Scope: gate.Cluster, FoundByUpgrade: true,
-			Reasons: []string{ReasonAccessReadOnly},
-		},
-		wait: (*rolloutSnapshot).readOnly,
+		Name: "its management cluster allows upgrades", Scope: gate.Cluster, FoundByUpgrade: true,
+		Reasons: []string{ReasonAccessReadOnly},
+		wait:    (*rolloutSnapshot).readOnly,
 	},
 	{ // It has the reasons of the gates in package cluster.
-		Gate: gate.Gate{Name: "the cluster is ready for an upgrade", Scope: gate.Cluster, FoundByUpgrade: true},
+		Name: "the cluster is ready for an upgrade", Scope: gate.Cluster, FoundByUpgrade: true,
 		wait: (*rolloutSnapshot).blocked,
 	},
 	{
-		Gate:    gate.Gate{Name: "no minor upgrade of it awaits a merge", Scope: gate.Cluster, Reasons: []string{ReasonClaimedByOther}},
+		Name: "no minor upgrade of it awaits a merge", Scope: gate.Cluster, Reasons: []string{ReasonClaimedByOther},
 		applies: (*rolloutSnapshot).awaitsProposals,
 		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.awaitedProposal(c.Others.Proposal) },
 	},
 	{
-		Gate: gate.Gate{Name: "no rollout of higher priority needs it", Scope: gate.Cluster, Reasons: []string{ReasonHigherPriorityRollout}},
+		Name: "no rollout of higher priority needs it", Scope: gate.Cluster, Reasons: []string{ReasonHigherPriorityRollout},
 		wait: (*rolloutSnapshot).higherPriorityRollout,
 	},
 	{ // invariant "Stop between machines"
-		Gate: gate.Gate{
-			Name: "it would finish before the next Freeze", Scope: gate.Cluster, BypassedBy: gate.Freeze,
-			Reasons: []string{ReasonWouldNotFinishBeforeFreeze},
-		},
-		wait: func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.schedules.unfinishedBeforeFreeze(c) },
+		Name: "it would finish before the next Freeze", Scope: gate.Cluster, BypassedBy: gate.Freeze,
+		Reasons: []string{ReasonWouldNotFinishBeforeFreeze},
+		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.schedules.unfinishedBeforeFreeze(c) },
 	},
 	{
-		Gate:    gate.Gate{Name: "it has a calendar", Scope: gate.Group, BypassedBy: gate.Calendar, Reasons: []string{ReasonNoCalendar}},
+		Name: "it has a calendar", Scope: gate.Group, BypassedBy: gate.Calendar, Reasons: []string{ReasonNoCalendar},
 		applies: (*rolloutSnapshot).lacksCalendar,
 		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.schedules.noCalendar(c) },
 	},
 	{ // invariant "Windows before each start"
-		Gate: gate.Gate{
-			Name: "its calendars are open for long enough", Scope: gate.Group, BypassedBy: gate.Calendar,
-			Reasons: []string{ReasonWindowClosed, ReasonNotEnoughTimeLeft, ReasonWindowTooShort, ReasonWorkersTooLate, ReasonCalendarInvalid},
-		},
-		wait: func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.schedules.closed(c) },
+		Name: "its calendars are open for long enough", Scope: gate.Group, BypassedBy: gate.Calendar,
+		Reasons: []string{ReasonWindowClosed, ReasonNotEnoughTimeLeft, ReasonWindowTooShort, ReasonWorkersTooLate, ReasonCalendarInvalid},
+		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.schedules.closed(c) },
 	},
 	{ // It counts the clusters of all policies.
-		Gate: gate.Gate{Name: "its management cluster has a free slot", Scope: gate.Group, Reasons: []string{ReasonMaxConcurrency}},
+		Name: "its management cluster has a free slot", Scope: gate.Group, Reasons: []string{ReasonMaxConcurrency},
 		wait: func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.slots.memberFull(c) },
 	},
 	{ // It counts the clusters of all rollouts.
-		Gate: gate.Gate{Name: "the limits of the policy have a free slot", Scope: gate.Group, Reasons: []string{ReasonMaxConcurrency}},
+		Name: "the limits of the policy have a free slot", Scope: gate.Group, Reasons: []string{ReasonMaxConcurrency},
 		wait: func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.slots.groupFull(c) },
 	},
 	{
-		Gate: gate.Gate{
-			Name: "it does not soak for another rollout", Scope: gate.Cluster, BypassedBy: gate.UpgradeNow,
-			Reasons: []string{ReasonWaitingForSoak},
-		},
+		Name: "it does not soak for another rollout", Scope: gate.Cluster, BypassedBy: gate.UpgradeNow,
+		Reasons: []string{ReasonWaitingForSoak},
 		applies: func(s *rolloutSnapshot) bool { return s.stages.applies },
 		wait:    (*rolloutSnapshot).soaksElsewhere,
 	},
 	{
-		Gate: gate.Gate{
-			Name: "its snap channel still has the release", Scope: gate.Group,
-			Reasons: []string{ReasonChannelMoved, ReasonVersionNotConfirmed},
-		},
+		Name: "its snap channel still has the release", Scope: gate.Group,
+		Reasons: []string{ReasonChannelMoved, ReasonVersionNotConfirmed},
 		applies: func(s *rolloutSnapshot) bool { return s.hasMoved || !s.ChannelKnownUntil.IsZero() },
 		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.schedules.channelWait(c) },
 	},
 	{
-		Gate: gate.Gate{
-			Name: "no broken cluster with the same label takes its slot", Scope: gate.Group, BypassedBy: gate.UpgradeNow,
-			Reasons: []string{ReasonPartnerBroken, ReasonMaxConcurrency},
-		},
+		Name: "no broken cluster with the same label takes its slot", Scope: gate.Group, BypassedBy: gate.UpgradeNow,
+		Reasons:            []string{ReasonPartnerBroken, ReasonMaxConcurrency},
 		applies:            (*rolloutSnapshot).hasBrokenPartners,
 		wait:               func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.slots.brokenPartners(c, s.now) },
 		needsFullDecisions: true,
 	},
 	{
-		Gate: gate.Gate{
-			Name: "no cluster that manages it, or that it manages, is in progress", Scope: gate.Cluster,
-			Reasons: []string{ReasonMaxConcurrency},
-		},
+		Name: "no cluster that manages it, or that it manages, is in progress", Scope: gate.Cluster,
+		Reasons: []string{ReasonMaxConcurrency},
 		applies: (*rolloutSnapshot).hasHosts,
 		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.slots.hostConflict(c) },
 	},
 	{
-		Gate: gate.Gate{
-			Name: "the checks before its wave have passed", Scope: gate.Wave, BypassedBy: gate.Checks,
-			Reasons: []string{ReasonWaitingForCheck},
-		},
+		Name: "the checks before its wave have passed", Scope: gate.Wave, BypassedBy: gate.Checks,
+		Reasons: []string{ReasonWaitingForCheck},
 		applies: func(s *rolloutSnapshot) bool { return len(s.WaveChecks) > 0 },
 		wait:    (*rolloutSnapshot).uncheckedWave,
 	},
 	{
-		Gate: gate.Gate{
-			Name: "if it goes first, the checks before the canaries have passed", Scope: gate.Cluster, BypassedBy: gate.Checks,
-			Reasons: []string{ReasonWaitingForCheck},
-		},
+		Name: "if it goes first, the checks before the canaries have passed", Scope: gate.Cluster, BypassedBy: gate.Checks,
+		Reasons: []string{ReasonWaitingForCheck},
 		applies: func(s *rolloutSnapshot) bool { return len(s.Trials.Checks) > 0 },
 		wait:    (*rolloutSnapshot).uncheckedTrial,
 	},

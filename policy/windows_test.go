@@ -54,7 +54,7 @@ func TestNoCalendarAllowsAnyTimeAndMissingCalendarIsClosed(t *testing.T) {
 func tenMinutes() policy.Calendar {
 	return calendarOf("monthly", window.Spec{
 		Windows:    []window.Recurrence{{Schedule: "0 2 1 * *", Duration: 15 * time.Minute}},
-		Exclusions: []window.Exclusion{{Recurrence: window.Recurrence{Schedule: "10 2 1 * *", Duration: 15 * time.Minute}}},
+		Exclusions: []window.Exclusion{{Schedule: "10 2 1 * *", Duration: 15 * time.Minute}},
 	})
 }
 

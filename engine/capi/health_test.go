@@ -13,8 +13,9 @@ import (
 func machine(change func(*capi.Machine)) capi.Machine {
 	m := capi.Machine{
 		NodeName: "n1", NodeReady: capi.True, NodeHealthy: capi.True, HealthCheck: capi.True, KubeletVersion: "v1.33.9",
+
+		Name: "m1",
 	}
-	m.Name = "m1"
 	change(&m)
 	return m
 }
@@ -73,7 +74,7 @@ func TestControlPlaneHealth(t *testing.T) {
 		},
 		"being deleted": {
 			capi.ControlPlane{
-				Meta: capi.Meta{Deleting: true}, Replicas: new(int32(1)), StatusReplicas: 1, ReadyReplicas: 1,
+				Deleting: true, Replicas: new(int32(1)), StatusReplicas: 1, ReadyReplicas: 1,
 			}, capi.False,
 		},
 		"nothing is reported": {capi.ControlPlane{}, capi.Unknown},
@@ -91,7 +92,7 @@ func TestClusterHealth(t *testing.T) {
 		"connected":                    {capi.Cluster{Connected: capi.True}, capi.True},
 		"the connection is not served": {capi.Cluster{}, capi.True},
 		"not connected":                {capi.Cluster{Connected: capi.False}, capi.False},
-		"being deleted":                {capi.Cluster{Meta: capi.Meta{Deleting: true}, Connected: capi.True}, capi.False},
+		"being deleted":                {capi.Cluster{Deleting: true, Connected: capi.True}, capi.False},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) { check(t, c.c.Health(), c.want) })

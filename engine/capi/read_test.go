@@ -91,25 +91,21 @@ func TestParseMachine(t *testing.T) {
 		want capi.Machine
 	}{
 		"v1beta2": {machineV1beta2, capi.Machine{
-			Meta: capi.Meta{
-				Kind: "Machine", Namespace: "shop", Name: "eu-1-cp-x", UID: "u1", ResourceVersion: "7",
-				Labels:      map[string]string{capi.ControlPlaneLabel: "", capi.ClusterNameLabel: "other"},
-				Annotations: map[string]string{capi.PausedAnnotation: ""}, Deleting: true, Paused: true,
-			},
+			Kind: "Machine", Namespace: "shop", Name: "eu-1-cp-x", UID: "u1", ResourceVersion: "7",
+			Labels:      map[string]string{capi.ControlPlaneLabel: "", capi.ClusterNameLabel: "other"},
+			Annotations: map[string]string{capi.PausedAnnotation: ""}, Deleting: true, Paused: true,
 			Cluster: "eu-1", ControlPlane: true, Version: "v1.33.4", KubeletVersion: "v1.33.9", Architecture: "arm64",
 			ProviderID: "x://1", OSImage: "Ubuntu", DeletedAt: time.Date(2026, 11, 30, 2, 0, 0, 0, time.UTC),
 			NodeName: "node-1", Phase: "Running", NodeReady: capi.True, NodeHealthy: capi.False, HealthCheck: capi.Unknown,
 		}},
 		"v1beta1 keeps today's conditions beside the old ones": {machineV1beta1, capi.Machine{
-			Meta: capi.Meta{
-				Kind: "Machine", Namespace: "shop", Name: "eu-1-md-x",
-				Labels: map[string]string{capi.DeploymentNameLabel: "eu-1-md", capi.ClusterNameLabel: "eu-1"},
-			},
+			Kind: "Machine", Namespace: "shop", Name: "eu-1-md-x",
+			Labels:  map[string]string{capi.DeploymentNameLabel: "eu-1-md", capi.ClusterNameLabel: "eu-1"},
 			Cluster: "eu-1", Deployment: "eu-1-md", Version: "v1.33.4", KubeletVersion: "v1.33.4", Architecture: "amd64",
 			NodeName: "node-2", NodeReady: capi.True, NodeHealthy: capi.True,
 		}},
 		"v1beta1 with only the old conditions": {machineOld, capi.Machine{
-			Meta:    capi.Meta{Kind: "Machine", Namespace: "shop", Name: "eu-1-md-y"},
+			Kind: "Machine", Namespace: "shop", Name: "eu-1-md-y",
 			Cluster: "eu-1", NodeName: "node-3", NodeReady: capi.True, NodeHealthy: capi.True, HealthCheck: capi.False,
 		}},
 	}
@@ -124,7 +120,7 @@ func TestParseMachine(t *testing.T) {
 
 func TestParseCluster(t *testing.T) {
 	want := func(change func(*capi.Cluster)) capi.Cluster {
-		c := capi.Cluster{Meta: capi.Meta{Kind: "Cluster", Namespace: "shop", Name: "eu-1", UID: "c1"}}
+		c := capi.Cluster{Kind: "Cluster", Namespace: "shop", Name: "eu-1", UID: "c1"}
 		c.ControlPlaneRef = capi.Ref{Group: "controlplane.cluster.x-k8s.io", Kind: "CK8sControlPlane", Name: "eu-1-cp"}
 		change(&c)
 		return c
@@ -177,7 +173,7 @@ status: {v1beta2: {conditions: [{type: RemoteConnectionProbe, status: "False"}]}
 			}
 		})
 	}
-	if c := (capi.Cluster{Meta: capi.Meta{Paused: true}}); !c.IsPaused() {
+	if c := (capi.Cluster{Paused: true}); !c.IsPaused() {
 		t.Error("a cluster with the paused annotation is not paused")
 	}
 }
@@ -218,10 +214,8 @@ spec:
   machineTemplate: {spec: {infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: a}}}
 status: {replicas: 3, readyReplicas: 2, conditions: [{type: Available, status: "False"}]}`))
 		want := capi.ControlPlane{
-			Meta: capi.Meta{
-				Kind: "CK8sControlPlane", Namespace: "shop", Name: "eu-1-cp",
-				Labels: map[string]string{capi.ClusterNameLabel: "eu-1"},
-			},
+			Kind: "CK8sControlPlane", Namespace: "shop", Name: "eu-1-cp",
+			Labels:  map[string]string{capi.ClusterNameLabel: "eu-1"},
 			Cluster: "eu-1", Version: "v1.33.4", Replicas: new(int32(3)), StatusReplicas: 3, ReadyReplicas: 2,
 			Available: capi.False,
 			Template:  capi.Template{Ref: devMachines, Field: []string{"spec", "machineTemplate", "spec", "infrastructureRef"}},
@@ -239,7 +233,7 @@ spec:
   machineTemplate: {infrastructureRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: DevMachineTemplate, name: a}}
 status: {observedGeneration: 2}`))
 		want := capi.ControlPlane{
-			Meta:            capi.Meta{Kind: "RKE2ControlPlane", Namespace: "shop", Name: "eu-1-cp"},
+			Kind: "RKE2ControlPlane", Namespace: "shop", Name: "eu-1-cp",
 			SpecNotObserved: true,
 			Template:        capi.Template{Ref: devMachines, Field: []string{"spec", "machineTemplate", "infrastructureRef"}},
 		}
@@ -260,7 +254,7 @@ spec:
       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: a}
 status: {readyReplicas: 1}`))
 		want := capi.MachineDeployment{
-			Meta:    capi.Meta{Kind: "MachineDeployment", Namespace: "shop", Name: "eu-1-md"},
+			Kind: "MachineDeployment", Namespace: "shop", Name: "eu-1-md",
 			Cluster: "eu-1", Version: "v1.33.4", ReadyReplicas: 1,
 			Template: capi.Template{Ref: devMachines, Field: []string{"spec", "template", "spec", "infrastructureRef"}},
 		}
@@ -283,7 +277,7 @@ metadata:
   - {apiVersion: x/v1, kind: MachineDeployment, name: eu-1-md, uid: d1, controller: `+c.controller+`}
 spec: {clusterName: eu-1, replicas: 0}`))
 			want := capi.MachineSet{
-				Meta:    capi.Meta{Kind: "MachineSet", Namespace: "shop", Name: "eu-1-md-1"},
+				Kind: "MachineSet", Namespace: "shop", Name: "eu-1-md-1",
 				Cluster: "eu-1", Deployment: c.deployment, Replicas: new(int32(0)),
 			}
 			if diff := cmp.Diff(want, got); diff != "" {

@@ -13,11 +13,11 @@ import (
 )
 
 func set(name string, wanted *int32, there int32) capi.MachineSet {
-	return capi.MachineSet{Meta: capi.Meta{Name: name}, Replicas: wanted, StatusReplicas: there}
+	return capi.MachineSet{Name: name, Replicas: wanted, StatusReplicas: there}
 }
 
 func of(set string, deleting bool) capi.Machine {
-	return capi.Machine{Meta: capi.Meta{Deleting: deleting}, Set: set}
+	return capi.Machine{Deleting: deleting, Set: set}
 }
 
 func TestPoolRollsOutWhileSeveralMachineSetsAreActive(t *testing.T) {

@@ -63,7 +63,7 @@ func TestRuns(t *testing.T) {
 		"later than a fixed revision":       {fixed, current, "1000", nil, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m := capi.Machine{Meta: capi.Meta{Annotations: c.annotations}, KubeletVersion: c.kubelet}
+			m := capi.Machine{Annotations: c.annotations, KubeletVersion: c.kubelet}
 			got := m.Runs(c.target, c.nodeRevision)
 			if diff := cmp.Diff(c.want, got.Good()); diff != "" {
 				t.Errorf("%s (-want +got):\n%s", got.Message, diff)

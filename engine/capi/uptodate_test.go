@@ -51,7 +51,7 @@ func TestMachineUpgradedInPlaceIsUpToDate(t *testing.T) {
 
 func TestMachineConditionsOverrideTheRolloutStatusOfTheirNodeGroup(t *testing.T) {
 	machine := func(name string, s capi.Status) capi.Machine {
-		return capi.Machine{Meta: capi.Meta{Name: name}, Set: "new", SpecUpToDate: s}
+		return capi.Machine{Name: name, Set: "new", SpecUpToDate: s}
 	}
 	cases := map[string]struct {
 		machines []capi.Machine
@@ -75,8 +75,8 @@ func TestMachineConditionsOverrideTheRolloutStatusOfTheirNodeGroup(t *testing.T)
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			got := [2]string{
-				capi.ControlPlane{Meta: capi.Meta{Name: "cp"}, RollingOut: capi.True}.RollsOut(c.machines),
-				capi.MachineDeployment{Meta: capi.Meta{Name: "md"}, RollingOut: capi.True}.RollsOut(nil, c.machines),
+				capi.ControlPlane{Name: "cp", RollingOut: capi.True}.RollsOut(c.machines),
+				capi.MachineDeployment{Name: "md", RollingOut: capi.True}.RollsOut(nil, c.machines),
 			}
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)

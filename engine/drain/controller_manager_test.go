@@ -12,7 +12,6 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
@@ -26,7 +25,7 @@ import (
 
 func TestEvictionsWaitForTheControllerManager(t *testing.T) {
 	p := newTestNode(t, "election")
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "kube-system", Name: "kube-controller-manager"}}
+	lease := &coordinationv1.Lease{Namespace: "kube-system", Name: "kube-controller-manager"}
 	p.create(lease)
 	defer func() {
 		if err := workload.Client.Delete(t.Context(), lease); err != nil {

@@ -9,7 +9,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
@@ -135,8 +134,8 @@ func TestNodeConflictsAreRetriedALimitedNumberOfTimes(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			node := &corev1.Node{
-				ObjectMeta: metav1.ObjectMeta{Name: "n", Annotations: map[string]string{protocol.CordonedKey: by}},
-				Spec:       corev1.NodeSpec{Unschedulable: true},
+				Name: "n", Annotations: map[string]string{protocol.CordonedKey: by},
+				Spec: corev1.NodeSpec{Unschedulable: true},
 			}
 			workload := kubefake.NewClientset(node)
 			patches := 0

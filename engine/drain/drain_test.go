@@ -37,7 +37,7 @@ func (p *testNode) drained(c *drain.Client) []machine.Pod {
 func (p *testNode) budget(app string, fresh bool) {
 	p.t.Helper()
 	pdb := &policyv1.PodDisruptionBudget{
-		ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: app},
+		Namespace: p.namespace, Name: app,
 		Spec: policyv1.PodDisruptionBudgetSpec{
 			MinAvailable: new(intstr.FromInt32(2)), Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": app}},
 		},
@@ -55,7 +55,7 @@ func (p *testNode) budget(app string, fresh bool) {
 func TestDrainEvictsOnlyEvictablePods(t *testing.T) {
 	p := newTestNode(t, "evicts")
 	p.create(&appsv1.DaemonSet{
-		ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: "logs"},
+		Namespace: p.namespace, Name: "logs",
 		Spec: appsv1.DaemonSetSpec{
 			Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "logs"}},
 			Template: corev1.PodTemplateSpec{
@@ -177,8 +177,8 @@ func TestAClusterIsReachedByItsKubeconfigSecretIfThatIsComplete(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			secrets := fakeapi.NewBuilder().WithObjects(&corev1.Secret{
-				ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "eu-kubeconfig"},
-				Data:       map[string][]byte{"value": []byte(c.kubeconfig)},
+				Namespace: "shop", Name: "eu-kubeconfig",
+				Data: map[string][]byte{"value": []byte(c.kubeconfig)},
 			}).Build()
 			_, err := drain.New(drain.Options{Reader: secrets, Outbound: env.Outbound()}).NodeRevision(t.Context(), p.node)
 			if c.because == "" && err != nil || c.because != "" && (err == nil || !strings.Contains(err.Error(), c.because)) {

@@ -64,8 +64,8 @@ func newTestNode(t *testing.T, name string) *testNode {
 	p := &testNode{t: t, namespace: name, node: k8sd.Node{
 		Cluster: types.NamespacedName{Namespace: "shop", Name: "eu"}, Machine: "m0", NodeName: name,
 	}}
-	p.create(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})
-	p.create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
+	p.create(&corev1.Node{Name: name})
+	p.create(&corev1.Namespace{Name: name})
 	return p
 }
 
@@ -80,16 +80,14 @@ func (p *testNode) create(o client.Object) {
 func (p *testNode) running(name string, change ...func(pod *corev1.Pod)) *corev1.Pod {
 	p.t.Helper()
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: p.namespace, Name: name, Labels: map[string]string{"app": name},
-			OwnerReferences: []metav1.OwnerReference{{
-				APIVersion: "apps/v1", Kind: "ReplicaSet", Name: "web", UID: "uid-web", Controller: new(true),
-			}},
-		},
+		Namespace: p.namespace, Name: name, Labels: map[string]string{"app": name},
+		OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: "apps/v1", Kind: "ReplicaSet", Name: "web", UID: "uid-web", Controller: new(true),
+		}},
 		Spec: corev1.PodSpec{
 			NodeName: p.node.NodeName, Containers: []corev1.Container{{Name: "c", Image: "i"}},
 			Volumes: []corev1.Volume{{
-				Name: "scratch", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}},
+				Name: "scratch", EmptyDir: &corev1.EmptyDirVolumeSource{},
 			}},
 		},
 	}

@@ -118,8 +118,7 @@ func TestResponsesAreParsedLikeTheProvidersClient(t *testing.T) {
 			w.nodes["n0"].responds(c.code, c.body)
 			id, err := w.client(defaults).Refresh(t.Context(), at("n0"), channel)
 			got := outcome{ID: id}
-			var e *k8sd.Error
-			if errors.As(err, &e) {
+			if e, ok := errors.AsType[*k8sd.Error](err); ok {
 				got.Class, got.Code, got.Text, got.Error = e.Class, e.Code, e.Text, err.Error()
 			}
 			same(t, "outcome", c.want, got)

@@ -28,7 +28,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
@@ -117,8 +116,8 @@ func newFixture(t testing.TB, names ...string) *fixture {
 
 func secret(name, key string, value []byte) *corev1.Secret {
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name, UID: types.UID(name)},
-		Data:       map[string][]byte{key: value},
+		Namespace: "shop", Name: name, UID: types.UID(name),
+		Data: map[string][]byte{key: value},
 	}
 }
 
@@ -171,7 +170,7 @@ func (w *fixture) getNode(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	reply(rw, &corev1.Node{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Node"}, ObjectMeta: metav1.ObjectMeta{Name: n.name},
+		APIVersion: "v1", Kind: "Node", Name: n.name,
 		Status: corev1.NodeStatus{Addresses: []corev1.NodeAddress{
 			{Type: corev1.NodeExternalIP, Address: "192.0.2.1"}, {Type: corev1.NodeInternalIP, Address: "10.0.0.7"},
 		}},
@@ -184,7 +183,7 @@ func (w *fixture) listPods(rw http.ResponseWriter, r *http.Request) {
 		w.t.Errorf("pods are listed by %s", r.URL.RawQuery)
 	}
 	n := w.find(func(n *node) bool { return r.URL.Query().Get("fieldSelector") == "spec.nodeName="+n.name })
-	list := &corev1.PodList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PodList"}}
+	list := &corev1.PodList{APIVersion: "v1", Kind: "PodList"}
 	if n != nil && n.pod != "" {
 		list.Items = []corev1.Pod{
 			pod("a-pending", corev1.PodPending, false), pod("b-running", corev1.PodRunning, false),
@@ -195,7 +194,7 @@ func (w *fixture) listPods(rw http.ResponseWriter, r *http.Request) {
 }
 
 func pod(name string, phase corev1.PodPhase, ready bool) corev1.Pod {
-	p := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.PodStatus{Phase: phase}}
+	p := corev1.Pod{Name: name, Status: corev1.PodStatus{Phase: phase}}
 	if ready {
 		p.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
 	}

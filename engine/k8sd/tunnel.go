@@ -46,7 +46,7 @@ type tunnel struct {
 // open opens a port-forward to a pod. client-go's dialers accept no context and would wait forever for an unresponsive
 // kubelet; net/http stops when ctx is done.
 func (w *workload) open(ctx context.Context, pod string) (*tunnel, error) {
-	address, err := url.JoinPath(w.base, "api/v1/namespaces", proxyNamespace, "pods", pod, "portforward")
+	address, err := url.JoinPath(w.base, "api/v1/namespaces", proxyNamespace, "pods", url.PathEscape(pod), "portforward")
 	if err != nil {
 		return nil, err
 	}

@@ -27,14 +27,12 @@ const ownerAPIVersion = capi.Group + "/v1beta1"
 func configMap(c capi.Cluster, m capi.Machine) *corev1.ConfigMap {
 	record := protocol.LockRecord{MachineName: m.Name, MachineNamespace: m.Namespace}
 	return &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: c.Namespace, Name: protocol.LockName(c.Name),
-			Labels:      map[string]string{capi.ClusterNameLabel: c.Name},
-			Annotations: map[string]string{MachineKey: m.Name + "/" + string(m.UID)},
-			OwnerReferences: []metav1.OwnerReference{{
-				APIVersion: ownerAPIVersion, Kind: "Cluster", Name: c.Name, UID: c.UID,
-			}},
-		},
+		Namespace: c.Namespace, Name: protocol.LockName(c.Name),
+		Labels:      map[string]string{capi.ClusterNameLabel: c.Name},
+		Annotations: map[string]string{MachineKey: m.Name + "/" + string(m.UID)},
+		OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: ownerAPIVersion, Kind: "Cluster", Name: c.Name, UID: c.UID,
+		}},
 		Data: map[string]string{protocol.LockDataKey: record.Format()},
 	}
 }

@@ -26,7 +26,7 @@ import (
 
 var (
 	now     = fakeapi.Start
-	cluster = capi.Cluster{Meta: capi.Meta{Namespace: "shop", Name: "eu", UID: "uid-eu"}}
+	cluster = capi.Cluster{Namespace: "shop", Name: "eu", UID: "uid-eu"}
 	kinds   = fakeapi.Kinds
 	keys    = protocol.OnMachine
 )
@@ -47,21 +47,21 @@ func locked(t *testing.T, funcs interceptor.Funcs, data map[string]string) *fixt
 		b = b.WithObjects(m)
 	}
 	if data != nil {
-		b = b.WithObjects(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{
-			Namespace: "shop", Name: "eu-cp-inplace-upgrade-lock", UID: "uid-lock",
-		}, Data: data})
+		b = b.WithObjects(&corev1.ConfigMap{
+			Namespace: "shop", Name: "eu-cp-inplace-upgrade-lock", UID: "uid-lock", Data: data,
+		})
 	}
 	c := b.Build()
 	return &fixture{
 		t: t, client: c,
-		Lock: lock.Lock{Member: member.Member{
+		Member: member.Member{
 			Live: c, Writer: c, Kinds: kinds, Clock: clocktesting.NewFakePassiveClock(now),
-		}},
+		},
 	}
 }
 
 func machine(name string) capi.Machine {
-	return capi.Machine{Meta: capi.Meta{Namespace: "shop", Name: name, UID: types.UID("uid-" + name)}}
+	return capi.Machine{Namespace: "shop", Name: name, UID: types.UID("uid-" + name)}
 }
 
 // config returns the lock's ConfigMap, or nil if there is none.

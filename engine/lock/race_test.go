@@ -122,5 +122,5 @@ func replica(c client.WithWatch) lock.Lock {
 
 func numbered(i int) capi.Machine {
 	name := fmt.Sprintf("m%03d", i)
-	return capi.Machine{Meta: capi.Meta{Namespace: "shop", Name: name, UID: types.UID("uid-" + name)}}
+	return capi.Machine{Namespace: "shop", Name: name, UID: types.UID("uid-" + name)}
 }

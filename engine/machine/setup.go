@@ -32,7 +32,7 @@ func (r *Reconciler) Watches() []member.Watch[reconcile.Request] {
 }
 
 func requestFor(_ context.Context, o *unstructured.Unstructured) []reconcile.Request {
-	return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetName()}}}
+	return []reconcile.Request{{Namespace: o.GetNamespace(), Name: o.GetName()}}
 }
 
 // machinesOfCluster returns the busy machines of a changed cluster.

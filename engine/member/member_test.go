@@ -13,7 +13,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
@@ -85,7 +84,7 @@ func TestTheGateStopsEveryKindOfWrite(t *testing.T) {
 	c := fakeapi.NewBuilder().Build()
 	open, shut := member.Gate(c, func() error { return nil }), member.Gate(c, func() error { return lost })
 	config := func() *corev1.ConfigMap {
-		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "c"}}
+		return &corev1.ConfigMap{Namespace: "shop", Name: "c"}
 	}
 	patch := client.RawPatch(types.MergePatchType, []byte(`{"data":{"a":"b"}}`))
 	for _, write := range []struct {

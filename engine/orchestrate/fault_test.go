@@ -91,11 +91,9 @@ func TestFailedNodeGroupKeepsItsRequest(t *testing.T) {
 func (w *fixture) lockConfig(data map[string]string, cluster types.UID) {
 	w.t.Helper()
 	err := w.Client.Create(context.Background(), &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: "shop", Name: lockName, OwnerReferences: []metav1.OwnerReference{{
-				APIVersion: "cluster.x-k8s.io/v1beta1", Kind: "Cluster", Name: "eu", UID: cluster,
-			}},
-		},
+		Namespace: "shop", Name: lockName, OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: "cluster.x-k8s.io/v1beta1", Kind: "Cluster", Name: "eu", UID: cluster,
+		}},
 		Data: data,
 	})
 	if err != nil {

@@ -152,7 +152,7 @@ func request(name string) orchestrate.Request {
 		gvk = cpGVK
 	}
 	return orchestrate.Request{
-		GroupKind: gvk.GroupKind(), NamespacedName: types.NamespacedName{Namespace: "shop", Name: name},
+		GroupKind: gvk.GroupKind(), Namespace: "shop", Name: name,
 	}
 }
 

@@ -33,13 +33,13 @@ func newModel(serial bool, n int) *model {
 		m.owner = orchestrate.ControlPlane{}
 	}
 	m.subject = orchestrate.Subject{
-		Meta:    capi.Meta{Name: "a", Annotations: map[string]string{keys.To: target, protocol.PlanKey: plan}},
+		Name: "a", Annotations: map[string]string{keys.To: target, protocol.PlanKey: plan},
 		Cluster: "eu", Serial: serial, Replicas: new(int32(n)), Ready: capi.Verdict{Status: capi.True},
 	}
 	m.rest.StartBefore = start.Add(time.Hour)
 	for i := range n {
 		m.machines = append(m.machines, capi.Machine{
-			Meta:         capi.Meta{Name: fmt.Sprintf("a-%d", i), Annotations: map[string]string{}},
+			Name: fmt.Sprintf("a-%d", i), Annotations: map[string]string{},
 			ControlPlane: serial, KubeletVersion: oldVersion, NodeName: fmt.Sprintf("node-%d", i),
 			NodeReady: capi.True, NodeHealthy: capi.True,
 		})
@@ -140,7 +140,7 @@ func anyModel(t *rapid.T) *model {
 	}
 	if !m.subject.Serial && seldom("control plane busy") {
 		m.machines = append(m.machines, capi.Machine{
-			Meta: capi.Meta{Name: "cp-0", Annotations: map[string]string{keys.To: target}}, ControlPlane: true,
+			Name: "cp-0", Annotations: map[string]string{keys.To: target}, ControlPlane: true,
 		})
 	}
 	for i := range m.machines {

@@ -109,10 +109,11 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 	if err != nil || !found {
 		return observedGroup{}, false, err
 	}
-	s := observedGroup{cluster: c, Observation: Observation{
+	s := observedGroup{
+		cluster: c,
 		Subject: subject, Marks: protocol.Own.Read(subject.Annotations),
 		Paused: subject.Paused || member.Suspended(c, subject.Meta), Waiting: readWaiting(subject), SnapFolders: r.Member.SnapFolders,
-	}}
+	}
 	s.readPlan(r.Hub)
 	s.claimed = canonical.IsClaimed(c)
 	s.StartBefore, s.StartBeforeErr = permission.StartBefore(c, subject.Meta)

@@ -40,8 +40,8 @@ func (r *Reconciler) Watches() []member.Watch[Request] {
 
 func requestFor(_ context.Context, o *unstructured.Unstructured) []Request {
 	return []Request{{
-		GroupKind:      o.GroupVersionKind().GroupKind(),
-		NamespacedName: types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetName()},
+		GroupKind: o.GroupVersionKind().GroupKind(),
+		Namespace: o.GetNamespace(), Name: o.GetName(),
 	}}
 }
 
@@ -105,8 +105,8 @@ func (r *Reconciler) poolOfSet(_ context.Context, o *unstructured.Unstructured) 
 
 func (r *Reconciler) pool(namespace, name string) Request {
 	return Request{
-		GroupKind:      r.Member.Kinds.MachineDeployment.GroupKind(),
-		NamespacedName: types.NamespacedName{Namespace: namespace, Name: name},
+		GroupKind: r.Member.Kinds.MachineDeployment.GroupKind(),
+		Namespace: namespace, Name: name,
 	}
 }
 
@@ -138,8 +138,8 @@ func (r *Reconciler) owners(ctx context.Context, c capi.Cluster) []Request {
 	var requests []Request
 	if gvk, found := r.Member.Kinds.ControlPlane(c.ControlPlaneRef); found {
 		requests = append(requests, Request{
-			GroupKind:      gvk.GroupKind(),
-			NamespacedName: types.NamespacedName{Namespace: c.Namespace, Name: c.ControlPlaneRef.Name},
+			GroupKind: gvk.GroupKind(),
+			Namespace: c.Namespace, Name: c.ControlPlaneRef.Name,
 		})
 	}
 	return append(requests, r.pools(ctx, c.Key())...)

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -38,7 +37,7 @@ func TestOneCommandGrantsAllMissingAccess(t *testing.T) {
 		start   = "--member-context=… --access=Upgrade --cluster-api"
 		granted = "access: Upgrade, clusterAPI: true, rollbackPatches: true, variables: [amiID], copyTemplates: [VSphereMachineTemplate]"
 	)
-	checks := []*fleetv1.Check{{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}}}
+	checks := []*fleetv1.Check{{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}}}
 	for name, tc := range map[string]struct{ registration, want string }{
 		"read-only":           {"", start + " --variables=amiID --copy-templates=VSphereMachineTemplate --namespaces=shop"},
 		"complete":            {granted + ", workloadAccess: RunJobs", ""},

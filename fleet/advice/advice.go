@@ -156,7 +156,7 @@ func (a advisor) subjectOf(o metav1.Object) subject {
 
 // ownRollout returns the Rollout of the subject, or an empty one if it has none.
 func (s subject) ownRollout() *fleetv1.Rollout {
-	return cmp.Or(s.Rollout(s.namespace, s.rollout), &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace}})
+	return cmp.Or(s.Rollout(s.namespace, s.rollout), &fleetv1.Rollout{Namespace: s.namespace})
 }
 
 // ownPolicy returns the policy of the subject, or an empty one if it has none.

@@ -74,13 +74,13 @@ func TestAnObjectThatIsNotReadyGetsItsFix(t *testing.T) {
 	notReady := func(reason string) []metav1.Condition {
 		return []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionFalse, Reason: reason}}
 	}
-	s := &hubstate.State{Objects: hubstate.Objects{
+	s := &hubstate.State{
 		ManagementClusters: []*fleetv1.ManagementCluster{{ObjectMeta: named, Status: fleetv1.ManagementClusterStatus{Conditions: notReady(fleetv1.UnauthorizedReason)}}},
 		Catalogs:           []*fleetv1.VersionCatalog{{ObjectMeta: named, Status: fleetv1.VersionCatalogStatus{Conditions: notReady(fleetv1.SourceUnavailableReason)}}},
 		Checks:             []*fleetv1.Check{{ObjectMeta: named, Status: fleetv1.CheckStatus{Conditions: notReady(fleetv1.InvalidReason)}}},
 		Repositories:       []*fleetv1.ClusterRepository{{ObjectMeta: named, Spec: fleetv1.ClusterRepositorySpec{Unknown: []string{"spec: invalid duration"}}}},
 		Freezes:            []*fleetv1.Freeze{{ObjectMeta: named, Status: fleetv1.FreezeStatus{Unreadable: "status.conditions"}}},
-	}}
+	}
 	var got []string
 	for _, item := range Required(s, time.Time{}) {
 		for _, step := range item.Steps {
@@ -98,7 +98,7 @@ func TestAnObjectThatIsNotReadyGetsItsFix(t *testing.T) {
 
 // Any kind may report a reason, so no remedy can rely on a Rollout, a policy or a cluster.
 func TestEveryRowHandlesMissingObjects(t *testing.T) {
-	s := subject{advisor: advisor{State: &hubstate.State{}}, kind: "Check", policyName: "absent", rollout: "absent", release: Step{When: "release it"}}
+	s := subject{State: &hubstate.State{}, kind: "Check", policyName: "absent", rollout: "absent", release: Step{When: "release it"}}
 	for reason := range table {
 		for _, step := range append(s.steps(reason), s.with(&fleetv1.ClusterUpgrade{}).steps(reason)...) {
 			if actions[step.Verb] != "" {
@@ -127,7 +127,7 @@ func TestAProblemOfAManagementClusterIsListedOnce(t *testing.T) {
 			{Type: fleetv1.CredentialExpiresCondition, Status: metav1.ConditionTrue, Reason: fleetv1.ExpiresSoonReason},
 		}}}
 		var got []string
-		for _, item := range Required(&hubstate.State{Objects: hubstate.Objects{ManagementClusters: []*fleetv1.ManagementCluster{mc}}}, now) {
+		for _, item := range Required(&hubstate.State{ManagementClusters: []*fleetv1.ManagementCluster{mc}}, now) {
 			got = append(got, item.Reason+" "+item.Steps[len(item.Steps)-1].Verb)
 		}
 		if diff := cmp.Diff(c.want, got); diff != "" {

@@ -6,8 +6,6 @@ package advice
 import (
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -38,8 +36,8 @@ func (a advisor) withoutCalendar(p *fleetv1.RolloutPolicy, listed []Item) []Item
 // unplanned stands for a cluster without an upgrade in the steps that lead to its management cluster.
 func unplanned(wc *fleetv1.WorkloadCluster) *fleetv1.ClusterUpgrade {
 	return &fleetv1.ClusterUpgrade{
-		ObjectMeta: metav1.ObjectMeta{Namespace: wc.Namespace},
-		Spec:       fleetv1.ClusterUpgradeSpec{ManagementCluster: wc.Spec.ManagementCluster, Cluster: wc.Spec.Cluster},
+		Namespace: wc.Namespace,
+		Spec:      fleetv1.ClusterUpgradeSpec{ManagementCluster: wc.Spec.ManagementCluster, Cluster: wc.Spec.Cluster},
 	}
 }
 

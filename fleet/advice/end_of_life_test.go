@@ -11,7 +11,6 @@ import (
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -94,10 +93,10 @@ func expiringState(t *testing.T, change string) *hubstate.State {
 	if err := errors.Join(baseErr, patchErr, mergeErr, yaml.UnmarshalStrict(merged, &f)); err != nil {
 		t.Fatal(err)
 	}
-	return &hubstate.State{Objects: hubstate.Objects{
-		ManagementClusters: []*fleetv1.ManagementCluster{{ObjectMeta: metav1.ObjectMeta{Name: "mgmt"}}},
+	return &hubstate.State{
+		ManagementClusters: []*fleetv1.ManagementCluster{{Name: "mgmt"}},
 		WorkloadClusters:   []*fleetv1.WorkloadCluster{&f.Cluster},
 		Policies:           []*fleetv1.RolloutPolicy{&f.Policy},
 		Catalogs:           []*fleetv1.VersionCatalog{&f.Catalog},
-	}}
+	}
 }

@@ -24,7 +24,7 @@ catalog: {status: {versions: [{version: v1.33.5, firstSeen: "2026-01-01T00:00:00
 
 func withRollout(phase fleetv1.RolloutPhase, deferredFor string) func(*hubstate.State) {
 	return func(s *hubstate.State) {
-		s.Rollouts = []*fleetv1.Rollout{{ObjectMeta: metav1.ObjectMeta{Name: "prod-1"}, Status: fleetv1.RolloutStatus{Phase: phase}}}
+		s.Rollouts = []*fleetv1.Rollout{{Name: "prod-1", Status: fleetv1.RolloutStatus{Phase: phase}}}
 		if deferredFor != "" {
 			s.ClusterUpgrades = []*fleetv1.ClusterUpgrade{{
 				Spec:   fleetv1.ClusterUpgradeSpec{Rollout: fleetv1.LocalRef{Name: "prod-1"}, ManagementCluster: "mgmt"},
@@ -37,7 +37,7 @@ func withRollout(phase fleetv1.RolloutPhase, deferredFor string) func(*hubstate.
 // withMinorUpgrade adds a rollout of another policy that is expected to start the cluster on a day in January.
 func withMinorUpgrade(phase fleetv1.RolloutPhase, day int) func(*hubstate.State) {
 	return func(s *hubstate.State) {
-		ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Name: "minor-1"}, Status: fleetv1.RolloutStatus{Phase: phase}}
+		ro := &fleetv1.Rollout{Name: "minor-1", Status: fleetv1.RolloutStatus{Phase: phase}}
 		ro.Spec.Target.Version = "v1.34.2"
 		s.Rollouts = []*fleetv1.Rollout{ro}
 		s.ClusterUpgrades = []*fleetv1.ClusterUpgrade{{Spec: fleetv1.ClusterUpgradeSpec{

@@ -7,8 +7,6 @@ import (
 	"cmp"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -61,7 +59,7 @@ func withDistinctArtifacts(upgrades []*fleetv1.ClusterUpgrade) (first []*fleetv1
 
 // objection returns what is known against the artifact of an upgrade, such as "is blocked". Its policy may have been deleted.
 func (a advisor) objection(cu *fleetv1.ClusterUpgrade) string {
-	deleted := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: cu.Namespace}}
+	deleted := &fleetv1.RolloutPolicy{Namespace: cu.Namespace}
 	return a.Series(cmp.Or(a.Policy(cu.Namespace, cu.Labels[observe.PolicyLabel]), deleted)).Objection(cu.Spec.Artifact, cu.Path())
 }
 

@@ -19,9 +19,9 @@ func TestTheAdviceForAnExpiringTokenEnablesItsRenewal(t *testing.T) {
 		"it expires soon": {Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.AvailableReason},
 		"it has expired":  {Type: fleetv1.ReadyCondition, Status: metav1.ConditionFalse, Reason: fleetv1.UnauthorizedReason},
 	} {
-		mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"}}
+		mc := &fleetv1.ManagementCluster{Namespace: "fleet", Name: "a"}
 		mc.Status.Conditions = []metav1.Condition{ready, {Type: fleetv1.CredentialExpiresCondition, Status: metav1.ConditionTrue, Reason: fleetv1.ExpiresSoonReason}}
-		state := &hubstate.State{Objects: hubstate.Objects{ManagementClusters: []*fleetv1.ManagementCluster{mc}}}
+		state := &hubstate.State{ManagementClusters: []*fleetv1.ManagementCluster{mc}}
 		var got []string
 		for _, item := range Required(state, time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)) {
 			got = append(got, item.Steps[0].Command("", ""))

@@ -27,11 +27,11 @@ func declaredHub(reason string) *hubstate.State {
 		ManagementCluster: "a", Cluster: fleetv1.ObjectRef{Namespace: "b", Name: "c"}, Repository: &fleetv1.UpgradeRepository{Name: "git"},
 	}
 	cu.Status = fleetv1.ClusterUpgradeStatus{Phase: fleetv1.UpgradeDeferred, Reason: reason, Until: fleetv1.UntilAct}
-	return &hubstate.State{Objects: hubstate.Objects{
+	return &hubstate.State{
 		Policies: []*fleetv1.RolloutPolicy{{ObjectMeta: named("p")}}, Rollouts: []*fleetv1.Rollout{ro}, ClusterUpgrades: []*fleetv1.ClusterUpgrade{cu},
 		WorkloadClusters: []*fleetv1.WorkloadCluster{{ObjectMeta: named("wc")}},
 		Repositories:     []*fleetv1.ClusterRepository{{ObjectMeta: named("git"), Spec: fleetv1.ClusterRepositorySpec{Clusters: &metav1.LabelSelector{}}}},
-	}}
+	}
 }
 
 func TestStepsForClustersThatGitDeclares(t *testing.T) {

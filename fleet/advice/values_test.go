@@ -50,7 +50,7 @@ func TestWhenACorrectedImageIsOffered(t *testing.T) {
 			failed.Spec = fleetv1.ClusterUpgradeSpec{Rollout: fleetv1.LocalRef{Name: ro.Name}, WorkloadCluster: fleetv1.LocalRef{Name: wc.Name}, Cluster: wc.Spec.Cluster}
 			failed.Status.Owners = []fleetv1.OwnerProgress{{Write: &fleetv1.WriteStatus{State: "Applied"}}}
 			state.ClusterUpgrades = []*fleetv1.ClusterUpgrade{failed}
-			s := subject{advisor: advisor{State: state}, policyName: p.Name, rollout: ro.Name}.with(failed)
+			s := subject{State: state, policyName: p.Name, rollout: ro.Name}.with(failed)
 			if diff := cmp.Diff(tc.want, correctValues(s)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}

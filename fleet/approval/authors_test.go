@@ -65,7 +65,7 @@ func TestAnAuthorIsVerifiedOnlyByTheCompleteAdmissionPolicy(t *testing.T) {
 		"it was edited long before": {func(p *policy, _ *binding) { p.ManagedFields = written(noon.Add(-time.Minute), "") }, ""},
 		"a label was added": {func(p *policy, _ *binding) {
 			p.ManagedFields = written(noon.Add(time.Minute), "")
-			p.ManagedFields[0].FieldsV1 = &metav1.FieldsV1{Raw: []byte(`{"f:metadata":{"f:labels":{"f:team":{}}}}`)}
+			p.ManagedFields[0].FieldsV1 = metav1.NewFieldsV1(`{"f:metadata":{"f:labels":{"f:team":{}}}}`)
 		}, ""},
 		"its status was written": {func(p *policy, _ *binding) { p.ManagedFields = written(noon.Add(time.Minute), "status") }, ""},
 	} {
@@ -95,7 +95,7 @@ func dropRule(p *admissionv1.ValidatingAdmissionPolicy, operations ...admissionv
 func written(at time.Time, subresource string) []metav1.ManagedFieldsEntry {
 	return []metav1.ManagedFieldsEntry{{
 		Manager: "kubectl", Operation: metav1.ManagedFieldsOperationUpdate, Time: new(metav1.NewTime(at)), Subresource: subresource,
-		APIVersion: admissionv1.SchemeGroupVersion.String(), FieldsType: "FieldsV1", FieldsV1: &metav1.FieldsV1{Raw: []byte(`{"f:spec":{}}`)},
+		APIVersion: admissionv1.SchemeGroupVersion.String(), FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{}}`),
 	}}
 }
 

@@ -137,9 +137,7 @@ func installed(t *testing.T) []client.Object {
 // newApproval returns an Approval for wave rest of rollout k8s, created at noon.
 func newApproval(name, by string) *fleetv1.Approval {
 	return &fleetv1.Approval{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: name, UID: types.UID("uid-" + name), Generation: 1, CreationTimestamp: metav1.NewTime(noon),
-		},
+		Namespace: namespace, Name: name, UID: types.UID("uid-" + name), Generation: 1, CreationTimestamp: metav1.NewTime(noon),
 		Spec: fleetv1.ApprovalSpec{
 			Rollout: "k8s", Wave: "rest", PlanDigest: "d1", Decision: fleetv1.DecisionApproved, By: by, Reason: "no alarms",
 		},
@@ -149,8 +147,8 @@ func newApproval(name, by string) *fleetv1.Approval {
 // planned returns the rollout k8s, whose wave rest needs an Approval.
 func planned() *fleetv1.Rollout {
 	return &fleetv1.Rollout{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "k8s", UID: "uid-k8s", Generation: 1},
-		Spec:       fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: "k8s", UID: "uid-policy"}},
+		Namespace: namespace, Name: "k8s", UID: "uid-k8s", Generation: 1,
+		Spec: fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: "k8s", UID: "uid-policy"}},
 		Status: fleetv1.RolloutStatus{
 			Phase: fleetv1.RolloutAwaitingApproval, Plan: &fleetv1.RolloutPlan{Total: 1}, Digest: "d1",
 			Waves: []fleetv1.WaveStatus{

@@ -17,8 +17,8 @@ import (
 // requested returns the policy of rollout k8s with the given requester.
 func requested(by string) *fleetv1.RolloutPolicy {
 	return &fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "k8s", UID: "uid-policy"},
-		Spec:       fleetv1.RolloutPolicySpec{Change: &fleetv1.Change{RequestedBy: by}},
+		Namespace: namespace, Name: "k8s", UID: "uid-policy",
+		Spec: fleetv1.RolloutPolicySpec{Change: &fleetv1.Change{RequestedBy: by}},
 	}
 }
 

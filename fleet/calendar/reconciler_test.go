@@ -70,7 +70,7 @@ func (w *fixture) stored() *fleetv1.MaintenanceCalendar {
 
 func cron(zone, schedule, duration string) *fleetv1.MaintenanceCalendar {
 	d, _ := time.ParseDuration(duration)
-	cal := &fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "nights", Generation: 1}}
+	cal := &fleetv1.MaintenanceCalendar{Namespace: namespace, Name: "nights", Generation: 1}
 	cal.Spec.Windows = []fleetv1.CalendarWindow{{
 		Schedule: new(fleetv1.Schedule(schedule)), Duration: &metav1.Duration{Duration: d},
 	}}
@@ -205,13 +205,13 @@ func TestTheStatusHasEachTimeZoneOfTheClusters(t *testing.T) {
 	cal := cron("", "0 2 * * *", "1h")
 	cal.Spec.TimeZoneFrom = fleetv1.TimeZoneFromCluster
 	cal.Spec.ClusterSelector = &metav1.LabelSelector{MatchLabels: map[string]string{"tier": "prod"}}
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{
+	mc := &fleetv1.ManagementCluster{
 		Namespace: namespace, Name: "mgmt", Annotations: map[string]string{fleetv1.TimeZoneAnnotation: "Asia/Tokyo"},
-	}}
+	}
 	cluster := func(name, zone, tier string) client.Object {
-		wc := &fleetv1.WorkloadCluster{ObjectMeta: metav1.ObjectMeta{
+		wc := &fleetv1.WorkloadCluster{
 			Namespace: namespace, Name: name, Labels: map[string]string{"tier": tier},
-		}}
+		}
 		wc.Spec.ManagementCluster, wc.Status.TimeZone = "mgmt", zone
 		return wc
 	}

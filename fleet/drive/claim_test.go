@@ -133,7 +133,7 @@ func TestReleaseClaim(t *testing.T) {
 
 func TestClaimOf(t *testing.T) {
 	cluster := func(annotations map[string]string) capi.Cluster {
-		return capi.Cluster{Meta: capi.Meta{Namespace: "shop", Name: "eu-1", UID: "uid-eu-1", Annotations: annotations}}
+		return capi.Cluster{Namespace: "shop", Name: "eu-1", UID: "uid-eu-1", Annotations: annotations}
 	}
 	got, found, err := drive.ClaimOf(cluster(map[string]string{drive.ClaimKey: written}))
 	want := drive.Claim{V: 1, Hub: "hub-1", Rollout: "fleet/k8s-x", UID: "cu-1", Cluster: "uid-eu-1", Since: now}

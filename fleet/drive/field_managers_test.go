@@ -29,7 +29,7 @@ func TestLastWriterNamesTheOtherFieldManager(t *testing.T) {
 	wrote := func(manager string, minute int, fields string) metav1.ManagedFieldsEntry {
 		return metav1.ManagedFieldsEntry{
 			Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate,
-			Time: new(metav1.NewTime(now.Add(time.Duration(minute) * time.Minute))), FieldsV1: &metav1.FieldsV1{Raw: []byte(fields)},
+			Time: new(metav1.NewTime(now.Add(time.Duration(minute) * time.Minute))), FieldsV1: metav1.NewFieldsV1(fields),
 		}
 	}
 	status := wrote("capi-controller", 9, "{}")
@@ -54,8 +54,8 @@ func TestLastWriterNamesTheOtherFieldManager(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := drive.Member{Live: writers{"eu-1": c.cluster, "cp": c.owner}, Kinds: kinds}
-			seen := capi.Cluster{Meta: capi.Meta{Name: "eu-1"}}
-			got, err := m.LastWriter(t.Context(), seen, []drive.Owner{{Meta: capi.Meta{Name: "cp"}, GVK: cp}})
+			seen := capi.Cluster{Name: "eu-1"}
+			got, err := m.LastWriter(t.Context(), seen, []drive.Owner{{Name: "cp", GVK: cp}})
 			if got != c.want || err != nil {
 				t.Errorf("%q, %v", got, err)
 			}

@@ -348,7 +348,7 @@ func TestHasLeftovers(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			machine := capi.Machine{Meta: capi.Meta{Annotations: c.annotations}}
+			machine := capi.Machine{Annotations: c.annotations}
 			if got := drive.HasLeftovers(machine); got != c.want {
 				t.Errorf("it has leftovers: %t", got)
 			}

@@ -115,7 +115,7 @@ func TestReplaceWritesTheMachineTemplateWithTheVersion(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w.Change(c.kind, c.owner, func(o *unstructured.Unstructured) { delete(o.Object, "spec") })
 			o, sent := w.owner(c.kind, c.owner), len(w.Writes)
-			o.Template = capi.Template{Ref: capi.Ref{Name: "ubuntu-v1.34.2"}, Field: c.field}
+			o.Template = capi.Template{Name: "ubuntu-v1.34.2", Field: c.field}
 			if err := w.member.Replace(t.Context(), w.cluster(), o, drive.Version{Version: "v1.34.2"}); err != nil {
 				t.Fatal(err)
 			}
@@ -142,7 +142,7 @@ func TestAMachineTemplateMustExist(t *testing.T) {
 	serves.Add(template, meta.RESTScopeNamespace)
 	w.member.Client = mapped{w.Controller, serves}
 	to := func(name string, field ...string) capi.Template {
-		return capi.Template{Ref: capi.Ref{Group: template.Group, Kind: template.Kind, Name: name}, Field: field}
+		return capi.Template{Group: template.Group, Kind: template.Kind, Name: name, Field: field}
 	}
 	field := "spec.template.spec.infrastructureRef"
 	for name, c := range map[string]struct {

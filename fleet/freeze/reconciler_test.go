@@ -52,8 +52,8 @@ func update(t *testing.T, r *freeze.Reconciler, fz *fleetv1.Freeze) time.Duratio
 // newFreeze returns a Freeze of namespace fleet.
 func newFreeze(change func(*fleetv1.FreezeSpec)) *fleetv1.Freeze {
 	fz := &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "holidays", UID: "uid-holidays", Generation: 1},
-		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "Christmas", By: "jane"},
+		Namespace: namespace, Name: "holidays", UID: "uid-holidays", Generation: 1,
+		Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "Christmas", By: "jane"},
 	}
 	change(&fz.Spec)
 	return fz
@@ -108,18 +108,18 @@ func TestAFreezeWithoutAnEndStaysUntilItIsDeleted(t *testing.T) {
 
 // workloadCluster returns a cluster of a management cluster.
 func workloadCluster(ns, member, name, team string) *fleetv1.WorkloadCluster {
-	wc := &fleetv1.WorkloadCluster{ObjectMeta: metav1.ObjectMeta{
+	wc := &fleetv1.WorkloadCluster{
 		Namespace: ns, Name: member + "-" + name, UID: types.UID("uid-" + ns + name), Labels: map[string]string{"team": team},
-	}}
+	}
 	wc.Spec.ManagementCluster, wc.Spec.Cluster.Namespace, wc.Spec.Cluster.Name = member, "shop", name
 	return wc
 }
 
 // rolloutWith returns a rollout of a policy with one cluster.
 func rolloutWith(policy, cluster string, phase fleetv1.RolloutPhase) []client.Object {
-	ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: policy + string(phase), UID: types.UID(policy + string(phase))}}
+	ro := &fleetv1.Rollout{Namespace: namespace, Name: policy + string(phase), UID: types.UID(policy + string(phase))}
 	ro.Spec.Policy.Name, ro.Status.Phase = policy, phase
-	cu := &fleetv1.ClusterUpgrade{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: ro.Name + "-" + cluster}}
+	cu := &fleetv1.ClusterUpgrade{Namespace: namespace, Name: ro.Name + "-" + cluster}
 	cu.Spec.Rollout = fleetv1.LocalRef{Name: ro.Name, UID: ro.UID}
 	cu.Spec.WorkloadCluster.UID = types.UID("uid-fleet" + cluster)
 	return []client.Object{ro, cu}

@@ -44,7 +44,7 @@ type Scope struct {
 // Read reads a hub through a client, a cache or objects in memory. Clusters, policies and rollouts are required. If the user may not list
 // another kind, or the hub lacks its CRD, that is only noted in Unread. With an error, the state has the objects read until then.
 func Read(ctx context.Context, hub client.Reader, scope Scope) (*State, error) {
-	s := &State{Objects: Objects{Namespace: scope.Namespace, Unread: map[string]error{}, hubNamespace: scope.HubNamespace}}
+	s := &State{Namespace: scope.Namespace, Unread: map[string]error{}, hubNamespace: scope.HubNamespace}
 	r := &reader{hub: hub, state: s, required: true}
 	list(ctx, r, &s.ManagementClusters)
 	list(ctx, r, &s.WorkloadClusters)

@@ -14,7 +14,7 @@ import (
 
 func TestARestartedStepIsCurrentWhileItsPolicyListsTheOldRollout(t *testing.T) {
 	p := &fleetv1.RolloutPolicy{Status: fleetv1.RolloutPolicyStatus{Number: 2, Steps: []fleetv1.PolicyStep{{Rollout: "Cancelled"}}}}
-	s := &hubstate.State{Objects: hubstate.Objects{Policies: []*fleetv1.RolloutPolicy{p}}}
+	s := &hubstate.State{Policies: []*fleetv1.RolloutPolicy{p}}
 	for i, phase := range []fleetv1.RolloutPhase{fleetv1.RolloutCancelled, fleetv1.RolloutHalted} {
 		ro := &fleetv1.Rollout{Spec: fleetv1.RolloutSpec{Step: true, Number: int64(i + 1), Target: fleetv1.Target{Version: "v1.33.9"}}}
 		ro.Name, ro.Status.Phase = string(phase), phase
@@ -28,7 +28,7 @@ func TestARestartedStepIsCurrentWhileItsPolicyListsTheOldRollout(t *testing.T) {
 func TestAHaltedRolloutStaysRelevantWhileItsRecreatedPolicyHasNone(t *testing.T) {
 	recreated, halted := &fleetv1.RolloutPolicy{}, &fleetv1.Rollout{}
 	recreated.UID, halted.Spec.Policy.UID, halted.Status.Phase = "new", "old", fleetv1.RolloutHalted
-	s := &hubstate.State{Objects: hubstate.Objects{Policies: []*fleetv1.RolloutPolicy{recreated}, Rollouts: []*fleetv1.Rollout{halted}}}
+	s := &hubstate.State{Policies: []*fleetv1.RolloutPolicy{recreated}, Rollouts: []*fleetv1.Rollout{halted}}
 	if diff := cmp.Diff(s.Rollouts, s.Relevant()); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}

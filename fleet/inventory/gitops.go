@@ -91,7 +91,7 @@ func awaitsRejection(c capi.Cluster, tool *fleetv1.GitOpsStatus) bool {
 // writtenFields returns the versions and the template references that a direct upgrade changes.
 func writtenFields(w *member.World) (fields []gitops.Field) {
 	if c := w.Cluster; c.Class != "" {
-		return []gitops.Field{{Ref: capi.Ref{Group: capi.Group, Kind: "Cluster", Name: c.Name}, Path: capi.VersionField("Cluster")}}
+		return []gitops.Field{{Group: capi.Group, Kind: "Cluster", Name: c.Name, Path: capi.VersionField("Cluster")}}
 	}
 	for _, g := range w.Owners {
 		ref := capi.Ref{Group: g.GVK.Group, Kind: g.GVK.Kind, Name: g.Name}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -27,7 +26,7 @@ func TestTheHubRecognizesItsOwnCluster(t *testing.T) {
 		"a proxy":             {"https://eu.example.com/k8s/clusters/c-1", "eu.example.com:443", "", "", false},
 		"nothing is known":    {},
 	} {
-		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "one"}, Spec: corev1.NodeSpec{ProviderID: c.node}}
+		node := &corev1.Node{Name: "one", Spec: corev1.NodeSpec{ProviderID: c.node}}
 		r := &Reconciler{Live: fake.NewClientBuilder().WithObjects(node).Build(), Server: c.server, Clock: clock.RealClock{}, hubIdentity: &hubIdentity{}}
 		if got := r.isHub(t.Context(), fingerprint.OfCluster(capi.Cluster{Endpoint: c.endpoint}, []capi.Machine{{ProviderID: c.machine}})); got != c.want {
 			t.Errorf("%s: got %t", name, got)

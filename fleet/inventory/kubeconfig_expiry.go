@@ -88,7 +88,7 @@ func (r *Reconciler) pollCertificate(
 		return certificate{}, recheck
 	}
 	if reading.cluster != w.Cluster.UID {
-		reading = certificateReading{certificate: certificate{unread: true}, cluster: w.Cluster.UID}
+		reading = certificateReading{unread: true, cluster: w.Cluster.UID}
 	}
 	now := r.Clock.Now()
 	if !now.Before(reading.next) {

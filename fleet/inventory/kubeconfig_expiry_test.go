@@ -52,7 +52,7 @@ type kubeconfigFixture struct {
 func newKubeconfigFixture(t *testing.T, canonical bool, registration string, onHub ...client.Object) *kubeconfigFixture {
 	t.Helper()
 	f := &kubeconfigFixture{t: t, clock: clocktesting.NewFakeClock(time.Date(2026, 11, 30, 0, 0, 0, 0, time.UTC))}
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"}}
+	mc := &fleetv1.ManagementCluster{Namespace: "fleet", Name: "a"}
 	f.check(yaml.UnmarshalStrict([]byte(registration), mc))
 	mc.Status.ClusterID = "system"
 	mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
@@ -190,7 +190,7 @@ func TestOnlyKubeconfigsThatTheHubUsesAreRead(t *testing.T) {
 		"another provider":          {registration: `{spec: {workloadAccess: Read}}`, kubeadm: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			policy := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "patches"}}
+			policy := &fleetv1.RolloutPolicy{Namespace: "fleet", Name: "patches"}
 			if err := yaml.UnmarshalStrict([]byte(c.policy), &policy.Spec); err != nil {
 				t.Fatal(err)
 			}

@@ -52,7 +52,7 @@ func (o oneMember) Health(multicluster.ClusterName) member.Health {
 // Clusters that already have a WorkloadCluster keep it.
 func TestOnlyTheOldestClustersAreRecordedAboveTheLimit(t *testing.T) {
 	now := time.Date(2026, 11, 30, 2, 0, 0, 0, time.UTC)
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"}}
+	mc := &fleetv1.ManagementCluster{Namespace: "fleet", Name: "a"}
 	mc.Status.ClusterID, mc.Status.ClustersUntil = "system", new(metav1.NewTime(now.Add(time.Minute)))
 	mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
 	names := []string{"first", "second", "third", "known"} // each is a minute younger
@@ -62,7 +62,7 @@ func TestOnlyTheOldestClustersAreRecordedAboveTheLimit(t *testing.T) {
 		c.SetCreationTimestamp(metav1.NewTime(now.Add(time.Duration(i) * time.Minute)))
 		clusters = append(clusters, c)
 	}
-	known := &fleetv1.WorkloadCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "known"}}
+	known := &fleetv1.WorkloadCluster{Namespace: "fleet", Name: "known"}
 	known.Spec.ManagementCluster = "a"
 	known.Spec.Cluster = fleetv1.ObjectRef{Namespace: clusters[3].GetNamespace(), Name: "known", UID: clusters[3].GetUID()}
 	r := newReconciler(t, now, clusters, mc, known)
@@ -102,12 +102,12 @@ func newReconciler(t *testing.T, now time.Time, clusters []client.Object, onHub 
 
 // A name has 10 digits of a hash, and a management cluster chooses the UIDs of its clusters.
 func TestNameCollisionDoesNotOverwriteAnotherCluster(t *testing.T) {
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"}}
+	mc := &fleetv1.ManagementCluster{Namespace: "fleet", Name: "a"}
 	mc.Status.ClusterID = "system"
 	mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
 	c := fakeapi.Object(fakeapi.Kinds.Cluster, "eu-1")
 	ref := fleetv1.ObjectRef{Namespace: c.GetNamespace(), Name: c.GetName(), UID: c.GetUID()}
-	other := &fleetv1.WorkloadCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: Name("a", "system", ref)}}
+	other := &fleetv1.WorkloadCluster{Namespace: "fleet", Name: Name("a", "system", ref)}
 	other.Spec = fleetv1.WorkloadClusterSpec{ManagementCluster: "b", Cluster: ref}
 	r := newReconciler(t, time.Unix(0, 0), []client.Object{c}, mc, other)
 	_, err := r.Reconcile(t.Context(), member.Request("fleet/a", client.ObjectKeyFromObject(c)))
@@ -122,7 +122,7 @@ func TestNameCollisionDoesNotOverwriteAnotherCluster(t *testing.T) {
 
 func TestMachinesAreCountedLessOftenDuringAnUpgrade(t *testing.T) {
 	now := time.Date(2026, 11, 30, 2, 0, 0, 0, time.UTC)
-	wc := &fleetv1.WorkloadCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "eu-1"}}
+	wc := &fleetv1.WorkloadCluster{Namespace: "fleet", Name: "eu-1"}
 	wc.Status = fleetv1.WorkloadClusterStatus{
 		ClaimedBy: "a rollout", Kubelets: "v1.33.4", ObservedTime: new(metav1.NewTime(now.Add(-20 * time.Second))),
 	}
@@ -164,7 +164,7 @@ func TestTheEndOfAnUpgradeIsAwaitedOnlyIfItIsNear(t *testing.T) {
 
 func TestFewClustersAreRecordedAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"}}
+		mc := &fleetv1.ManagementCluster{Namespace: "fleet", Name: "a"}
 		mc.Status.ClusterID = "system"
 		mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
 		clusters := make([]client.Object, 20)
@@ -205,14 +205,14 @@ func TestOnlyEventsOfOwnStatusWritesAreFiltered(t *testing.T) {
 	if wakes(wc) {
 		t.Error("its own write is looked at")
 	}
-	if !wakes(&fleetv1.WorkloadCluster{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"by": "hand"}}}) {
+	if !wakes(&fleetv1.WorkloadCluster{Labels: map[string]string{"by": "hand"}}) {
 		t.Error("a label that somebody sets at that moment stays")
 	}
 }
 
 func TestCommittedValuesLastAsLongAsTheirCluster(t *testing.T) {
 	for uid, want := range map[types.UID]string{"first": "image=a", "second": ""} {
-		mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"}}
+		mc := &fleetv1.ManagementCluster{Namespace: "fleet", Name: "a"}
 		mc.Status.ClusterID, mc.Status.Conditions = "system", []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
 		c := fakeapi.Object(fakeapi.Kinds.Cluster, "eu")
 		c.SetUID(uid)

@@ -295,7 +295,7 @@ func (r *Reconciler) replaceStatus(ctx context.Context, wc *fleetv1.WorkloadClus
 	if err != nil {
 		return err
 	}
-	named := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: wc.Namespace, Name: wc.Name}}
+	named := &metav1.PartialObjectMetadata{Namespace: wc.Namespace, Name: wc.Name}
 	named.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
 	return r.Hub.Status().Patch(ctx, named, client.RawPatch(types.JSONPatchType, patch))
 }

@@ -40,10 +40,10 @@ func TestNameChangesWithTheIdentity(t *testing.T) {
 		clusterID string
 		ref       fleetv1.ObjectRef
 	}{
-		"a new UID":                                {"system-1", fleetv1.ObjectRef{Namespace: "shop", Name: "eu-1", UID: "u2"}},
-		"another namespace":                        {"system-1", fleetv1.ObjectRef{Namespace: "lab", Name: "eu-1", UID: "u1"}},
-		"another name":                             {"system-1", fleetv1.ObjectRef{Namespace: "shop", Name: "eu-2", UID: "u1"}},
-		"another management cluster":               {"system-2", ref},
+		"a new UID":                  {"system-1", fleetv1.ObjectRef{Namespace: "shop", Name: "eu-1", UID: "u2"}},
+		"another namespace":          {"system-1", fleetv1.ObjectRef{Namespace: "lab", Name: "eu-1", UID: "u1"}},
+		"another name":               {"system-1", fleetv1.ObjectRef{Namespace: "shop", Name: "eu-2", UID: "u1"}},
+		"another management cluster": {"system-2", ref},
 		"the same characters, divided differently": {"system-1", fleetv1.ObjectRef{Namespace: "shope", Name: "u-1", UID: "u1"}},
 	} {
 		name := inventory.Name("mgmt-a", other.clusterID, other.ref)
@@ -76,12 +76,12 @@ func TestNameIsValidAndBounded(t *testing.T) {
 }
 
 func TestLabelsOmitThoseOfDeploymentTools(t *testing.T) {
-	c := capi.Cluster{Meta: capi.Meta{Labels: map[string]string{
+	c := capi.Cluster{Labels: map[string]string{
 		"tier": "prod", "example.com/site": "a", "app.kubernetes.io/name": "shop",
 		"app.kubernetes.io/instance": "argo", "argocd.argoproj.io/instance": "x", "workflows.argoproj.io/w": "x",
 		"kustomize.toolkit.fluxcd.io/name": "x", "kubectl.kubernetes.io/last": "x", "helm.sh/chart": "x",
 		"fleet.windlass.dev/management-cluster": "other", "fleet.windlass.dev/anything": "x",
-	}}}
+	}}
 	want := map[string]string{
 		"tier": "prod", "example.com/site": "a", "app.kubernetes.io/name": "shop",
 		inventory.ManagementClusterLabel: "mgmt-a",
@@ -104,8 +104,9 @@ func machine(name, pool, kubelet, release string) capi.Machine {
 	m := capi.Machine{
 		ControlPlane: pool == "", Deployment: pool, KubeletVersion: kubelet, Architecture: "amd64", NodeName: name,
 		NodeReady: capi.True, NodeHealthy: capi.True,
+
+		Name: name,
 	}
-	m.Name = name
 	if release != "" {
 		m.Annotations = map[string]string{protocol.InstalledKey: protocol.Installed{Target: release}.Format()}
 	}
@@ -118,11 +119,11 @@ func healthyState(change func(*member.World)) member.World {
 		Present: true, Cluster: capi.Cluster{Meta: capi.Meta{Namespace: "shop", Name: "eu-1", UID: "u1"}},
 		Owners: []member.Owner{
 			{
-				Meta: capi.Meta{Name: "eu-1-cp"}, GVK: schema.GroupVersionKind{Kind: "CK8sControlPlane"},
+				Name: "eu-1-cp", GVK: schema.GroupVersionKind{Kind: "CK8sControlPlane"},
 				ControlPlane: true, InPlace: true, Version: "v1.33.4", Replicas: new(int32(2)), ReadyReplicas: 2, Health: capi.Verdict{Status: capi.True},
 			},
 			{
-				Meta: capi.Meta{Name: "eu-1-md"}, GVK: schema.GroupVersionKind{Kind: "MachineDeployment"},
+				Name: "eu-1-md", GVK: schema.GroupVersionKind{Kind: "MachineDeployment"},
 				Version: "v1.33.4", Replicas: new(int32(1)), ReadyReplicas: 1, Health: capi.Verdict{Status: capi.True},
 			},
 		},
@@ -329,7 +330,7 @@ func TestTheTimeZoneIsThatOfTheClusterOrElseOfItsManagementCluster(t *testing.T)
 		t.Run(name, func(t *testing.T) {
 			mc := &fleetv1.ManagementCluster{}
 			mc.Annotations = c.member
-			if got := inventory.TimeZone(mc, capi.Cluster{Meta: capi.Meta{Annotations: c.cluster}}); got != c.want {
+			if got := inventory.TimeZone(mc, capi.Cluster{Annotations: c.cluster}); got != c.want {
 				t.Errorf("%q, want %q", got, c.want)
 			}
 		})

@@ -83,9 +83,7 @@ func DescribeInstallation(s *fleetv1.ManagementClusterStatus, objects []*unstruc
 func newWorkloadCluster(mc *fleetv1.ManagementCluster, c capi.Cluster) *fleetv1.WorkloadCluster {
 	ref := fleetv1.ObjectRef{Namespace: c.Namespace, Name: c.Name, UID: c.UID}
 	return &fleetv1.WorkloadCluster{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: mc.Namespace, Name: Name(mc.Name, mc.Status.ClusterID, ref), Labels: Labels(mc.Name, c), Annotations: fleetv1.NotPruned(),
-		},
+		Namespace: mc.Namespace, Name: Name(mc.Name, mc.Status.ClusterID, ref), Labels: Labels(mc.Name, c), Annotations: fleetv1.NotPruned(),
 		Spec: fleetv1.WorkloadClusterSpec{ManagementCluster: mc.Name, Cluster: ref},
 	}
 }

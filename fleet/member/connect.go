@@ -121,7 +121,7 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 	defer queue.reading.Release(1)
 	reviewing, cancel := context.WithTimeout(ctx, p.reviewTimeout(c.Spec.Namespaces))
 	defer cancel()
-	e := &entry{Member: Member{Name: name}, hash: c.Hash, probe: probe.RESTClient()}
+	e := &entry{Name: name, hash: c.Hash, probe: probe.RESTClient()}
 	mapper, err := p.discover(reviewing, e, cfg, requests, probe, &c.Spec)
 	if err != nil {
 		return nil, "", err

@@ -43,7 +43,7 @@ func TestCredentialExpiry(t *testing.T) {
 	july := june.AddDate(0, 1, 0)
 	until := func(end time.Time) string { return token(fmt.Sprintf(`{"sub":"hub","exp":%d}`, end.Unix())) }
 	certificateOnly := func(data []byte) rest.Config {
-		return rest.Config{TLSClientConfig: rest.TLSClientConfig{CertData: data}}
+		return rest.Config{CertData: data}
 	}
 	both := certificateOnly(certificate(t, july))
 	both.BearerToken = until(june)

@@ -35,11 +35,9 @@ func EnsureHashKey(ctx context.Context, secrets client.Reader, hub client.Writer
 	}
 	key := []byte(rand.Text())
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: mc.Namespace, Name: mc.HashKeySecret(), Annotations: fleetv1.NotPruned(),
-			OwnerReferences: []metav1.OwnerReference{{APIVersion: fleetv1.GroupVersion.String(), Kind: "ManagementCluster", Name: mc.Name, UID: mc.UID}},
-		},
-		Data: map[string][]byte{hashKeyField: key},
+		Namespace: mc.Namespace, Name: mc.HashKeySecret(), Annotations: fleetv1.NotPruned(),
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: fleetv1.GroupVersion.String(), Kind: "ManagementCluster", Name: mc.Name, UID: mc.UID}},
+		Data:            map[string][]byte{hashKeyField: key},
 	}
 	// If another worker was first, the retry reads its key.
 	if err := hub.Create(ctx, secret); err != nil {

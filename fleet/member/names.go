@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
@@ -30,7 +29,7 @@ func Key(name multicluster.ClusterName) types.NamespacedName {
 
 // Request returns the reconcile request for a cluster in a management cluster.
 func Request(name multicluster.ClusterName, cluster types.NamespacedName) mcreconcile.Request {
-	return mcreconcile.Request{ClusterName: name, Request: reconcile.Request{NamespacedName: cluster}}
+	return mcreconcile.Request{ClusterName: name, NamespacedName: cluster}
 }
 
 // RequestFor returns the reconcile request for the cluster of a ClusterUpgrade.

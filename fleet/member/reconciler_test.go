@@ -38,9 +38,7 @@ func newHub(t *testing.T, kubeconfig string, others ...client.Object) *hub {
 	objects := append(slices.Clone(others), registered("a", now))
 	if kubeconfig != "" {
 		objects = append(objects, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace: "fleet", Name: "a", Labels: map[string]string{fleetv1.CredentialLabel: "true"},
-			},
+			Namespace: "fleet", Name: "a", Labels: map[string]string{fleetv1.CredentialLabel: "true"},
 			Data: map[string][]byte{"kubeconfig": []byte(kubeconfig)},
 		})
 	}
@@ -55,9 +53,9 @@ func newHub(t *testing.T, kubeconfig string, others ...client.Object) *hub {
 
 // registered is a ManagementCluster whose kubeconfig is in the Secret of the same name.
 func registered(name string, created time.Time) *fleetv1.ManagementCluster {
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{
+	mc := &fleetv1.ManagementCluster{
 		Namespace: "fleet", Name: name, UID: "uid-a", Generation: 4, CreationTimestamp: metav1.NewTime(created),
-	}}
+	}
 	mc.Spec.KubeconfigSecretRef.Name = name
 	return mc
 }

@@ -49,7 +49,7 @@ type renewal struct {
 
 // readRenewal reads the Secret with the renewed token.
 func (r *Reconciler) readRenewal(ctx context.Context, mc *fleetv1.ManagementCluster, registered credential) (renewal, error) {
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: mc.Namespace, Name: mc.RenewedTokenSecret()}}
+	secret := &corev1.Secret{Namespace: mc.Namespace, Name: mc.RenewedTokenSecret()}
 	if !mc.Spec.RenewToken {
 		return renewal{secret, registered}, nil
 	}
@@ -134,7 +134,7 @@ func (r *Reconciler) requestToken(ctx context.Context, cfg *rest.Config, like to
 	}
 	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(like.lifetime().Seconds()))}}
 	err := r.withClient(cfg, func(c client.Client) error {
-		return c.SubResource("token").Create(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}, request)
+		return c.SubResource("token").Create(ctx, &corev1.ServiceAccount{Namespace: namespace, Name: name}, request)
 	})
 	if err != nil {
 		return "", fmt.Errorf("requesting a token: %w", err)

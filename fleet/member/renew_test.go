@@ -160,7 +160,7 @@ func TestDailyTokensRequireNoActionAtAnyPointInSixMonthsWithOutages(t *testing.T
 		if c := conditionSummary(mc.Status)[fleetv1.CredentialExpiresCondition]; c != "" {
 			t.Fatalf("after %s, CredentialExpires is %s", h.clock.Since(now), c)
 		}
-		state := &hubstate.State{Objects: hubstate.Objects{ManagementClusters: []*fleetv1.ManagementCluster{mc}}}
+		state := &hubstate.State{ManagementClusters: []*fleetv1.ManagementCluster{mc}}
 		if required := advice.Required(state, h.clock.Now()); len(required) > 0 && !s.gone.Load() {
 			t.Fatalf("after %s, action is required: %+v", h.clock.Since(now), required)
 		}

@@ -13,7 +13,7 @@ import (
 )
 
 func TestProbeTimeUpdateTriggersNoReconcile(t *testing.T) {
-	after := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{ResourceVersion: "2", ManagedFields: make([]metav1.ManagedFieldsEntry, 1)}}
+	after := &fleetv1.ManagementCluster{ResourceVersion: "2", ManagedFields: make([]metav1.ManagedFieldsEntry, 1)}
 	after.Status.LastProbeTime = new(metav1.Unix(1, 0))
 	e := event.TypedUpdateEvent[*fleetv1.ManagementCluster]{ObjectOld: &fleetv1.ManagementCluster{}, ObjectNew: after}
 	if changedBeyondProbeTime(e) {

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	clocktesting "k8s.io/utils/clock/testing"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -34,9 +33,7 @@ func TestManagementClusterIsConnectedWhileOthersHang(t *testing.T) {
 		mc := registered(name, now)
 		mc.UID = ""
 		objects = append(objects, mc, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace: "fleet", Name: name, Labels: map[string]string{fleetv1.CredentialLabel: "true"},
-			},
+			Namespace: "fleet", Name: name, Labels: map[string]string{fleetv1.CredentialLabel: "true"},
 			Data: map[string][]byte{"kubeconfig": []byte(kubeconfig("server: '"+server+"'", "token: x"))},
 		})
 	}

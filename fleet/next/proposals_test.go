@@ -37,11 +37,11 @@ func TestWhichReleaseQualifiesByTheTenth(t *testing.T) {
 		"not one that staging has not started":        {step: fleetv1.PolicyStep{Reason: policy.ReasonVersionNotVerified, Next: "v1.35.10"}, staging: endsOn(8)},
 	} {
 		t.Run(name, func(t *testing.T) {
-			ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Name: "staging-1"}, Status: c.staging}
-			staging := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "staging"}}
+			ro := &fleetv1.Rollout{Name: "staging-1", Status: c.staging}
+			staging := &fleetv1.RolloutPolicy{Name: "staging"}
 			staging.Spec.Target.Follow = &fleetv1.Follow{Catalog: "k8s"}
 			staging.Status.Steps = []fleetv1.PolicyStep{{Version: next, Rollout: ro.Name}}
-			production := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "production"}}
+			production := &fleetv1.RolloutPolicy{Name: "production"}
 			production.Spec.Target.Follow = &fleetv1.Follow{Catalog: "k8s", After: staging.Name, MinAge: &metav1.Duration{Duration: 48 * time.Hour}}
 			state := &hubstate.State{}
 			state.Policies, state.Rollouts = []*fleetv1.RolloutPolicy{production, staging}, []*fleetv1.Rollout{ro}

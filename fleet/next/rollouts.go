@@ -9,8 +9,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -153,7 +151,7 @@ func (f *Finder) planned(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec, fro
 func Unstored(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) *fleetv1.Rollout {
 	spec.Policy = fleetv1.LocalRef{Name: p.Name, UID: p.UID}
 	spec.Defaults = spec.Defaults || spec.Rollback == nil // A rollback has inherited it.
-	return &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Name + "-next", UID: "next"}, Spec: spec}
+	return &fleetv1.Rollout{Namespace: p.Namespace, Name: p.Name + "-next", UID: "next", Spec: spec}
 }
 
 // Plan returns a hub as it would be once the plan of its Rollout is committed.

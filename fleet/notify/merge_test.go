@@ -15,7 +15,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -48,7 +47,7 @@ func (hubFreeze) Elsewhere() map[string]string { return map[string]string{"fleet
 func TestWhatAChatGetsTogether(t *testing.T) {
 	pass := func(d time.Duration) { <-time.After(d) }
 	event := func(r *Recorder, reason, note string) {
-		r.Eventf(&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "p"}}, nil, "Normal", reason, "", "%s", note)
+		r.Eventf(&fleetv1.RolloutPolicy{Namespace: "fleet", Name: "p"}, nil, "Normal", reason, "", "%s", note)
 	}
 	long := strings.Repeat("x", maxPost/2)
 	for name, tc := range map[string]struct {
@@ -87,14 +86,14 @@ func TestWhatAChatGetsTogether(t *testing.T) {
 			"0s Recovered: policy p in namespace fleet: a (2000-01-01T00:00:00Z)", "0s Continued: policy p in namespace fleet: b (2000-01-01T00:00:00Z)",
 		}},
 		"a Freeze of the hub's namespace": {slack, func(r *Recorder) {
-			r.Eventf(&fleetv1.Freeze{ObjectMeta: metav1.ObjectMeta{Namespace: "hub", Name: "f"}}, nil, "Normal", "FreezeStarted", "", "%s", hubFreeze{})
+			r.Eventf(&fleetv1.Freeze{Namespace: "hub", Name: "f"}, nil, "Normal", "FreezeStarted", "", "%s", hubFreeze{})
 			pass(time.Hour)
 		}, []string{"1m0s Freeze hub/f: for the tenant"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			secrets := fakeapi.Hub(t, &corev1.Secret{
-				ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: SecretName},
-				Data:       map[string][]byte{string(tc.key): []byte("https://chat.invalid/1")},
+				Namespace: "fleet", Name: SecretName,
+				Data: map[string][]byte{string(tc.key): []byte("https://chat.invalid/1")},
 			}).Build()
 			synctest.Test(t, func(t *testing.T) {
 				room := &chatRoom{opened: time.Now()}
@@ -105,7 +104,9 @@ func TestWhatAChatGetsTogether(t *testing.T) {
 				go func() { ended <- r.Start(ctx) }()
 				tc.happens(r)
 				stop()
-				<-ended
+				if err := <-ended; err != nil {
+					t.Fatal(err)
+				}
 				if diff := cmp.Diff(tc.want, room.posts); diff != "" {
 					t.Errorf("posts (-want +got):\n%s", diff)
 				}

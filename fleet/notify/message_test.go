@@ -18,7 +18,7 @@ import (
 )
 
 func TestPeopleGetPlainWords(t *testing.T) {
-	ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1"}, Status: fleetv1.RolloutStatus{
+	ro := &fleetv1.Rollout{Namespace: "fleet", Name: "k8s-1", Status: fleetv1.RolloutStatus{
 		Phase: fleetv1.RolloutCompletedWithFailures, Total: 6, Done: 4, Failed: 1,
 		Conditions: []metav1.Condition{{Type: fleetv1.ReadyCondition, Message: "4 of 6 upgraded; mgmt/shop/eu-3 was frozen"}},
 	}}

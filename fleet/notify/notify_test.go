@@ -21,7 +21,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -58,8 +57,8 @@ func start(t *testing.T, handle func(w http.ResponseWriter, req *http.Request, b
 	}))
 	t.Cleanup(chat.Close)
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: SecretName},
-		Data:       map[string][]byte{"urls": []byte(chat.URL + strings.Join(paths, "\n"+chat.URL))},
+		Namespace: "fleet", Name: SecretName,
+		Data: map[string][]byte{"urls": []byte(chat.URL + strings.Join(paths, "\n"+chat.URL))},
 	}
 	r, c := New(events.NewFakeRecorder(100), fakeapi.Hub(t, secret).Build(), new(net.Dialer).DialContext), instantClock{
 		clocktesting.NewFakeClock(noon), make(chan time.Duration, 200),
@@ -68,12 +67,17 @@ func start(t *testing.T, handle func(w http.ResponseWriter, req *http.Request, b
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error)
 	go func() { ended <- r.Start(ctx) }()
-	t.Cleanup(func() { stop(); <-ended })
+	t.Cleanup(func() {
+		stop()
+		if err := <-ended; err != nil {
+			t.Error(err)
+		}
+	})
 	return r, c
 }
 
 func halted(r *Recorder, namespace, note string) {
-	ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "k8s-1"}}
+	ro := &fleetv1.Rollout{Namespace: namespace, Name: "k8s-1"}
 	r.Eventf(ro, nil, "Warning", "Halted", "Deciding", "%s", note)
 }
 
@@ -88,11 +92,11 @@ func TestAChatGetsItsMessagesInOrderWhileAnotherHangs(t *testing.T) {
 	}, "/silent", "/hook")
 	notes := strings.Split("abcdefghijklmnopqrstuvwxyz", "")
 	halted(r, "nobody", "not for this namespace")
-	r.Eventf(&fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet"}}, nil, "Normal", "WaveStarted", report.ProgressAction, "not for webhooks")
+	r.Eventf(&fleetv1.Rollout{Namespace: "fleet"}, nil, "Normal", "WaveStarted", report.ProgressAction, "not for webhooks")
 	for _, note := range notes {
 		halted(r, "fleet", note)
 	}
-	r.Eventf(&fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "eu"}}, nil, "Normal", "MemberBack", "", "back")
+	r.Eventf(&fleetv1.ManagementCluster{Namespace: "fleet", Name: "eu"}, nil, "Normal", "MemberBack", "", "back")
 	for _, note := range notes {
 		if diff := cmp.Diff(`{"text":"Halted: rollout k8s-1 in namespace fleet: `+note+` (2026-12-01T12:00:00Z)"}`, <-told); diff != "" {
 			t.Fatalf("(-want +got):\n%s", diff)
@@ -113,7 +117,7 @@ func TestAMessageAboutARepairNamesItsClusterAndTarget(t *testing.T) {
 		"mgmt/shop/eu-1, rollback to v1.33.4 in eu-1-md":     {Cluster: "mgmt/shop/eu-1", To: "v1.33.4 in eu-1-md"},
 		"mgmt/shop/eu-2, correction to v1.33.9 with image=b": {Cluster: "mgmt/shop/eu-2", To: "v1.33.9 with image=b", Correction: true},
 	} {
-		ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1"}, Spec: fleetv1.RolloutSpec{Rollback: &undo}}
+		ro := &fleetv1.Rollout{Namespace: "fleet", Name: "k8s-1", Spec: fleetv1.RolloutSpec{Rollback: &undo}}
 		r.Eventf(ro, nil, "Normal", "Ended", "Deciding", "Succeeded")
 		if diff := cmp.Diff(`{"text":"Ended: rollout k8s-1 (`+want+`) in namespace fleet: Succeeded (2026-12-01T12:00:00Z)"}`, <-told); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
@@ -261,7 +265,7 @@ func TestAnAddressIsNeverLogged(t *testing.T) {
 
 func TestAFailingChatIsReportedUntilItsURLIsRemoved(t *testing.T) {
 	const address = "https://chat.invalid/s3cr3t"
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: SecretName}, Data: map[string][]byte{"urls": []byte(address)}}
+	secret := &corev1.Secret{Namespace: "fleet", Name: SecretName, Data: map[string][]byte{"urls": []byte(address)}}
 	hub, recorded := fakeapi.Hub(t, secret).Build(), events.NewFakeRecorder(10)
 	var r *Recorder
 	var retrying []float64

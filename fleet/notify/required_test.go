@@ -19,7 +19,7 @@ import (
 )
 
 func expiringToken() *fleetv1.ManagementCluster {
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "eu"}}
+	mc := &fleetv1.ManagementCluster{Namespace: "fleet", Name: "eu"}
 	mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.CredentialExpiresCondition, Status: metav1.ConditionTrue, Reason: fleetv1.ExpiresSoonReason}}
 	return mc
 }

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -18,7 +17,7 @@ import (
 )
 
 func freeze(name string, uid types.UID) *fleetv1.Freeze {
-	return &fleetv1.Freeze{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, UID: uid}}
+	return &fleetv1.Freeze{Namespace: "fleet", Name: name, UID: uid}
 }
 
 func hub(t *testing.T, has ...client.Object) client.Client {

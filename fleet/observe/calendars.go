@@ -74,7 +74,7 @@ func compile(cal *fleetv1.MaintenanceCalendar, zone string) (*window.Calendar, e
 		return nil, err
 	}
 	hours, _, err := window.Compile(WindowSpec(s, zone))
-	if problems := (window.Problems)(nil); errors.As(err, &problems) {
+	if problems := window.Problems(nil); errors.As(err, &problems) {
 		for i := range problems {
 			problems[i].Field = "spec." + problems[i].Field
 		}
@@ -96,9 +96,7 @@ func WindowSpec(s *fleetv1.MaintenanceCalendarSpec, zone string) window.Spec {
 	}
 	for _, x := range s.Exclusions {
 		spec.Exclusions = append(spec.Exclusions, window.Exclusion{
-			Recurrence: window.Recurrence{
-				Schedule: string(value(x.Schedule)), RRule: string(value(x.RRule)), Duration: value(x.Duration).Duration,
-			},
+			Schedule: string(value(x.Schedule)), RRule: string(value(x.RRule)), Duration: value(x.Duration).Duration,
 			From: string(value(x.From)), To: string(value(x.To)),
 		})
 	}

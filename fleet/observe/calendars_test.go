@@ -21,7 +21,7 @@ import (
 // calendar returns a calendar with a window of duration d at each time of a cron schedule.
 func calendar(name, schedule string, d time.Duration, change ...func(*fleetv1.MaintenanceCalendar)) *fleetv1.MaintenanceCalendar {
 	cal := &fleetv1.MaintenanceCalendar{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, UID: types.UID("uid-" + name), Generation: 1},
+		Namespace: "fleet", Name: name, UID: types.UID("uid-" + name), Generation: 1,
 		Spec: fleetv1.MaintenanceCalendarSpec{Windows: []fleetv1.CalendarWindow{{
 			Schedule: new(fleetv1.Schedule(schedule)), Duration: &metav1.Duration{Duration: d},
 		}}},
@@ -43,8 +43,8 @@ func withClusterSelector(s *metav1.LabelSelector) func(*fleetv1.MaintenanceCalen
 // policyWithCalendars returns a policy with these calendars.
 func policyWithCalendars(names ...string) *fleetv1.RolloutPolicy {
 	return &fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s", UID: "uid-k8s"},
-		Spec:       fleetv1.RolloutPolicySpec{Calendars: names},
+		Namespace: "fleet", Name: "k8s", UID: "uid-k8s",
+		Spec: fleetv1.RolloutPolicySpec{Calendars: names},
 	}
 }
 

@@ -49,9 +49,7 @@ func seen(path string, change ...func(*fleetv1.WorkloadCluster)) *fleetv1.Worklo
 	parts := strings.Split(path, "/")
 	cp := owner(parts[2]+"-cp", map[string]int32{"unknown": 3}, map[string]int32{"v1.33.4": 3})
 	wc := &fleetv1.WorkloadCluster{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: "fleet", Name: "wc-" + parts[2], Labels: map[string]string{"name": parts[2]},
-		},
+		Namespace: "fleet", Name: "wc-" + parts[2], Labels: map[string]string{"name": parts[2]},
 		Spec: fleetv1.WorkloadClusterSpec{
 			ManagementCluster: parts[0],
 			Cluster:           fleetv1.ObjectRef{Namespace: parts[1], Name: parts[2], UID: types.UID("uid-" + parts[2])},
@@ -68,7 +66,7 @@ func seen(path string, change ...func(*fleetv1.WorkloadCluster)) *fleetv1.Worklo
 }
 
 func member(name string, labels map[string]string) *fleetv1.ManagementCluster {
-	return &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}}
+	return &fleetv1.ManagementCluster{Name: name, Labels: labels}
 }
 
 // fleet has two management clusters with two clusters each, and one cluster whose ManagementCluster is missing.

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -86,7 +85,7 @@ func (h Hub) RolloutChecks() Checks {
 func (c Checks) newRun(rule fleetv1.PolicyCheck, wave string, cu *fleetv1.ClusterUpgrade, attempt string) *fleetv1.CheckRun {
 	ro := c.Rollout
 	run := &fleetv1.CheckRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ro.Namespace, Name: ro.Name, Labels: map[string]string{RolloutLabel: ro.Name}, Annotations: fleetv1.NotPruned()},
+		Namespace: ro.Namespace, Name: ro.Name, Labels: map[string]string{RolloutLabel: ro.Name}, Annotations: fleetv1.NotPruned(),
 		Spec: fleetv1.CheckRunSpec{
 			Check: rule.Name, At: rule.At, Rollout: &fleetv1.LocalRef{Name: ro.Name, UID: ro.UID}, Wave: wave, To: ro.Spec.Target.Version,
 		},

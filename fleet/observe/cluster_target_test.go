@@ -14,7 +14,7 @@ import (
 )
 
 func osVariable(pool, value string) fleetv1.ClusterVariable {
-	return fleetv1.ClusterVariable{VariableRef: fleetv1.VariableRef{Name: "os", Pool: pool}, Value: value}
+	return fleetv1.ClusterVariable{Name: "os", Pool: pool, Value: value}
 }
 
 func TestVariablesDecideWhetherAClusterIsAtTheTarget(t *testing.T) {

@@ -61,7 +61,7 @@ func (c *converter) staging(review release.Staging) Staging {
 		result.Suspensions = append(result.Suspensions, fleetv1.Suspension{
 			Artifact: x.Artifact, Cluster: x.Cluster, State: fleetv1.SuspensionState(x.State),
 			Message: fleetv1.BoundTo(fleetv1.MaxText, x.Message), Since: metav1.NewTime(x.Since.Truncate(time.Second)),
-			GraceUntil: fleetv1.WholeSeconds(x.GraceUntil),
+			GraceUntil: fleetv1.WholeSeconds(x.GraceUntil), //nolint:staticcheck // the API still documents it
 		})
 	}
 	if len(review.Observed)+len(review.Broken)+len(review.Recovered) == 0 {

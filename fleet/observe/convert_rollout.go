@@ -51,7 +51,7 @@ func (c *converter) record(ro *fleetv1.Rollout) *release.Record {
 
 // identityOf converts only what orders the Rollouts of a policy.
 func identityOf(ro *fleetv1.Rollout) *release.Record {
-	r := &release.Record{Rollout: release.Rollout{Name: ro.Name, Version: ro.Spec.Target.Version, Number: ro.Spec.Number}, Step: ro.Spec.Step}
+	r := &release.Record{Name: ro.Name, Version: ro.Spec.Target.Version, Number: ro.Spec.Number, Step: ro.Spec.Step}
 	if undo := ro.Spec.Rollback; undo != nil {
 		r.Undoes = &release.Undo{
 			Rollout: undo.Rollout, Upgrade: undo.Upgrade, Retries: int(undo.Retries), Dropped: int(undo.Dropped), To: undo.To,

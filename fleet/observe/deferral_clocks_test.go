@@ -20,7 +20,7 @@ var firstDeferral = time.Date(2027, 1, 4, 0, 0, 0, 0, time.UTC)
 
 // heldSeries has clusters on hold, whose deferrals have started some time apart.
 func heldSeries(clusters int, apart time.Duration) observe.Series {
-	s := observe.Series{Policy: &fleetv1.RolloutPolicy{}, Rollouts: []*fleetv1.Rollout{{ObjectMeta: metav1.ObjectMeta{Name: "first"}}}}
+	s := observe.Series{Policy: &fleetv1.RolloutPolicy{}, Rollouts: []*fleetv1.Rollout{{Name: "first"}}}
 	mc := &fleetv1.ManagementCluster{}
 	mc.Status.Clusters = new(int32(0))
 	mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
@@ -25,7 +24,7 @@ func approvedHub(p *fleetv1.RolloutPolicy, calendars ...*fleetv1.MaintenanceCale
 	digest, covered := observe.ApprovalDigest(h, observe.Fleet(h))
 	h.Rollout.Status.Digest, h.Rollout.Status.Settings = digest, covered.Text()
 	h.Approvals = []*fleetv1.Approval{{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"},
+		Namespace: "fleet", Name: "a",
 		Spec: fleetv1.ApprovalSpec{
 			Rollout: "ro", Wave: "early", PlanDigest: digest, Decision: fleetv1.DecisionApproved, By: "joe",
 		},

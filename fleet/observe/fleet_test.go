@@ -21,7 +21,7 @@ import (
 // upgrade returns a ClusterUpgrade of rollout ro-1 that has not started.
 func upgrade(name string, change ...func(*fleetv1.ClusterUpgrade)) *fleetv1.ClusterUpgrade {
 	cu := &fleetv1.ClusterUpgrade{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Generation: 1},
+		Name: name, Generation: 1,
 		Spec: fleetv1.ClusterUpgradeSpec{
 			Rollout: fleetv1.LocalRef{Name: "ro", UID: "ro-1"}, ManagementCluster: "mgmt-a", Wave: "early",
 			Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name}, Intent: fleetv1.IntentWait, Artifact: "v1.33.9",
@@ -129,8 +129,8 @@ func TestAnUpgradeUsesASlotUntilItsReleaseIsConfirmed(t *testing.T) {
 // rollout returns a Rollout with a committed plan of canaries and one wave.
 func rollout(change ...func(*fleetv1.Rollout)) *fleetv1.Rollout {
 	ro := &fleetv1.Rollout{
-		ObjectMeta: metav1.ObjectMeta{Name: "ro", UID: "ro-1"},
-		Spec:       fleetv1.RolloutSpec{Target: target},
+		Name: "ro", UID: "ro-1",
+		Spec: fleetv1.RolloutSpec{Target: target},
 		Status: fleetv1.RolloutStatus{
 			Plan: &fleetv1.RolloutPlan{Hash: "h"},
 			Waves: []fleetv1.WaveStatus{

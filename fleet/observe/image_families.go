@@ -115,7 +115,7 @@ func (f *families) usualChanges(changes []fleetv1.VariableChange) (all []fleetv1
 			continue
 		}
 		for _, image := range f.usualFor(c) {
-			all = append(all, fleetv1.VariableChange{VariableRef: fleetv1.VariableRef{Name: c.Name, Path: c.Path}, From: image, To: c.To})
+			all = append(all, fleetv1.VariableChange{Name: c.Name, Path: c.Path, From: image, To: c.To})
 		}
 	}
 	return all[:min(len(all), maxUsualChanges)]

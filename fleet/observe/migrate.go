@@ -96,7 +96,7 @@ func cancelledEverywhere(t fleetv1.Target, clusters map[string]*fleetv1.Workload
 	}
 	names = distinct(names)
 	for _, name := range names[:min(len(names), fleetv1.MaxArtifacts)] {
-		all = append(all, fleetv1.RolloutArtifact{Artifact: fleetv1.Artifact{Name: name, Evidence: fleetv1.ArtifactUntested, Cancelled: true}})
+		all = append(all, fleetv1.RolloutArtifact{Name: name, Evidence: fleetv1.ArtifactUntested, Cancelled: true})
 	}
 	return all
 }

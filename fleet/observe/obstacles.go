@@ -71,7 +71,7 @@ func UpgradeOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, cu *f
 func committedChanges(wc *fleetv1.WorkloadCluster, r *fleetv1.UpgradeRepository) (all []fleetv1.VariableChange) {
 	values, verified := value(r).Values, CommittedValues(wc)
 	for _, name := range slices.Sorted(maps.Keys(values)) {
-		all = append(all, fleetv1.VariableChange{VariableRef: fleetv1.VariableRef{Name: name}, From: verified[name], To: values[name]})
+		all = append(all, fleetv1.VariableChange{Name: name, From: verified[name], To: values[name]})
 	}
 	return all
 }

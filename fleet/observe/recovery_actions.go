@@ -74,7 +74,7 @@ func (h Hub) isHealthy(cu *fleetv1.ClusterUpgrade) bool {
 }
 
 func retryOf(cu *fleetv1.ClusterUpgrade) *fleetv1.RolloutAction {
-	return &fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: retryPrefix + cu.Name}, Spec: fleetv1.RolloutActionSpec{
+	return &fleetv1.RolloutAction{Name: retryPrefix + cu.Name, Spec: fleetv1.RolloutActionSpec{
 		Rollout: cu.Spec.Rollout.Name, Verb: fleetv1.VerbRetry, Clusters: []string{cu.Path()}, By: fleetv1.RecoveryAuthor,
 		Reason: "a cluster had timed out, and is healthy again",
 	}}

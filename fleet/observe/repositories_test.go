@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -21,8 +20,8 @@ type repositorySpec = fleetv1.ClusterRepositorySpec
 // repositoryFor declares the cluster of the same name.
 func repositoryFor(name, path string) *fleetv1.ClusterRepository {
 	return &fleetv1.ClusterRepository{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name},
-		Spec:       repositorySpec{URL: "ssh://git@example.com/fleet.git", Branch: "main", Path: path, Clusters: selector("name", name)},
+		Namespace: "fleet", Name: name,
+		Spec: repositorySpec{URL: "ssh://git@example.com/fleet.git", Branch: "main", Path: path, Clusters: selector("name", name)},
 	}
 }
 

@@ -72,7 +72,7 @@ func (c *converter) rollback(r release.Rollback) fleetv1.RolloutSpec {
 	for _, g := range r.To.Groups {
 		undo.NodeGroups = append(undo.NodeGroups, fleetv1.RollbackNodeGroup{
 			Kind: g.Kind, Name: g.Name, Version: g.Version,
-			OwnerUndo: fleetv1.OwnerUndo{Undoes: g.Undoes, ReplacesNodes: g.ReplacesNodes, Template: g.Template},
+			Undoes: g.Undoes, ReplacesNodes: g.ReplacesNodes, Template: g.Template,
 		})
 		spec.Target.Version = undo.NodeGroups[0].Version
 	}
@@ -153,7 +153,7 @@ func templateImagesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster
 	for _, g := range groups {
 		for _, f := range g.Source.Images {
 			if previous, found := values[[2]string{f.Field, g.Pool}]; found {
-				changes = append(changes, nodeimage.Change{ImageField: fleetv1.ImageField{Field: f.Field}, Group: g, To: previous})
+				changes = append(changes, nodeimage.Change{Field: f.Field, Group: g, To: previous})
 			}
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -50,11 +49,11 @@ func TestTheChecksOfARollback(t *testing.T) {
 				Rollout: &fleetv1.Rollout{
 					Spec: fleetv1.RolloutSpec{Rollback: &fleetv1.RolloutRollback{Upgrade: "undone"}}, Status: fleetv1.RolloutStatus{Plan: &tc.plan},
 				},
-				Upgrades: []*fleetv1.ClusterUpgrade{{ObjectMeta: metav1.ObjectMeta{Name: "undone"}, Spec: tc.undone}},
+				Upgrades: []*fleetv1.ClusterUpgrade{{Name: "undone", Spec: tc.undone}},
 				Checks: []*fleetv1.Check{
-					{ObjectMeta: metav1.ObjectMeta{Name: "job"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{}}},
-					{ObjectMeta: metav1.ObjectMeta{Name: "webhook"}, Spec: fleetv1.CheckSpec{Webhook: &fleetv1.WebhookCheck{}}},
-					{ObjectMeta: metav1.ObjectMeta{Name: "reads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}},
+					{Name: "job", Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{}}},
+					{Name: "webhook", Spec: fleetv1.CheckSpec{Webhook: &fleetv1.WebhookCheck{}}},
+					{Name: "reads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}},
 				},
 			}
 			var got []string

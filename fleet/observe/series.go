@@ -87,7 +87,7 @@ func (h Hub) series(inv Inventory) Series {
 	inv.Upgrades = h.Upgrades
 	p := h.Policy
 	if p == nil {
-		p = &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{UID: h.Rollout.Spec.Policy.UID}}
+		p = &fleetv1.RolloutPolicy{UID: h.Rollout.Spec.Policy.UID}
 	}
 	s := Namespace{Inventory: inv, Policies: h.Policies, Rollouts: h.Rollouts, Checks: h.Checks, CheckRuns: h.CheckRuns, Freezes: h.Freezes}.Series(p)
 	s.Catalog = h.Catalog // Callers may set it without Catalogs.

@@ -49,9 +49,9 @@ func nightlySeries(clusters int, minAge time.Duration) observe.Series {
 		s.Catalog.Status.Versions = observe.WithListed(s.Catalog, nil, now.Add(time.Duration(n-30)*day))
 		if n == 0 {
 			s.Rollouts = []*fleetv1.Rollout{{
-				ObjectMeta: metav1.ObjectMeta{Name: "first"},
-				Spec:       fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{UID: s.Policy.UID}, Target: s.Target(v), Number: 1, Step: true},
-				Status:     fleetv1.RolloutStatus{Phase: fleetv1.RolloutSucceeded, Plan: &fleetv1.RolloutPlan{}, EndedAt: &metav1.Time{Time: now.Add(-day)}},
+				Name:   "first",
+				Spec:   fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{UID: s.Policy.UID}, Target: s.Target(v), Number: 1, Step: true},
+				Status: fleetv1.RolloutStatus{Phase: fleetv1.RolloutSucceeded, Plan: &fleetv1.RolloutPlan{}, EndedAt: &metav1.Time{Time: now.Add(-day)}},
 			}}
 		}
 	}

@@ -19,8 +19,8 @@ import (
 
 func freeze(namespace, name string, scope fleetv1.FreezeScope, change ...func(*fleetv1.FreezeSpec)) *fleetv1.Freeze {
 	fz := &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       fleetv1.FreezeSpec{Scope: scope, Reason: "holidays", By: "jane"},
+		Namespace: namespace, Name: name,
+		Spec: fleetv1.FreezeSpec{Scope: scope, Reason: "holidays", By: "jane"},
 	}
 	for _, c := range change {
 		c(&fz.Spec)
@@ -106,7 +106,7 @@ func TestFleetConvertsFreezes(t *testing.T) {
 func TestOnlyApprovalsThatNameTheRolloutAreIncluded(t *testing.T) {
 	approval := func(name string, change ...func(*fleetv1.Approval)) *fleetv1.Approval {
 		a := &fleetv1.Approval{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, CreationTimestamp: metav1.NewTime(now)},
+			Namespace: "fleet", Name: name, CreationTimestamp: metav1.NewTime(now),
 			Spec: fleetv1.ApprovalSpec{
 				Rollout: "ro", Wave: "early", PlanDigest: "d", Decision: fleetv1.DecisionApproved, By: "jane", Reason: "fine",
 			},

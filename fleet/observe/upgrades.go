@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -106,14 +105,12 @@ func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.Workload
 	ro, settings, repo := h.Rollout, h.Policy.Spec.Settings(), repos.of(wc)
 	target, _ := storableTarget(ro.Spec.Target, wc, repo != nil) // Only an ineligible cluster lacks valid values.
 	cu := &fleetv1.ClusterUpgrade{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: ro.Namespace, Name: ro.Name + "-" + wc.Name[strings.LastIndex(wc.Name, "-")+1:],
-			Labels: map[string]string{
-				RolloutLabel: ro.Name, WaveLabel: wave, PolicyLabel: ro.Spec.Policy.Name,
-				ClusterLabel: strings.TrimRight(text.Truncate(wc.Spec.Cluster.Name, validation.LabelValueMaxLength, ""), ".-"),
-			},
-			Annotations: fleetv1.NotPruned(),
+		Namespace: ro.Namespace, Name: ro.Name + "-" + wc.Name[strings.LastIndex(wc.Name, "-")+1:],
+		Labels: map[string]string{
+			RolloutLabel: ro.Name, WaveLabel: wave, PolicyLabel: ro.Spec.Policy.Name,
+			ClusterLabel: strings.TrimRight(text.Truncate(wc.Spec.Cluster.Name, validation.LabelValueMaxLength, ""), ".-"),
 		},
+		Annotations: fleetv1.NotPruned(),
 		Spec: fleetv1.ClusterUpgradeSpec{
 			Rollout:           fleetv1.LocalRef{Name: ro.Name, UID: ro.UID},
 			WorkloadCluster:   fleetv1.LocalRef{Name: wc.Name, UID: wc.UID},

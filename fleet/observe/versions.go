@@ -153,10 +153,10 @@ func compareVersion(running string, wc *fleetv1.WorkloadCluster, catalogs []*fle
 		}
 	}
 	currency := release.CurrencyOf(running, SupportsInPlace(wc), converted, abandoned, now)
-	v := comparedVersion{FleetVersion: FleetVersion{
+	v := comparedVersion{
 		Namespace: wc.Namespace, Version: running, Catalog: value(currency.Catalog).Name,
 		Newest: currency.Newest, PatchesBehind: currency.PatchesBehind, Blocked: currency.Blocked, Stale: currency.Stale,
-	}}
+	}
 	for _, c := range currency.Related {
 		if !isOfOtherService(objects[c], wc) {
 			v.EndOfLife = policy.Earlier(v.EndOfLife, EndOfSupport(objects[c], wc, release.MinorName(release.MinorNumber(running))))

@@ -65,10 +65,8 @@ func labels(policy string, target fleetv1.Target, part int) map[string]string {
 // part returns an empty part of a record.
 func part(ro *fleetv1.Rollout, number, parts int) *fleetv1.RolloutRecord {
 	r := &fleetv1.RolloutRecord{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: ro.Namespace, Name: Name(ro.Name, number), Annotations: fleetv1.NotPruned(),
-			Labels: labels(ro.Spec.Policy.Name, ro.Spec.Target, number),
-		},
+		Namespace: ro.Namespace, Name: Name(ro.Name, number), Annotations: fleetv1.NotPruned(),
+		Labels: labels(ro.Spec.Policy.Name, ro.Spec.Target, number),
 		Spec: fleetv1.RolloutRecordSpec{
 			Rollout: fleetv1.LocalRef{Name: ro.Name, UID: ro.UID}, Part: int32(number), Parts: int32(parts),
 		},

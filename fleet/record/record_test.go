@@ -181,12 +181,10 @@ func TestPart1RecordsUsersAndTheirActions(t *testing.T) {
 		}
 	}
 	want := &fleetv1.RolloutRecord{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: "k8s-1-1", Annotations: map[string]string{"argocd.argoproj.io/sync-options": "Prune=false"},
-			Labels: map[string]string{
-				"fleet.windlass.dev/policy": "k8s", "fleet.windlass.dev/rollout": "k8s-1", "fleet.windlass.dev/part": "1",
-				"fleet.windlass.dev/target": record.TargetHash(h.Rollout.Spec.Target),
-			},
+		Namespace: namespace, Name: "k8s-1-1", Annotations: map[string]string{"argocd.argoproj.io/sync-options": "Prune=false"},
+		Labels: map[string]string{
+			"fleet.windlass.dev/policy": "k8s", "fleet.windlass.dev/rollout": "k8s-1", "fleet.windlass.dev/part": "1",
+			"fleet.windlass.dev/target": record.TargetHash(h.Rollout.Spec.Target),
 		},
 		Spec: fleetv1.RolloutRecordSpec{
 			Rollout: fleetv1.LocalRef{Name: "k8s-1", UID: "uid-ro"}, Part: 1, Parts: 1, Policy: "k8s", Settings: "{}", Digest: "d1",

@@ -56,7 +56,7 @@ func TestCommittedSetsTheTotals(t *testing.T) {
 type rolloutHistory struct{ ro *fleetv1.Rollout }
 
 func newRolloutHistory() *rolloutHistory {
-	ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Name: "ro", Generation: 3}}
+	ro := &fleetv1.Rollout{Name: "ro", Generation: 3}
 	ro.Status = report.Committed(ro.Status, samplePlan, start)
 	return &rolloutHistory{ro}
 }

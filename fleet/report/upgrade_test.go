@@ -31,7 +31,7 @@ type history struct{ cu *fleetv1.ClusterUpgrade }
 
 func newHistory() *history {
 	return &history{&fleetv1.ClusterUpgrade{
-		ObjectMeta: metav1.ObjectMeta{Name: "cu", Generation: 2},
+		Name: "cu", Generation: 2,
 		Spec: fleetv1.ClusterUpgradeSpec{
 			ManagementCluster: "mgmt-a", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: "eu-1"},
 			Upgrade: fleetv1.UpgradeSettings{Machine: fleetv1.MachineSettings{MaxAttempts: 3}},

@@ -23,7 +23,7 @@ import (
 func (h *hub) createAction(name, rollout string, verb fleetv1.Verb, clusters ...string) {
 	h.t.Helper()
 	h.mustCreate(&fleetv1.RolloutAction{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, CreationTimestamp: metav1.NewTime(h.clock.Now())},
+		Namespace: namespace, Name: name, CreationTimestamp: metav1.NewTime(h.clock.Now()),
 		Spec: fleetv1.RolloutActionSpec{
 			Rollout: rollout, Verb: verb, Clusters: clusters, By: "oncall@example.com", Reason: "disk replaced",
 		},
@@ -230,7 +230,7 @@ func TestInvalidActionsAreRefusedRegardlessOfRolloutState(t *testing.T) {
 		t.Errorf("no such rollout: %q", got)
 	}
 	h.mustCreate(&fleetv1.RolloutAction{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "long", CreationTimestamp: metav1.NewTime(h.clock.Now())},
+		Namespace: namespace, Name: "long", CreationTimestamp: metav1.NewTime(h.clock.Now()),
 		Spec: fleetv1.RolloutActionSpec{
 			Rollout: name, Verb: fleetv1.VerbUpgradeNow, Clusters: []string{"mgmt-a/shop/c"}, By: "jane", Reason: "r",
 			Until: new(metav1.NewTime(h.clock.Now().Add(25 * time.Hour))),

@@ -48,8 +48,8 @@ func TestAWaveIsAnnouncedOnce(t *testing.T) {
 		},
 		"not while it is frozen": {
 			from: "2026-12-05T01:00:00Z", needs: &fleetv1.Freeze{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "stop"},
-				Spec:       fleetv1.FreezeSpec{Until: new(metav1.NewTime(time.Date(2026, 12, 6, 0, 0, 0, 0, time.UTC)))},
+				Namespace: namespace, Name: "stop",
+				Spec: fleetv1.FreezeSpec{Until: new(metav1.NewTime(time.Date(2026, 12, 6, 0, 0, 0, 0, time.UTC)))},
 			},
 		},
 	} {

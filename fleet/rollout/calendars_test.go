@@ -20,7 +20,7 @@ import (
 // calendar returns a calendar with a window of duration d at each time of a cron schedule.
 func calendar(name, schedule string, d time.Duration) *fleetv1.MaintenanceCalendar {
 	return &fleetv1.MaintenanceCalendar{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID("uid-" + name), Generation: 1},
+		Namespace: namespace, Name: name, UID: types.UID("uid-" + name), Generation: 1,
 		Spec: fleetv1.MaintenanceCalendarSpec{Windows: []fleetv1.CalendarWindow{{
 			Schedule: new(fleetv1.Schedule(schedule)), Duration: &metav1.Duration{Duration: d},
 		}}},

@@ -21,8 +21,8 @@ func declared(t *testing.T, window time.Duration) (h *hub, name string) {
 	p, mc := policyWith("nights"), member("mgmt-a", 2)
 	p.Spec.Target, mc.Spec.ClusterAPI = fleetv1.Target{Version: "v1.34.2", MinorUpgrade: fleetv1.MinorUpgradeAllow, ClusterAPI: &fleetv1.ClusterAPITarget{}}, true
 	h = newHub(t, p, mc, newCluster("a"), newCluster("b"), calendar("nights", "0 2 * * *", window), &fleetv1.ClusterRepository{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git"},
-		Spec:       fleetv1.ClusterRepositorySpec{Clusters: &metav1.LabelSelector{}, SyncTimeout: &metav1.Duration{Duration: 30 * time.Minute}},
+		Namespace: namespace, Name: "git",
+		Spec: fleetv1.ClusterRepositorySpec{Clusters: &metav1.LabelSelector{}, SyncTimeout: &metav1.Duration{Duration: 30 * time.Minute}},
 	})
 	h.reconcilePolicy()
 	name = h.allRollouts()[0].Name

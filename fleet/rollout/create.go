@@ -7,7 +7,6 @@ import (
 	"context"
 	"fmt"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -24,14 +23,12 @@ func createRollout(ctx context.Context, hub client.Writer, p *fleetv1.RolloutPol
 		name = observe.RollbackName(spec)
 	}
 	ro := &fleetv1.Rollout{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace:   p.Namespace,
-			Name:        name,
-			Labels:      map[string]string{observe.PolicyLabel: p.Name},
-			Annotations: fleetv1.NotPruned(),
-			Finalizers:  []string{fleetv1.RolloutFinalizer},
-		},
-		Spec: *spec.DeepCopy(), // The target may be that of a cached Rollout, and the response is decoded into it.
+		Namespace:   p.Namespace,
+		Name:        name,
+		Labels:      map[string]string{observe.PolicyLabel: p.Name},
+		Annotations: fleetv1.NotPruned(),
+		Finalizers:  []string{fleetv1.RolloutFinalizer},
+		Spec:        *spec.DeepCopy(), // The target may be that of a cached Rollout, and the response is decoded into it.
 	}
 	if err := hub.Create(ctx, ro); err != nil {
 		return ro, fmt.Errorf("creating Rollout %s: %w", ro.Name, err)

@@ -215,14 +215,14 @@ func (h *hub) settle(name string) {
 }
 
 func request(name string) reconcile.Request {
-	return reconcile.Request{NamespacedName: types.NamespacedName{Namespace: namespace, Name: name}}
+	return reconcile.Request{Namespace: namespace, Name: name}
 }
 
 // member returns a ManagementCluster that is ready and has this number of clusters.
 func member(name string, clusters int32) *fleetv1.ManagementCluster {
 	return &fleetv1.ManagementCluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID("uid-" + name)},
-		Spec:       fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade},
+		Namespace: namespace, Name: name, UID: types.UID("uid-" + name),
+		Spec: fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade},
 		Status: fleetv1.ManagementClusterStatus{
 			Clusters:   new(clusters),
 			Conditions: []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}},
@@ -234,9 +234,7 @@ func member(name string, clusters int32) *fleetv1.ManagementCluster {
 func newCluster(name string) *fleetv1.WorkloadCluster {
 	count := func(name string) []fleetv1.VersionCount { return []fleetv1.VersionCount{{Name: name, Count: 3}} }
 	return &fleetv1.WorkloadCluster{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: "mgmt-a-" + name + "-" + name, UID: types.UID("uid-" + name),
-		},
+		Namespace: namespace, Name: "mgmt-a-" + name + "-" + name, UID: types.UID("uid-" + name),
 		Spec: fleetv1.WorkloadClusterSpec{
 			ManagementCluster: "mgmt-a",
 			Cluster:           fleetv1.ObjectRef{Namespace: "shop", Name: name, UID: types.UID("c-" + name)},
@@ -264,7 +262,7 @@ var (
 // newPolicy upgrades all clusters, without canaries, one at a time.
 func newPolicy(name string) *fleetv1.RolloutPolicy {
 	return lenient.Policy(&fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID("uid-" + name), Generation: 1},
+		Namespace: namespace, Name: name, UID: types.UID("uid-" + name), Generation: 1,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target: first, Clusters: fleetv1.ClusterSelection{All: new(true)}, AnyTime: new(true),
 			Canaries: fleetv1.Canaries{None: new(true)},

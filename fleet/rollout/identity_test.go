@@ -54,8 +54,8 @@ func identityOf(t *testing.T, spec, values string) [3]string {
 // The expected values were recorded with release 94c51d1.
 func TestPoliciesWithoutValuesKeepTheirIdentity(t *testing.T) {
 	for spec, want := range map[string][3]string{
-		"channel: 1.33-classic/stable":                                                  {"prod-0df99", "da98b660cd2f2528d976", "ae790df2f769a2cb6db3"},
-		"version: v1.33.9, clusterAPI: {}":                                              {"prod-7bcd0", "52c90b467ce16e01f12e", "a9a43808ca7cbb07a686"},
+		"channel: 1.33-classic/stable":     {"prod-0df99", "da98b660cd2f2528d976", "ae790df2f769a2cb6db3"},
+		"version: v1.33.9, clusterAPI: {}": {"prod-7bcd0", "52c90b467ce16e01f12e", "a9a43808ca7cbb07a686"},
 		"versions: [v1.33.9], clusterAPI: {templates: {workers: '${pool}-${version}'}}": {"prod-2a4da", "2ca3f7e0b7ef3d923074", "e46de5c4088d953f7afb"},
 		"follow: {catalog: upstream}, clusterAPI: {clusterClass: 'base-${minor}'}":      {"prod-10a66", "10429f1024b77bbbc986", "9f67731fe4bc1c2fb9d6"},
 	} {

@@ -45,13 +45,11 @@ func TestATargetCreatesOneRollout(t *testing.T) {
 	h.reconcilePolicy()
 	h.reconcilePolicy()
 	want := []fleetv1.Rollout{{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: rollout.Name(newPolicy("k8s"), first, 1), UID: "made-1", Generation: 1, CreationTimestamp: metav1.NewTime(h.clock.Now()),
-			Labels:      map[string]string{observe.PolicyLabel: "k8s"},
-			Annotations: map[string]string{"argocd.argoproj.io/sync-options": "Prune=false"},
-			Finalizers:  []string{"fleet.windlass.dev/rollout"},
-		},
-		Spec: fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: "k8s", UID: "uid-k8s"}, Target: first, Number: 1, Defaults: true},
+		Namespace: namespace, Name: rollout.Name(newPolicy("k8s"), first, 1), UID: "made-1", Generation: 1, CreationTimestamp: metav1.NewTime(h.clock.Now()),
+		Labels:      map[string]string{observe.PolicyLabel: "k8s"},
+		Annotations: map[string]string{"argocd.argoproj.io/sync-options": "Prune=false"},
+		Finalizers:  []string{"fleet.windlass.dev/rollout"},
+		Spec:        fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: "k8s", UID: "uid-k8s"}, Target: first, Number: 1, Defaults: true},
 	}}
 	got := h.allRollouts()
 	ignore := cmpopts.IgnoreFields(metav1.ObjectMeta{}, "ResourceVersion")

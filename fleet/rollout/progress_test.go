@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -269,8 +268,8 @@ func TestAFreezeInTheHubNamespaceStopsEveryPolicy(t *testing.T) {
 	h, name := started(t)
 	h.startMachine(name + "-a")
 	freeze := &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: "incident"},
-		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "INC0042", By: "jane"},
+		Namespace: "windlass-system", Name: "incident",
+		Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "INC0042", By: "jane"},
 	}
 	elsewhere := freeze.DeepCopy()
 	elsewhere.Namespace = "another"
@@ -323,7 +322,7 @@ func TestAWaveStartsWhenItIsApproved(t *testing.T) {
 	}
 	approve := func(name, digest string) {
 		a := &fleetv1.Approval{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+			Namespace: namespace, Name: name,
 			Spec: fleetv1.ApprovalSpec{
 				Rollout: h.allRollouts()[0].Name, Wave: "rest", PlanDigest: digest, Decision: fleetv1.DecisionApproved, By: "jane",
 			},
@@ -371,7 +370,7 @@ func TestARequesterCannotApproveAfterAnotherUsersEdit(t *testing.T) {
 	}
 	for i, by := range []string{"joe", "ann", "jane"} {
 		a := &fleetv1.Approval{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: by},
+			Namespace: namespace, Name: by,
 			Spec: fleetv1.ApprovalSpec{
 				Rollout: name, Wave: "rest", PlanDigest: h.status(name).Digest, Decision: fleetv1.DecisionApproved, By: by,
 			},

@@ -14,7 +14,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -314,7 +313,7 @@ func TestANewLeaderIgnoresACacheOlderThanItsLiveRead(t *testing.T) {
 
 func TestAListOfAnotherNamespaceChangesNothing(t *testing.T) {
 	h, name, old := withStaleCache(t)
-	other := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: "other", Name: "ro"}}
+	other := &fleetv1.Rollout{Namespace: "other", Name: "ro"}
 	if err := h.live.Create(t.Context(), other); err != nil {
 		t.Fatal(err)
 	}

@@ -140,5 +140,5 @@ func (in inputs) rolloutsOfUpgrade(ctx context.Context, o client.Object) []recon
 }
 
 func request(namespace, name string) reconcile.Request {
-	return reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}}
+	return reconcile.Request{Namespace: namespace, Name: name}
 }

@@ -12,7 +12,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -131,7 +130,7 @@ func TestAWriteWithAnUnknownOutcomeForcesAnUncachedRead(t *testing.T) {
 		}
 	}
 	if err := h.live.Create(t.Context(), &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "a"},
+		Namespace: namespace, Name: "a",
 		Spec: fleetv1.FreezeSpec{
 			Scope: fleetv1.FreezeScope{Clusters: []string{"mgmt-a/shop/a"}}, Effect: fleetv1.FreezeNoNewClusters,
 		},

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -124,7 +122,7 @@ func targetCatalogs(rollouts []*fleetv1.Rollout) (catalogs []*fleetv1.VersionCat
 		}
 	}
 	for namespace, published := range versions {
-		c := &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}}
+		c := &fleetv1.VersionCatalog{Namespace: namespace}
 		c.Status.Versions = observe.WithListed(c, published, time.Unix(0, 0))
 		catalogs = append(catalogs, c)
 	}

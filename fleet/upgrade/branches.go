@@ -42,7 +42,7 @@ func (b Branches) setup(mgr manager.Manager) error {
 		if !is || storedProposal(cu) == nil {
 			return nil
 		}
-		return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.Repository.Name}}}
+		return []reconcile.Request{{Namespace: cu.Namespace, Name: cu.Spec.Repository.Name}}
 	}
 	return objects.NewController(mgr, "branch", "repository", 1).
 		For(&fleetv1.ClusterRepository{}).

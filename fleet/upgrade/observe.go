@@ -72,7 +72,7 @@ func notAfterRole(cu *fleetv1.ClusterUpgrade) cluster.Role {
 
 // observe combines a ClusterUpgrade and the state of its management cluster into a snapshot.
 func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member) *clusterSnapshot {
-	empty := clusterSnapshot{reach: reach, Upgrade: method.Upgrade{Object: cu, Writer: d}}
+	empty := clusterSnapshot{reach: reach, Object: cu, Writer: d}
 	return empty.observeAgain(w)
 }
 
@@ -82,11 +82,12 @@ func (s *clusterSnapshot) observeAgain(w member.World) *clusterSnapshot {
 	w.WorkloadAccess = reach.WorkloadAccess
 	w.Sealer = reach.sealer
 	state, unjoined := withoutRefusedMachines(cu, reach, s.nodes.workload.Complete(w))
-	next := &clusterSnapshot{reach: reach, method: registry.For(cu), nodes: s.nodes, whole: w, Upgrade: method.Upgrade{
+	next := &clusterSnapshot{
+		reach: reach, method: registry.For(cu), nodes: s.nodes, whole: w,
 		Object: cu, Groups: owners(cu, w), State: state, Writer: s.Writer, Repository: s.Repository, Templates: s.Templates,
 		Engine:        method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent, Batches: reach.batches && !reach.oldAgent},
 		NodeRevisions: s.nodes.workload.Revisions(w.Machines),
-	}}
+	}
 	next.setObservation(unjoined)
 	return next
 }

@@ -67,8 +67,8 @@ func release(text string) map[string]string {
 func stateWith(machines ...capi.Machine) member.World {
 	good := capi.Verdict{Status: capi.True}
 	w := member.World{Present: true, Machines: machines, Owners: []member.Owner{
-		{Meta: capi.Meta{Name: "cp"}, GVK: cpKind, ControlPlane: true, Replicas: new(int32(3)), Health: good},
-		{Meta: capi.Meta{Name: "md"}, GVK: mdKind, Replicas: new(int32(2)), Health: good},
+		{Name: "cp", GVK: cpKind, ControlPlane: true, Replicas: new(int32(3)), Health: good},
+		{Name: "md", GVK: mdKind, Replicas: new(int32(2)), Health: good},
 	}}
 	w.Cluster.Namespace, w.Cluster.Name, w.Cluster.UID = "shop", "eu-1", "c-1"
 	return w
@@ -440,7 +440,7 @@ func TestPlanFor(t *testing.T) {
 
 func TestReach(t *testing.T) {
 	mc := func(status metav1.ConditionStatus) *fleetv1.ManagementCluster {
-		mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Name: "a", UID: "u"}}
+		mc := &fleetv1.ManagementCluster{Name: "a", UID: "u"}
 		mc.Spec.Access = fleetv1.AccessUpgrade
 		if status != "" {
 			mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: status, Reason: "R", Message: "m"}}

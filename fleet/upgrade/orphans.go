@@ -256,7 +256,7 @@ func holderUID(hub string, annotations map[string]string) types.UID {
 func deletedUpgrade(req mcreconcile.Request, uid types.UID, w member.World) *fleetv1.ClusterUpgrade {
 	mc := member.Key(req.ClusterName)
 	return &fleetv1.ClusterUpgrade{
-		ObjectMeta: metav1.ObjectMeta{Namespace: mc.Namespace, UID: uid},
+		Namespace: mc.Namespace, UID: uid,
 		Spec: fleetv1.ClusterUpgradeSpec{
 			Rollout: fleetv1.LocalRef{Name: unknown}, ManagementCluster: mc.Name,
 			Cluster: fleetv1.ObjectRef{Namespace: w.Cluster.Namespace, Name: w.Cluster.Name, UID: w.Cluster.UID},
@@ -267,7 +267,7 @@ func deletedUpgrade(req mcreconcile.Request, uid types.UID, w member.World) *fle
 // upgradesNamedBy are the upgrades that one object of a management cluster names.
 func upgradesNamedBy(hub string, o client.Object) []types.UID {
 	uids := []types.UID{holderUID(hub, o.GetAnnotations())}
-	c := capi.Cluster{Meta: capi.Meta{UID: o.GetUID(), Annotations: o.GetAnnotations()}}
+	c := capi.Cluster{UID: o.GetUID(), Annotations: o.GetAnnotations()}
 	if claim, found, err := drive.ClaimOf(c); found && err == nil && claim.Hub == hub {
 		uids = append(uids, claim.UID)
 	}

@@ -9,7 +9,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/member"
 )
@@ -25,7 +24,7 @@ func TestPoolsThatJoinedAfterPlanningAreUpgradedToo(t *testing.T) {
 	var w member.World
 	for _, name := range []string{"late", "old"} {
 		w.Owners = append(w.Owners, member.Owner{
-			Meta: capi.Meta{Name: name}, GVK: schema.GroupVersionKind{Kind: "MachineDeployment"},
+			Name: name, GVK: schema.GroupVersionKind{Kind: "MachineDeployment"},
 		})
 	}
 	for name, test := range map[string]struct {

@@ -85,7 +85,7 @@ func (c *committer) confirmPush(
 	}
 	decided := s.Upgrade
 	cu.Status = s.Object.Status // That of the first decision has no commit yet.
-	s.Object, s.Repository = cu, &method.Repository{Name: s.Repository.Name, Spec: s.Repository.Spec, Hub: c.Hub, State: commit.State{Reading: reading}}
+	s.Object, s.Repository = cu, &method.Repository{Name: s.Repository.Name, Spec: s.Repository.Spec, Hub: c.Hub, Reading: reading}
 	current := s.observeAgain(state)
 	if err := current.markAbandoned(ctx, c.Hub); err != nil {
 		return nil, "", err

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -25,8 +24,8 @@ import (
 func TestDetailsOfAStatusAreRateLimited(t *testing.T) {
 	now := clocktesting.NewFakeClock(time.Date(2026, 11, 30, 0, 0, 0, 0, time.UTC))
 	cu := &fleetv1.ClusterUpgrade{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "one", UID: "cu"},
-		Spec:       fleetv1.ClusterUpgradeSpec{ManagementCluster: "away", Intent: fleetv1.IntentWait},
+		Namespace: "fleet", Name: "one", UID: "cu",
+		Spec: fleetv1.ClusterUpgradeSpec{ManagementCluster: "away", Intent: fleetv1.IntentWait},
 	}
 	writes := 0
 	hub := fakeapi.Hub(t, cu).WithInterceptorFuncs(interceptor.Funcs{SubResourcePatch: func(
@@ -40,8 +39,9 @@ func TestDetailsOfAStatusAreRateLimited(t *testing.T) {
 		Hub: hub, Members: member.NewProvider(member.Options{Scheme: hub.Scheme()}), Clock: now, HubID: "hub",
 		MayWrite: func() error { return nil }, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
 	}
-	req := mcreconcile.Request{}
-	req.NamespacedName = client.ObjectKeyFromObject(cu)
+	req := mcreconcile.Request{
+		NamespacedName: client.ObjectKeyFromObject(cu),
+	}
 	reconcile := func(what string, wantWrites int, wantWait time.Duration) {
 		t.Helper()
 		result, err := r.Reconcile(t.Context(), req)
@@ -53,7 +53,7 @@ func TestDetailsOfAStatusAreRateLimited(t *testing.T) {
 		}
 	}
 	reconcile("the first look", 1, 0)
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "away", UID: "mc"}}
+	mc := &fleetv1.ManagementCluster{Namespace: "fleet", Name: "away", UID: "mc"}
 	if err := hub.Create(t.Context(), mc); err != nil {
 		t.Fatal(err)
 	}

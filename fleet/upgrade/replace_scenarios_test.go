@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -63,7 +62,7 @@ func newReplacementFixture(t *testing.T, class bool) *replacementFixture {
 	w.server.Clock.SetTime(start)
 
 	spec := fleetv1.RolloutPolicySpec{Target: fleetv1.Target{ClusterAPI: &fleetv1.ClusterAPITarget{}, Version: next}}
-	cu := &fleetv1.ClusterUpgrade{ObjectMeta: metav1.ObjectMeta{UID: "cu-1"}}
+	cu := &fleetv1.ClusterUpgrade{UID: "cu-1"}
 	cu.Spec.Intent, cu.Spec.ClusterAPI, cu.Spec.Upgrade = fleetv1.IntentRun, spec.Target.ClusterAPI, spec.Settings()
 	for _, o := range []fleetv1.UpgradeOwner{
 		{Kind: cpKind.Kind, Name: "cp", Role: fleetv1.RoleControlPlane},

@@ -58,7 +58,7 @@ func TestStatusWritesWaitForTheStopsOfOtherClusters(t *testing.T) {
 				cu := &fleetv1.ClusterUpgrade{}
 				cu.UID, cu.Generation, cu.Spec.Intent, cu.Status.StartedAt = turn.upgrade, 2, fleetv1.IntentHold, fleetv1.WholeSeconds(start)
 				clock.SetTime(start.Add(turn.at))
-				s := &clusterSnapshot{Upgrade: method.Upgrade{Object: cu}, method: m}
+				s := &clusterSnapshot{Object: cu, method: m}
 				wait = r.stopFirst(t.Context(), s, cluster.Step{Action: turn.action, Phase: policy.Holding}, known[turn.upgrade], clock.Now())
 			}
 			if diff := cmp.Diff(c.want, fmt.Sprint(m.writes, wait > 0)); diff != "" {

@@ -20,6 +20,7 @@ const week = 168 * time.Hour
 func ownerRequests(r cluster.OwnerRequest) edit {
 	return func(o *cluster.Observation) { o.Deferral.OwnerRequest, o.Deferral.Max = r, week }
 }
+
 func honoredSince(t time.Time) edit   { return func(o *cluster.Observation) { o.Deferral.Since = t } }
 func waveOpen(o *cluster.Observation) { o.WaveOpen = true }
 

@@ -43,83 +43,77 @@ func (s *clusterSnapshot) startBlocker() policy.Waiting {
 // blockers has the most important reason first.
 var blockers = []blocker{
 	{
-		Gate: gate.Gate{Name: "it is neither paused nor being deleted", Reasons: []string{policy.ReasonClusterDeleting, policy.ReasonClusterPaused}},
+		Name: "it is neither paused nor being deleted", Reasons: []string{policy.ReasonClusterDeleting, policy.ReasonClusterPaused},
 		wait: (*clusterSnapshot).deletedOrPaused,
 	},
 	{
-		Gate: gate.Gate{Name: "its owner has not deferred it", BypassedBy: gate.Deferral, Reasons: []string{policy.ReasonDeferredByOwner}},
+		Name: "its owner has not deferred it", BypassedBy: gate.Deferral, Reasons: []string{policy.ReasonDeferredByOwner},
 		wait: func(s *clusterSnapshot) policy.Waiting { return s.Deferral.wait(s.now, s.WaveOpen) },
 	},
 	{
-		Gate: gate.Gate{Name: "no fault of its own has stopped an earlier attempt", Reasons: reasonsWith(policy.Local)},
+		Name: "no fault of its own has stopped an earlier attempt", Reasons: reasonsWith(policy.Local),
 		wait: (*clusterSnapshot).awaitLocalCause,
 	},
 	{
-		Gate: gate.Gate{Name: "the time in refreshedAfter has come", Reasons: []string{policy.ReasonWaiting}},
+		Name: "the time in refreshedAfter has come", Reasons: []string{policy.ReasonWaiting},
 		wait: (*clusterSnapshot).awaitRefreshedAfter,
 	},
 	{
-		Gate: gate.Gate{Name: "the policy allows its ClusterClass", Reasons: []string{policy.ReasonManagedTopology}},
+		Name: "the policy allows its ClusterClass", Reasons: []string{policy.ReasonManagedTopology},
 		wait: func(s *clusterSnapshot) policy.Waiting { return managedTopology(s.RefusedClass) },
 	},
 	{
-		Gate: gate.Gate{
-			Name:    "its node groups can be upgraded",
-			Reasons: []string{policy.ReasonOwnerMissing, policy.ReasonOwnerPaused, policy.ReasonSingleControlPlane},
-		},
+		Name:    "its node groups can be upgraded",
+		Reasons: []string{policy.ReasonOwnerMissing, policy.ReasonOwnerPaused, policy.ReasonSingleControlPlane},
 		wait: func(s *clusterSnapshot) policy.Waiting {
 			return s.quorumWithoutUnjoined(s.planned.notReady(s.AllowSingleControlPlane))
 		},
 	},
 	{
-		Gate: gate.Gate{
-			Name:    "no other upgrade changes its machines",
-			Reasons: []string{policy.ReasonForeignUpgrade, policy.ReasonEarlierUpgradeUnfinished},
-		},
-		wait: func(s *clusterSnapshot) policy.Waiting { return s.rules().conflict(s) },
+		Name:    "no other upgrade changes its machines",
+		Reasons: []string{policy.ReasonForeignUpgrade, policy.ReasonEarlierUpgradeUnfinished},
+		wait:    func(s *clusterSnapshot) policy.Waiting { return s.rules().conflict(s) },
 	},
 	{ // invariant "Version safety"
-		Gate: gate.Gate{Name: "its version skew allows the next node group", Reasons: []string{policy.ReasonSkewTooWide, policy.ReasonControlPlaneBehind}},
+		Name: "its version skew allows the next node group", Reasons: []string{policy.ReasonSkewTooWide, policy.ReasonControlPlaneBehind},
 		wait: (*clusterSnapshot).versionSkew,
 	},
 	{
-		Gate: gate.Gate{Name: "its upgrade is not known to fail", BypassedBy: gate.Obstacles, Reasons: []string{policy.ReasonKnownObstacle}},
+		Name: "its upgrade is not known to fail", BypassedBy: gate.Obstacles, Reasons: []string{policy.ReasonKnownObstacle},
 		wait: (*clusterSnapshot).knownObstacle,
 	},
 	{
-		Gate: gate.Gate{
-			Name: "its upgrade method can work",
-			Reasons: []string{
-				policy.ReasonProviderAbsent, policy.ReasonEngineAbsent, policy.ReasonDrainNotPermitted,
-				policy.ReasonControlPlaneStuck, policy.ReasonClusterUnhealthy,
-				policy.ReasonVersionRefused, policy.ReasonCommitRefused, policy.ReasonRepositoryRefused, policy.ReasonRepositoryUnreachable,
-				policy.ReasonReadingRepository, policy.ReasonSyncBlocked, policy.ReasonPushRejected,
-			},
+		Name: "its upgrade method can work",
+		Reasons: []string{
+			policy.ReasonProviderAbsent, policy.ReasonEngineAbsent, policy.ReasonDrainNotPermitted,
+			policy.ReasonControlPlaneStuck, policy.ReasonClusterUnhealthy,
+			policy.ReasonVersionRefused, policy.ReasonCommitRefused, policy.ReasonRepositoryRefused, policy.ReasonRepositoryUnreachable,
+			policy.ReasonReadingRepository, policy.ReasonSyncBlocked, policy.ReasonPushRejected,
 		},
 		wait: func(s *clusterSnapshot) policy.Waiting { return s.rules().methodBlocker(s) },
 	},
 	{
-		Gate: gate.Gate{Name: "it is healthy", BypassedBy: gate.Health, Reasons: []string{policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown}},
+		Name: "it is healthy", BypassedBy: gate.Health, Reasons: []string{policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown},
 		wait: (*clusterSnapshot).notHealthy,
 	},
 	{
-		Gate: gate.Gate{Name: "k8sd has no unfinished upgrade", Reasons: []string{policy.ReasonWaitingForK8sd}},
+		Name: "k8sd has no unfinished upgrade", Reasons: []string{policy.ReasonWaitingForK8sd},
 		wait: (*clusterSnapshot).k8sdBlocker,
 	},
 	{
-		Gate: gate.Gate{Name: "all control plane machines have joined", Reasons: []string{policy.ReasonClusterUnhealthy}},
+		Name: "all control plane machines have joined", Reasons: []string{policy.ReasonClusterUnhealthy},
 		wait: (*clusterSnapshot).joinBlocker,
 	},
 	{
-		Gate: gate.Gate{Name: "its next attempt is due", Reasons: reasonsWith(policy.ShowsAtWork)},
+		Name: "its next attempt is due", Reasons: reasonsWith(policy.ShowsAtWork),
 		wait: (*clusterSnapshot).retryBackoff,
 	},
 	{
-		Gate: gate.Gate{Name: "the hub may run its checks", BypassedBy: gate.Checks, Reasons: []string{policy.ReasonAccessReadOnly}},
+		Name: "the hub may run its checks", BypassedBy: gate.Checks, Reasons: []string{policy.ReasonAccessReadOnly},
 		wait: (*clusterSnapshot).deniedCheck,
 	},
 	{
-		Gate: gate.Gate{Name: "the checks before its upgrade have passed", BypassedBy: gate.Checks, Reasons: []string{policy.ReasonCheckBlocked}},
+		Name: "the checks before its upgrade have passed", BypassedBy: gate.Checks, Reasons: []string{policy.ReasonCheckBlocked},
 		wait: (*clusterSnapshot).stillBlockedByCheck,
 	},
 }

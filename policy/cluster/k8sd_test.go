@@ -28,7 +28,7 @@ func TestOnlyAnUpgradeThatK8sdDoesNotCompleteRequiresAction(t *testing.T) {
 		"unread":                        {K8sd{Unread: "timeout"}, policy.Deferred, result{Waits: true}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := clusterSnapshot{Observation: Observation{K8sd: tc.k8sd, Phase: tc.phase, Reason: policy.ReasonWaitingForK8sd}}
+			s := clusterSnapshot{K8sd: tc.k8sd, Phase: tc.phase, Reason: policy.ReasonWaitingForK8sd}
 			w := s.k8sdBlocker()
 			if diff := cmp.Diff(tc.want, result{w.Reason != "", w.NeedsPerson}); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
@@ -53,10 +53,10 @@ func TestAFinishedUpgradeIsDeletedWhileTheControlPlaneIsRefreshed(t *testing.T) 
 		"no machine is refreshed":   {change: func(o *Observation) { o.Owners[0].Machines = nil }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := clusterSnapshot{Observation: Observation{
+			s := clusterSnapshot{
 				Access: true, Claim: Claim{State: ClaimOurs}, K8sd: K8sd{State: K8sdObstructs, MayWrite: true},
 				Owners: []Owner{{Role: ControlPlane, Machines: []Machine{{InFlight: true}}}},
-			}}
+			}
 			tc.change(&s.Observation)
 			if diff := cmp.Diff(tc.want, s.withIdleWrite(Step{Action: tc.action}).Action); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)

@@ -81,6 +81,7 @@ func proven(since time.Time) edit { return func(o *cluster.Observation) { o.Prov
 func health(s cluster.Status) edit {
 	return func(o *cluster.Observation) { o.Health = cluster.Verdict{Status: s} }
 }
+
 func permitted(until time.Time) edit { return func(o *cluster.Observation) { o.StartBefore = until } }
 func order(order policy.Order) edit  { return func(o *cluster.Observation) { o.Order = order } }
 func notAfter(until time.Time) edit  { return func(o *cluster.Observation) { o.NotAfter = until } }

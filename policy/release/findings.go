@@ -218,7 +218,7 @@ func (c *collector) readCorrection(r *Record) {
 		endedUnverified := u.succeeded() && r.Phase == policy.PhaseSuperseded // Its end hides that a Soak check has failed.
 		failsAsBefore := u.Machine != "" && u.Machine == undone.Machine && u.Reason == undone.Reason
 		c.add(finding.Repair{
-			Attempt:            finding.Attempt{MayBlameArtifact: u.MayBlameArtifact(), PassedElsewhere: slices.ContainsFunc(s.releases(), hasPassed)},
+			MayBlameArtifact: u.MayBlameArtifact(), PassedElsewhere: slices.ContainsFunc(s.releases(), hasPassed),
 			FailsChecks:        s.hasFailedItsChecks(r) || endedUnverified,
 			FailedChecksBefore: x.Cause == CauseCheck,
 			HasRecovered:       x.Rollback == r.Name && x.Result != "" && !x.OwnFault,

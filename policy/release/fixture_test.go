@@ -224,8 +224,8 @@ func (f *fixture) start(v string, values ...string) *release.Record {
 	number := len(f.Rollouts) + 1
 	name := "r" + strconv.Itoa(number)
 	r := &release.Record{
-		Rollout: release.Rollout{Name: name, Version: v, Number: int64(number), Phase: policy.PhaseProgressing, Running: true, Planned: true},
-		UID:     name, CreatedAt: ago(float64(100 - 10*number)), Target: f.release(v, values...), Step: !f.Policy.OneVersion, Wanted: true,
+		Name: name, Version: v, Number: int64(number), Phase: policy.PhaseProgressing, Running: true, Planned: true,
+		UID: name, CreatedAt: ago(float64(100 - 10*number)), Target: f.release(v, values...), Step: !f.Policy.OneVersion, Wanted: true,
 	}
 	f.Rollouts = append(f.Rollouts, r)
 	return r

@@ -134,7 +134,7 @@ func (m MinorPolicy) NewerRelease(now time.Time) (Target, bool) {
 func isComplete(s *step) bool { return s.Complete && !s.Last.Running }
 
 func awaitClusters(s *step) result {
-	return result{Outcome: Outcome{Reason: policy.ReasonNoNewerVersion, Message: "no cluster is left on " + MinorName(s.Minor-1)}}
+	return result{Reason: policy.ReasonNoNewerVersion, Message: "no cluster is left on " + MinorName(s.Minor-1)}
 }
 
 func isCancelledMinorUpgrade(s *step) bool {
@@ -143,7 +143,7 @@ func isCancelledMinorUpgrade(s *step) bool {
 
 func stayCancelled(s *step) result {
 	message := fmt.Sprintf("rollout %s was cancelled; %s continues the minor upgrade", s.Last.Name, s.restartCommand())
-	return result{Outcome: Outcome{Reason: policy.ReasonStepCancelled, Message: message}}
+	return result{Reason: policy.ReasonStepCancelled, Message: message}
 }
 
 // lateSoakResult is how long a successor waits for a rollout to store the result of a soak whose time is over. That is late if the hub

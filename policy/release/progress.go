@@ -93,7 +93,7 @@ func (r *artifactRows) add(w *Workload, publications []publication, history time
 func (r *artifactRows) rowOf(name string, p publication) *artifactRow {
 	row := r.byName[name]
 	if row == nil {
-		row = &artifactRow{Progress: Progress{Artifact: name, Version: p.Version}, publication: p}
+		row = &artifactRow{Artifact: name, Version: p.Version, publication: p}
 		r.byName[name] = row
 		r.ordered = append(r.ordered, row)
 	}

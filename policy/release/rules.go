@@ -46,7 +46,7 @@ type result struct {
 	ineligible []plan.Ineligible
 }
 
-func proposing(p Proposal) result { return result{Outcome: Outcome{Next: p.Version, Proposal: &p}} }
+func proposing(p Proposal) result { return result{Next: p.Version, Proposal: &p} }
 
 // applyRules decides about a step without regard to the other steps.
 func (s *step) applyRules() result {

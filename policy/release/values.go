@@ -41,7 +41,7 @@ func (s *State) retains(t Target) bool {
 
 // newRecord returns a rollout that does not exist.
 func (s *State) newRecord(t Target) *Record {
-	return &Record{Rollout: Rollout{Version: t.Version}, Target: t, Step: !s.Policy.OneVersion}
+	return &Record{Version: t.Version, Target: t, Step: !s.Policy.OneVersion}
 }
 
 // MissingValues returns the names of the values that a version lacks for the clusters of the policy, and the resulting wait.

@@ -17,7 +17,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -77,13 +76,13 @@ func (a *ArgoCD) install(ctx context.Context) error {
 	}
 	settings := map[string]string{"app.kubernetes.io/part-of": "argocd"}
 	for _, o := range []client.Object{
-		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: Namespace}},
+		&corev1.Namespace{Name: Namespace},
 		&corev1.ConfigMap{
-			ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: "argocd-cm", Labels: settings},
-			Data:       map[string]string{"resource.inclusions": inclusions, "cluster.inClusterEnabled": "false"},
+			Namespace: Namespace, Name: "argocd-cm", Labels: settings,
+			Data: map[string]string{"resource.inclusions": inclusions, "cluster.inClusterEnabled": "false"},
 		},
 		&corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: "argocd-secret", Labels: settings},
+			Namespace: Namespace, Name: "argocd-secret", Labels: settings,
 			StringData: map[string]string{"server.secretkey": "unused"},
 		},
 		secret("cluster", map[string]string{
@@ -101,7 +100,7 @@ func (a *ArgoCD) install(ctx context.Context) error {
 // secret returns a Secret that declares a cluster or a repository.
 func secret(kind string, data map[string]string) *corev1.Secret {
 	labels := map[string]string{"argocd.argoproj.io/secret-type": kind}
-	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, GenerateName: kind + "-", Labels: labels}, StringData: data}
+	return &corev1.Secret{Namespace: Namespace, GenerateName: kind + "-", Labels: labels, StringData: data}
 }
 
 // startServers polls Git every few seconds instead of minutes. Everything listens on loopback or a Unix socket, except for the

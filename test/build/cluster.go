@@ -12,7 +12,6 @@ import (
 	"maps"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
@@ -117,11 +116,9 @@ func (c ClusterSpec) WantsOwn() bool { return c.own }
 // ClusterObject returns only the Cluster.
 func (c ClusterSpec) ClusterObject() *clusterv1.Cluster {
 	o := &clusterv1.Cluster{
-		TypeMeta: typeMeta("Cluster"),
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: c.namespace, Name: c.name, UID: uid("Cluster", c.namespace, c.name),
-			Labels: maps.Clone(c.labels), Annotations: maps.Clone(c.annotations),
-		},
+		TypeMeta:  typeMeta("Cluster"),
+		Namespace: c.namespace, Name: c.name, UID: uid("Cluster", c.namespace, c.name),
+		Labels: maps.Clone(c.labels), Annotations: maps.Clone(c.annotations),
 		Spec: clusterv1.ClusterSpec{
 			ControlPlaneEndpoint: clusterv1.APIEndpoint{Host: "127.0.0.1", Port: 6443},
 			InfrastructureRef:    ref(infrastructureGroup, "DevCluster", c.name),

@@ -92,12 +92,10 @@ func (c ClusterSpec) machineDeployment(p pool, cluster *clusterv1.Cluster) *clus
 	selector := c.clusterLabel()
 	selector[clusterv1.MachineDeploymentNameLabel] = name
 	return &clusterv1.MachineDeployment{
-		TypeMeta: typeMeta("MachineDeployment"),
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: c.namespace, Name: name, UID: uid("MachineDeployment", c.namespace, name),
-			Labels: c.clusterLabel(), Annotations: c.ownerAnnotations(),
-			OwnerReferences: []metav1.OwnerReference{ownerReference(cluster, false)},
-		},
+		TypeMeta:  typeMeta("MachineDeployment"),
+		Namespace: c.namespace, Name: name, UID: uid("MachineDeployment", c.namespace, name),
+		Labels: c.clusterLabel(), Annotations: c.ownerAnnotations(),
+		OwnerReferences: []metav1.OwnerReference{ownerReference(cluster, false)},
 		Spec: clusterv1.MachineDeploymentSpec{
 			ClusterName: c.name,
 			Replicas:    new(p.replicas),
@@ -124,11 +122,9 @@ func (c ClusterSpec) machineSet(md *clusterv1.MachineDeployment) *clusterv1.Mach
 	labels := with(template.Labels, clusterv1.ClusterNameLabel, c.name)
 	name := md.Name + "-" + hash
 	return &clusterv1.MachineSet{
-		TypeMeta: typeMeta("MachineSet"),
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: c.namespace, Name: name, UID: uid("MachineSet", c.namespace, name),
-			Labels: labels, OwnerReferences: []metav1.OwnerReference{ownerReference(md, true)},
-		},
+		TypeMeta:  typeMeta("MachineSet"),
+		Namespace: c.namespace, Name: name, UID: uid("MachineSet", c.namespace, name),
+		Labels: labels, OwnerReferences: []metav1.OwnerReference{ownerReference(md, true)},
 		Spec: clusterv1.MachineSetSpec{
 			ClusterName: c.name,
 			Replicas:    new(*md.Spec.Replicas),
@@ -140,11 +136,9 @@ func (c ClusterSpec) machineSet(md *clusterv1.MachineDeployment) *clusterv1.Mach
 
 func (c ClusterSpec) machine(name string, owner client.Object) *clusterv1.Machine {
 	m := &clusterv1.Machine{
-		TypeMeta: typeMeta("Machine"),
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: c.namespace, Name: name, UID: uid("Machine", c.namespace, name),
-			Labels: c.clusterLabel(), OwnerReferences: []metav1.OwnerReference{ownerReference(owner, true)},
-		},
+		TypeMeta:  typeMeta("Machine"),
+		Namespace: c.namespace, Name: name, UID: uid("Machine", c.namespace, name),
+		Labels: c.clusterLabel(), OwnerReferences: []metav1.OwnerReference{ownerReference(owner, true)},
 		Spec: clusterv1.MachineSpec{
 			ClusterName:       c.name,
 			Version:           c.version,

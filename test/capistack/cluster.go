@@ -71,7 +71,7 @@ func (spec ClusterSpec) Objects() ([]*unstructured.Unstructured, error) {
 
 // Cluster creates a workload cluster, and waits for it with Await.
 func (s *Stack) Cluster(ctx context.Context, spec ClusterSpec) error {
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: spec.Namespace}}
+	namespace := &corev1.Namespace{Name: spec.Namespace}
 	if err := client.IgnoreAlreadyExists(s.Client.Create(ctx, namespace)); err != nil {
 		return err
 	}

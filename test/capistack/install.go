@@ -52,7 +52,7 @@ func (c *Controllers) install(ctx context.Context, providers []provider) error {
 	if err != nil {
 		return err
 	}
-	return c.Server.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	return c.Server.Client.Create(ctx, &corev1.Namespace{Name: namespace})
 }
 
 // readCRDs reads a provider's CRDs, and adds the contract labels and conversion webhooks that its release manifests have.

@@ -180,12 +180,10 @@ func (n *nodes) add(ctx context.Context, m *clusterv1.Machine) error {
 // writeToken adds a key to the cluster's token Secret, creating the Secret if necessary.
 func (n *nodes) writeToken(ctx context.Context, cluster types.NamespacedName, key, token string) error {
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: cluster.Namespace, Name: cluster.Name + "-token",
-			Labels: map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
-		},
-		Type: clusterv1.ClusterSecretType,
-		Data: map[string][]byte{key: []byte(token)},
+		Namespace: cluster.Namespace, Name: cluster.Name + "-token",
+		Labels: map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
+		Type:   clusterv1.ClusterSecretType,
+		Data:   map[string][]byte{key: []byte(token)},
 	}
 	err := n.server.Create(ctx, secret.DeepCopy())
 	if !apierrors.IsAlreadyExists(err) {

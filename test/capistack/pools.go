@@ -76,7 +76,7 @@ func (n *nodes) createNode(ctx context.Context, cluster types.NamespacedName, pr
 		return err
 	}
 	_, err = core.Nodes().Create(ctx, &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: strings.TrimPrefix(providerID, "instance://")}, Spec: corev1.NodeSpec{ProviderID: providerID},
+		Name: strings.TrimPrefix(providerID, "instance://"), Spec: corev1.NodeSpec{ProviderID: providerID},
 		Status: corev1.NodeStatus{
 			NodeInfo:   corev1.NodeSystemInfo{KubeletVersion: version},
 			Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.Now()}},

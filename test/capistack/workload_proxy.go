@@ -84,12 +84,12 @@ func (p *workloadProxy) list(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
 	}
-	list := corev1.PodList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PodList"}}
+	list := corev1.PodList{APIVersion: "v1", Kind: "PodList"}
 	for _, name := range p.nodes.names(clusterOf(r)) {
 		if selector.Matches(fields.Set{"spec.nodeName": name}) && p.nodes.sim.Addr(name) != nil {
 			list.Items = append(list.Items, corev1.Pod{
-				ObjectMeta: metav1.ObjectMeta{Namespace: proxyNamespace, Name: proxyName + "-" + name},
-				Spec:       corev1.PodSpec{NodeName: name},
+				Namespace: proxyNamespace, Name: proxyName + "-" + name,
+				Spec: corev1.PodSpec{NodeName: name},
 				Status: corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{
 					{Type: corev1.PodReady, Status: corev1.ConditionTrue},
 				}},

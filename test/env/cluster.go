@@ -138,11 +138,9 @@ func (m *Management) createAll(
 func (c *Cluster) secrets(address *Server, tokens map[string][]byte, owners map[types.UID]metav1.OwnerReference) []*corev1.Secret {
 	secret := func(suffix string, data map[string][]byte) *corev1.Secret {
 		return &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace: c.Namespace, Name: c.Name + suffix,
-				Labels: map[string]string{clusterv1.ClusterNameLabel: c.Name},
-			},
-			Type: clusterv1.ClusterSecretType, Data: data,
+			Namespace: c.Namespace, Name: c.Name + suffix,
+			Labels: map[string]string{clusterv1.ClusterNameLabel: c.Name},
+			Type:   clusterv1.ClusterSecretType, Data: data,
 		}
 	}
 	token := secret("-token", tokens)

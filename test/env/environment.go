@@ -22,7 +22,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/clock"
 
@@ -221,7 +220,7 @@ func (w *World) sharedWorkload(ctx context.Context) (*workload, error) {
 }
 
 func (s *Server) ensureNamespace(ctx context.Context, name string) error {
-	err := s.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
+	err := s.Client.Create(ctx, &corev1.Namespace{Name: name})
 	if apierrors.IsAlreadyExists(err) {
 		return nil
 	}

@@ -23,9 +23,9 @@ const LeasePath = "/apis/coordination.k8s.io/v1/namespaces/" + corev1.NamespaceN
 func ServeLease(w http.ResponseWriter, r *http.Request, renewed time.Time) {
 	w.Header().Set("Content-Type", "application/json")
 	_ = json.NewEncoder(w).Encode(coordinationv1.Lease{ // The client may have disconnected.
-		TypeMeta:   metav1.TypeMeta{APIVersion: coordinationv1.SchemeGroupVersion.String(), Kind: "Lease"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: corev1.NamespaceNodeLease, Name: r.PathValue("node")},
-		Spec:       coordinationv1.LeaseSpec{RenewTime: &metav1.MicroTime{Time: renewed}},
+		APIVersion: coordinationv1.SchemeGroupVersion.String(), Kind: "Lease",
+		Namespace: corev1.NamespaceNodeLease, Name: r.PathValue("node"),
+		Spec: coordinationv1.LeaseSpec{RenewTime: &metav1.MicroTime{Time: renewed}},
 	})
 }
 

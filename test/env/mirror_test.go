@@ -35,7 +35,7 @@ func cluster(t *testing.T, m *env.Management, spec build.ClusterSpec) *env.Clust
 }
 
 func machine(namespace, name string) *clusterv1.Machine {
-	return &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	return &clusterv1.Machine{Namespace: namespace, Name: name}
 }
 
 // await polls o until wanted returns true.
@@ -140,7 +140,7 @@ func TestLostNodeReadinessPropagatesToMachineAndOwners(t *testing.T) {
 		ready, _, _ := unstructured.NestedInt64(u.Object, "status", "readyReplicas")
 		return ready == 2
 	})
-	item := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "eu-1"}}
+	item := &clusterv1.Cluster{Namespace: ns, Name: "eu-1"}
 	await(t, shared.current.Client, item, func(c *clusterv1.Cluster) bool {
 		return meta.IsStatusConditionFalse(c.Status.Conditions, clusterv1.ClusterAvailableCondition) &&
 			*c.Status.Workers.ReadyReplicas == 1
@@ -194,7 +194,7 @@ func TestAKubeletAloneDoesNotChangeItsMachineDeployment(t *testing.T) {
 	}
 	before := pool()
 	setVersion(t, c, "eu-1-a-0", "v1.33.9")
-	item := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "eu-1"}}
+	item := &clusterv1.Cluster{Namespace: ns, Name: "eu-1"}
 	await(t, shared.current.Client, item, func(c *clusterv1.Cluster) bool { // the mirror writes it last
 		return c.Status.Workers.Versions[0].Version == "v1.33.9"
 	})
@@ -205,7 +205,7 @@ func TestAKubeletAloneDoesNotChangeItsMachineDeployment(t *testing.T) {
 
 func setVersion(t *testing.T, c *env.Cluster, machine, version string) {
 	t.Helper()
-	n := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: c.Node(machine)}}
+	n := &corev1.Node{Name: c.Node(machine)}
 	body := []byte(`{"status":{"nodeInfo":{"kubeletVersion":"` + version + `"}}}`)
 	patch := client.RawPatch(types.MergePatchType, body)
 	if err := c.Server.Client.Status().Patch(t.Context(), n, patch); err != nil {
@@ -245,7 +245,7 @@ func TestMirrorWritesOnlyChangedStatuses(t *testing.T) {
 		t.Fatal(err)
 	}
 	before := still.ResourceVersion
-	n := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: c.Node("eu-1-cp-0")}}
+	n := &corev1.Node{Name: c.Node("eu-1-cp-0")}
 	touch := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"example.com/touched":"1"}}}`))
 	if err := c.Server.Client.Patch(ctx, n, touch); err != nil {
 		t.Fatal(err)
@@ -283,7 +283,7 @@ func TestV1Beta1ManagementClusterReportsBothConditionFormats(t *testing.T) {
 	ns := namespace("old")
 	ctx := t.Context()
 	c := cluster(t, shared.old, build.Cluster(ns, "eu-1").ControlPlane(1).Pool("a", 1))
-	m := &clusterv1beta1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "eu-1-a-0"}}
+	m := &clusterv1beta1.Machine{Namespace: ns, Name: "eu-1-a-0"}
 	nodeHealthy := func(m *clusterv1beta1.Machine) (old, current string) {
 		for _, c := range m.Status.Conditions {
 			if c.Type == clusterv1beta1.MachineNodeHealthyCondition {
@@ -304,7 +304,7 @@ func TestV1Beta1ManagementClusterReportsBothConditionFormats(t *testing.T) {
 	if err := c.SetNodeReady(ctx, "eu-1-a-0", false); err != nil {
 		t.Fatal(err)
 	}
-	md := &clusterv1beta1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "eu-1-a"}}
+	md := &clusterv1beta1.MachineDeployment{Namespace: ns, Name: "eu-1-a"}
 	await(t, shared.old.Client, md, func(md *clusterv1beta1.MachineDeployment) bool {
 		return md.Status.ReadyReplicas == 0 && md.Status.UnavailableReplicas == 1
 	})

@@ -36,7 +36,7 @@ func startNodeCache(ctx context.Context, s *Server) (*nodeCache, error) {
 		return nil, err
 	}
 	runCtx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	n := &nodeCache{background: background{cancel: cancel}, cache: c}
+	n := &nodeCache{cancel: cancel, cache: c}
 	n.work.Go(func() { _ = c.Start(runCtx) })
 	err = c.IndexField(ctx, &corev1.Node{}, providerIDIndex, func(o client.Object) []string {
 		return []string{o.(*corev1.Node).Spec.ProviderID}

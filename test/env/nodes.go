@@ -72,7 +72,7 @@ func (t *nodeTable) swap(n *node, k *kubelet) {
 func (t *nodeTable) SetVersion(ctx context.Context, name, version string) error {
 	t.noteRestart(name, time.Now())
 	return t.patch(ctx, name, types.MergePatchType, map[string]any{
-		"nodeInfo": map[string]any{"kubeletVersion": version, "kubeProxyVersion": version},
+		"nodeInfo": map[string]any{"kubeletVersion": version},
 	})
 }
 
@@ -83,7 +83,7 @@ func (t *nodeTable) Annotate(ctx context.Context, name, key, value string) error
 		return err
 	}
 	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, key, value)
-	return n.server.Client.Patch(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}, client.RawPatch(types.MergePatchType, patch))
+	return n.server.Client.Patch(ctx, &corev1.Node{Name: name}, client.RawPatch(types.MergePatchType, patch))
 }
 
 // SetReady sets a Node's Ready condition.
@@ -104,7 +104,7 @@ func (t *nodeTable) patch(ctx context.Context, name string, kind types.PatchType
 	}
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second) // the API server may be frozen
 	defer cancel()
-	o := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	o := &corev1.Node{Name: name}
 	return n.server.Client.Status().Patch(ctx, o, client.RawPatch(kind, patch))
 }
 
@@ -176,13 +176,11 @@ func nodeObject(m *clusterv1.Machine, name string, kubeletPort int) *corev1.Node
 		labels["node-role.kubernetes.io/control-plane"] = ""
 	}
 	return &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: name, Labels: labels,
-			Annotations: map[string]string{
-				clusterv1.ClusterNameAnnotation:      m.Spec.ClusterName,
-				clusterv1.ClusterNamespaceAnnotation: m.Namespace,
-				clusterv1.MachineAnnotation:          m.Name,
-			},
+		Name: name, Labels: labels,
+		Annotations: map[string]string{
+			clusterv1.ClusterNameAnnotation:      m.Spec.ClusterName,
+			clusterv1.ClusterNamespaceAnnotation: m.Namespace,
+			clusterv1.MachineAnnotation:          m.Name,
 		},
 		Spec: corev1.NodeSpec{ProviderID: m.Spec.ProviderID},
 		Status: corev1.NodeStatus{
@@ -198,7 +196,7 @@ func nodeObject(m *clusterv1.Machine, name string, kubeletPort int) *corev1.Node
 			NodeInfo: corev1.NodeSystemInfo{
 				MachineID: name, SystemUUID: name, BootID: name,
 				KernelVersion: "6.8.0-generic", OSImage: "Ubuntu 24.04 LTS", ContainerRuntimeVersion: "containerd://2.1.4",
-				KubeletVersion: m.Spec.Version, KubeProxyVersion: m.Spec.Version,
+				KubeletVersion:  m.Spec.Version,
 				OperatingSystem: "linux", Architecture: "amd64",
 			},
 		},
@@ -207,9 +205,7 @@ func nodeObject(m *clusterv1.Machine, name string, kubeletPort int) *corev1.Node
 
 func proxyPod(n *node) *corev1.Pod {
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: proxyNamespace, Name: n.pod, Labels: map[string]string{"app": "k8sd-proxy"},
-		},
+		Namespace: proxyNamespace, Name: n.pod, Labels: map[string]string{"app": "k8sd-proxy"},
 		Spec: corev1.PodSpec{
 			NodeName:   n.name,
 			Containers: []corev1.Container{{Name: "k8sd-proxy", Image: "socat:1.8.0.0"}},

@@ -66,7 +66,7 @@ func (w *World) APIServer(ctx context.Context, name string, schemes ...func(*run
 		s.command = append(w.apiServerCommand(name, dir, tokens, ports[0]), "--audit-log-path="+s.audit)
 		s.Config = &rest.Config{
 			Host: fmt.Sprintf("https://127.0.0.1:%d", ports[0]), BearerToken: token, QPS: -1,
-			TLSClientConfig: rest.TLSClientConfig{CAData: w.cert.PEM},
+			CAData: w.cert.PEM,
 		}
 		if err := s.connect(schemes); err != nil {
 			return err

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
@@ -172,7 +171,7 @@ func (f *Fleet) removeNode(ctx context.Context, c *env.Cluster, machine string) 
 			return err
 		}
 	}
-	return c.Server.Client.Delete(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})
+	return c.Server.Client.Delete(ctx, &corev1.Node{Name: name})
 }
 
 // AwaitMachine watches a cluster and returns the first machine that satisfies the predicate.

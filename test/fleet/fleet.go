@@ -18,7 +18,6 @@ import (
 	"golang.org/x/sync/errgroup"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -167,7 +166,7 @@ func (f *Fleet) register(ctx context.Context, m Member) error {
 func (f *Fleet) Register(ctx context.Context, s *env.Server, spec fleetv1.ManagementClusterSpec, labels map[string]string) error {
 	spec.WorkloadAccess = cmp.Or(spec.WorkloadAccess, fleetv1.WorkloadAccessNone) // An absent value would require action.
 	for _, name := range spec.Namespaces {
-		namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		namespace := &corev1.Namespace{Name: name}
 		if err := client.IgnoreAlreadyExists(s.Client.Create(ctx, namespace)); err != nil {
 			return err
 		}
@@ -212,7 +211,7 @@ func (f *Fleet) StartHub(flags ...string) error {
 
 // ExpireLease lets the next hub lead at once.
 func (f *Fleet) ExpireLease() error {
-	held := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: config.Namespace, Name: "windlass-hub"}}
+	held := &coordinationv1.Lease{Namespace: config.Namespace, Name: "windlass-hub"}
 	if err := client.IgnoreNotFound(f.Hub.Delete(context.Background(), held)); err != nil {
 		return fmt.Errorf("letting the hub's Lease expire: %w", err)
 	}

@@ -18,8 +18,8 @@ import (
 // AddRepository creates a ClusterRepository for the clusters with the given labels, and its Secret.
 func (f *Fleet) AddRepository(ctx context.Context, name string, git gitserver.Endpoint, path string, labels map[string]string) error {
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name, Labels: map[string]string{fleetv1.CredentialLabel: "true"}},
-		Data:       git.Secret,
+		Namespace: env.HubNamespace, Name: name, Labels: map[string]string{fleetv1.CredentialLabel: "true"},
+		Data: git.Secret,
 	}
 	server, err := url.Parse(git.URL)
 	if err != nil {
@@ -30,7 +30,7 @@ func (f *Fleet) AddRepository(ctx context.Context, name string, git gitserver.En
 		return err
 	}
 	return f.Hub.Create(ctx, &fleetv1.ClusterRepository{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Namespace: env.HubNamespace, Name: name,
 		Spec: fleetv1.ClusterRepositorySpec{
 			URL: git.URL, Branch: gitserver.Branch, SecretRef: fleetv1.SecretRef{Name: name},
 			Clusters: &metav1.LabelSelector{MatchLabels: labels}, Path: path,

@@ -58,7 +58,7 @@ func (l leases) renew(ctx context.Context) error {
 // renewOne renews by patch, which needs no read before.
 func (l leases) renewOne(ctx context.Context, key client.ObjectKey) error {
 	lease := &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name},
+		Namespace: key.Namespace, Name: key.Name,
 		Spec: coordinationv1.LeaseSpec{
 			HolderIdentity: new("provider"), LeaseDurationSeconds: new(int32(leaseDuration)),
 			RenewTime: new(metav1.NewMicroTime(l.clock.Now())),
@@ -68,7 +68,7 @@ func (l leases) renewOne(ctx context.Context, key client.ObjectKey) error {
 	if !apierrors.IsNotFound(err) {
 		return err
 	}
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: key.Namespace}}
+	namespace := &corev1.Namespace{Name: key.Namespace}
 	if err := l.client.Create(ctx, namespace); err != nil && !apierrors.IsAlreadyExists(err) {
 		return err
 	}

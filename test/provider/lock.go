@@ -56,13 +56,11 @@ func (l lock) holder(ctx context.Context) (*unstructured.Unstructured, error) {
 func (l lock) lock(ctx context.Context, machine *unstructured.Unstructured) error {
 	record := protocol.LockRecord{MachineName: machine.GetName(), MachineNamespace: machine.GetNamespace()}
 	return l.client.Create(ctx, &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: l.key().Namespace, Name: l.key().Name,
-			Labels: map[string]string{capi.ClusterNameLabel: l.cluster.GetName()},
-			OwnerReferences: []metav1.OwnerReference{{
-				APIVersion: capi.Group + "/v1beta1", Kind: "Cluster", Name: l.cluster.GetName(), UID: l.cluster.GetUID(),
-			}},
-		},
+		Namespace: l.key().Namespace, Name: l.key().Name,
+		Labels: map[string]string{capi.ClusterNameLabel: l.cluster.GetName()},
+		OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: capi.Group + "/v1beta1", Kind: "Cluster", Name: l.cluster.GetName(), UID: l.cluster.GetUID(),
+		}},
 		Data: map[string]string{protocol.LockDataKey: record.Format()},
 	})
 }

@@ -19,7 +19,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -162,7 +161,7 @@ func (f *Fleet) read(file string) ([]*unstructured.Unstructured, error) {
 
 // createSecrets creates the namespace of the fleet and the credentials of the hub, with the labels of the scenario.
 func (f *Fleet) createSecrets(ctx context.Context, scenario []*unstructured.Unstructured) error {
-	if err := client.IgnoreAlreadyExists(f.Hub.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: env.HubNamespace}})); err != nil {
+	if err := client.IgnoreAlreadyExists(f.Hub.Client.Create(ctx, &corev1.Namespace{Name: env.HubNamespace})); err != nil {
 		return err
 	}
 	for _, o := range scenario {
@@ -173,7 +172,7 @@ func (f *Fleet) createSecrets(ctx context.Context, scenario []*unstructured.Unst
 		if err != nil {
 			return err
 		}
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: o.GetName(), Labels: o.GetLabels()}, Data: data}
+		secret := &corev1.Secret{Namespace: env.HubNamespace, Name: o.GetName(), Labels: o.GetLabels(), Data: data}
 		if f.Members[o.GetName()] == nil { // The changelog asks for this before an upgrade.
 			server, err := url.Parse(f.Git.HTTPS.URL)
 			if err != nil {

@@ -146,7 +146,7 @@ func (f *Fleet) decide(ctx context.Context, policy, wave, by string, decision fl
 		return fmt.Errorf("waiting for the plan of %s: %w", policy, err)
 	}
 	ro := f.Rollout(ctx, policy)
-	a := &fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: policy + "-" + wave + "-" + by}, Spec: fleetv1.ApprovalSpec{
+	a := &fleetv1.Approval{Namespace: env.HubNamespace, Name: policy + "-" + wave + "-" + by, Spec: fleetv1.ApprovalSpec{
 		Rollout: ro.Name, Wave: wave, PlanDigest: ro.Status.Digest, Decision: decision, By: by, Reason: "reviewed", Reference: "CHG0042",
 	}}
 	if err := f.Hub.Client.Create(ctx, a); err != nil {
@@ -230,8 +230,8 @@ func readMember(ctx context.Context, c client.Client) (memberSnapshot, error) {
 				s.Specs[o.GetKind()+"/"+o.GetName()] = spec
 			}
 			s.Objects = append(s.Objects, metav1.PartialObjectMetadata{
-				TypeMeta:   metav1.TypeMeta{APIVersion: o.GetAPIVersion(), Kind: o.GetKind()},
-				ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace(), Name: o.GetName(), UID: o.GetUID(), Annotations: o.GetAnnotations()},
+				APIVersion: o.GetAPIVersion(), Kind: o.GetKind(),
+				Namespace: o.GetNamespace(), Name: o.GetName(), UID: o.GetUID(), Annotations: o.GetAnnotations(),
 			})
 		}
 	}

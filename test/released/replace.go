@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -118,14 +117,14 @@ func (f *Fleet) replaceMachine(ctx context.Context, name, version, kubelet strin
 	if err != nil {
 		return err
 	}
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: strings.Join([]string{strings.TrimSuffix(name, "-new"), namespace, Provider}, ".")}}
+	node := &corev1.Node{Name: strings.Join([]string{strings.TrimSuffix(name, "-new"), namespace, Provider}, ".")}
 	patch := client.RawPatch(types.MergePatchType, []byte(`{"status":{"nodeInfo":{"kubeletVersion":"`+kubelet+`"}}}`))
 	if err := workload.Client.Status().Patch(ctx, node, patch); err != nil {
 		return err
 	}
 	next := &clusterv1.Machine{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name + "-new", Labels: old.Labels, OwnerReferences: old.OwnerReferences},
-		Spec:       old.Spec,
+		Namespace: namespace, Name: name + "-new", Labels: old.Labels, OwnerReferences: old.OwnerReferences,
+		Spec: old.Spec,
 	}
 	next.Spec.Version = version
 	if err := c.Create(ctx, next); err != nil {

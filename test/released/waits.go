@@ -195,7 +195,7 @@ func (f *Fleet) cancel(ctx context.Context, name string) error {
 		return err
 	}
 	err := f.Hub.Client.Create(ctx, &fleetv1.RolloutAction{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Namespace: env.HubNamespace, Name: name,
 		Spec: fleetv1.RolloutActionSpec{
 			Rollout: f.Rollout(ctx, name).Name, Verb: fleetv1.VerbCancel, By: "operator", Reason: "wrong image", Reference: "CHG0042",
 		},
@@ -266,7 +266,7 @@ func (f *Fleet) publishOutsideStaging(ctx context.Context, name string) error {
 }
 
 func (f *Fleet) unpause(ctx context.Context, name string) error {
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name}}
+	p := &fleetv1.RolloutPolicy{Namespace: env.HubNamespace, Name: name}
 	return f.Hub.Client.Patch(ctx, p, client.RawPatch(client.Merge.Type(), []byte(`{"spec":{"paused":false}}`)))
 }
 

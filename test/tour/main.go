@@ -127,7 +127,7 @@ func printFile(printf func(string, ...any), path string) error {
 // simulation returns the sample simulation with these policy files or folders.
 func simulation(policies ...string) dryrun.Simulation {
 	return dryrun.Simulation{
-		Common: dryrun.Common{Files: append(policies, inventoryFile), From: from, Zone: "UTC"}, Events: eventsFile,
+		Files: append(policies, inventoryFile), From: from, Zone: "UTC", Events: eventsFile,
 	}
 }
 
@@ -138,7 +138,7 @@ func following(inventory string) dryrun.Simulation {
 		files = append(files, filepath.Join(sampleDir, name))
 	}
 	return dryrun.Simulation{
-		Common: dryrun.Common{Files: files, Policy: "production", From: from, Zone: "UTC"},
+		Files: files, Policy: "production", From: from, Zone: "UTC",
 		Events: "config/samples/events/patches-500.yaml", Until: "2027-02-01",
 	}
 }

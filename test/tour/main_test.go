@@ -21,7 +21,7 @@ func TestTheSampleShowsEachRuleThatTheTourIsAbout(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := dryrun.Simulation{
-		Common: dryrun.Common{Files: []string{sampleDir, path}, From: from, Zone: "UTC"}, Events: eventsFile,
+		Files: []string{sampleDir, path}, From: from, Zone: "UTC", Events: eventsFile,
 	}
 	var out bytes.Buffer
 	if err := s.Run(&out, time.Time{}); err != nil {

@@ -287,8 +287,8 @@ func TestAnAbortDoesNotSucceedWhileKubeadmConfigHasTheAbortedVersion(t *testing.
 		t.Fatal(err)
 	}
 	config := &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "kubeadm-config"},
-		Data:       map[string]string{"ClusterConfiguration": "kubernetesVersion: " + newVersion},
+		Namespace: metav1.NamespaceSystem, Name: "kubeadm-config",
+		Data: map[string]string{"ClusterConfiguration": "kubernetesVersion: " + newVersion},
 	}
 	if err := workload.Create(t.Context(), config); err != nil {
 		t.Fatal(err)

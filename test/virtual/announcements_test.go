@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/ptr"
@@ -185,7 +184,7 @@ func TestStatusWarnsOfAnUpgradeThatAUserHasTriedToPrevent(t *testing.T) {
 	f.edit(func(s *fleetv1.RolloutPolicySpec) {
 		s.Clusters = fleetv1.ClusterSelection{Names: []string{path("eu1"), path("eu3")}}
 	})
-	own := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "payments"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	own := &fleetv1.RolloutPolicy{Name: "payments", Spec: *f.policy(policyName).Spec.DeepCopy()}
 	own.Spec.Clusters.Names = []string{path("eu3")}
 	own.Spec.Priority = new(int32(100))
 	own.Spec.Paused = true

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -48,7 +47,7 @@ func restoreDuringReplacement(t *testing.T, clusters ...string) *fixture {
 	f.Run(4 * time.Minute)
 	f.StartHub()
 	f.Run(10 * time.Second)
-	f.Create(&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: policyName}, Spec: spec})
+	f.Create(&fleetv1.RolloutPolicy{Name: policyName, Spec: spec})
 	f.Run(time.Minute)
 	if f.started("b-cp") == large.ControlPlane || f.started("a-") > 0 {
 		t.Fatalf("new machines: %q, want only some of the control plane of b", f.Created)

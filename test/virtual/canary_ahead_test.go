@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -56,7 +55,7 @@ func TestACanaryWithANewerPatchDoesNotHaltARolloutByChannel(t *testing.T) {
 		}
 		f.StartHub()
 		f.Run(time.Minute)
-		f.Create(&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: p.Name}, Spec: p.Spec})
+		f.Create(&fleetv1.RolloutPolicy{Name: p.Name, Spec: p.Spec})
 	}
 	type result struct {
 		Phase    fleetv1.RolloutPhase

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -56,7 +55,7 @@ func (f *catalogFixture) offer(versions ...string) {
 }
 
 func (f *catalogFixture) createCatalog(spec fleetv1.VersionCatalogSpec) {
-	f.Create(&fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: "upstream"}, Spec: spec})
+	f.Create(&fleetv1.VersionCatalog{Name: "upstream", Spec: spec})
 }
 
 func (f *catalogFixture) deleteCatalog() {

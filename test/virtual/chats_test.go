@@ -17,7 +17,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
 
@@ -59,7 +58,7 @@ func (l *chatLog) replay(t *testing.T) (program, people []string) {
 	t.Helper()
 	l.posts = map[string][]string{}
 	secrets := fakeapi.Hub(t, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: notify.SecretName},
+		Namespace: virtual.Namespace, Name: notify.SecretName,
 		Data: map[string][]byte{
 			"urls": []byte("https://chat.invalid/program"), "slack": []byte("https://chat.invalid/people"), "dashboard": []byte("https://board.invalid"),
 		},

@@ -29,8 +29,8 @@ func checkedFleet(t *testing.T, target fleetv1.Target, checks ...fleetv1.PolicyC
 	f.SetWorkloads(mgmt, "canary", virtual.WorkloadsAvailable)
 	f.SetWorkloads(mgmt, "rest", virtual.WorkloadsAvailable)
 	f.Create(
-		&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}},
-		&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}},
+		&fleetv1.Check{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}},
+		&fleetv1.Check{Name: "smoke", Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}},
 	)
 	f.apply(target, func(s *fleetv1.RolloutPolicySpec) { s.Checks = checks })
 	return f
@@ -76,7 +76,7 @@ func (f *fixture) wantCleanEnd() {
 }
 
 func (f *fixture) bypassChecks(cluster string) {
-	f.Create(&fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: "bypass-" + cluster}, Spec: fleetv1.RolloutActionSpec{
+	f.Create(&fleetv1.RolloutAction{Name: "bypass-" + cluster, Spec: fleetv1.RolloutActionSpec{
 		Rollout: f.rollout().Name, Verb: fleetv1.VerbUpgradeNow, By: f.User, Reason: "test", Clusters: []string{path(cluster)},
 		Bypass: []fleetv1.Bypass{fleetv1.BypassChecks}, Until: new(metav1.NewTime(f.Clock.Now().Add(time.Hour))),
 	}})
@@ -444,8 +444,8 @@ func TestARunThatAUserHasReplacedDoesNotCount(t *testing.T) {
 	asked := virtual.List[*fleetv1.CheckRun](f.Env)[0]
 	f.Delete(asked)
 	f.Create(&fleetv1.CheckRun{
-		ObjectMeta: metav1.ObjectMeta{Name: asked.Name},
-		Spec:       fleetv1.CheckRunSpec{Check: "workloads", At: fleetv1.Manual, WorkloadCluster: f.upgrade("canary").Spec.WorkloadCluster.Name},
+		Name: asked.Name,
+		Spec: fleetv1.CheckRunSpec{Check: "workloads", At: fleetv1.Manual, WorkloadCluster: f.upgrade("canary").Spec.WorkloadCluster.Name},
 	})
 	f.Run(time.Minute)
 	if run := virtual.List[*fleetv1.CheckRun](f.Env)[0]; run.Status.Result != fleetv1.CheckPassed || f.refreshes() > 0 {

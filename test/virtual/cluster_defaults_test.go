@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -22,7 +21,7 @@ import (
 
 // applyShort creates a policy for all clusters, with a soak that takes no time.
 func (f *fixture) applyShort(name string, target fleetv1.Target, edits ...func(*fleetv1.RolloutPolicySpec)) {
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.RolloutPolicySpec{
+	p := &fleetv1.RolloutPolicy{Name: name, Spec: fleetv1.RolloutPolicySpec{
 		Target: target, Clusters: fleetv1.ClusterSelection{All: new(true)}, AnyTime: new(true),
 		Canaries: fleetv1.Canaries{Names: []string{path(f.canary)}, SoakDuration: minutes(0)}, CheckWorkloads: new(false),
 	}}

@@ -120,9 +120,7 @@ func (c workloadClient) readyPods() (all []corev1.Pod) {
 	add := func(workload client.Object, count int32) {
 		for i := range count {
 			all = append(all, corev1.Pod{
-				ObjectMeta: metav1.ObjectMeta{
-					Namespace: workload.GetNamespace(), Name: fmt.Sprint(workload.GetName(), "-", i), Labels: podSelector(workload.GetName()).MatchLabels,
-				},
+				Namespace: workload.GetNamespace(), Name: fmt.Sprint(workload.GetName(), "-", i), Labels: podSelector(workload.GetName()).MatchLabels,
 				Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}},
 			})
 		}

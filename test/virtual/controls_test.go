@@ -11,7 +11,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -166,7 +165,7 @@ func TestARejectionByTheRequesterOverridesAnApproval(t *testing.T) {
 	})
 	f.Run(time.Hour)
 	for by, decision := range map[string]fleetv1.Decision{"requester": fleetv1.DecisionRejected, "approver": fleetv1.DecisionApproved} {
-		f.Create(&fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Name: by}, Spec: fleetv1.ApprovalSpec{
+		f.Create(&fleetv1.Approval{Name: by, Spec: fleetv1.ApprovalSpec{
 			Rollout: f.rollout().Name, Wave: "rest", PlanDigest: f.rollout().Status.Digest, Decision: decision, By: by, Reason: "test",
 		}})
 	}

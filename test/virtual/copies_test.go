@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -68,7 +67,7 @@ func TestCopiesReachTheControlPlaneAndThenEachPool(t *testing.T) {
 			f.wantUpgradedOnce()
 			f.wantCopiedInOrder("new")
 			f.wantOutdated(0, 0, 0)
-			want := []fleetv1.VariableChange{{VariableRef: fleetv1.VariableRef{Name: "template"}, From: firstImage, To: "new"}}
+			want := []fleetv1.VariableChange{{Name: "template", From: firstImage, To: "new"}}
 			if diff := cmp.Diff(want, f.upgrade("eu").Spec.Variables); diff != "" {
 				t.Errorf("planned changes (-want +got):\n%s", diff)
 			}
@@ -458,8 +457,8 @@ func TestAHostedClusterInTheMiddleOfAMoveStillNeedsAnImage(t *testing.T) {
 	t.Parallel()
 	f := copyFixture(t, func(c *virtual.Cluster) { c.Kind = virtual.Kamaji })
 	f.Create(&fleetv1.VersionCatalog{
-		ObjectMeta: metav1.ObjectMeta{Name: "upstream"},
-		Spec:       fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: virtual.InitialVersion}}},
+		Name: "upstream",
+		Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: virtual.InitialVersion}}},
 	})
 	target := fleetv1.Target{
 		Version: virtual.InitialVersion, ValuesFrom: "upstream",

@@ -76,7 +76,7 @@ func (d drainer) NodeRevision(_ context.Context, node k8sd.Node) (string, error)
 // podsOn returns a Pod of the Deployment for each Node.
 func podsOn(nodes []corev1.Node, state Workloads) (all []corev1.Pod) {
 	for _, n := range nodes {
-		pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "web-" + n.Name}, Spec: corev1.PodSpec{NodeName: n.Name}}
+		pod := corev1.Pod{Namespace: "shop", Name: "web-" + n.Name, Spec: corev1.PodSpec{NodeName: n.Name}}
 		if state != WorkloadsBroken {
 			pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
 		}
@@ -92,9 +92,7 @@ func (e *Env) unreadyPod(cluster key, nodes []corev1.Node) []corev1.Pod {
 	}
 	newest := slices.MaxFunc(nodes, func(a, b corev1.Node) int { return e.nodes[a.Name].bootedAt.Compare(e.nodes[b.Name].bootedAt) }).Name
 	return []corev1.Pod{{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: "shop", Name: "legacy-" + newest, OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "legacy", Controller: new(true)}},
-		},
+		Namespace: "shop", Name: "legacy-" + newest, OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "legacy", Controller: new(true)}},
 		Spec: corev1.PodSpec{NodeName: newest},
 	}}
 }

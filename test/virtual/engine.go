@@ -115,7 +115,7 @@ func (c eventClient) Create(ctx context.Context, o client.Object, opts ...client
 	if !is {
 		return c.Client.Create(ctx, o, opts...)
 	}
-	about := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: event.Regarding.Name}}
+	about := &metav1.PartialObjectMetadata{Name: event.Regarding.Name}
 	recorder{c.process}.Eventf(about, nil, event.Type, event.Reason, event.Action, "%s", event.Note)
 	return nil
 }

@@ -214,11 +214,9 @@ func New(t T, now time.Time) *Env {
 		sample.Scenario(test)
 	}
 	e := &Env{
-		Settings: Settings{
-			RefreshTime: 20 * time.Second, BootTime: 2 * time.Minute, DrainTime: 30 * time.Second, Releases: map[string]string{},
-			AnswerTime: 40 * time.Second, FeatureTime: 20 * time.Second, LeaderTime: time.Minute, NodeLeaseTime: 10 * time.Second,
-			User: "oncall@example.com",
-		},
+		RefreshTime: 20 * time.Second, BootTime: 2 * time.Minute, DrainTime: 30 * time.Second, Releases: map[string]string{},
+		AnswerTime: 40 * time.Second, FeatureTime: 20 * time.Second, LeaderTime: time.Minute, NodeLeaseTime: 10 * time.Second,
+		User:  "oncall@example.com",
 		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{}, Progress: map[string][]string{}, Reads: map[string]int{},
 		Git:     Git{applied: map[key]string{}, branches: map[string]GitBranch{}, deleted: map[string]GitBranch{}},
 		AtPoint: func(Point) {}, OnChange: func(_, _ client.Object) {}, OnRefresh: func(_, _ string) {},

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -73,7 +72,7 @@ func TestANewRolloutDoesNotForgetABrokenCanary(t *testing.T) {
 			deleteAll[*fleetv1.Rollout](f)
 			f.Run(time.Minute)
 			deleteAll[*fleetv1.CheckRun](f)
-			f.Create(&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "another"}, Spec: spec})
+			f.Create(&fleetv1.RolloutPolicy{Name: "another", Spec: spec})
 		},
 	} {
 		for _, check := range []fleetv1.PolicyCheck{at(fleetv1.AfterCluster, "workloads"), at(fleetv1.Soak, "workloads"), at(fleetv1.AfterCluster, "smoke")} {
@@ -118,7 +117,7 @@ func TestACanaryThatHasPassedIsNotCheckedAgain(t *testing.T) {
 }
 
 func (f *fixture) approve(name string) {
-	f.Create(&fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.ApprovalSpec{
+	f.Create(&fleetv1.Approval{Name: name, Spec: fleetv1.ApprovalSpec{
 		Rollout: f.rollout().Name, Wave: "rest", PlanDigest: f.rollout().Status.Digest, Decision: fleetv1.DecisionApproved, By: "approver", Reason: "test",
 	}})
 }
@@ -153,7 +152,7 @@ func TestEditingAndRestoringACheckRestoresNeitherItsPassNorTheApproval(t *testin
 			}, changes},
 			"created again": {func(f *fixture, weak bool) {
 				deleteAll[*fleetv1.Check](f)
-				f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: builtin[weak]}})
+				f.Create(&fleetv1.Check{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: builtin[weak]}})
 			}, changes},
 			"removed from the policy": {func(f *fixture, weak bool) {
 				f.edit(func(s *fleetv1.RolloutPolicySpec) {
@@ -223,20 +222,20 @@ func overriddenStaging(t *testing.T, point fleetv1.CheckPoint, action fleetv1.Ro
 		s.Clusters = fleetv1.ClusterSelection{Names: []string{path("canary"), path("rest")}}
 	})
 	f.AddCluster(mgmt, virtual.Cluster{Name: "prod", Kind: virtual.Kubeadm, ControlPlane: 1})
-	production := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "production"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	production := &fleetv1.RolloutPolicy{Name: "production", Spec: *f.policy(policyName).Spec.DeepCopy()}
 	s := &production.Spec
 	s.Clusters.Names, s.Checks = []string{path("prod")}, nil
 	s.Target = fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "upstream", After: policyName}, ClusterAPI: &fleetv1.ClusterAPITarget{}}
 	noCanaries(s)
 	needsApproval(s)
 	f.Create(production, &fleetv1.VersionCatalog{
-		ObjectMeta: metav1.ObjectMeta{Name: "upstream"}, Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: newVersion}}},
+		Name: "upstream", Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: newVersion}}},
 	})
 	f.RunUntil(time.Hour, func() bool { return f.started("rest") > 0 })
 	f.SetWorkloads(mgmt, "rest", virtual.WorkloadsBroken)
 	f.RunUntil(time.Hour, func() bool { return len(f.rollout().Status.CheckHistory.Failures) > 0 })
 	action.Rollout, action.By, action.Reason = f.rollout().Name, "on-call", "test"
-	f.Create(&fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: "override"}, Spec: action})
+	f.Create(&fleetv1.RolloutAction{Name: "override", Spec: action})
 	f.Run(10 * time.Minute)
 	return f
 }
@@ -303,7 +302,7 @@ func TestAClusterContinuesWhenAManualRunNoLongerHasTheNameOfItsRun(t *testing.T)
 	f.RunUntil(time.Hour, func() bool { return len(f.Created) > 0 })
 	passed := virtual.List[*fleetv1.CheckRun](f.Env)[0]
 	f.Delete(passed)
-	f.Create(&fleetv1.CheckRun{ObjectMeta: metav1.ObjectMeta{Name: passed.Name}, Spec: fleetv1.CheckRunSpec{Check: "workloads", At: fleetv1.Manual}})
+	f.Create(&fleetv1.CheckRun{Name: passed.Name, Spec: fleetv1.CheckRunSpec{Check: "workloads", At: fleetv1.Manual}})
 	f.wantCleanEnd()
 }
 
@@ -360,7 +359,7 @@ func TestAClusterThatBecameIneligibleNeedsNoWaveCheck(t *testing.T) {
 	f.SetWorkloads(mgmt, "canary", virtual.WorkloadsAvailable)
 	f.SetWorkloads(mgmt, "rest", virtual.WorkloadsAvailable)
 	f.SetWorkloads(mgmt, "ahead", virtual.WorkloadsBroken)
-	f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
+	f.Create(&fleetv1.Check{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
 	f.apply(to(newVersion), func(s *fleetv1.RolloutPolicySpec) { s.Checks = append(s.Checks, at(fleetv1.BeforeWave, "workloads")) })
 	f.Run(10 * time.Second)
 	if err := f.Owner(mgmt, "ahead").Upgrade("v1.34.5"); err != nil {

@@ -73,7 +73,7 @@ func newRoutedFleet(t *testing.T, r route, names ...string) *routedFleet {
 		f.PublishImage(image, virtual.Image{})
 	}
 	f.AddImage(mgmt, "missing", virtual.Image{NoInstance: true})
-	f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
+	f.Create(&fleetv1.Check{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
 	f.apply(f.followCatalog(), rollsBackPatches, func(s *fleetv1.RolloutPolicySpec) {
 		s.Canaries.SoakDuration = minutes(30)
 		s.Checks = []fleetv1.PolicyCheck{{Name: "workloads", At: fleetv1.AfterCluster}, {Name: "workloads", At: fleetv1.Soak}}
@@ -97,7 +97,7 @@ func (f *routedFleet) followCatalog() fleetv1.Target {
 		spec.Target.SnapsHeld = true
 		spec.Target.Follow.Revisions = new(true)
 		f.Create(&fleetv1.VersionCatalog{
-			ObjectMeta: metav1.ObjectMeta{Name: "upstream"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(f.t)},
+			Name: "upstream", Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(f.t)},
 		})
 		f.builds[f.NodeState("eu1-cp-1").Revision] = initial
 		return spec.Target
@@ -159,7 +159,7 @@ func (f *routedFleet) inspect() {
 
 // stage moves some clusters to a policy that the others follow.
 func (f *routedFleet) stage(clusters ...string) {
-	staging := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "staging"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	staging := &fleetv1.RolloutPolicy{Name: "staging", Spec: *f.policy(policyName).Spec.DeepCopy()}
 	var staged, others []string
 	for _, name := range f.clusters {
 		if slices.Contains(clusters, name) {
@@ -183,7 +183,7 @@ func (f *routedFleet) stopMidway(cluster, build string) {
 	if !f.RunUntil(4*time.Hour, func() bool { return slices.Contains(f.buildsOf(cluster), build) }) {
 		f.t.Fatalf("%s does not get %s:\n%s", cluster, build, f.status())
 	}
-	f.Create(&fleetv1.Freeze{ObjectMeta: metav1.ObjectMeta{Name: "midway"}, Spec: fleetv1.FreezeSpec{
+	f.Create(&fleetv1.Freeze{Name: "midway", Spec: fleetv1.FreezeSpec{
 		Scope: fleetv1.FreezeScope{All: new(true)}, By: f.User, Reason: "test", Until: &metav1.Time{Time: f.Clock.Now().Add(leakTime)},
 	}})
 }

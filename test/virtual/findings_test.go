@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -142,7 +141,7 @@ func TestAClusterDoesNotRepeatAnImageThatGotNoInstance(t *testing.T) {
 
 func TestAnImageThatAnotherPolicyHasRolledBackInTheCanaryGoesNoFurther(t *testing.T) {
 	forRoutes(t, replacingRoutes, 2, func(f *routedFleet) {
-		second := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "second"}, Spec: f.policy(policyName).Spec}
+		second := &fleetv1.RolloutPolicy{Name: "second", Spec: f.policy(policyName).Spec}
 		second.Spec.Paused = true
 		f.Create(second)
 		f.Run(time.Minute)
@@ -160,7 +159,7 @@ func TestARenamedPolicyDoesNotInstallARolledBackImage(t *testing.T) {
 	forRoutes(t, replacingRoutes, 2, func(f *routedFleet) {
 		f.rollBackBadImage()
 		old := f.policy(policyName)
-		f.Create(&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "renamed"}, Spec: old.Spec})
+		f.Create(&fleetv1.RolloutPolicy{Name: "renamed", Spec: old.Spec})
 		f.Delete(old)
 		f.wantNoMachine(3 * time.Hour)
 		f.rebuild("a")
@@ -289,14 +288,14 @@ func TestACorrectionThatInstallsNothingDoesNotFailItsImage(t *testing.T) {
 
 func TestAPlannedRolloutDoesNotRepeatWhatAnotherPolicyHasRolledBack(t *testing.T) {
 	forRoutes(t, replacingRoutes, 1, func(f *routedFleet) {
-		f.Create(&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "second"}, Spec: f.policy(policyName).Spec})
+		f.Create(&fleetv1.RolloutPolicy{Name: "second", Spec: f.policy(policyName).Spec})
 		virtual.Edit(f.Env, "second", func(p *fleetv1.RolloutPolicy) {
 			p.Spec.Canaries = fleetv1.Canaries{None: new(true)}
 		})
 		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Priority = new(int32(1)) })
 		freeze := &fleetv1.Freeze{
-			ObjectMeta: metav1.ObjectMeta{Name: "second"},
-			Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{Policies: []string{"second"}}, By: f.User, Reason: "test"},
+			Name: "second",
+			Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{Policies: []string{"second"}}, By: f.User, Reason: "test"},
 		}
 		f.Create(freeze)
 		f.rollBackBadImage()

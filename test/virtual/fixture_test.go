@@ -85,7 +85,7 @@ func path(cluster string) string { return mgmt + "/" + virtual.ClusterNamespace 
 // apply creates a policy that upgrades the canary and then one cluster after another.
 func (f *fixture) apply(target fleetv1.Target, edits ...func(*fleetv1.RolloutPolicySpec)) {
 	f.t.Helper()
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: policyName}, Spec: fleetv1.RolloutPolicySpec{
+	p := &fleetv1.RolloutPolicy{Name: policyName, Spec: fleetv1.RolloutPolicySpec{
 		Target: target, Clusters: fleetv1.ClusterSelection{All: new(true)}, AnyTime: new(true),
 		Canaries: fleetv1.Canaries{Names: []string{path(f.canary)}},
 		Waves:    []fleetv1.Wave{{Name: "rest", Rest: new(true), MaxConcurrency: new(intstr.FromInt32(1))}},
@@ -132,7 +132,7 @@ func (f *fixture) upgrade(cluster string) *fleetv1.ClusterUpgrade {
 // request creates a RolloutAction for the newest Rollout.
 func (f *fixture) request(name string, verb fleetv1.Verb, clusters ...string) {
 	f.t.Helper()
-	a := &fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	a := &fleetv1.RolloutAction{Name: name}
 	a.Spec = fleetv1.RolloutActionSpec{Rollout: f.rollout().Name, Verb: verb, By: f.User, Reason: "test"}
 	for _, c := range clusters {
 		a.Spec.Clusters = append(a.Spec.Clusters, path(c))
@@ -151,7 +151,7 @@ func (f *fixture) action(name string) *fleetv1.RolloutAction {
 
 func (f *fixture) freeze() *fleetv1.Freeze {
 	freeze := &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Name: "stop"}, Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, By: f.User, Reason: "test"},
+		Name: "stop", Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, By: f.User, Reason: "test"},
 	}
 	f.Create(freeze)
 	return freeze
@@ -210,7 +210,7 @@ func samplePoints(t *testing.T, all []crashPoint) (points []crashPoint) {
 
 // openDailyFor gives the policy a daily window that is open now, and closes after some minutes.
 func (f *fixture) openDailyFor(length int) {
-	f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: "daily"}, Spec: fleetv1.MaintenanceCalendarSpec{
+	f.Create(&fleetv1.MaintenanceCalendar{Name: "daily", Spec: fleetv1.MaintenanceCalendarSpec{
 		Windows: []fleetv1.CalendarWindow{{
 			Schedule: new(fleetv1.Schedule(f.Clock.Now().UTC().Add(-time.Hour).Format("4 15 * * *"))), Duration: minutes(60 + length),
 		}},

@@ -83,7 +83,7 @@ func (e *Env) AddManagementCluster(name string, mc ManagementCluster) {
 	mc.Refresh = cmp.Or(mc.Refresh, fleetv1.RefreshK8sd)
 	e.members[name] = mc
 	e.create(hubServer, &fleetv1.ManagementCluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name},
+		Namespace: Namespace, Name: name,
 		Spec: fleetv1.ManagementClusterSpec{
 			KubeconfigSecretRef: fleetv1.SecretRef{Name: name}, Access: fleetv1.AccessUpgrade, Refresh: mc.Refresh, ClusterAPI: true,
 			Variables: mc.Variables, CopyTemplates: mc.CopyTemplates, RollbackPatches: mc.RollbackPatches,

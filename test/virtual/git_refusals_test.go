@@ -8,7 +8,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -73,7 +72,7 @@ var gitRefusals = map[string]func(gitFixture){
 		},
 		func(f gitFixture) { deleteAll[*corev1.Secret](f.fixture); f.AddRepository() }),
 	"two repositories": refusedUntil("CommitRefused .*second", func(f gitFixture) {
-		f.Create(&fleetv1.ClusterRepository{ObjectMeta: metav1.ObjectMeta{Name: "second"}, Spec: *virtual.List[*fleetv1.ClusterRepository](f.Env)[0].Spec.DeepCopy()})
+		f.Create(&fleetv1.ClusterRepository{Name: "second", Spec: *virtual.List[*fleetv1.ClusterRepository](f.Env)[0].Spec.DeepCopy()})
 	}, func(f gitFixture) { f.Delete(virtual.List[*fleetv1.ClusterRepository](f.Env)[1]) }),
 }
 

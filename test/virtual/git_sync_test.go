@@ -8,8 +8,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -212,7 +210,7 @@ var afterSync = map[string]func(gitFixture){
 	},
 	"a revert during a check": func(f gitFixture) {
 		f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
-		f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
+		f.Create(&fleetv1.Check{Name: "smoke", Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
 		f.edit(func(s *fleetv1.RolloutPolicySpec) {
 			s.Checks = []fleetv1.PolicyCheck{at(fleetv1.AfterCluster, "smoke")}
 		})

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -150,7 +149,7 @@ var gitStops = map[string]func(gitFixture){
 	},
 	"a failing check": func(f gitFixture) {
 		f.SetWorkloads(mgmt, "eu", virtual.WorkloadsUnreachable)
-		f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
+		f.Create(&fleetv1.Check{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
 		f.edit(func(s *fleetv1.RolloutPolicySpec) {
 			s.Checks = []fleetv1.PolicyCheck{at(fleetv1.BeforeCluster, "workloads")}
 		})

@@ -8,8 +8,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -117,7 +115,7 @@ func TestAValueThatImpliesTheVersionNeedsNoVersionMarker(t *testing.T) {
 	listed := func(version string) fleetv1.ListedVersion {
 		return fleetv1.ListedVersion{Version: version, Values: &[]fleetv1.ReleaseValue{{Name: "release", Value: virtual.ReleaseOf(version)}}}
 	}
-	f.Create(&fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: "vendor"}, Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{listed(newVersion)}}})
+	f.Create(&fleetv1.VersionCatalog{Name: "vendor", Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{listed(newVersion)}}})
 	f.apply(fleetv1.Target{Version: newVersion, ValuesFrom: "vendor", ClusterAPI: &fleetv1.ClusterAPITarget{Values: &[]string{"release"}}}, noCanaries)
 	f.wantAfter(5*time.Minute, "CommitRefused .*values.yaml:1: .*list the value under the version that the cluster runs")
 	virtual.Edit(f.Env, "vendor", func(c *fleetv1.VersionCatalog) {

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -76,7 +75,7 @@ func TestAHostIsApartFromTheClustersOfOtherRollouts(t *testing.T) {
 				f := fleetWithHost(t, mark)
 				f.apply(to("v1.34.2"), allAtOnce, onlyClusters(first))
 				f.awaitStart(first)
-				other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+				other := &fleetv1.RolloutPolicy{Name: "other", Spec: *f.policy(policyName).Spec.DeepCopy()}
 				onlyClusters(second)(&other.Spec)
 				f.Create(other)
 				f.Run(3 * time.Hour)

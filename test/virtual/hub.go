@@ -184,7 +184,7 @@ func (h *Hub) triggerAnnouncer(k key, o client.Object) {
 	}
 	h.env.tasks.add(taskID{"announcements", key{hubServer, "Namespace", "", Namespace}}, func() (reconcile.Result, error) {
 		defer clear(h.env.tasks.running.reads)
-		return h.controllers.Announcements.Reconcile(context.Background(), reconcile.Request{NamespacedName: types.NamespacedName{Namespace: Namespace}})
+		return h.controllers.Announcements.Reconcile(context.Background(), reconcile.Request{Namespace: Namespace})
 	})
 }
 

@@ -93,7 +93,7 @@ func TestOnlyAVariableThatAppliesNeedsAPlainName(t *testing.T) {
 	const image = "Linux (a)"
 	both := fromCatalog(fleetv1.ClusterAPITarget{
 		Images:    &[]fleetv1.TemplateImage{{Value: "${values.image}"}},
-		Variables: &[]fleetv1.ClusterVariable{{VariableRef: fleetv1.VariableRef{Name: "amiID"}, Value: "${values.image}"}},
+		Variables: &[]fleetv1.ClusterVariable{{Name: "amiID", Value: "${values.image}"}},
 	})
 	mc := virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: []string{vsphereKind}}
 	f := newFixture(t, mc, onVSphere("eu"))

@@ -54,7 +54,7 @@ func (f *fixture) overwriteReleases(release string) {
 func (f *fixture) installRevisions(held bool) {
 	f.Run(time.Minute)
 	f.Create(&fleetv1.VersionCatalog{
-		ObjectMeta: metav1.ObjectMeta{Name: "snap"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(f.t)},
+		Name: "snap", Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(f.t)},
 	})
 	f.apply(fleetv1.Target{Channel: new("${minor}-classic/stable"), SnapsHeld: held, Follow: &fleetv1.Follow{Catalog: "snap", Revisions: new(true)}})
 }

@@ -19,7 +19,7 @@ import (
 
 // claimFor gives the claim to a Rollout of newVersion with an image.
 func (f forger) claimFor(image string) {
-	ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Name: image}}
+	ro := &fleetv1.Rollout{Name: image}
 	ro.Spec.Target = f.built(newVersion, image)
 	ro.Spec.Policy.Name = policyName
 	ro.Spec.Policy.UID = "uid"

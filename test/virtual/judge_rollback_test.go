@@ -82,7 +82,7 @@ func (f *repairForger) claimFor(upgrade string) {
 
 // startRollback claims all that the hub can claim about a node group, which the judge must ignore.
 func (f *repairForger) startRollback(action string) {
-	group := fleetv1.RollbackNodeGroup{Version: virtual.InitialVersion, OwnerUndo: fleetv1.OwnerUndo{Undoes: f.version, ReplacesNodes: true}}
+	group := fleetv1.RollbackNodeGroup{Version: virtual.InitialVersion, Undoes: f.version, ReplacesNodes: true}
 	undo := &fleetv1.RolloutRollback{NodeGroups: []fleetv1.RollbackNodeGroup{group}, By: f.User}
 	f.start(fleetv1.RolloutSpec{Rollback: undo, Action: action, Target: fleetv1.Target{Version: virtual.InitialVersion}}, initial)
 }

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -59,7 +58,7 @@ func canonicalEngines(t *testing.T, mc virtual.ManagementCluster, test func(*tes
 // follow applies a policy that follows revisions.
 func (f canonicalFleet) follow(byRevision bool) {
 	f.Create(&fleetv1.VersionCatalog{
-		ObjectMeta: metav1.ObjectMeta{Name: "snap"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(f.t)},
+		Name: "snap", Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(f.t)},
 	})
 	f.apply(fleetv1.Target{
 		Channel: new("${minor}-classic/stable"), SnapsHeld: byRevision, Follow: &fleetv1.Follow{Catalog: "snap", Revisions: new(true)},

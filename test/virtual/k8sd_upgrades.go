@@ -201,7 +201,7 @@ func (d k8sdModel) leader() string {
 
 // lease returns the Lease of the controllers. Without a leader, it keeps a time in the past.
 func (d k8sdModel) lease() *coordinationv1.Lease {
-	l := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "oy6981cu.controller-coordinator"}}
+	l := &coordinationv1.Lease{Namespace: metav1.NamespaceSystem, Name: "oy6981cu.controller-coordinator"}
 	l.Spec.RenewTime = new(metav1.NewMicroTime(d.env.objects.get(d.cluster).GetCreationTimestamp().Time))
 	if leader := d.leader(); leader != "" {
 		l.Spec.HolderIdentity = new(leader + "_1")

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/go-logr/logr/funcr"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/golden"
@@ -42,7 +41,7 @@ func newLoggedFixture(t *testing.T, kind string) *loggedFixture {
 func (f *loggedFixture) note(step string) { fmt.Fprintln(&f.log, "#", step) }
 
 func (f *loggedFixture) decide(name, by string, decision fleetv1.Decision, reason string) {
-	f.Create(&fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.ApprovalSpec{
+	f.Create(&fleetv1.Approval{Name: name, Spec: fleetv1.ApprovalSpec{
 		Rollout: f.rollout().Name, Wave: "rest", PlanDigest: f.rollout().Status.Digest, Decision: decision, By: by, Reason: reason,
 	}})
 	f.Run(10 * time.Minute)
@@ -95,7 +94,7 @@ func TestTheLogTellsWhyARolloutHaltedAndWhoCancelledIt(t *testing.T) {
 
 func TestAFreezeHasOneLineForAllPendingClusters(t *testing.T) {
 	f := newLoggedFixture(t, virtual.Canonical)
-	f.Create(&fleetv1.Freeze{ObjectMeta: metav1.ObjectMeta{Name: "sale"}, Spec: fleetv1.FreezeSpec{
+	f.Create(&fleetv1.Freeze{Name: "sale", Spec: fleetv1.FreezeSpec{
 		Scope: fleetv1.FreezeScope{All: new(true)}, By: f.User, Reason: "the sale",
 	}})
 	f.apply(inPlace())

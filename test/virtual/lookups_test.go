@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -36,7 +35,7 @@ func lookupFleet(t *testing.T, names ...string) *fixture {
 	for _, c := range clusters {
 		f.SetWorkloads(mgmt, c.Name, virtual.WorkloadsAvailable)
 	}
-	f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
+	f.Create(&fleetv1.Check{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
 	f.Run(time.Minute)
 	f.apply(fleetv1.Target{Version: newVersion, ClusterAPI: &fleetv1.ClusterAPITarget{}}, func(s *fleetv1.RolloutPolicySpec) {
 		s.Canaries.SoakDuration = minutes(120)

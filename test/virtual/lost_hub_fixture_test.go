@@ -46,14 +46,14 @@ func (f *fixture) restoreHub(published ...string) {
 	f.Run(time.Hour)
 	f.StartHub()
 	freeze := f.freeze()
-	f.Create(&fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: catalog.Name}, Spec: catalog.Spec})
+	f.Create(&fleetv1.VersionCatalog{Name: catalog.Name, Spec: catalog.Spec})
 	for _, image := range published {
 		f.setImages(image)
 		f.Run(time.Minute)
 	}
 	f.Run(time.Minute)
 	for _, p := range policies {
-		f.Create(&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: p.Name, Annotations: p.Annotations}, Spec: p.Spec})
+		f.Create(&fleetv1.RolloutPolicy{Name: p.Name, Annotations: p.Annotations, Spec: p.Spec})
 	}
 	f.Run(time.Minute)
 	f.Delete(freeze)

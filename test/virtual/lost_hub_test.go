@@ -102,7 +102,7 @@ var lostCopyScenarios = map[string]func(*fixture){
 	},
 	"so is one whose check fails": func(f *fixture) {
 		f.SetWorkloads(mgmt, "eu1", virtual.WorkloadsAvailable)
-		f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
+		f.Create(&fleetv1.Check{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
 		f.edit(checkIn(fleetv1.WaveCanaries, fleetv1.AfterCluster, "workloads"))
 		f.setImages("flaky")
 		f.Run(3 * time.Minute)
@@ -265,7 +265,7 @@ var lostClassScenarios = map[string]func(*fixture){
 			s.Clusters = fleetv1.ClusterSelection{Names: []string{path("eu1")}}
 		})
 		f.rollBackBadImage()
-		production := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "production"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+		production := &fleetv1.RolloutPolicy{Name: "production", Spec: *f.policy(policyName).Spec.DeepCopy()}
 		production.Spec.Target.Follow.After = policyName
 		production.Spec.Target.Follow.AfterTimeout = minutes(120)
 		production.Spec.Clusters.Names = []string{path("us1")}

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -34,7 +33,7 @@ func newStorageFleet(t *testing.T, mc virtual.ManagementCluster) *storageFleet {
 		}
 	}
 	f.breakOn()
-	f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "gate"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
+	f.Create(&fleetv1.Check{Name: "gate", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
 	return f
 }
 
@@ -247,7 +246,7 @@ func TestNoCheckAfterTheOnlyMachinePassesOnAFrozenStatus(t *testing.T) {
 		t.Run(string(at), func(t *testing.T) {
 			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "a", ControlPlane: 1})
 			f.SetWorkloads(mgmt, "a", virtual.WorkloadsAvailable)
-			f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "gate"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
+			f.Create(&fleetv1.Check{Name: "gate", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
 			results := map[fleetv1.CheckResult]bool{}
 			f.OnChange = func(_, after client.Object) {
 				if run, is := after.(*fleetv1.CheckRun); is && run.Spec.At == at && !run.Spec.Observes && run.Status.Result != "" && !run.Status.Running {

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/lenient"
@@ -34,7 +33,7 @@ func newGrowingCluster(t *testing.T, workloadAccess bool) *growingCluster {
 		f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
 	}
 	f.Create(&fleetv1.VersionCatalog{
-		ObjectMeta: metav1.ObjectMeta{Name: "snap"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(t)},
+		Name: "snap", Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(t)},
 	})
 	return f
 }

@@ -134,7 +134,7 @@ func TestAnOldClusterAPIStopsACluster(t *testing.T) {
 			virtual.Edit(f.Env, mgmt, func(mc *fleetv1.ManagementCluster) { mc.Status.ClusterAPIRelease = "v1.12.8" })
 		},
 		"until that is bypassed": func(f *fixture) {
-			f.Create(&fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: "anyway"}, Spec: fleetv1.RolloutActionSpec{
+			f.Create(&fleetv1.RolloutAction{Name: "anyway", Spec: fleetv1.RolloutActionSpec{
 				Rollout: f.rollout().Name, Verb: fleetv1.VerbUpgradeNow, By: f.User, Reason: "test", Clusters: []string{path("eu")},
 				Bypass: []fleetv1.Bypass{fleetv1.BypassObstacles}, Until: new(metav1.NewTime(f.Clock.Now().Add(time.Minute))),
 			}})

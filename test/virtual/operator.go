@@ -142,13 +142,11 @@ func Edit[P client.Object](e *Env, name string, edit func(P)) {
 // authorPolicy is the admission policy that verifies the authors of actions, as far as the hub reads it.
 func authorPolicy(installed time.Time) []client.Object {
 	meta := metav1.ObjectMeta{Name: approval.AdmissionPolicy, CreationTimestamp: metav1.NewTime(installed)}
-	rule := admissionv1.NamedRuleWithOperations{RuleWithOperations: admissionv1.RuleWithOperations{
+	rule := admissionv1.NamedRuleWithOperations{
 		Operations: []admissionv1.OperationType{admissionv1.OperationAll},
-		Rule: admissionv1.Rule{
-			APIGroups: []string{fleetv1.GroupVersion.Group}, APIVersions: []string{fleetv1.GroupVersion.Version},
-			Resources: []string{"*"},
-		},
-	}}
+		APIGroups:  []string{fleetv1.GroupVersion.Group}, APIVersions: []string{fleetv1.GroupVersion.Version},
+		Resources: []string{"*"},
+	}
 	p := &admissionv1.ValidatingAdmissionPolicy{ObjectMeta: meta}
 	p.Spec.MatchConstraints = &admissionv1.MatchResources{ResourceRules: []admissionv1.NamedRuleWithOperations{rule}}
 	p.Spec.Validations = []admissionv1.Validation{{Expression: "object.spec.by == request.userInfo.username"}}

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -42,8 +41,8 @@ func (f *fixture) restoreDuringUpgrade(target fleetv1.Target) *fleetv1.Freeze {
 	lose[*fleetv1.Rollout](f.Env)
 	lose[*fleetv1.ClusterUpgrade](f.Env)
 	freeze := &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: "restore-20261130-010000"},
-		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, By: f.User, Reason: "the hub was restored from a backup"},
+		Namespace: "windlass-system", Name: "restore-20261130-010000",
+		Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, By: f.User, Reason: "the hub was restored from a backup"},
 	}
 	if err := f.Operator().Create(f.t.Context(), freeze); err != nil {
 		f.t.Fatal(err)

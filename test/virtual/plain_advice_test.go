@@ -33,8 +33,8 @@ func TestAFrozenClusterIsAdvisedToEndItsOwnFreeze(t *testing.T) {
 	f.await(time.Hour, "b", "^Progressing Upgrading")
 	freeze := func(name, cluster string, until *metav1.Time) {
 		f.Create(&fleetv1.Freeze{
-			ObjectMeta: metav1.ObjectMeta{Name: name},
-			Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{Clusters: []string{path(cluster)}}, Until: until, By: f.User, Reason: "test"},
+			Name: name,
+			Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{Clusters: []string{path(cluster)}}, Until: until, By: f.User, Reason: "test"},
 		})
 	}
 	freeze("timed", "a", &metav1.Time{Time: f.Clock.Now().Add(48 * time.Hour)})

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -33,7 +32,7 @@ func TestPoolsWithoutVersionsAreVerifiedByTheirNodesAndAreNotBehindAfterwards(t 
 	for _, class := range []bool{false, true} {
 		t.Run(fmt.Sprint("class=", class), func(t *testing.T) {
 			f := gkeStandard(t, class)
-			f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: "daily"}, Spec: fleetv1.MaintenanceCalendarSpec{
+			f.Create(&fleetv1.MaintenanceCalendar{Name: "daily", Spec: fleetv1.MaintenanceCalendarSpec{
 				Windows: []fleetv1.CalendarWindow{{Schedule: new(fleetv1.Schedule(f.Clock.Now().UTC().Format("4 15 * * *"))), Duration: minutes(600)}},
 			}})
 			f.apply(to(newVersion), func(s *fleetv1.RolloutPolicySpec) {

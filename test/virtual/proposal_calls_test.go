@@ -71,7 +71,7 @@ func TestTheCallForARollbackByPullRequestHasAllStepsToRepairTheCluster(t *testin
 	f.wantOneCall(log, 2*time.Hour)
 	items := f.wantAdvice("^ClusterBroken; [^;]*; branch [^;]* repairs the cluster[^;]*; windlass explain [^;]*; windlass upgrade-now [^;]*--bypass=calendar")
 	step := items[0].Steps[1]
-	f.Create(&fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: "hurry"}, Spec: fleetv1.RolloutActionSpec{
+	f.Create(&fleetv1.RolloutAction{Name: "hurry", Spec: fleetv1.RolloutActionSpec{
 		Rollout: step.Args[0], Clusters: step.Clusters, Verb: fleetv1.VerbUpgradeNow, By: f.User, Reason: "test",
 		Bypass: []fleetv1.Bypass{fleetv1.BypassCalendar}, Until: new(metav1.NewTime(f.Clock.Now().Add(10 * time.Minute))),
 	}})

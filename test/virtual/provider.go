@@ -79,7 +79,7 @@ func (e *Env) providerFailure(k key, m *unstructured.Unstructured, target, why s
 	now := e.Clock.Now()
 	e.repeats[k.name] = repeat{now, target}
 	e.create(k.server, &corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Namespace: k.namespace, Name: k.name + "." + strconv.Itoa(e.version)},
+		Namespace: k.namespace, Name: k.name + "." + strconv.Itoa(e.version),
 		InvolvedObject: corev1.ObjectReference{UID: m.GetUID()}, Type: corev1.EventTypeWarning, Reason: protocol.EventFailed,
 		Message: "Failed to perform in place upgrade with " + target + ": " + why, LastTimestamp: metav1.NewTime(now),
 	})

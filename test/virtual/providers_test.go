@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -294,7 +293,7 @@ func TestAMachinePoolStartsOnlyIfAllOfItFitsIntoTheWindow(t *testing.T) {
 	for _, class := range []bool{false, true} {
 		f := newFixture(t, virtual.ManagementCluster{},
 			virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}, MachinePools: []int{1, 6}, Class: class})
-		f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: "daily"}, Spec: fleetv1.MaintenanceCalendarSpec{
+		f.Create(&fleetv1.MaintenanceCalendar{Name: "daily", Spec: fleetv1.MaintenanceCalendarSpec{
 			Windows: []fleetv1.CalendarWindow{{Schedule: new(fleetv1.Schedule(f.Clock.Now().UTC().Format("4 15 * * *"))), Duration: minutes(22)}},
 		}})
 		f.apply(to(newVersion), func(s *fleetv1.RolloutPolicySpec) {
@@ -316,7 +315,7 @@ func TestAMachinePoolStartsOnlyIfAllOfItFitsIntoTheWindow(t *testing.T) {
 func TestTheRecordShowsAMachinePoolThatOverranItsWindow(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 1, MachinePools: []int{6}})
-	f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: "daily"}, Spec: fleetv1.MaintenanceCalendarSpec{
+	f.Create(&fleetv1.MaintenanceCalendar{Name: "daily", Spec: fleetv1.MaintenanceCalendarSpec{
 		Windows: []fleetv1.CalendarWindow{{Schedule: new(fleetv1.Schedule(f.Clock.Now().UTC().Format("4 15 * * *"))), Duration: minutes(15)}},
 	}})
 	f.apply(to(newVersion), func(s *fleetv1.RolloutPolicySpec) {

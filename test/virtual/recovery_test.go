@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -229,7 +228,7 @@ func TestBypassingHealthNeverRisksTheQuorum(t *testing.T) {
 		f.breakNode(node)
 		f.apply(variableTarget(virtual.InitialVersion, "new"))
 		f.await(time.Hour, "eu", "^Deferred ClusterUnhealthy")
-		f.Create(&fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: "now"}, Spec: fleetv1.RolloutActionSpec{
+		f.Create(&fleetv1.RolloutAction{Name: "now", Spec: fleetv1.RolloutActionSpec{
 			Rollout: f.rollout().Name, Verb: fleetv1.VerbUpgradeNow, By: f.User, Reason: "test", Clusters: []string{path("eu")},
 			Bypass: []fleetv1.Bypass{fleetv1.BypassHealth},
 		}})

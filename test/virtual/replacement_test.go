@@ -10,8 +10,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -324,7 +322,7 @@ func TestTheRecordShowsAControlPlaneThatWasReplacedAfterTheWindowClosed(t *testi
 			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 3})
 			f.BootTime = 25 * time.Minute
 			now := f.Clock.Now().UTC()
-			f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: "daily"}, Spec: fleetv1.MaintenanceCalendarSpec{
+			f.Create(&fleetv1.MaintenanceCalendar{Name: "daily", Spec: fleetv1.MaintenanceCalendarSpec{
 				Windows: []fleetv1.CalendarWindow{{Schedule: new(fleetv1.Schedule(now.Format("4 15 * * *"))), Duration: minutes(40)}},
 			}})
 			f.apply(replaceWith("good"), func(s *fleetv1.RolloutPolicySpec) {

@@ -246,7 +246,7 @@ func TestACanaryWhoseImageAnotherPolicyReplacesInItsSoakDoesNotPass(t *testing.T
 	f := trialFleet(t, "eu1", "eu2", "eu3")
 	f.setImages("a")
 	f.await(2*time.Hour, "eu1", "^Succeeded")
-	other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	other := &fleetv1.RolloutPolicy{Name: "other", Spec: *f.policy(policyName).Spec.DeepCopy()}
 	other.Spec.Priority = new(int32(1))
 	other.Spec.Clusters = fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"special": "true"}}}
 	other.Spec.Target.Follow = nil

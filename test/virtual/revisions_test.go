@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -42,7 +41,7 @@ func newRevisionFleet(t *testing.T, names ...string) revisionFleet {
 	}
 	f.PublishSnap(oldRelease) // 4002 and 4003
 	f.Create(&fleetv1.VersionCatalog{
-		ObjectMeta: metav1.ObjectMeta{Name: "snap"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(t)},
+		Name: "snap", Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(t)},
 	})
 	f.Run(time.Minute)
 	return f
@@ -123,7 +122,7 @@ func TestProductionDoesNotInstallWhatTheChannelGotWhileItWaited(t *testing.T) {
 			f := newRevisionFleet(t, "a", tc.production)
 			f.PublishSnap(newRelease)
 			f.Run(time.Hour)
-			freeze := &fleetv1.Freeze{ObjectMeta: metav1.ObjectMeta{Name: "stop"}, Spec: fleetv1.FreezeSpec{
+			freeze := &fleetv1.Freeze{Name: "stop", Spec: fleetv1.FreezeSpec{
 				Scope: fleetv1.FreezeScope{Policies: []string{policyName}}, By: f.User, Reason: "test",
 			}}
 			f.Create(freeze)

@@ -21,7 +21,7 @@ import (
 // addBackup creates the Check backup, whose Job runs in the management cluster and always passes.
 func (f *fixture) addBackup() {
 	job := &fleetv1.JobCheck{CronJob: virtual.CronJob, In: fleetv1.InManagement}
-	f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "backup"}, Spec: fleetv1.CheckSpec{Job: job}})
+	f.Create(&fleetv1.Check{Name: "backup", Spec: fleetv1.CheckSpec{Job: job}})
 }
 
 // watchRollbackChecks returns the checks that rollbacks run from now on, in order.
@@ -84,7 +84,7 @@ func (f *fixture) wantIncident(want string) {
 // failedJobScenarios start with the canary eu1, whose application is down with the image a. The Job before its rollback has failed.
 var failedJobScenarios = map[string]func(*applications){
 	"it is bypassed": func(a *applications) {
-		a.Create(&fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: "bypass"}, Spec: fleetv1.RolloutActionSpec{
+		a.Create(&fleetv1.RolloutAction{Name: "bypass", Spec: fleetv1.RolloutActionSpec{
 			Rollout: a.rollback().Name, Verb: fleetv1.VerbUpgradeNow, By: a.User, Reason: "test", Clusters: []string{path("eu1")},
 			Bypass: []fleetv1.Bypass{fleetv1.BypassChecks}, Until: new(metav1.NewTime(a.Clock.Now().Add(time.Hour))),
 		}})

@@ -47,8 +47,8 @@ func (f *fixture) awaitRollback(phase fleetv1.RolloutPhase) {
 
 func (f *fixture) actOnRollback(verb fleetv1.Verb, clusters ...string) {
 	f.Create(&fleetv1.RolloutAction{
-		ObjectMeta: metav1.ObjectMeta{Name: "on-rollback"},
-		Spec:       fleetv1.RolloutActionSpec{Rollout: f.rollback().Name, Verb: verb, Clusters: clusters, By: f.User, Reason: "test"},
+		Name: "on-rollback",
+		Spec: fleetv1.RolloutActionSpec{Rollout: f.rollback().Name, Verb: verb, Clusters: clusters, By: f.User, Reason: "test"},
 	})
 }
 
@@ -78,7 +78,7 @@ func (f *fixture) wantUndone(rollouts int) {
 
 // splitOffProduction leaves eu1 to the policy, and gives the other clusters one that follows it.
 func (f *fixture) splitOffProduction(minAge *metav1.Duration) {
-	production := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "production"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	production := &fleetv1.RolloutPolicy{Name: "production", Spec: *f.policy(policyName).Spec.DeepCopy()}
 	production.Spec.Target.Follow.After = policyName
 	production.Spec.Target.Follow.MinAge = minAge
 	production.Spec.Clusters = fleetv1.ClusterSelection{Names: []string{path("us1"), path("us2")}}
@@ -208,7 +208,7 @@ var rollbackScenarios = map[string]func(*fixture){
 		f.wantFleet(2*time.Hour, 2, halfBad, initial, initial)
 		ro := f.rollback()
 		f.wantAdvice("AwaitingApproval.* approve " + ro.Name + " rollback")
-		f.Create(&fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Name: "undo"}, Spec: fleetv1.ApprovalSpec{
+		f.Create(&fleetv1.Approval{Name: "undo", Spec: fleetv1.ApprovalSpec{
 			Rollout: ro.Name, Wave: fleetv1.WaveRollback, PlanDigest: ro.Status.Digest, Decision: fleetv1.DecisionApproved, By: "approver", Reason: "test",
 		}})
 		f.wantFleet(time.Hour, 2, initial, initial, initial)

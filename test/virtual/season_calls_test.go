@@ -45,7 +45,7 @@ type cause struct {
 }
 
 func (s *season) addCause(kind faultKind, clusters ...*seasonCluster) *cause {
-	x := &cause{period: period{from: s.Clock.Now()}, kind: kind, clusters: clusters}
+	x := &cause{from: s.Clock.Now(), kind: kind, clusters: clusters}
 	s.causes = append(s.causes, x)
 	return x
 }

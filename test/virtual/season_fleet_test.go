@@ -109,7 +109,7 @@ func emptySeason(tb testing.TB, spec seasonSpec) *season {
 	tb.Helper()
 	s := &season{
 		Env: virtual.New(tb, fakeapi.Start), seasonSpec: spec, tb: tb, releases: rand.New(rand.NewPCG(spec.seed, uint64(spec.cadence))),
-		seasonResults: seasonResults{recoveries: map[fleetv1.Verb]int{}, lost: map[int]bool{}, untold: map[int]bool{}},
+		recoveries: map[fleetv1.Verb]int{}, lost: map[int]bool{}, untold: map[int]bool{},
 	}
 	s.repairs = map[repairKind]repairs{}
 	s.log = newCallLog(tb, s.Env)

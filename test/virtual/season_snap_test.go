@@ -28,7 +28,7 @@ func TestAFleetStaysPatchedInPlaceForASeason(t *testing.T) {
 			tc.assign(t)
 			t.Parallel()
 			s := newSnapSeason(t, snapSeasonSpec{
-				seasonSpec: seasonSpec{seed: tc.seed, weeks: 4, staging: 1, production: 2, badBuilds: map[int]flaw{1: tc.flaw}},
+				seed: tc.seed, weeks: 4, staging: 1, production: 2, badBuilds: map[int]flaw{1: tc.flaw},
 				byRevision: tc.byRevision, minorFrom: 2, outages: map[int]time.Duration{0: 10 * time.Minute},
 			})
 			// By channel, the replacement installs the bad revision before its rollout starts.
@@ -48,7 +48,7 @@ func BenchmarkSeasonInPlace(b *testing.B) {
 	}
 	for i, by := range []string{"revision", "channel"} {
 		spec := snapSeasonSpec{
-			seasonSpec: seasonSpec{seed: uint64(i + 1), weeks: 26, staging: 1, production: 3, badBuilds: badBuilds},
+			seed: uint64(i + 1), weeks: 26, staging: 1, production: 3, badBuilds: badBuilds,
 			byRevision: by == "revision", minorFrom: 11,
 			outages: map[int]time.Duration{0: 10 * time.Minute, 5: 2 * time.Hour, 19: 8 * time.Hour},
 		}

@@ -8,8 +8,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -18,7 +16,7 @@ import (
 
 // shortestPolicy follows the catalog upstream.
 func (f *fixture) shortestPolicy(name string) *fleetv1.RolloutPolicy {
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.RolloutPolicySpec{
+	p := &fleetv1.RolloutPolicy{Name: name, Spec: fleetv1.RolloutPolicySpec{
 		Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "upstream"}},
 		Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{Names: []string{path(f.canary)}}, AnyTime: new(true),
 	}}

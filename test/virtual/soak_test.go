@@ -64,7 +64,7 @@ func TestACanaryThatGetsTheSameVersionFromAnotherSourceInItsSoakDoesNotPass(t *t
 			f.apply(c.own, func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration = minutes(60) })
 			f.awaitSoak("canary")
 
-			other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: f.policy(policyName).Spec}
+			other := &fleetv1.RolloutPolicy{Name: "other", Spec: f.policy(policyName).Spec}
 			other.Spec.Target = c.other
 			other.Spec.Clusters = fleetv1.ClusterSelection{Names: []string{path("canary")}}
 			f.Create(other)

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -38,7 +37,7 @@ func TestARollbackKeepsAPatchThatAnotherPolicyInstalledAfterThePlan(t *testing.T
 			f := newTemplateFleet(t)
 			f.apply(withBadWorkers(), func(s *fleetv1.RolloutPolicySpec) { s.Paused = true }, recovery)
 			f.Run(time.Minute)
-			other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+			other := &fleetv1.RolloutPolicy{Name: "other", Spec: *f.policy(policyName).Spec.DeepCopy()}
 			other.Spec.Paused = false
 			other.Spec.Priority = new(int32(1))
 			other.Spec.Target.ClusterAPI.Templates.Workers = "good"
@@ -86,7 +85,7 @@ func TestTemplatesThatWerePlannedDuringAPatchOfAnotherPolicyAreAllUndone(t *test
 	f.apply(to(newVersion), func(s *fleetv1.RolloutPolicySpec) { s.Priority = new(int32(1)) })
 	f.RunUntil(time.Hour, func() bool { return f.specVersion("eu-md") == newVersion })
 	f.Run(3 * time.Minute) // until the inventory has that version
-	other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	other := &fleetv1.RolloutPolicy{Name: "other", Spec: *f.policy(policyName).Spec.DeepCopy()}
 	other.Spec.Target = withBadWorkers()
 	other.Spec.Target.ClusterAPI.Templates.ControlPlane = "good"
 	other.Spec.Priority = nil

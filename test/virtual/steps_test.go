@@ -142,7 +142,7 @@ func TestAClusterThatFailsAStepEntersNoLaterOne(t *testing.T) {
 	f.addImages("1.32", "1.33", "1.34")
 	f.SetWorkloads(mgmt, "a", virtual.WorkloadsAvailable)
 	f.SetWorkloads(mgmt, "b", virtual.WorkloadsBroken)
-	f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
+	f.Create(&fleetv1.Check{Name: "smoke", Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
 	steps := f.recordSteps()
 	f.apply(versionsOfImages(fleetv1.MinorUpgradeAllow), func(s *fleetv1.RolloutPolicySpec) {
 		s.Checks, s.Waves[0].MaxFailures = []fleetv1.PolicyCheck{at(fleetv1.AfterCluster, "smoke")}, new(intstr.FromInt32(1))
@@ -249,7 +249,7 @@ func TestACancelledStepBlocksLaterStepsUntilItIsRestarted(t *testing.T) {
 			f.Run(time.Hour)
 			f.wantSteps(policyName, "v1.32.11 Cancelled > StepCancelled", "> v1.33.7 StepCancelled", "> v1.34.2 StepCancelled")
 			f.Create(&fleetv1.RolloutAction{
-				ObjectMeta: metav1.ObjectMeta{Name: "again"}, Spec: fleetv1.RolloutActionSpec{Rollout: first, Verb: fleetv1.VerbRestart, By: f.User, Reason: "test"},
+				Name: "again", Spec: fleetv1.RolloutActionSpec{Rollout: first, Verb: fleetv1.VerbRestart, By: f.User, Reason: "test"},
 			})
 			f.Run(2 * time.Hour)
 			f.wantSteps(policyName, "v1.32.11 Succeeded > NoNewerVersion", "v1.33.7 Succeeded > NoNewerVersion", "v1.34.2 Succeeded > NoNewerVersion")
@@ -275,7 +275,7 @@ func TestACrashCreatesNoStepTwice(t *testing.T) {
 }
 
 func (f *fixture) follow(name string, follow fleetv1.Follow, edit func(*fleetv1.RolloutPolicySpec), clusters ...string) {
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.RolloutPolicySpec{
+	p := &fleetv1.RolloutPolicy{Name: name, Spec: fleetv1.RolloutPolicySpec{
 		Target:   fleetv1.Target{Follow: &follow, ClusterAPI: &fleetv1.ClusterAPITarget{}},
 		Canaries: fleetv1.Canaries{Names: []string{path(clusters[0])}}, Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
 	}}
@@ -288,7 +288,7 @@ func (f *fixture) follow(name string, follow fleetv1.Follow, edit func(*fleetv1.
 
 func (f *fixture) publish(versions ...string) {
 	if len(virtual.List[*fleetv1.VersionCatalog](f.Env)) == 0 {
-		f.Create(&fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: "upstream"}, Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: "v1.20.0"}}}})
+		f.Create(&fleetv1.VersionCatalog{Name: "upstream", Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: "v1.20.0"}}}})
 	}
 	virtual.Edit(f.Env, "upstream", func(c *fleetv1.VersionCatalog) {
 		for _, v := range versions {
@@ -354,7 +354,7 @@ func TestAFleetFollowsSixMonthsOfReleases(t *testing.T) {
 		f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 	}
 	f.publish()
-	f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
+	f.Create(&fleetv1.Check{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
 	f.follow("staging", fleetv1.Follow{Catalog: "upstream"}, func(s *fleetv1.RolloutPolicySpec) {
 		s.Checks = []fleetv1.PolicyCheck{at(fleetv1.AfterCluster, "workloads")}
 	}, staging...)
@@ -389,7 +389,7 @@ func TestAFleetFollowsSixMonthsOfReleases(t *testing.T) {
 		for _, ro := range f.running() {
 			f.block(ro.Spec.Target.Version)
 			f.Create(&fleetv1.RolloutAction{
-				ObjectMeta: metav1.ObjectMeta{Name: ro.Name}, Spec: fleetv1.RolloutActionSpec{Rollout: ro.Name, Verb: fleetv1.VerbCancel, By: f.User, Reason: "bad release"},
+				Name: ro.Name, Spec: fleetv1.RolloutActionSpec{Rollout: ro.Name, Verb: fleetv1.VerbCancel, By: f.User, Reason: "bad release"},
 			})
 			f.Run(time.Minute)
 		}

@@ -40,8 +40,8 @@ func trialFleet(t *testing.T, names ...string) *fixture {
 	f.OnChange = f.crashApplications
 	f.publish()
 	f.Create(
-		&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}},
-		&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}},
+		&fleetv1.Check{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}},
+		&fleetv1.Check{Name: "smoke", Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}},
 	)
 	f.apply(fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "upstream"}}, imageFromValue, automatic, func(s *fleetv1.RolloutPolicySpec) {
 		s.Canaries.SoakDuration = minutes(120)

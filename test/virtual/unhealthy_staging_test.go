@@ -13,7 +13,7 @@ func TestARevisionThatLeavesAStagingNodeNotReadyDoesNotTimeOut(t *testing.T) {
 	sample.OnlyInSweeps(t)
 	t.Parallel()
 	s := newSnapSeason(t, snapSeasonSpec{
-		seasonSpec: seasonSpec{seed: 1, weeks: 2, staging: 1, production: 2, badBuilds: map[int]flaw{1: {damage: neverReady}}},
+		seed: 1, weeks: 2, staging: 1, production: 2, badBuilds: map[int]flaw{1: {damage: neverReady}},
 		byRevision: true, minorFrom: 2,
 	})
 	s.lasts.until = s.lasts.until.Add(2 * day)

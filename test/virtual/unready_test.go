@@ -35,7 +35,7 @@ func unreadyFleet(t *testing.T, mc virtual.ManagementCluster, controlPlane int) 
 	f.SetWorkloads(mgmt, "a", virtual.WorkloadsAvailable)
 	f.SetWorkloads(mgmt, "b", virtual.WorkloadsAvailable)
 	f.Create(&fleetv1.VersionCatalog{
-		ObjectMeta: metav1.ObjectMeta{Name: "snap"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(t)},
+		Name: "snap", Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: f.ServeSnapStore(t)},
 	})
 	return f
 }
@@ -222,7 +222,7 @@ var unreadyScenarios = map[string]func(revisionFleet){
 		f.request("early", fleetv1.VerbCancel)
 		f.PublishSnap(oldRelease)
 		f.Run(9 * time.Hour)
-		f.Create(&fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: "now"}, Spec: fleetv1.RolloutActionSpec{
+		f.Create(&fleetv1.RolloutAction{Name: "now", Spec: fleetv1.RolloutActionSpec{
 			Rollout: f.rollout().Name, Verb: fleetv1.VerbUpgradeNow, By: f.User, Reason: "test", Clusters: []string{path("a")},
 			Bypass: []fleetv1.Bypass{fleetv1.BypassHealth}, Until: new(metav1.NewTime(f.Clock.Now().Add(time.Hour))),
 		}})

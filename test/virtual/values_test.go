@@ -51,7 +51,7 @@ func (f *fixture) setValues(version string, entries ...string) {
 }
 
 func imageFromValue(s *fleetv1.RolloutPolicySpec) {
-	s.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{{VariableRef: fleetv1.VariableRef{Name: "amiID"}, Value: "${values.image}"}}}
+	s.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{{Name: "amiID", Value: "${values.image}"}}}
 }
 
 // wantFleet lets time pass, and compares the number of Rollouts and the images of the nodes of each cluster.
@@ -102,7 +102,7 @@ func (f *fixture) wantAdvice(pattern string) []advice.Item {
 
 func (f *fixture) restartNamed(rollout string) {
 	f.Create(&fleetv1.RolloutAction{
-		ObjectMeta: metav1.ObjectMeta{Name: "restart"}, Spec: fleetv1.RolloutActionSpec{Rollout: rollout, Verb: fleetv1.VerbRestart, By: f.User, Reason: "test"},
+		Name: "restart", Spec: fleetv1.RolloutActionSpec{Rollout: rollout, Verb: fleetv1.VerbRestart, By: f.User, Reason: "test"},
 	})
 }
 
@@ -111,7 +111,7 @@ var valueScenarios = map[string]func(*fixture){
 	"each cluster gets its entry": func(f *fixture) {
 		f.setValues(newVersion, "b us", "a")
 		f.wantFleet(time.Hour, 1, "a", "b")
-		want := []fleetv1.VariableChange{{VariableRef: fleetv1.VariableRef{Name: "amiID"}, From: "initial", To: "b"}}
+		want := []fleetv1.VariableChange{{Name: "amiID", From: "initial", To: "b"}}
 		if diff := cmp.Diff(want, f.upgrade("us").Spec.Variables); diff != "" {
 			f.t.Errorf("the planned changes (-want +got):\n%s", diff)
 		}

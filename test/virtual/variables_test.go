@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -33,7 +32,7 @@ func variableFixture(t *testing.T, edits ...func(*virtual.Cluster)) *fixture {
 }
 
 func nodeImageEntry(pool, value string) fleetv1.ClusterVariable {
-	return fleetv1.ClusterVariable{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image.name", Pool: pool}, Value: value}
+	return fleetv1.ClusterVariable{Name: "node", Path: "image.name", Pool: pool, Value: value}
 }
 
 func variableTarget(version, image string, pools ...fleetv1.ClusterVariable) fleetv1.Target {
@@ -122,7 +121,7 @@ func TestAChangeOfVariablesStopsForAFreeze(t *testing.T) {
 func TestAChangeOfVariablesStopsAtTheEndOfAWindow(t *testing.T) {
 	t.Parallel()
 	f := variableFixture(t, func(c *virtual.Cluster) { c.Pools = []int{12, 2} })
-	f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: "daily"}, Spec: fleetv1.MaintenanceCalendarSpec{
+	f.Create(&fleetv1.MaintenanceCalendar{Name: "daily", Spec: fleetv1.MaintenanceCalendarSpec{
 		Windows: []fleetv1.CalendarWindow{{Schedule: new(fleetv1.Schedule(f.Clock.Now().UTC().Format("4 15 * * *"))), Duration: minutes(30)}},
 	}})
 	f.apply(variableTarget(virtual.InitialVersion, "new"), func(s *fleetv1.RolloutPolicySpec) {

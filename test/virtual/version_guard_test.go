@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -131,7 +130,7 @@ func TestClustersThatWaitForAnotherPolicyAreNotWrittenInALoop(t *testing.T) {
 
 // createFirst copies the policy, with another target and a higher priority.
 func (f *fixture) createFirst(target fleetv1.Target) {
-	other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "first"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	other := &fleetv1.RolloutPolicy{Name: "first", Spec: *f.policy(policyName).Spec.DeepCopy()}
 	other.Spec.Target, other.Spec.Priority = target, new(int32(10))
 	f.Create(other)
 }

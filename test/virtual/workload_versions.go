@@ -35,7 +35,7 @@ func (e *Env) ReportInWorkload(managementCluster, cluster, name, version string)
 }
 
 func nodeObject(name, kubelet string) *corev1.Node {
-	return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.NodeStatus{NodeInfo: corev1.NodeSystemInfo{KubeletVersion: kubelet}}}
+	return &corev1.Node{Name: name, Status: corev1.NodeStatus{NodeInfo: corev1.NodeSystemInfo{KubeletVersion: kubelet}}}
 }
 
 // connectVersions implements upgrade.Reconciler.Connect.

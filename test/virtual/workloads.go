@@ -43,9 +43,9 @@ func (e *Env) SetWorkloads(managementCluster, cluster string, state Workloads) {
 	k := webKey(managementCluster + "/" + cluster)
 	if e.objects.get(k) == nil {
 		e.create(k.server, &appsv1.Deployment{
-			ObjectMeta: metav1.ObjectMeta{Namespace: k.namespace, Name: k.name}, Spec: appsv1.DeploymentSpec{Selector: podSelector(k.name)},
+			Namespace: k.namespace, Name: k.name, Spec: appsv1.DeploymentSpec{Selector: podSelector(k.name)},
 		})
-		cron := &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "smoke", Labels: map[string]string{fleetv1.CheckLabel: "true"}}}
+		cron := &batchv1.CronJob{Namespace: "ops", Name: "smoke", Labels: map[string]string{fleetv1.CheckLabel: "true"}}
 		if e.objects.get(keyOf(managementCluster, cron)) == nil {
 			e.create(managementCluster, cron.DeepCopy())
 		}
@@ -127,7 +127,7 @@ func (e *Env) triggerJobs(k key, _ client.Object) {
 			phase, end = corev1.PodFailed, batchv1.JobFailed
 		}
 		e.create(k.server, &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: k.namespace, Name: k.name, Labels: job.Spec.Template.Labels}, Status: corev1.PodStatus{Phase: phase},
+			Namespace: k.namespace, Name: k.name, Labels: job.Spec.Template.Labels, Status: corev1.PodStatus{Phase: phase},
 		})
 		job = job.DeepCopy()
 		job.Status.Conditions = []batchv1.JobCondition{{Type: end, Status: corev1.ConditionTrue}}
@@ -186,7 +186,7 @@ func (e *Env) SetDaemonPods(managementCluster, cluster string, available, desire
 	k := key{managementCluster + "/" + cluster, "DaemonSet", "shop", "storage"}
 	if e.objects.get(k) == nil {
 		e.create(k.server, &appsv1.DaemonSet{
-			ObjectMeta: metav1.ObjectMeta{Namespace: k.namespace, Name: k.name}, Spec: appsv1.DaemonSetSpec{Selector: podSelector(k.name)},
+			Namespace: k.namespace, Name: k.name, Spec: appsv1.DaemonSetSpec{Selector: podSelector(k.name)},
 		})
 	}
 	daemons := e.objects.get(k).DeepCopyObject().(*appsv1.DaemonSet)

@@ -54,7 +54,7 @@ func readExtra() ([]*x509.Certificate, error) {
 	if file == "" {
 		return nil, nil
 	}
-	text, err := os.ReadFile(filepath.Clean(file))
+	text, err := os.ReadFile(filepath.Clean(file)) //nolint:gosec // whoever starts the program names the file
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", extraFileVariable, err)
 	}

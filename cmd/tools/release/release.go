@@ -137,7 +137,7 @@ func (r Release) images(ctx context.Context, to layout.Path, name, zones string,
 		if err != nil {
 			return "", err
 		}
-		index = mutate.AppendManifests(index, mutate.IndexAddendum{Add: image, Descriptor: v1.Descriptor{Platform: &p}})
+		index = mutate.AppendManifests(index, mutate.IndexAddendum{Add: image, Platform: &p})
 	}
 	digest, err := index.Digest()
 	if err != nil {

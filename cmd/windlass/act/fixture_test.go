@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -80,7 +79,7 @@ func (w fixture) rollout() *fleetv1.Rollout { return virtual.List[*fleetv1.Rollo
 
 // approval returns an Approval of wave early for the current plan.
 func (w fixture) approval(name, by string) *fleetv1.Approval {
-	return &fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.ApprovalSpec{
+	return &fleetv1.Approval{Name: name, Spec: fleetv1.ApprovalSpec{
 		Rollout: w.rollout().Name, Wave: "early", PlanDigest: w.rollout().Status.Digest, Decision: fleetv1.DecisionApproved, By: by, Reason: "reviewed",
 	}}
 }

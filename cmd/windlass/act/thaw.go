@@ -86,8 +86,8 @@ func (p *Commands) liftFreeze(ctx context.Context, o *fleetv1.Freeze, at time.Ti
 	o.Spec.Until, o.Spec.Reason, o.Spec.LiftedBy = new(metav1.NewTime(at)), fleetv1.Bound(o.Spec.Reason+note), by
 	if !p.asText() {
 		return format.Print(p.Out, p.Output, &fleetv1.Freeze{
-			TypeMeta:   metav1.TypeMeta{APIVersion: fleetv1.GroupVersion.String(), Kind: "Freeze"},
-			ObjectMeta: metav1.ObjectMeta{Namespace: o.Namespace, Name: o.Name, Labels: o.Labels}, Spec: o.Spec,
+			APIVersion: fleetv1.GroupVersion.String(), Kind: "Freeze",
+			Namespace: o.Namespace, Name: o.Name, Labels: o.Labels, Spec: o.Spec,
 		}, nil)
 	}
 	// The hub writes the status of a Freeze at any time, so only a change of the spec is a conflict.

@@ -94,8 +94,8 @@ func TestThePartsOfARecordAreJoinedInOrder(t *testing.T) {
 	virtual.Edit(e, record.Name(rollout, 1), func(r *fleetv1.RolloutRecord) { r.Spec.Parts = 3 })
 	virtual.Edit(e, record.Name(rollout, 2), func(r *fleetv1.RolloutRecord) { r.Spec.Parts, r.Spec.Clusters = 3, want.Clusters[:2] })
 	e.Create(&fleetv1.RolloutRecord{
-		ObjectMeta: metav1.ObjectMeta{Name: record.Name(rollout, 3)},
-		Spec:       fleetv1.RolloutRecordSpec{Rollout: want.Rollout, Part: 3, Parts: 3, Clusters: want.Clusters[2:]},
+		Name: record.Name(rollout, 3),
+		Spec: fleetv1.RolloutRecordSpec{Rollout: want.Rollout, Part: 3, Parts: 3, Clusters: want.Clusters[2:]},
 	})
 	if diff := cmp.Diff(want, load(t, e)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

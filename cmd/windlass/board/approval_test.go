@@ -19,8 +19,8 @@ func unapprovedBoard(t *testing.T) *board {
 	s.Waves[1].Approvals.Needed = 2
 	s.Actions = []fleetv1.RecordedAction{{Verb: fleetv1.VerbPromote, By: "omar", Reason: "<b>looks fine</b>"}}
 	s.CheckHistory.Failures = []fleetv1.CheckFailure{{
-		RecordedCheck: fleetv1.RecordedCheck{Name: "errors", At: fleetv1.Soak, Result: fleetv1.CheckFailed, Message: "3% of requests"},
-		Cluster:       "mgmt-a/shop/done", PassedLater: true,
+		Name: "errors", At: fleetv1.Soak, Result: fleetv1.CheckFailed, Message: "3% of requests",
+		Cluster: "mgmt-a/shop/done", PassedLater: true,
 	}}
 	b, _ := newTest(t, in, others...)
 	return b

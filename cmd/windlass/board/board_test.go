@@ -151,7 +151,7 @@ func TestTheOverviewListsAndWatchesEachKindOnce(t *testing.T) {
 		defer mu.Unlock()
 		requests[reflect.TypeOf(list).Elem().Name()]++
 	}
-	hub := interceptor.NewClient(fakeapi.Hub(t, &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "mgmt-a"}}).Build(),
+	hub := interceptor.NewClient(fakeapi.Hub(t, &fleetv1.ManagementCluster{Namespace: "fleet", Name: "mgmt-a"}).Build(),
 		interceptor.Funcs{
 			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
 				count(lists, list)
@@ -296,11 +296,11 @@ func TestEachPageWarnsWhenTheHubIsNotRunning(t *testing.T) {
 }
 
 func TestAPolicyShowsAllItsRolloutsAndNextVersions(t *testing.T) {
-	p := fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod", UID: "p"}}
+	p := fleetv1.RolloutPolicy{Namespace: "fleet", Name: "prod", UID: "p"}
 	in := report.Input{Namespace: "fleet"}
 	p.Spec.Target.Versions = []string{"v1.32.11", "v1.33.7"}
 	for i, version := range p.Spec.Target.Versions {
-		ro := fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: fmt.Sprint("prod-", i)}}
+		ro := fleetv1.Rollout{Namespace: "fleet", Name: fmt.Sprint("prod-", i)}
 		ro.Spec = fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: observe.StepTarget(p.Spec.Target, version), Number: int64(i + 1), Step: true}
 		ro.Status = fleetv1.RolloutStatus{
 			Plan:  &fleetv1.RolloutPlan{},

@@ -101,8 +101,10 @@ func (s *hubView) waysOf(p *fleetv1.RolloutPolicy) (all []way) {
 	// Fixed targets and minor upgrades have only their rollouts.
 	for _, ro := range s.Relevant() {
 		if isOf(p, ro) && !shown[ro] {
-			row := releaseRow{Values: images.Label(ro.Spec.Target)}
-			row.Version = ro.Spec.Target.Version
+			row := releaseRow{
+				Values:  images.Label(ro.Spec.Target),
+				Version: ro.Spec.Target.Version,
+			}
 			all = append(all, s.wayOf(p, row, ro))
 		}
 	}

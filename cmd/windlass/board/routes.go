@@ -110,6 +110,7 @@ func (b *board) authenticate(w http.ResponseWriter, r *http.Request) bool {
 	matches := func(given string) bool { return subtle.ConstantTimeCompare([]byte(given), []byte(b.secret)) == 1 }
 	name := "windlass-board-" + b.port // browsers share cookies between ports
 	if matches(r.URL.Query().Get("token")) {
+		//nolint:gosec // the dashboard serves plain HTTP, over which a browser sends no Secure cookie
 		http.SetCookie(w, &http.Cookie{Name: name, Value: b.secret, Path: "/", HttpOnly: true, SameSite: http.SameSiteStrictMode})
 		return true
 	}

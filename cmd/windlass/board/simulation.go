@@ -100,7 +100,7 @@ func (b *board) setTime(w http.ResponseWriter, r *http.Request) {
 	if !localPath.MatchString(back) {
 		back = "/"
 	}
-	http.Redirect(w, r, back, http.StatusSeeOther)
+	http.Redirect(w, r, back, http.StatusSeeOther) //nolint:gosec // localPath admits no other host
 }
 
 // localPath matches a path of this server, and no URL that a browser would read as another host.

@@ -156,7 +156,7 @@ func (s *hubView) minors(now time.Time) (all []minor) {
 		m.Near = !m.EndOfLife.IsZero() && m.EndOfLife.Sub(now) <= endOfLifeWarning
 		m.Past = m.Near && m.EndOfLife.Before(now)
 		if m.Newest != "" && !slices.ContainsFunc(patches, func(p patch) bool { return p.Version == m.Newest }) {
-			patches = append(patches, patch{FleetVersion: observe.FleetVersion{Version: m.Newest, Newest: m.Newest}})
+			patches = append(patches, patch{Version: m.Newest, Newest: m.Newest})
 		}
 		slices.SortFunc(patches, func(a, b patch) int { return newestFirst(a.Version, b.Version) })
 		m.Patches = first(patches, maxPatches)

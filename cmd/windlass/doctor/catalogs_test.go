@@ -33,7 +33,7 @@ func TestCatalogsThatAreMissingOrNotReadyAreReported(t *testing.T) {
 		}}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w, c := newFixture(t), &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: tc.catalog}}
+			w, c := newFixture(t), &fleetv1.VersionCatalog{Namespace: "fleet", Name: tc.catalog}
 			c.Status.Failures, c.Status.NextReadAt = 1, fleetv1.WholeSeconds(now)
 			set(&c.Status.Conditions, fleetv1.ReadyCondition, tc.ready, fleetv1.SourceUnavailableReason, "status 503")
 			w.policy.Spec.Target.Follow, w.more = &fleetv1.Follow{Catalog: "upstream"}, append(w.more, c)
@@ -50,7 +50,7 @@ func TestUnreadEndOfLifeDatesAreOnlyAWarning(t *testing.T) {
 		"reading endOfLifeURL: status 503": {"VersionCatalog upstream: reading endOfLifeURL: status 503. Patching continues, " +
 			"but an end of life may go unreported; if this lasts, replace the URL with dates in spec.minors"},
 	} {
-		w, c := newFixture(t), &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "upstream"}}
+		w, c := newFixture(t), &fleetv1.VersionCatalog{Namespace: "fleet", Name: "upstream"}
 		set(&c.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue, fleetv1.AvailableReason, message)
 		w.more = append(w.more, c)
 		got := w.diagnose(t)

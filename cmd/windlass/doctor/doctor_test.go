@@ -71,7 +71,7 @@ func newFixture(t *testing.T) *fixture {
 	w.lease = &coordinationv1.Lease{ObjectMeta: hub, Spec: coordinationv1.LeaseSpec{
 		HolderIdentity: new("windlass-hub-7f9c"), RenewTime: new(metav1.NewMicroTime(now.Add(-2 * time.Second))),
 	}}
-	w.policy = &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1-33"}, Spec: fleetv1.RolloutPolicySpec{
+	w.policy = &fleetv1.RolloutPolicy{Namespace: "fleet", Name: "k8s-1-33", Spec: fleetv1.RolloutPolicySpec{
 		Target: fleetv1.Target{Channel: new("1.33-classic/stable")}, Clusters: fleetv1.ClusterSelection{All: new(true)},
 	}}
 	return w
@@ -79,8 +79,8 @@ func newFixture(t *testing.T) *fixture {
 
 func member(name string) *fleetv1.ManagementCluster {
 	mc := &fleetv1.ManagementCluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name},
-		Spec:       fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, WorkloadAccess: fleetv1.WorkloadAccessNone, Refresh: fleetv1.RefreshProvider},
+		Namespace: "fleet", Name: name,
+		Spec: fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, WorkloadAccess: fleetv1.WorkloadAccessNone, Refresh: fleetv1.RefreshProvider},
 		Status: fleetv1.ManagementClusterStatus{
 			Engine: &fleetv1.EngineStatus{ProviderPresent: true},
 		},
@@ -96,7 +96,7 @@ func set(all *[]metav1.Condition, kind string, status metav1.ConditionStatus, re
 
 func cluster(managementCluster, name string) *fleetv1.WorkloadCluster {
 	return &fleetv1.WorkloadCluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: managementCluster + "-" + name},
+		Namespace: "fleet", Name: managementCluster + "-" + name,
 		Spec: fleetv1.WorkloadClusterSpec{
 			ManagementCluster: managementCluster, Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name},
 		},
@@ -163,7 +163,7 @@ func (w *fixture) diagnose(t *testing.T) doctor.Diagnosis {
 	objects := append([]client.Object{w.mgmtA, w.eu1, w.policy, w.deployment, w.lease}, w.more...)
 	for _, p := range admissionPolicies(t) {
 		name := p.Name
-		binding := &admissionv1.ValidatingAdmissionPolicyBinding{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		binding := &admissionv1.ValidatingAdmissionPolicyBinding{Name: name}
 		binding.Spec = admissionv1.ValidatingAdmissionPolicyBindingSpec{
 			PolicyName: name, ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny},
 		}
@@ -371,7 +371,7 @@ func TestClustersThatNoPolicyUpgrades(t *testing.T) {
 	}}
 	w.policy.Status.Rollout = "k8s-1-33-7c2f1"
 	upgrade := func(name, rollout, why string) client.Object {
-		cu := &fleetv1.ClusterUpgrade{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: rollout + name}, Spec: fleetv1.ClusterUpgradeSpec{
+		cu := &fleetv1.ClusterUpgrade{Namespace: "fleet", Name: rollout + name, Spec: fleetv1.ClusterUpgradeSpec{
 			Rollout: fleetv1.LocalRef{Name: rollout}, ManagementCluster: "mgmt-a", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name},
 		}}
 		if why != "" {

@@ -23,8 +23,8 @@ func TestAStuckPodIsReportedWhileAnOldReplicaLeads(t *testing.T) {
 		w, labels := newFixture(t), map[string]string{"app": "hub"}
 		w.deployment.Spec.Selector = &metav1.LabelSelector{MatchLabels: labels}
 		w.more = append(w.more, &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: "new", Labels: labels, CreationTimestamp: metav1.NewTime(now.Add(-c.age))},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "hub", Image: "hub:2"}}},
+			Namespace: "windlass-system", Name: "new", Labels: labels, CreationTimestamp: metav1.NewTime(now.Add(-c.age)),
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "hub", Image: "hub:2"}}},
 			Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{
 				{Name: "hub", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: c.reason}}},
 			}},

@@ -12,8 +12,6 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -30,7 +28,7 @@ func fixedPolicy(objects *files.Objects, provider capi.Provider, d *draft, now t
 	if err != nil || exists || len(d.Images.Values) == 0 {
 		return text, err
 	}
-	catalog, err := catalogText(&fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: d.Catalog, Namespace: d.Namespace}})
+	catalog, err := catalogText(&fleetv1.VersionCatalog{Name: d.Catalog, Namespace: d.Namespace})
 	return text + catalog, err
 }
 
@@ -76,7 +74,7 @@ func (f *follower) catalog(spec fleetv1.VersionCatalogSpec, provider capi.Provid
 	for slices.ContainsFunc(all, func(c *fleetv1.VersionCatalog) bool { return c.Name == name }) {
 		name += "-releases"
 	}
-	return &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: d.Namespace}, Spec: spec}, false
+	return &fleetv1.VersionCatalog{Name: name, Namespace: d.Namespace, Spec: spec}, false
 }
 
 func (r Request) checkCatalog(existing []*fleetv1.VersionCatalog) error {

@@ -25,7 +25,7 @@ func cluster(name, kubelet, release string, labels map[string]string) *fleetv1.W
 	healthy := metav1.Condition{Type: fleetv1.HealthyCondition, Status: metav1.ConditionTrue}
 	threeOf := func(name string) []fleetv1.VersionCount { return []fleetv1.VersionCount{{Name: name, Count: 3}} }
 	return &fleetv1.WorkloadCluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "mgmt-eu-" + name, UID: types.UID(name), Labels: labels},
+		Namespace: "fleet", Name: "mgmt-eu-" + name, UID: types.UID(name), Labels: labels,
 		Spec: fleetv1.WorkloadClusterSpec{
 			ManagementCluster: "mgmt-eu", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name, UID: types.UID(name)},
 		},
@@ -40,7 +40,7 @@ func cluster(name, kubelet, release string, labels map[string]string) *fleetv1.W
 
 func hub(clusters ...*fleetv1.WorkloadCluster) *files.Objects {
 	return &files.Objects{
-		Members:  []*fleetv1.ManagementCluster{{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "mgmt-eu"}}},
+		Members:  []*fleetv1.ManagementCluster{{Namespace: "fleet", Name: "mgmt-eu"}},
 		Clusters: clusters,
 	}
 }
@@ -108,7 +108,7 @@ func TestPolicyExplainsWhyItCannotCreateADraft(t *testing.T) {
 	unread := cluster("eu-2", "v1.33.4", "unknown", nil)
 	unread.Status = fleetv1.WorkloadClusterStatus{}
 	taken := hub(cluster("eu-1", "v1.33.4", "unknown", nil))
-	taken.Policies = []*fleetv1.RolloutPolicy{{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1-33"}}}
+	taken.Policies = []*fleetv1.RolloutPolicy{{Namespace: "fleet", Name: "k8s-1-33"}}
 	for name, tc := range map[string]struct {
 		hub            *files.Objects
 		name, wantText string

@@ -121,7 +121,7 @@ func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, _
 	var rejected error
 	eligible := false
 	for _, minor := range count(objects.Clusters, minorOf) {
-		trial := draft{Request: Request{Namespace: d.Namespace, Target: minor.name + ".999" + provider.Build.First}, Windows: anyTime}
+		trial := draft{Namespace: d.Namespace, Target: minor.name + ".999" + provider.Build.First, Windows: anyTime}
 		trial.setTarget(provider, trial.Target, d.Following.InPlace)
 		planned, err := trial.plan(objects, now)
 		eligible, rejected = eligible || len(planned) > 0, cmp.Or(rejected, err)

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
@@ -107,7 +106,7 @@ func hubIn(namespace string, wc *fleetv1.WorkloadCluster) *files.Objects {
 func TestOnlyACatalogWithoutASourceNeedsTheFieldRevisions(t *testing.T) {
 	for source, want := range map[fleetv1.VersionSource]bool{fleetv1.SourceSnap: false, "": true} {
 		objects := hub(inPlace("eu"))
-		objects.Catalogs = []*fleetv1.VersionCatalog{{ObjectMeta: metav1.ObjectMeta{Name: "own"}, Spec: fleetv1.VersionCatalogSpec{Source: source}}}
+		objects.Catalogs = []*fleetv1.VersionCatalog{{Name: "own", Spec: fleetv1.VersionCatalogSpec{Source: source}}}
 		text, err := draft.Request{Namespace: "fleet", Follow: true, FromCatalog: "own"}.Draft(objects, now)
 		if err != nil || strings.Contains(text, "revisions: true") != want {
 			t.Errorf("with source %q: %v\n%s", source, err, text)

@@ -27,7 +27,7 @@ func kubeadm(name, version, image string) *fleetv1.WorkloadCluster {
 	if image != "" {
 		wc.Labels[capi.ClusterNameLabel] = name
 		wc.Status.ClusterClass = "base"
-		wc.Status.Variables = []fleetv1.ClusterVariable{{VariableRef: fleetv1.VariableRef{Name: "image"}, Value: image}}
+		wc.Status.Variables = []fleetv1.ClusterVariable{{Name: "image", Value: image}}
 	}
 	return wc
 }

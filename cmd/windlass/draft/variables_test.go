@@ -59,7 +59,7 @@ func TestEachSetOfVariablesGetsItsOwnPolicy(t *testing.T) {
 	for name, variable := range map[string]string{"aws": "amiID", "gcp": "imageId", "vsphere": "vSphereTemplate"} {
 		wc := cluster(name, "v1.33.4", "unknown", nil)
 		wc.Status.ControlPlane.Version, wc.Status.NotInPlace, wc.Status.ClusterClass = "v1.33.4", "kubeadm", "base"
-		wc.Status.Variables = []fleetv1.ClusterVariable{{VariableRef: fleetv1.VariableRef{Name: variable}, Value: "Ubuntu 1.33.4"}}
+		wc.Status.Variables = []fleetv1.ClusterVariable{{Name: variable, Value: "Ubuntu 1.33.4"}}
 		clusters = append(clusters, wc)
 	}
 	got, err := draft.Policy(hub(clusters...), "fleet", "", now)

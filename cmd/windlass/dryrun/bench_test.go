@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
@@ -166,7 +165,7 @@ func awaitingRelease(b *testing.B, clusters int) hubstate.Objects {
 	}
 	p := objects.Policies[0]
 	release := p.Spec.Target.Version
-	catalog := &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: "releases"}}
+	catalog := &fleetv1.VersionCatalog{Namespace: p.Namespace, Name: "releases"}
 	catalog.Status.Versions = observe.WithListed(catalog, []string{release}, now)
 	p.Spec.Target.Version = ""
 	p.Spec.Target.Follow = &fleetv1.Follow{Catalog: catalog.Name}

@@ -48,7 +48,7 @@ func (s *seriesStep) overridden(promotion simulate.Event, results []simulate.Eve
 		}
 		if e.Kind == simulate.CheckFails && found && c.Wave == promotion.Wave && slices.ContainsFunc(s.Hub.CheckRules(), inSoak) {
 			all = append(all, fleetv1.CheckFailure{
-				Time: metav1.NewTime(e.At), Cluster: c.Path, RecordedCheck: fleetv1.RecordedCheck{Name: e.Name, At: fleetv1.Soak, Result: fleetv1.CheckFailed},
+				Time: metav1.NewTime(e.At), Cluster: c.Path, Name: e.Name, At: fleetv1.Soak, Result: fleetv1.CheckFailed,
 			})
 		}
 	}

@@ -207,7 +207,7 @@ func (c committer) addEdits(commit *Commit, files repositories.Content, cu *flee
 	commit.Warnings = current.Warnings(edits)
 	if files.Render != nil && len(edits) > 0 {
 		r := files.Render(repositories.Prediction{
-			Declared: repositories.Declared{Cluster: wc, Path: d.Path}, Earlier: current.committed, Edits: edits, Others: c.branches[branchOf(d.Repository)],
+			Cluster: wc, Path: d.Path, Earlier: current.committed, Edits: edits, Others: c.branches[branchOf(d.Repository)],
 		})
 		commit.Rendered = r.Source
 		commit.Warnings = append(commit.Warnings, r.Warnings...)

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -155,5 +154,5 @@ func (s *Series) startRelease(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec
 // rolloutOf returns a new Rollout of a policy.
 func rolloutOf(p *fleetv1.RolloutPolicy, name string, spec fleetv1.RolloutSpec) *fleetv1.Rollout {
 	spec.Policy = fleetv1.LocalRef{Name: p.Name, UID: p.UID}
-	return &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: name, UID: types.UID(name)}, Spec: spec}
+	return &fleetv1.Rollout{Namespace: p.Namespace, Name: name, UID: types.UID(name), Spec: spec}
 }

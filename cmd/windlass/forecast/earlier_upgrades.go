@@ -34,11 +34,11 @@ func (s *surprises) addEarlierUpgrades(selected map[string]*fleetv1.WorkloadClus
 		f.Namespace = own.Namespace
 		freezes = append(freezes, f)
 	}
-	finder := next.NewFinder(&hubstate.State{Objects: hubstate.Objects{
+	finder := next.NewFinder(&hubstate.State{
 		Namespace: own.Namespace, Policies: all.Policies, ManagementClusters: all.Members, WorkloadClusters: all.Clusters,
 		Calendars: all.Calendars, Checks: all.Checks, Catalogs: all.Catalogs, Freezes: freezes, Rollouts: all.Rollouts, ClusterUpgrades: all.Upgrades,
 		Approvals: all.Approvals, Repositories: all.Repositories,
-	}}, s.in.From)
+	}, s.in.From)
 	first := firstStarts(s.steps, s.in.From)
 	for _, name := range slices.Sorted(maps.Keys(selected)) {
 		wc := selected[name]

@@ -76,7 +76,7 @@ func (s *Series) recordChecks(step *seriesStep) {
 		}
 		for _, rule := range status.Checks {
 			e, _ := s.lastCheckEvent(c.Path, rule.Name, c.Ended)
-			failure := fleetv1.CheckFailure{Cluster: c.Path, RecordedCheck: fleetv1.RecordedCheck{Name: rule.Name, At: rule.At, Result: fleetv1.CheckFailed}}
+			failure := fleetv1.CheckFailure{Cluster: c.Path, Name: rule.Name, At: rule.At, Result: fleetv1.CheckFailed}
 			failure.Time.Time = c.Ended
 			if rule.RunsAt(fleetv1.AfterCluster) && e.Kind == simulate.CheckFails && !slices.Contains(status.CheckHistory.Failures, failure) {
 				status.CheckHistory.Failures = append(status.CheckHistory.Failures, failure)

@@ -124,7 +124,7 @@ func soakFailures(step simulate.Step) (all []fleetv1.CheckFailure) {
 			if final && (halted || failed[c.Artifact]) {
 				all = append(all, fleetv1.CheckFailure{
 					Time: metav1.NewTime(check.Since), Cluster: c.Path,
-					RecordedCheck: fleetv1.RecordedCheck{Name: check.Name, At: fleetv1.Soak, Result: fleetv1.CheckFailed, Message: check.Message},
+					Name: check.Name, At: fleetv1.Soak, Result: fleetv1.CheckFailed, Message: check.Message,
 				})
 			}
 		}

@@ -172,9 +172,9 @@ func (h Hub) report(ctx context.Context, c *chart.Chart) error {
 
 // makeNamespace creates the hub's namespace with the restricted Pod Security Standard.
 func (h Hub) makeNamespace(ctx context.Context) error {
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
+	namespace := &corev1.Namespace{
 		Name: config.Namespace, Labels: map[string]string{"pod-security.kubernetes.io/enforce": "restricted"},
-	}}
+	}
 	return client.IgnoreAlreadyExists(h.Client.Create(ctx, namespace))
 }
 

@@ -13,7 +13,6 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -90,7 +89,7 @@ func (h Hub) migrate(ctx context.Context, mc *fleetv1.ManagementCluster) error {
 	if err := client.IgnoreAlreadyExists(h.Client.Create(ctx, secretsBinding(mc.Namespace))); err != nil {
 		return fmt.Errorf("granting the hub access to the Secret of ManagementCluster %s: %w", name, err)
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: mc.Namespace, Name: mc.Spec.KubeconfigSecretRef.Name}}
+	secret := &corev1.Secret{Namespace: mc.Namespace, Name: mc.Spec.KubeconfigSecretRef.Name}
 	err := h.Client.Patch(ctx, secret, mergePatch(fmt.Sprintf(`{"metadata":{"labels":{%q:"true"}}}`, fleetv1.CredentialLabel)))
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("labeling the Secret of ManagementCluster %s: %w", name, err)
@@ -122,8 +121,8 @@ func (h Hub) setRefresh(ctx context.Context, mc *fleetv1.ManagementCluster, refr
 func secretsBinding(namespace string) *rbacv1.RoleBinding {
 	const name = "windlass-hub-secrets"
 	return &rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: name},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: config.Namespace, Name: hubKey.Name}},
+		Namespace: namespace, Name: name,
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: name},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: config.Namespace, Name: hubKey.Name}},
 	}
 }

@@ -74,7 +74,7 @@ func (s *Source) informerFor(list client.ObjectList, options *client.ListOptions
 	if err != nil {
 		return nil, err
 	}
-	empty, _ := reflect.New(q.list.Elem()).Interface().(client.ObjectList)
+	empty, _ := reflect.TypeAssert[client.ObjectList](reflect.New(q.list.Elem()))
 	i := s.newInformer(q, object, empty, func(ctx context.Context, err error) {
 		if unavailable(err) {
 			err = nil // the connection works

@@ -11,7 +11,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -31,7 +30,7 @@ func started(t *testing.T, hub client.WithWatch) *live.Source {
 
 func TestListSelectsByNamespaceAndLabel(t *testing.T) {
 	freeze := func(namespace, name, team string) client.Object {
-		return &fleetv1.Freeze{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: map[string]string{"team": team}}}
+		return &fleetv1.Freeze{Namespace: namespace, Name: name, Labels: map[string]string{"team": team}}
 	}
 	s := started(t, fakeapi.Hub(t, freeze("fleet", "a", "x"), freeze("fleet", "b", "y"), freeze("other", "c", "x")).Build())
 	for _, c := range []struct {

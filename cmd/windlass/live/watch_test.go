@@ -33,7 +33,7 @@ func now() time.Time { return time.Date(2026, 7, 1, 2, 30, 0, 0, time.UTC) }
 
 func policy() *fleetv1.RolloutPolicy {
 	return &fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1-33", UID: "p", Generation: 2},
+		Namespace: "fleet", Name: "k8s-1-33", UID: "p", Generation: 2,
 		Status: fleetv1.RolloutPolicyStatus{
 			ObservedGeneration: 2, Rollout: "k8s-1-33-7xk2p",
 			Conditions: []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}},
@@ -43,7 +43,7 @@ func policy() *fleetv1.RolloutPolicy {
 
 func rollout() *fleetv1.Rollout {
 	return &fleetv1.Rollout{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1-33-7xk2p"},
+		Namespace: "fleet", Name: "k8s-1-33-7xk2p",
 		Spec: fleetv1.RolloutSpec{
 			Policy: fleetv1.LocalRef{Name: "k8s-1-33", UID: "p"}, Number: 1,
 			Target: fleetv1.Target{Channel: new("1.33-classic/stable")},
@@ -59,7 +59,7 @@ func rollout() *fleetv1.Rollout {
 
 func upgrade() *fleetv1.ClusterUpgrade {
 	return &fleetv1.ClusterUpgrade{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1-33-7xk2p-0"},
+		Namespace: "fleet", Name: "k8s-1-33-7xk2p-0",
 		Spec: fleetv1.ClusterUpgradeSpec{
 			Rollout: fleetv1.LocalRef{Name: "k8s-1-33-7xk2p"}, ManagementCluster: "mgmt-a",
 			Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: "eu-1"}, Wave: "canaries", Canary: true,

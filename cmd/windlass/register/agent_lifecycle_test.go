@@ -16,7 +16,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -58,8 +57,8 @@ func TestRegisterWaitsForTheAgent(t *testing.T) {
 		w := agentFixture(t, c.updated)
 		w.finds.Engine.AgentPresent = c.present
 		if err := w.member.Create(t.Context(), &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: "new", Labels: map[string]string{"app.kubernetes.io/name": "windlass-engine"}},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "engine", Image: "engine:2"}}},
+			Namespace: "windlass-system", Name: "new", Labels: map[string]string{"app.kubernetes.io/name": "windlass-engine"},
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "engine", Image: "engine:2"}}},
 		}); err != nil {
 			t.Fatal(err)
 		}
@@ -97,8 +96,8 @@ func TestAgentFlagsAreKeptUntilTheyAreEmptied(t *testing.T) {
 func TestUnregisterDeletesOnlyTheLeaseOfItsOwnAgent(t *testing.T) {
 	for engine, want := range map[string][]string{"Agent": nil, "Hub": {"kube-system/windlass-engine"}} {
 		w := newFixture(t)
-		lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "kube-system", Name: "windlass-engine"}}
-		_, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", Engine: engine, Namespaces: []string{"shop"}}})
+		lease := &coordinationv1.Lease{Namespace: "kube-system", Name: "windlass-engine"}
+		_, err := w.register(register.Options{Access: "Upgrade", Engine: engine, Namespaces: []string{"shop"}})
 		p, mc, _ := w.person()
 		if err := errors.Join(err, w.member.Create(t.Context(), lease), p.Unregister(t.Context(), mc, false)); err != nil {
 			t.Fatal(err)

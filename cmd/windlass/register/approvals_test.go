@@ -24,7 +24,7 @@ func TestMinApprovalsIsKeptUntilItIsGivenAgain(t *testing.T) {
 		{given: new(int32(-1)), want: 2, err: "--min-approvals -1 must be 0 to 10, for example 1"},
 		{given: new(int32(0))},
 	} {
-		out, err := w.register(register.Options{Settings: register.Settings{MinApprovals: step.given}})
+		out, err := w.register(register.Options{MinApprovals: step.given})
 		if _, mc, _ := w.person(); mc.Spec.MinApprovals != step.want {
 			t.Errorf("step %d: minApprovals is %d, want %d", i, mc.Spec.MinApprovals, step.want)
 		}

@@ -39,7 +39,7 @@ func servedTemplates() meta.RESTMapper {
 }
 
 func copying(kinds ...string) register.Options {
-	return register.Options{Settings: register.Settings{Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"shop"}, CopyTemplates: kinds}}
+	return register.Options{Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"shop"}, CopyTemplates: kinds}
 }
 
 func addKindOnTheHub(w *fixture) error {
@@ -108,7 +108,7 @@ func TestCopiedKindsChangeOnlyByTheirFlag(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			output := fmt.Sprint(w.register(register.Options{Settings: register.Settings{CopyTemplates: tc.given, ClusterAPI: tc.clusterAPI}}))
+			output := fmt.Sprint(w.register(register.Options{CopyTemplates: tc.given, ClusterAPI: tc.clusterAPI}))
 			output = strings.Join(strings.Fields(output), " ")
 			if diff := cmp.Diff(tc.want, w.copiedKinds()); diff != "" || !strings.Contains(output, tc.output) {
 				t.Errorf("output %q, want %q; kinds (-want +got):\n%s", output, tc.output, diff)

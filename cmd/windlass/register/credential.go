@@ -13,7 +13,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -128,7 +127,7 @@ func ownSecrets(mc *fleetv1.ManagementCluster, names ...string) []string {
 
 func (h Hub) deleteSecrets(ctx context.Context, names ...string) error {
 	for _, name := range names {
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: h.Namespace, Name: name}}
+		secret := &corev1.Secret{Namespace: h.Namespace, Name: name}
 		if err := client.IgnoreNotFound(h.Delete(ctx, secret)); err != nil {
 			return fmt.Errorf("deleting Secret %s/%s: %w", h.Namespace, name, err)
 		}

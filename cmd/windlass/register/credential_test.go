@@ -89,7 +89,7 @@ func TestARenewalLeavesOneWorkingCredential(t *testing.T) {
 	} {
 		t.Run(title, func(t *testing.T) {
 			w, options := newFixture(t), register.Options{TokenDuration: time.Hour, Timeout: time.Millisecond}
-			gateway := &rest.Config{Host: "https://rancher.example.com/k8s/clusters/c-1", TLSClientConfig: rest.TLSClientConfig{CAData: []byte("gateway")}}
+			gateway := &rest.Config{Host: "https://rancher.example.com/k8s/clusters/c-1", CAData: []byte("gateway")}
 			p, mc, _ := w.person()
 			p.Member.Config, p.Member.Server, p.Member.CertificateAuthority = gateway, direct, []byte("ca")
 			if err := p.Register(t.Context(), mc, options); err != nil {
@@ -124,7 +124,7 @@ func TestAShortenedTokenRecommendsRenewal(t *testing.T) {
 	} {
 		p, mc, out := newFixture(t).person()
 		p.Now = func() time.Time { return expiry.Add(-c.granted) }
-		err := p.Register(t.Context(), mc, register.Options{Settings: register.Settings{RenewToken: &c.renews}, TokenDuration: year})
+		err := p.Register(t.Context(), mc, register.Options{RenewToken: &c.renews, TokenDuration: year})
 		got := strings.Contains(strings.Join(strings.Fields(out.String()), " "), "shortened the token to 24h, so a rollout may outlive it")
 		if err != nil || got != c.want {
 			t.Errorf("%s: %v\n%s", title, err, out)

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -42,9 +40,9 @@ func TestAnUpgradeAllowsTheChangesThatDoNotStrandIt(t *testing.T) {
 	} {
 		t.Run(title, func(t *testing.T) {
 			w := newFixture(t, &fleetv1.ClusterUpgrade{
-				ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"},
-				Spec:       fleetv1.ClusterUpgradeSpec{ManagementCluster: name, Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: "eu-1"}, Intent: fleetv1.IntentRun},
-				Status:     fleetv1.ClusterUpgradeStatus{Phase: fleetv1.UpgradeProgressing},
+				Namespace: "fleet", Name: "a",
+				Spec:   fleetv1.ClusterUpgradeSpec{ManagementCluster: name, Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: "eu-1"}, Intent: fleetv1.IntentRun},
+				Status: fleetv1.ClusterUpgradeStatus{Phase: fleetv1.UpgradeProgressing},
 			})
 			w.finds.Engine.Drain = c.first.Drain != nil
 			if _, err := w.register(register.Options{Settings: c.first}); err != nil {

@@ -62,8 +62,8 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 		"eu-1": {{Name: "v1.33.4", Count: 5}}, "eu-2": {{Name: "v1.33.9", Count: 1}, {Name: "v1.33.4", Count: 3}},
 	} {
 		objects = append(objects, &fleetv1.WorkloadCluster{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: cluster},
-			Spec:       fleetv1.WorkloadClusterSpec{ManagementCluster: name, Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: cluster}},
+			Namespace: "fleet", Name: cluster,
+			Spec: fleetv1.WorkloadClusterSpec{ManagementCluster: name, Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: cluster}},
 			Status: fleetv1.WorkloadClusterStatus{
 				ObservedTime: &seen, ControlPlane: &fleetv1.OwnerStatus{Kind: "C", Name: "c", ByKubelet: versions},
 			},
@@ -75,14 +75,14 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 		appsv1.AddToScheme(scheme), networkingv1.AddToScheme(scheme), coordinationv1.AddToScheme(scheme)); err != nil {
 		t.Fatal(err)
 	}
-	kubeSystem := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: "cluster"}}
+	kubeSystem := &corev1.Namespace{Name: metav1.NamespaceSystem, UID: "cluster"}
 	w.member = fakeapi.NewBuilder().WithScheme(scheme).WithRESTMapper(servedTemplates()).WithObjects(kubeSystem, namespaceNamed("shop"), namespaceNamed("bank")).
 		WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: issue}).Build()
 	return w
 }
 
 func namespaceNamed(name string) *corev1.Namespace {
-	return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	return &corev1.Namespace{Name: name}
 }
 
 // issue returns a token whose expiry is chosen by the API server.

@@ -97,7 +97,7 @@ func TestGuardVersions(t *testing.T) {
 
 func TestUnregisterRemovesTheGuardAndReportsIt(t *testing.T) {
 	w := newFixture(t)
-	if _, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"shop"}}}); err != nil {
+	if _, err := w.register(register.Options{Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"shop"}}); err != nil {
 		t.Fatal(err)
 	}
 	p, mc, out := w.person()
@@ -113,7 +113,7 @@ func TestRegisterWarnsOfAServerThatIsTooOldForTheGuard(t *testing.T) {
 	for server, want := range map[string]string{"v1.29.8-eks-a737599": "Warning: --guard-versions has no effect", "v1.30.0": "keeps other clients"} {
 		w := newFixture(t)
 		w.finds.ServerVersion = server
-		output, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"shop"}}})
+		output, err := w.register(register.Options{Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"shop"}})
 		if err != nil || !strings.Contains(output, want) {
 			t.Errorf("%s: got %q and the error %v, want %q", server, output, err, want)
 		}

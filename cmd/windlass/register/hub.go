@@ -35,7 +35,7 @@ func (h Hub) Find(ctx context.Context, name string) (*fleetv1.ManagementCluster,
 	mc := &fleetv1.ManagementCluster{}
 	err := h.Get(ctx, client.ObjectKey{Namespace: h.Namespace, Name: name}, mc)
 	if apierrors.IsNotFound(err) {
-		return &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: h.Namespace, Name: name}}, nil
+		return &fleetv1.ManagementCluster{Namespace: h.Namespace, Name: name}, nil
 	}
 	return mc, err
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
 )
@@ -28,8 +27,8 @@ func TestKubeadmConfigsNeedWorkloadAccessUnlessTheyWereReadable(t *testing.T) {
 			w := newFixture(t)
 			if c.earlierRelease {
 				role := &rbacv1.ClusterRole{
-					ObjectMeta: metav1.ObjectMeta{Name: "windlass-member-cluster-api" + suffix},
-					Rules:      []rbacv1.PolicyRule{{APIGroups: []string{"bootstrap.cluster.x-k8s.io"}, Resources: []string{"kubeadmconfigs"}, Verbs: []string{"get"}}},
+					Name:  "windlass-member-cluster-api" + suffix,
+					Rules: []rbacv1.PolicyRule{{APIGroups: []string{"bootstrap.cluster.x-k8s.io"}, Resources: []string{"kubeadmconfigs"}, Verbs: []string{"get"}}},
 				}
 				if err := w.member.Create(t.Context(), role); err != nil {
 					t.Fatal(err)

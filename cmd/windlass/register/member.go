@@ -14,7 +14,6 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -89,7 +88,7 @@ func (m Member) Credential(ctx context.Context, name string, lasts time.Duration
 	if err != nil {
 		return nil, time.Time{}, err
 	}
-	user := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: system, Name: m.identity.account()}}
+	user := &corev1.ServiceAccount{Namespace: system, Name: m.identity.account()}
 	token := &authenticationv1.TokenRequest{
 		Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(lasts.Seconds()))},
 	}

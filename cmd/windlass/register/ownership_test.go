@@ -82,7 +82,7 @@ func TestRegisterTakesOverNoAgent(t *testing.T) {
 			}
 		}
 		want := w.createdObjects()
-		_, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", Engine: "Agent"}})
+		_, err := w.register(register.Options{Access: "Upgrade", Engine: "Agent"})
 		if diff := cmp.Diff(want, w.createdObjects()); diff != "" || err == nil || !strings.Contains(err.Error(), "use --engine Hub") {
 			t.Errorf("label %q: %v (-want +got):\n%s", label, err, diff)
 		}
@@ -110,7 +110,7 @@ func TestAdmissionPoliciesApplyToTheRegistrationsOwnAccounts(t *testing.T) {
 
 func TestUnregisterPrintsCommandsForItsOwnNamespaces(t *testing.T) {
 	w := newFixture(t)
-	if _, err := w.register(register.Options{Settings: register.Settings{Namespaces: []string{"shop"}}}); err != nil {
+	if _, err := w.register(register.Options{Namespaces: []string{"shop"}}); err != nil {
 		t.Fatal(err)
 	}
 	p, mc, out := w.person()

@@ -41,7 +41,7 @@ func TestEachRegistrationCreatesItsManagementClusterObjects(t *testing.T) {
 		{"--renew-token", register.Settings{RenewToken: new(true)}},
 		{"--access Upgrade --engine Agent", register.Settings{Access: "Upgrade", Engine: "Agent"}},
 	} {
-		r, err := c.settings.Registration(&fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Name: name}})
+		r, err := c.settings.Registration(&fleetv1.ManagementCluster{Name: name})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -59,7 +59,7 @@ func TestEachRegistrationCreatesItsManagementClusterObjects(t *testing.T) {
 
 func TestAnAgentIsInstalledWithTheImageOfTheRelease(t *testing.T) {
 	const image = "registry.example.com/windlass-engine@sha256:00"
-	r, err := register.Settings{Access: "Upgrade", Engine: "Agent"}.Registration(&fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Name: name}})
+	r, err := register.Settings{Access: "Upgrade", Engine: "Agent"}.Registration(&fleetv1.ManagementCluster{Name: name})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -103,7 +103,7 @@ func TestInvalidSettingsAreExplained(t *testing.T) {
 // Renewing a token does not change the hub's permissions, and changing a setting leaves no obsolete permission behind.
 func TestOmittedSettingsKeepTheirValues(t *testing.T) {
 	old := &fleetv1.ManagementCluster{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: fleetv1.ManagementClusterSpec{
 			Access: fleetv1.AccessUpgrade, Engine: fleetv1.EngineHub, Refresh: fleetv1.RefreshK8sd, MaxConcurrentClusters: new(int32(3)),
 		},
@@ -130,12 +130,12 @@ func TestOmittedSettingsKeepTheirValues(t *testing.T) {
 
 func TestRegisteringAgainRenewsTheTokenAndUpdatesRBAC(t *testing.T) {
 	w := newFixture(t)
-	text, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", Namespaces: []string{"shop"}, RenewToken: new(true)}})
+	text, err := w.register(register.Options{Access: "Upgrade", Namespaces: []string{"shop"}, RenewToken: new(true)})
 	if err != nil {
 		t.Fatal(err)
 	}
 	golden.Equal(t, "testdata/register.txt", text)
-	if _, err := w.register(register.Options{Settings: register.Settings{Access: "ReadOnly", Namespaces: []string{"shop"}, RenewToken: new(false)}}); err != nil {
+	if _, err := w.register(register.Options{Access: "ReadOnly", Namespaces: []string{"shop"}, RenewToken: new(false)}); err != nil {
 		t.Fatal(err)
 	}
 	want := []string{
@@ -156,7 +156,7 @@ func TestTheHubGetsATokenAndNoUserCredentials(t *testing.T) {
 	w := newFixture(t)
 	p, mc, _ := w.person()
 	p.Member.Config = &rest.Config{
-		Host: "https://127.0.0.1:6443", Username: "admin", Password: "secret", TLSClientConfig: rest.TLSClientConfig{CAData: []byte("ca")},
+		Host: "https://127.0.0.1:6443", Username: "admin", Password: "secret", CAData: []byte("ca"),
 	}
 	if err := p.Register(t.Context(), mc, register.Options{}); err == nil || !strings.Contains(err.Error(), "--member-server https://") {
 		t.Errorf("a loopback address: %v", err)
@@ -174,7 +174,7 @@ func TestTheHubGetsATokenAndNoUserCredentials(t *testing.T) {
 	}
 	got, err := clientcmd.RESTConfigFromKubeConfig(secret.Data["kubeconfig"])
 	want := &rest.Config{
-		Host: "https://mgmt.example.com:6443", BearerToken: "fake-token", TLSClientConfig: rest.TLSClientConfig{CAData: []byte("ca")},
+		Host: "https://mgmt.example.com:6443", BearerToken: "fake-token", CAData: []byte("ca"),
 	}
 	if diff := cmp.Diff(want.String(), got.String()); diff != "" || err != nil || got.BearerToken != want.BearerToken {
 		t.Errorf("%v (-want +got):\n%s", err, diff)
@@ -218,7 +218,7 @@ func TestAHubThatDoesNotConnectIsAnError(t *testing.T) {
 // Without a registration, the hub could never remove its annotations.
 func TestClustersThatAreBeingUpgradedKeepTheRegistration(t *testing.T) {
 	w := newFixture(t, &fleetv1.ClusterUpgrade{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"},
+		Namespace: "fleet", Name: "a",
 		Spec: fleetv1.ClusterUpgradeSpec{
 			ManagementCluster: name, Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: "eu-1"}, Intent: fleetv1.IntentRun,
 			Rollout: fleetv1.LocalRef{Name: "k8s-1-33-7c2f1"},
@@ -232,7 +232,7 @@ func TestClustersThatAreBeingUpgradedKeepTheRegistration(t *testing.T) {
 		t.Errorf("a new token: %v", err)
 	}
 	const says = "mgmt-eu has 1 cluster being upgraded (shop/eu-1 by rollout k8s-1-33-7c2f1)"
-	if _, err := w.register(register.Options{Settings: register.Settings{Namespaces: []string{"bank"}}}); err == nil || !strings.Contains(err.Error(), says) {
+	if _, err := w.register(register.Options{Namespaces: []string{"bank"}}); err == nil || !strings.Contains(err.Error(), says) {
 		t.Errorf("without the namespace of that cluster: %v", err)
 	}
 	p, mc, _ := w.person()
@@ -246,10 +246,10 @@ func TestClustersThatAreBeingUpgradedKeepTheRegistration(t *testing.T) {
 
 func TestANamespaceHasOneRegistrationOfTheSameClusters(t *testing.T) {
 	w := newFixture(t, &fleetv1.ManagementCluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}, Status: fleetv1.ManagementClusterStatus{ClusterID: "cluster"},
+		Namespace: "fleet", Name: name, Status: fleetv1.ManagementClusterStatus{ClusterID: "cluster"},
 	})
 	p, mc, _ := w.person()
-	mc = &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: mc.Namespace, Name: "other"}}
+	mc = &fleetv1.ManagementCluster{Namespace: mc.Namespace, Name: "other"}
 	if err := p.Register(t.Context(), mc, register.Options{}); err == nil || !strings.Contains(err.Error(), "is already registered as mgmt-eu") {
 		t.Errorf("said %v", err)
 	}
@@ -257,7 +257,7 @@ func TestANamespaceHasOneRegistrationOfTheSameClusters(t *testing.T) {
 
 func TestARegistrationCannotBeWidenedToTheNamespacesOfAnother(t *testing.T) {
 	w := newFixture(t, &fleetv1.ManagementCluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "other"}, Spec: fleetv1.ManagementClusterSpec{Namespaces: []string{"bank"}},
+		Namespace: "fleet", Name: "other", Spec: fleetv1.ManagementClusterSpec{Namespaces: []string{"bank"}},
 		Status: fleetv1.ManagementClusterStatus{ClusterID: "cluster"},
 	})
 	w.finds.ClusterID = "cluster"
@@ -265,7 +265,7 @@ func TestARegistrationCannotBeWidenedToTheNamespacesOfAnother(t *testing.T) {
 		namespaces []string
 		refused    bool
 	}{{[]string{"shop"}, false}, {[]string{"shop", "bank"}, true}, {[]string{"*"}, true}, {[]string{"shop", "lab"}, false}} {
-		_, err := w.register(register.Options{Settings: register.Settings{Namespaces: step.namespaces}})
+		_, err := w.register(register.Options{Namespaces: step.namespaces})
 		if (err != nil) != step.refused || err != nil && !strings.Contains(err.Error(), "is already registered as other") {
 			t.Errorf("--namespaces %q: got %v, want a refusal: %t", step.namespaces, err, step.refused)
 		}
@@ -284,7 +284,7 @@ func TestBothSidesCanBeWrittenToFiles(t *testing.T) {
 	if _, err := os.Stat(o.HubOut); err == nil || w.createdObjects() != nil {
 		t.Errorf("made %q before there is a token", w.createdObjects())
 	}
-	user := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: "windlass-member" + suffix}}
+	user := &corev1.ServiceAccount{Namespace: "windlass-system", Name: "windlass-member" + suffix}
 	if err := w.member.Create(t.Context(), user); err != nil {
 		t.Fatal(err)
 	}

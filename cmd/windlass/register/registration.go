@@ -14,7 +14,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
@@ -218,15 +217,13 @@ func readManifests(folder string) ([]*unstructured.Unstructured, error) {
 // that the hub notices a new credential immediately and the user needs no permission to read or update Secrets.
 func (r Registration) HubObjects(namespace, suffix string, kubeconfig []byte) (*corev1.Secret, *fleetv1.ManagementCluster) {
 	secret := &corev1.Secret{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: r.secretPrefix() + suffix, Labels: map[string]string{registered.Label: r.Name, fleetv1.CredentialLabel: "true"},
-		},
+		APIVersion: "v1", Kind: "Secret",
+		Namespace: namespace, Name: r.secretPrefix() + suffix, Labels: map[string]string{registered.Label: r.Name, fleetv1.CredentialLabel: "true"},
 		Data: map[string][]byte{"kubeconfig": kubeconfig},
 	}
 	mc := &fleetv1.ManagementCluster{
-		TypeMeta:   metav1.TypeMeta{APIVersion: fleetv1.GroupVersion.String(), Kind: "ManagementCluster"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: r.Name}, Spec: r.Spec,
+		APIVersion: fleetv1.GroupVersion.String(), Kind: "ManagementCluster",
+		Namespace: namespace, Name: r.Name, Spec: r.Spec,
 	}
 	mc.Spec.KubeconfigSecretRef.Name = secret.Name
 	return secret, mc

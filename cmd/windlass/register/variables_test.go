@@ -10,7 +10,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	admissionv1 "k8s.io/api/admissionregistration/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -20,8 +19,8 @@ import (
 
 func startUpgrade(w *fixture) error {
 	cu := &fleetv1.ClusterUpgrade{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"},
-		Spec:       fleetv1.ClusterUpgradeSpec{ManagementCluster: name, Cluster: fleetv1.ObjectRef{Namespace: "shop"}, Intent: fleetv1.IntentRun},
+		Namespace: "fleet", Name: "a",
+		Spec: fleetv1.ClusterUpgradeSpec{ManagementCluster: name, Cluster: fleetv1.ObjectRef{Namespace: "shop"}, Intent: fleetv1.IntentRun},
 	}
 	if err := w.hub.Create(w.t.Context(), cu); err != nil {
 		return err
@@ -68,16 +67,16 @@ func TestVariablesChangeOnlyByTheirFlag(t *testing.T) {
 	} {
 		t.Run(title, func(t *testing.T) {
 			w := newFixture(t)
-			_, err := w.register(register.Options{Settings: register.Settings{
+			_, err := w.register(register.Options{
 				Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"shop"}, Variables: []string{"ami"},
-			}})
+			})
 			if err == nil && tc.before != nil {
 				err = tc.before(w)
 			}
 			if err != nil {
 				t.Fatal(err)
 			}
-			output := fmt.Sprint(w.register(register.Options{Settings: register.Settings{Variables: tc.given, ClusterAPI: tc.clusterAPI}}))
+			output := fmt.Sprint(w.register(register.Options{Variables: tc.given, ClusterAPI: tc.clusterAPI}))
 			if diff := cmp.Diff(tc.want, w.variables()); diff != "" || !strings.Contains(output, tc.output) {
 				t.Errorf("output %q, want %q; variables (-want +got):\n%s", output, tc.output, diff)
 			}

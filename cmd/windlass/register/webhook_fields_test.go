@@ -40,16 +40,16 @@ func TestWebhookFieldsChangeOnlyByTheirFlag(t *testing.T) {
 	} {
 		t.Run(title, func(t *testing.T) {
 			w := newFixture(t)
-			_, err := w.register(register.Options{Settings: register.Settings{
+			_, err := w.register(register.Options{
 				Access: "Upgrade", ClusterAPI: new(true), Namespaces: []string{"shop"}, WebhookFields: []string{"label:a"},
-			}})
+			})
 			if err == nil && tc.before != nil {
 				err = tc.before(w)
 			}
 			if err != nil {
 				t.Fatal(err)
 			}
-			output := fmt.Sprint(w.register(register.Options{Settings: register.Settings{WebhookFields: tc.given, ClusterAPI: tc.clusterAPI}}))
+			output := fmt.Sprint(w.register(register.Options{WebhookFields: tc.given, ClusterAPI: tc.clusterAPI}))
 			var p admissionv1.ValidatingAdmissionPolicy
 			if err := w.member.Get(t.Context(), client.ObjectKey{Name: "windlass-member-writes" + suffix}, &p); err != nil {
 				t.Fatal(err)

@@ -29,8 +29,8 @@ func ago(d time.Duration) *metav1.Time { return new(metav1.NewTime(now.Add(-d)))
 
 func member(name string, reachable metav1.ConditionStatus) fleetv1.ManagementCluster {
 	mc := fleetv1.ManagementCluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name},
-		Spec:       fleetv1.ManagementClusterSpec{Engine: fleetv1.EngineHub, Access: fleetv1.AccessUpgrade, WorkloadAccess: fleetv1.WorkloadAccessNone},
+		Namespace: "fleet", Name: name,
+		Spec: fleetv1.ManagementClusterSpec{Engine: fleetv1.EngineHub, Access: fleetv1.AccessUpgrade, WorkloadAccess: fleetv1.WorkloadAccessNone},
 		Status: fleetv1.ManagementClusterStatus{
 			Clusters: new(int32(2)), Machines: new(int32(10)), LastProbeTime: ago(2 * time.Minute),
 			Conditions: []metav1.Condition{
@@ -114,7 +114,7 @@ func (t tenant) recorded() fleetv1.WorkloadCluster {
 		return release, kubelet
 	}
 	wc := fleetv1.WorkloadCluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: t.member + "-" + t.name + "-0123456789"},
+		Namespace: "fleet", Name: t.member + "-" + t.name + "-0123456789",
 		Spec: fleetv1.WorkloadClusterSpec{
 			ManagementCluster: t.member, Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: t.name, UID: t.uid()},
 		},
@@ -137,7 +137,7 @@ func (t tenant) recorded() fleetv1.WorkloadCluster {
 func (t tenant) upgrade() fleetv1.ClusterUpgrade {
 	wc := t.recorded()
 	cu := fleetv1.ClusterUpgrade{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1-33-7xk2p-" + t.name},
+		Namespace: "fleet", Name: "k8s-1-33-7xk2p-" + t.name,
 		Spec: fleetv1.ClusterUpgradeSpec{
 			Rollout:           fleetv1.LocalRef{Name: "k8s-1-33-7xk2p", UID: "uid-rollout"},
 			WorkloadCluster:   fleetv1.LocalRef{Name: wc.Name, UID: "uid-wc-" + t.uid()},
@@ -165,7 +165,7 @@ func (t tenant) upgrade() fleetv1.ClusterUpgrade {
 
 func policyObject() fleetv1.RolloutPolicy {
 	return fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1-33", UID: "uid-policy", Generation: 2},
+		Namespace: "fleet", Name: "k8s-1-33", UID: "uid-policy", Generation: 2,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target: fleetv1.Target{Channel: new("1.33-classic/stable"), Version: newKubelet},
 		},
@@ -182,7 +182,7 @@ func rolloutObject(s fleetv1.RolloutStatus) fleetv1.Rollout {
 	s.Plan = &fleetv1.RolloutPlan{Hash: "h", CommittedAt: *ago(2 * time.Hour), Total: 4, Patch: 4}
 	s.Total, s.StartedAt = 4, ago(2*time.Hour)
 	return fleetv1.Rollout{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1-33-7xk2p", UID: "uid-rollout"},
+		Namespace: "fleet", Name: "k8s-1-33-7xk2p", UID: "uid-rollout",
 		Spec: fleetv1.RolloutSpec{
 			Policy: fleetv1.LocalRef{Name: "k8s-1-33", UID: "uid-policy"}, Number: 3,
 			Target: fleetv1.Target{Channel: new("1.33-classic/stable"), Version: newKubelet},

@@ -59,7 +59,7 @@ func (s stage) region(name, target, rest, more string, failing ...string) stage 
 }
 
 func (s stage) policy(name, region, target, rest, more string) stage {
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	p := &fleetv1.RolloutPolicy{Name: name}
 	spec := fmt.Sprintf(`{target: %s, clusters: {names: [%[2]s-1, %[2]s-2, %[2]s-3, %[2]s-4]}, canaries: {names: [%[2]s-1]}, change: {requestedBy: team},
   waves: [{name: early, percent: 30}, {name: rest, rest: true, maxConcurrency: 2, %s}], %s}`, target, "mgmt-"+region+"/shop/"+region, rest, more)
 	if err := yaml.UnmarshalStrict([]byte(spec), &p.Spec); err != nil {
@@ -118,7 +118,7 @@ var plays = map[string]func(stage) report.Report{
 		return s.after(42, "")
 	},
 	"window-closed": func(s stage) report.Report {
-		s.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: "nights"}, Spec: fleetv1.MaintenanceCalendarSpec{
+		s.Create(&fleetv1.MaintenanceCalendar{Name: "nights", Spec: fleetv1.MaintenanceCalendarSpec{
 			Windows: []fleetv1.CalendarWindow{{Schedule: new(fleetv1.Schedule("0 0 * * 3")), Duration: &metav1.Duration{Duration: 45 * time.Minute}}},
 		}})
 		return s.region("eu", inPlace, "", "calendars: [nights], upgrade: {machine: {expected: 5m}}").after(90, "")

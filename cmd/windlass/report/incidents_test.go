@@ -24,8 +24,8 @@ import (
 
 func TestBrokenClustersAreCountedBeyondTheIncidentsOfTheirPolicy(t *testing.T) {
 	const broken = release.MaxIncidents + 20
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod"}}
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "mgmt"}}
+	p := &fleetv1.RolloutPolicy{Namespace: "fleet", Name: "prod"}
+	mc := &fleetv1.ManagementCluster{Namespace: "fleet", Name: "mgmt"}
 	mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReachableCondition, Status: metav1.ConditionTrue}}
 	all := []client.Object{p, mc}
 	for i := range broken + 5 {

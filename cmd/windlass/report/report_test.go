@@ -408,8 +408,7 @@ func TestAnUnknownPolicyErrorSuggestsTheClosestNames(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			tc.in.Policy = tc.asked
 			_, err := report.Build(tc.in, now)
-			var unknown *report.UnknownPolicyError
-			if !errors.As(err, &unknown) {
+			if _, ok := errors.AsType[*report.UnknownPolicyError](err); !ok {
 				t.Fatalf("error %v, want an UnknownPolicyError", err)
 			}
 			if diff := cmp.Diff(tc.want, err.Error()); diff != "" {

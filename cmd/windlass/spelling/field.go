@@ -17,9 +17,9 @@ var index = regexp.MustCompile(`\[[0-9]+\]$`)
 // Field returns the message for a field that does not exist: its path, the name that was probably meant, and the fields that exist there.
 func Field(object any, path string) string {
 	parent, name := reflect.TypeOf(object), path
-	if dot := strings.LastIndex(path, "."); dot >= 0 {
-		name = path[dot+1:]
-		for step := range strings.SplitSeq(path[:dot], ".") {
+	if before, after, ok := strings.CutLast(path, "."); ok {
+		name = after
+		for step := range strings.SplitSeq(before, ".") {
 			parent = child(parent, step)
 		}
 	}

@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/why"
@@ -53,8 +52,8 @@ func TestExplanationsMatchGoldenFiles(t *testing.T) {
 		"frozen-and-unapproved": {"eu-2", func(e *virtual.Env) {
 			virtual.Edit(e, "k8s-1-33", func(p *fleetv1.RolloutPolicy) { p.Spec.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 2} })
 			e.Create(&fleetv1.Freeze{
-				ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: "stop"},
-				Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "disk errors", By: "jane@example.com"},
+				Namespace: "windlass-system", Name: "stop",
+				Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "disk errors", By: "jane@example.com"},
 			})
 			e.Run(time.Minute)
 		}},

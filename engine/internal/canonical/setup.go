@@ -9,7 +9,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -34,5 +33,5 @@ func (r *Reconciler) clusterOf(_ context.Context, o *unstructured.Unstructured) 
 		return nil
 	}
 	name := capi.ParseMachineDeployment(o).Cluster // Every kind has it in the same fields.
-	return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: o.GetNamespace(), Name: name}}}
+	return []reconcile.Request{{Namespace: o.GetNamespace(), Name: name}}
 }

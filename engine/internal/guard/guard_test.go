@@ -17,8 +17,10 @@ const target, other = "channel=1.33-classic/stable", "channel=1.33-classic/edge"
 
 // worker has annotations as pairs of key and value.
 func worker(kubelet string, annotations ...string) capi.Machine {
-	m := capi.Machine{KubeletVersion: kubelet, Architecture: "amd64"}
-	m.Annotations = map[string]string{}
+	m := capi.Machine{
+		KubeletVersion: kubelet, Architecture: "amd64",
+		Annotations: map[string]string{},
+	}
 	for i := 0; i < len(annotations); i += 2 {
 		m.Annotations[annotations[i]] = annotations[i+1]
 	}

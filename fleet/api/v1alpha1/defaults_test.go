@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -93,8 +92,8 @@ func TestDefaultsOfAPolicy(t *testing.T) {
 func TestTheDefaultCheckRunsWhereThePolicyChecksNoWorkloads(t *testing.T) {
 	const replaces = "target: {clusterAPI: {}}"
 	checks := []*fleetv1.Check{
-		{ObjectMeta: metav1.ObjectMeta{Name: "apps"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}},
-		{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWebhooks}},
+		{Name: "apps", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}},
+		{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWebhooks}},
 	}
 	tests := map[string]struct {
 		spec    string

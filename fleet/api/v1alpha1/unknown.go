@@ -132,8 +132,7 @@ func decode(data []byte, into any) []string {
 		paths = append(paths, UnreadablePrefix+err.Error())
 	}
 	for _, item := range misspelt {
-		var field json.FieldError
-		if errors.As(item, &field) {
+		if field, ok := errors.AsType[json.FieldError](item); ok {
 			paths = append(paths, "spec."+field.FieldPath())
 		}
 	}

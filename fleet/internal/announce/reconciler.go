@@ -14,7 +14,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
@@ -116,7 +115,7 @@ func (r *Reconciler) send(s *hubstate.State, finder *next.Finder, m *memory, ent
 	results, recheck := m.promises.review(s, finder, m.told, now)
 	for _, result := range results {
 		if result.String() != "" {
-			deleted := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: result.policy}}
+			deleted := &fleetv1.RolloutPolicy{Namespace: s.Namespace, Name: result.policy}
 			p := cmp.Or(s.Policy(s.Namespace, result.policy), deleted)
 			r.Events.Eventf(p, result.promises[0].cluster, corev1.EventTypeNormal, "AnnouncementEnded", "Announcing", "%s", result)
 		} else if webhooks, is := r.Events.(*notify.Recorder); is {

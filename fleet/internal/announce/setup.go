@@ -7,7 +7,6 @@ import (
 	"context"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -36,7 +35,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 			}
 		}
 		for _, namespace := range namespaces {
-			q.AddAfter(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: namespace}}, settleTime)
+			q.AddAfter(reconcile.Request{Namespace: namespace}, settleTime)
 		}
 	}
 	later := handler.Funcs{

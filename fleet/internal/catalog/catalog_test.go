@@ -16,7 +16,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -70,7 +69,7 @@ func newSource(t *testing.T, spec fleetv1.VersionCatalogSpec) *source {
 	}))
 	t.Cleanup(server.Close)
 	spec.URL, spec.EndOfLifeURL = strings.Replace(spec.URL, "$", server.URL, 1), strings.Replace(spec.EndOfLifeURL, "$", server.URL, 1)
-	s.object = &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "upstream", Generation: 1}, Spec: spec}
+	s.object = &fleetv1.VersionCatalog{Namespace: "fleet", Name: "upstream", Generation: 1, Spec: spec}
 	s.Reconciler = &catalog.Reconciler{Hub: fakeapi.Hub(t, s.object).Build(), Clock: s.clock}
 	s.Outbound.Allow = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	return s

@@ -13,7 +13,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
@@ -36,7 +35,7 @@ func TestTheProxyOfTheEnvironmentIsUsed(t *testing.T) {
 }
 
 func (s *source) withSecret(namespace string, keys map[string]string) *source {
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "mirror"}, Data: map[string][]byte{}}
+	secret := &corev1.Secret{Namespace: namespace, Name: "mirror", Data: map[string][]byte{}}
 	for key, value := range keys {
 		secret.Data[key] = []byte(value)
 	}

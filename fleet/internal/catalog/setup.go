@@ -44,7 +44,7 @@ func newQueue(name string, retry workqueue.TypedRateLimiter[reconcile.Request]) 
 
 func awaitedCatalog(_ context.Context, o client.Object) []reconcile.Request {
 	if p, is := o.(*fleetv1.RolloutPolicy); is && maxAge(p) < interval {
-		return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: p.Namespace, Name: p.Spec.Target.Follow.Catalog}}}
+		return []reconcile.Request{{Namespace: p.Namespace, Name: p.Spec.Target.Follow.Catalog}}
 	}
 	return nil
 }

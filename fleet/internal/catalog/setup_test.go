@@ -9,7 +9,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/client-go/util/workqueue"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
@@ -17,9 +16,9 @@ func TestHangingCatalogsLeaveWorkersForOtherNamespaces(t *testing.T) {
 	queue := newQueue("", workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())
 	defer queue.ShutDown()
 	for i := range 2 * workers {
-		queue.Add(reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "hanging", Name: strconv.Itoa(i)}})
+		queue.Add(reconcile.Request{Namespace: "hanging", Name: strconv.Itoa(i)})
 	}
-	queue.Add(reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "other", Name: "upstream"}})
+	queue.Add(reconcile.Request{Namespace: "other", Name: "upstream"})
 	busy := map[string]int{}
 	for range share + 1 {
 		req, _ := queue.Get()

@@ -20,7 +20,6 @@ import (
 	"github.com/prometheus/common/model"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta/testrestmapper"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/yaml"
 
@@ -74,7 +73,7 @@ func TestAdvance(t *testing.T) {
 func TestQueryPlaceholdersAreSubstituted(t *testing.T) {
 	s := subject{
 		run:     &fleetv1.CheckRun{Spec: fleetv1.CheckRunSpec{Wave: "a\"'`\\"}},
-		cluster: &fleetv1.WorkloadCluster{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"example.com/site": "eu.1"}}},
+		cluster: &fleetv1.WorkloadCluster{Labels: map[string]string{"example.com/site": "eu.1"}},
 	}
 	for query, want := range map[string]string{
 		`up{a="${cluster.labels.example.com/site}"}`:            `up{a="eu.1"}`,
@@ -179,7 +178,7 @@ func TestEndpointsThatAreRefused(t *testing.T) {
 
 func TestObjectsCheckEvaluatesItsExpression(t *testing.T) {
 	config := func(name string, data map[string]string) *corev1.ConfigMap {
-		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name}, Data: data}
+		return &corev1.ConfigMap{Namespace: "shop", Name: name, Data: data}
 	}
 	cluster := fakeapi.NewBuilder().WithRESTMapper(testrestmapper.TestOnlyStaticRESTMapper(scheme.Scheme)).
 		WithObjects(config("a", map[string]string{"key": "private"}), config("b", map[string]string{"other": "x"})).Build()

@@ -123,8 +123,8 @@ func failedJob(ctx context.Context, c client.Reader, job *batchv1.Job) (builtin.
 func newJob(cron *batchv1.CronJob, key client.ObjectKey, s subject) *batchv1.Job {
 	template := cron.Spec.JobTemplate.DeepCopy()
 	job := &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, Labels: template.Labels, Annotations: template.Annotations},
-		Spec:       template.Spec,
+		Namespace: key.Namespace, Name: key.Name, Labels: template.Labels, Annotations: template.Annotations,
+		Spec: template.Spec,
 	}
 	spec, pod := &job.Spec, &job.Spec.Template
 	metav1.SetMetaDataLabel(&job.ObjectMeta, runLabel, string(s.run.UID))

@@ -38,7 +38,7 @@ func TestTheDefaultCheckSkipsOnlyClustersThatItHasNoWayToRead(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Name: "mgmt"}, Spec: fleetv1.ManagementClusterSpec{WorkloadAccess: tc.access}}
+			mc := &fleetv1.ManagementCluster{Name: "mgmt", Spec: fleetv1.ManagementClusterSpec{WorkloadAccess: tc.access}}
 			wc := &fleetv1.WorkloadCluster{}
 			if tc.reached != "" {
 				wc.Status.Conditions = []metav1.Condition{{Type: fleetv1.APIReachedCondition, Status: tc.reached}}

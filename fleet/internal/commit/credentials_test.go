@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/commit"
@@ -33,11 +32,9 @@ func TestACredentialIsUsedOnlyForItsServer(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			secret := &corev1.Secret{
-				ObjectMeta: metav1.ObjectMeta{
-					Namespace: "fleet", Name: "git", Labels: map[string]string{fleetv1.CredentialLabel: "true"},
-					Annotations: map[string]string{fleetv1.GitServerAnnotation: tc.bound},
-				},
-				Data: map[string][]byte{"password": []byte("private")},
+				Namespace: "fleet", Name: "git", Labels: map[string]string{fleetv1.CredentialLabel: "true"},
+				Annotations: map[string]string{fleetv1.GitServerAnnotation: tc.bound},
+				Data:        map[string][]byte{"password": []byte("private")},
 			}
 			data, err := commit.Credentials(secret, tc.url)
 			if isUsed := len(data) > 0; isUsed != (tc.wantErr == "") || !strings.Contains(fmt.Sprint(err), tc.wantErr) {

@@ -37,9 +37,9 @@ func TestAUsersTextStaysTextInAProposal(t *testing.T) {
 }
 
 func TestAProposalTellsItsReviewer(t *testing.T) {
-	version := marker.Edit{Marker: marker.Marker{Template: "${version}", Value: "v1.33.4"}, To: "v1.33.9"}
-	image := marker.Edit{Marker: marker.Marker{Template: "${values.image}", Value: "ami-1"}, To: "ami-2"}
-	template := marker.Edit{Marker: marker.Marker{Template: "eu-1-${values.image}", Value: "eu-1-ami-1"}, To: "eu-1-ami-2"}
+	version := marker.Edit{Template: "${version}", Value: "v1.33.4", To: "v1.33.9"}
+	image := marker.Edit{Template: "${values.image}", Value: "ami-1", To: "ami-2"}
+	template := marker.Edit{Template: "eu-1-${values.image}", Value: "eu-1-ami-1", To: "eu-1-ami-2"}
 	staging := &fleetv1.RolloutPolicy{Status: fleetv1.RolloutPolicyStatus{Verified: []fleetv1.VerifiedVersion{{Version: "v1.33.9"}}}}
 	staging.Name = "staging"
 	for name, c := range map[string]struct {

@@ -27,7 +27,7 @@ import (
 
 func upgrade(repository, name string) *fleetv1.ClusterUpgrade {
 	return &fleetv1.ClusterUpgrade{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, UID: types.UID("uid-" + name)},
+		Namespace: "fleet", Name: name, UID: types.UID("uid-" + name),
 		Spec: fleetv1.ClusterUpgradeSpec{
 			Rollout: fleetv1.LocalRef{Name: "patch-1"}, WorkloadCluster: fleetv1.LocalRef{Name: name}, ManagementCluster: "mgmt",
 			Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name}, Owners: []fleetv1.UpgradeOwner{{Version: "v1.33.9"}},
@@ -54,7 +54,7 @@ func (server) Read(path string) ([]git.File, error) {
 }
 
 func repository(name string) *fleetv1.ClusterRepository {
-	return &fleetv1.ClusterRepository{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}, Spec: fleetv1.ClusterRepositorySpec{
+	return &fleetv1.ClusterRepository{Namespace: "fleet", Name: name, Spec: fleetv1.ClusterRepositorySpec{
 		URL: "https://git.example.com/" + name, Branch: name, SecretRef: fleetv1.SecretRef{Name: "git"}, Path: "${cluster.name}.yaml",
 		Clusters: &metav1.LabelSelector{MatchLabels: map[string]string{"repository": name}},
 	}}
@@ -62,13 +62,13 @@ func repository(name string) *fleetv1.ClusterRepository {
 
 func hubOf(t *testing.T, upgrades ...*fleetv1.ClusterUpgrade) client.Reader {
 	t.Helper()
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "git", Labels: map[string]string{fleetv1.CredentialLabel: "true"}}}
+	secret := &corev1.Secret{Namespace: "fleet", Name: "git", Labels: map[string]string{fleetv1.CredentialLabel: "true"}}
 	secret.Annotations = map[string]string{fleetv1.GitServerAnnotation: "git.example.com"}
 	objects := []client.Object{repository("hanging"), repository("working"), secret}
 	for _, cu := range upgrades {
 		objects = append(objects, &fleetv1.WorkloadCluster{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: cu.Name, Labels: map[string]string{"repository": cu.Spec.Repository.Name}},
-			Spec:       fleetv1.WorkloadClusterSpec{ManagementCluster: "mgmt", Cluster: cu.Spec.Cluster},
+			Namespace: "fleet", Name: cu.Name, Labels: map[string]string{"repository": cu.Spec.Repository.Name},
+			Spec: fleetv1.WorkloadClusterSpec{ManagementCluster: "mgmt", Cluster: cu.Spec.Cluster},
 		})
 	}
 	return fakeapi.Hub(t, objects...).Build()

@@ -47,7 +47,7 @@ func (q *Queue) enqueueSweep(sweep Sweep) *repository {
 		return nil
 	}
 	q.initialize()
-	a := &attempt{State: State{Busy: true}}
+	a := &attempt{Busy: true}
 	q.sweeps[sweep.Repository] = a
 	job := Job{After: q.Clock.Now().Add(-time.Minute)}
 	return q.append(sweep.Repository, queuedJob{Job: job, attempt: a, sweep: &sweep})

@@ -31,10 +31,11 @@ func (w *Workload) BeforeRefresh(revisions []string) K8sdFinding {
 		case u.Phase == snap.FeatureUpgrade: // It is about to finish.
 			return upgradesFeatures(u)
 		case !u.Open():
-			return K8sdFinding{Upgrade: u, K8sd: cluster.K8sd{
-				State: cluster.K8sdObstructs, Command: snap.DeleteCommand(u.Name),
+			return K8sdFinding{
+				Upgrade: u,
+				State:   cluster.K8sdObstructs, Command: snap.DeleteCommand(u.Name),
 				Message: fmt.Sprintf("k8sd's finished Upgrade %s would fail the refresh of a control plane node to revision %s", u.Name, u.Revision()),
-			}}
+			}
 		}
 	}
 	return K8sdFinding{}
@@ -45,19 +46,21 @@ func (w *Workload) BeforeRefresh(revisions []string) K8sdFinding {
 func (w *Workload) FinishedUpgrade() K8sdFinding {
 	for _, u := range w.Upgrades {
 		if !u.Open() && !u.Deleting {
-			return K8sdFinding{Upgrade: u, K8sd: cluster.K8sd{
+			return K8sdFinding{
+				Upgrade: u,
 				State:   cluster.K8sdObstructs,
 				Message: fmt.Sprintf("k8sd's finished Upgrade %s could keep its controllers from starting if snapd undoes a refresh", u.Name),
-			}}
+			}
 		}
 	}
 	return K8sdFinding{}
 }
 
 func upgradesFeatures(u snap.Upgrade) K8sdFinding {
-	return K8sdFinding{Upgrade: u, K8sd: cluster.K8sd{
-		State: cluster.K8sdUpgradesFeatures, Message: "k8sd is upgrading the network, DNS and its other features (Upgrade " + u.Name + ")",
-	}}
+	return K8sdFinding{
+		Upgrade: u,
+		State:   cluster.K8sdUpgradesFeatures, Message: "k8sd is upgrading the network, DNS and its other features (Upgrade " + u.Name + ")",
+	}
 }
 
 // AfterRefresh finds the open Upgrade of a cluster whose planned machines are all verified. leaving are those that are being deleted.

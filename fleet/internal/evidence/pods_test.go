@@ -24,10 +24,11 @@ func TestOnlyPodsThatAreWorseThanBeforeAreEvidence(t *testing.T) {
 	const old, recreated = time.Hour, -time.Minute
 	read := func(all []pod) (pods evidence.Pods) {
 		for _, p := range all {
-			o := &corev1.Pod{Spec: corev1.PodSpec{NodeName: p.node}, ObjectMeta: metav1.ObjectMeta{
+			o := &corev1.Pod{
+				Spec:      corev1.PodSpec{NodeName: p.node},
 				Namespace: "shop", Name: p.app, CreationTimestamp: metav1.NewTime(started.Add(-p.age)), Labels: map[string]string{"pod-template-hash": p.hash},
 				OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: p.app + "-" + p.hash, Controller: new(true)}},
-			}}
+			}
 			if p.ready {
 				o.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
 			}

@@ -47,7 +47,7 @@ func TestTemplatesThatACommitWouldDelete(t *testing.T) {
 				return u, yaml.Unmarshal(fmt.Appendf(nil, "{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: %s, metadata: {name: eu, %s}, "+
 					"spec: {template: {spec: %s}}}", c.kind, c.metadata, c.spec), &u.Object)
 			}
-			pool := gitops.PoolTemplate{Version: "v1.33.4", Ref: capi.Ref{Kind: c.kind, Name: "eu"}}
+			pool := gitops.PoolTemplate{Version: "v1.33.4", Kind: c.kind, Name: "eu"}
 			tool, err := tool.WithTemplates(t.Context(), get, capi.Cluster{Meta: meta, Class: c.class}, []gitops.PoolTemplate{pool, pool})
 			if err != nil {
 				t.Fatal(err)

@@ -10,7 +10,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -51,7 +50,7 @@ func TestOnlyARefusalOfItsOwnObjectsIsThatOfTheGuard(t *testing.T) {
 		return "denied request: Windlass has upgraded this. To go back on purpose, which replaces machines, first run: kubectl annotate " + object +
 			" --overwrite fleet.windlass.dev/allow-version=" + version
 	}
-	written := []Field{{Ref: capi.Ref{Kind: "Cluster", Name: "eu"}}, {Ref: capi.Ref{Kind: "MachineDeployment", Name: "eu-md"}}}
+	written := []Field{{Kind: "Cluster", Name: "eu"}, {Kind: "MachineDeployment", Name: "eu-md"}}
 	refused := func(version string) fleetv1.GitOpsStatus {
 		return fleetv1.GitOpsStatus{RefusedByGuard: true, RefusedVersion: version}
 	}

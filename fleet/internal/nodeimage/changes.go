@@ -228,7 +228,7 @@ func Of(changes []Change, id string) []Change {
 // Recorded converts changes for a ClusterUpgrade. One that all of a number of node groups share is listed once, without a pool.
 func Recorded(changes []Change, groups int) (all []fleetv1.VariableChange) {
 	general := func(c Change) fleetv1.VariableChange {
-		return fleetv1.VariableChange{VariableRef: fleetv1.VariableRef{Name: c.Field}, From: c.Value, To: c.To}
+		return fleetv1.VariableChange{Name: c.Field, From: c.Value, To: c.To}
 	}
 	count := map[fleetv1.VariableChange]int{}
 	for _, c := range changes {

@@ -31,7 +31,7 @@ func template(t *testing.T, kind, spec string) *unstructured.Unstructured {
 }
 
 func object(o *unstructured.Unstructured, named ...fleetv1.TemplateImage) nodeimage.Object {
-	return nodeimage.Object{Ref: capi.Ref{Kind: o.GetKind(), Name: o.GetName()}, Facts: nodeimage.Read(o, named)}
+	return nodeimage.Object{Kind: o.GetKind(), Name: o.GetName(), Facts: nodeimage.Read(o, named)}
 }
 
 // summary is the type of a source, followed by "?" if it only gives a warning.
@@ -111,7 +111,7 @@ func TestSourceFollowsTheClass(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := nodeimage.NodeGroup{
 				Distribution: "kubeadm", Template: object(template(t, "VSphereMachine", "{template: ubuntu}")), Class: tc.class,
-				Variables: []fleetv1.ClusterVariable{{VariableRef: fleetv1.VariableRef{Name: "os"}, Value: tc.variable}},
+				Variables: []fleetv1.ClusterVariable{{Name: "os", Value: tc.variable}},
 			}
 			if diff := cmp.Diff(tc.want, summary(g)); diff != "" {
 				t.Error(diff)

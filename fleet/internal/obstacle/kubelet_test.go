@@ -49,7 +49,7 @@ func hasClass(u *Upgrade) { u.Cluster.ClusterClass = "base" }
 
 func changesVariable(name string) func(*Upgrade) {
 	variable := func(name, value string) fleetv1.ClusterVariable {
-		return fleetv1.ClusterVariable{VariableRef: fleetv1.VariableRef{Name: name}, Value: value}
+		return fleetv1.ClusterVariable{Name: name, Value: value}
 	}
 	return func(u *Upgrade) {
 		u.Cluster.Variables = []fleetv1.ClusterVariable{variable("image", "ami-1"), variable("gpuImage", "ami-9")}

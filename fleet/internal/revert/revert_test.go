@@ -11,7 +11,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -29,7 +28,7 @@ type event func(*history)
 
 func pool(version, image string) Object {
 	return Object{
-		Meta: capi.Meta{Kind: "MachineDeployment", Name: "eu-md", UID: "1"}, Version: version, Pool: "md",
+		Kind: "MachineDeployment", Name: "eu-md", UID: "1", Version: version, Pool: "md",
 		Values: []Value{{Field: TemplateField, Value: "eu-" + image}, {Field: "image", Value: image}},
 	}
 }
@@ -47,7 +46,7 @@ func upgrades(version, image string, edits ...func(*fleetv1.ClusterUpgrade)) eve
 			Spec: fleetv1.ClusterUpgradeSpec{
 				ClusterAPI: &fleetv1.ClusterAPITarget{}, Artifact: version + " " + image,
 				Owners:    []fleetv1.UpgradeOwner{{Kind: "MachineDeployment", Name: "eu-md", Version: version, PreviousTemplate: h.Objects[0].Values[0].Value}},
-				Variables: []fleetv1.VariableChange{{VariableRef: fleetv1.VariableRef{Name: "image"}, From: h.Objects[0].Values[1].Value, To: image}},
+				Variables: []fleetv1.VariableChange{{Name: "image", From: h.Objects[0].Values[1].Value, To: image}},
 			},
 			Status: fleetv1.ClusterUpgradeStatus{
 				Phase: fleetv1.UpgradeSucceeded, Reason: policy.ReasonProven, StartedAt: new(metav1.NewTime(h.now)), EndedAt: new(metav1.NewTime(h.now)),
@@ -126,7 +125,7 @@ func TestNextTellsARevertFromOtherChanges(t *testing.T) {
 		"the next release":                {[]event{patch, original, patch, original, upgrades(v10, "C")}, ""},
 		"a revert of the next release":    {[]event{patch, original, patch, original, upgrades(v10, "C"), original}, "Reverted 1"},
 	} {
-		h := &history{Cluster: Cluster{Objects: []Object{pool(v4, "A")}}, now: time.Date(2026, 9, 1, 0, 0, 0, 0, time.UTC)}
+		h := &history{Objects: []Object{pool(v4, "A")}, now: time.Date(2026, 9, 1, 0, 0, 0, 0, time.UTC)}
 		for _, e := range c.events {
 			e(h)
 			for range 2 {

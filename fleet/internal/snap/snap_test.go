@@ -11,7 +11,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -24,7 +23,7 @@ func TestOnlyAValidRevisionIsRead(t *testing.T) {
 		`{"revision":"12345678901"}`: "",
 		``:                           "",
 	} {
-		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{"k8sd.io/version": annotation}}}
+		node := &corev1.Node{Annotations: map[string]string{"k8sd.io/version": annotation}}
 		if diff := cmp.Diff(want, Revision(node)); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", annotation, diff)
 		}

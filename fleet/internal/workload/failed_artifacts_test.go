@@ -47,7 +47,7 @@ func TestOnlyValidFailedArtifactsAreRead(t *testing.T) {
 		"too many":                {record("shop/eu", nine...), strings.Fields("v1.33.7 v1.33.6 v1.33.5 v1.33.4 v1.33.3 v1.33.2 v1.33.1 v1.33.0")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c := capi.Cluster{Meta: capi.Meta{Namespace: "shop", Name: "eu", Annotations: map[string]string{fleetv1.FailedArtifactsAnnotation: tc.text}}}
+			c := capi.Cluster{Namespace: "shop", Name: "eu", Annotations: map[string]string{fleetv1.FailedArtifactsAnnotation: tc.text}}
 			read := workload.FailedArtifacts(c)
 			var got []string
 			for _, a := range read {

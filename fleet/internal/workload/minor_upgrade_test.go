@@ -27,7 +27,7 @@ func TestOnlyAValidRecordOfAMinorUpgradeIsRead(t *testing.T) {
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
-			c := capi.Cluster{Meta: capi.Meta{Namespace: "shop", Name: "eu-1", Annotations: map[string]string{fleetv1.MinorUpgradeAnnotation: tt.annotation}}}
+			c := capi.Cluster{Namespace: "shop", Name: "eu-1", Annotations: map[string]string{fleetv1.MinorUpgradeAnnotation: tt.annotation}}
 			if diff := cmp.Diff(tt.want, workload.RecordMinorUpgrade(c, workload.MinorUpgrade(c))); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}

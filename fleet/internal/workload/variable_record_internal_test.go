@@ -26,8 +26,8 @@ func afterWrite(pool string) *ClusterState {
 		w.Machines = append(w.Machines, capi.Machine{Meta: meta, ControlPlane: name == "cp", Deployment: name, Created: time.Unix(100, 0), SpecUpToDate: capi.True})
 	}
 	w.Cluster.Annotations = map[string]string{PreviousVariablesKey: w.RecordVariables([]fleetv1.VariableChange{
-		{VariableRef: fleetv1.VariableRef{Name: "ami"}, From: "old", To: "new"},
-		{VariableRef: fleetv1.VariableRef{Name: "ami", Pool: pool}, From: "old", To: "new"},
+		{Name: "ami", From: "old", To: "new"},
+		{Name: "ami", Pool: pool, From: "old", To: "new"},
 	})}
 	return w
 }
@@ -86,7 +86,7 @@ func TestTheRecordForACommitIsStableAfterAnIgnoredVariable(t *testing.T) {
 	searched := w.RecordFindings(nil)
 	w.Cluster.Annotations[PreviousVariablesKey] = searched
 	w.applyVariableRecord()
-	announced := w.RecordVariables([]fleetv1.VariableChange{{VariableRef: fleetv1.VariableRef{Name: "ami"}, From: "new", To: "newer"}})
+	announced := w.RecordVariables([]fleetv1.VariableChange{{Name: "ami", From: "new", To: "newer"}})
 	if diff := cmp.Diff(searched, announced); diff != "" {
 		t.Errorf("(-searched +announced):\n%s", diff)
 	}

@@ -13,8 +13,6 @@ import (
 	"time"
 	_ "time/tzdata" // for machines without time zone data
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/test/env"
@@ -74,8 +72,8 @@ func (s *Sandbox) WritePolicy(times Times) error {
 // createCatalog creates a catalog with the release that the clusters run at first.
 func (s *Sandbox) createCatalog(ctx context.Context, name string, first fleetv1.ListedVersion) error {
 	return s.Hub.Create(ctx, &fleetv1.VersionCatalog{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
-		Spec:       fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{first}},
+		Namespace: env.HubNamespace, Name: name,
+		Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{first}},
 	})
 }
 

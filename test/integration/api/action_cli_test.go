@@ -9,7 +9,6 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
@@ -26,7 +25,7 @@ var _ = It("accepts an action from windlass, which waits for the hub's result", 
 	watching, err := client.NewWithWatch(config, client.Options{Scheme: hub.Scheme()})
 	Expect(err).NotTo(HaveOccurred())
 
-	action := &fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "retry-acted-on-x7k2p"}}
+	action := &fleetv1.RolloutAction{Namespace: env.HubNamespace, Name: "retry-acted-on-x7k2p"}
 	DeferCleanup(func(ctx SpecContext) error { return hub.Delete(ctx, action) })
 	answered := make(chan struct{})
 	go func() { // This goroutine acts as the hub.
@@ -40,7 +39,7 @@ var _ = It("accepts an action from windlass, which waits for the hub's result", 
 	}()
 	var out bytes.Buffer
 	person := &act.Commands{
-		Options: act.Options{Reason: "disk replaced", Timeout: time.Minute}, Hub: watching, Namespace: env.HubNamespace, Out: &out,
+		Reason: "disk replaced", Timeout: time.Minute, Hub: watching, Namespace: env.HubNamespace, Out: &out,
 		Suffix: "x7k2p", Program: "windlass",
 	}
 	Expect(person.Do(ctx, act.Action{Verb: fleetv1.VerbRetry, Rollout: ro.Name, Clusters: []string{"eu-1"}})).To(Succeed())

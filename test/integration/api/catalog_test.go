@@ -8,7 +8,6 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -20,7 +19,7 @@ import (
 var _ = It("blocks and accepts withdrawn releases with the printed commands, and keeps the rest of the catalog", func(ctx SpecContext) {
 	const first, second = "v1.33.5+rke2r1", "v1.34.2+rke2r1"
 	c := &fleetv1.VersionCatalog{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "withdrawn"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceRKE2},
+		Namespace: "default", Name: "withdrawn", Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceRKE2},
 	}
 	Expect(hub.Create(ctx, c)).To(Succeed())
 	p := &fleetv1.RolloutPolicy{ObjectMeta: c.ObjectMeta}
@@ -29,7 +28,7 @@ var _ = It("blocks and accepts withdrawn releases with the printed commands, and
 	const block, accept = 0, 1
 	printed := func(version string, step int) client.Patch {
 		p.Status.Steps = []fleetv1.PolicyStep{{Withdrawn: version}}
-		state := &hubstate.State{Objects: hubstate.Objects{Policies: []*fleetv1.RolloutPolicy{p}, Catalogs: []*fleetv1.VersionCatalog{c}}}
+		state := &hubstate.State{Policies: []*fleetv1.RolloutPolicy{p}, Catalogs: []*fleetv1.VersionCatalog{c}}
 		line := advice.Required(state, c.CreationTimestamp.Time)[0].Steps[step].Command("", "")
 		Expect(line).To(MatchRegexp(command.String()))
 		return client.RawPatch(types.JSONPatchType, []byte(command.FindStringSubmatch(line)[1]))

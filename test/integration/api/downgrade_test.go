@@ -13,7 +13,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -71,14 +70,14 @@ var _ = Describe("the admission policy of a management cluster", Ordered, Contin
 	var windlass, rollsBack client.Client
 	BeforeAll(func(ctx SpecContext) {
 		Expect(server.InstallSchemaless(ctx, versionKinds...)).To(Succeed())
-		Expect(hub.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: versionedNamespace}})).To(Succeed())
+		Expect(hub.Create(ctx, &corev1.Namespace{Name: versionedNamespace})).To(Succeed())
 		apply(ctx, "../../../config/member/roles.yaml")
 		apply(ctx, "../../../config/member/writes.yaml")
 		for _, role := range []string{"windlass-member-upgrade", "windlass-member-cluster-api"} {
 			create(ctx, &rbacv1.RoleBinding{
-				ObjectMeta: metav1.ObjectMeta{Namespace: versionedNamespace, Name: role},
-				RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
-				Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: memberAccount}},
+				Namespace: versionedNamespace, Name: role,
+				RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
+				Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: memberAccount}},
 			})
 		}
 		windlass = as(memberAccount)
@@ -199,7 +198,7 @@ var _ = Describe("the admission policy of a management cluster", Ordered, Contin
 
 	It("makes the hub report both versions, and no missing permission", func(ctx SpecContext) {
 		o := createVersioned(ctx, poolKind, "v1.34.2")
-		pool := drive.Owner{GVK: poolKind, Meta: capi.Meta{Namespace: o.GetNamespace(), Name: o.GetName(), UID: o.GetUID(), ResourceVersion: o.GetResourceVersion()}}
+		pool := drive.Owner{GVK: poolKind, Namespace: o.GetNamespace(), Name: o.GetName(), UID: o.GetUID(), ResourceVersion: o.GetResourceVersion()}
 		writer := drive.Member{Client: windlass, Kinds: capi.Kinds{Cluster: clusterKind, MachineDeployment: poolKind}}
 		Expect(writer.Refusal(ctx, capi.Cluster{}, pool, drive.Version{Version: "v1.33.10"})).To(
 			MatchRegexp(`windlass-member-writes.*: Windlass may not downgrade from v1\.34\.2 to v1\.33\.10$`))

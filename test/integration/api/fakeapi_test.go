@@ -157,7 +157,7 @@ var _ = Describe("The in-memory API server", func() {
 		initial.SetName(name)
 		untyped := initial.DeepCopy()
 		delete(untyped.Object, "spec")
-		for _, blank := range []client.Object{untyped, &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}} {
+		for _, blank := range []client.Object{untyped, &fleetv1.RolloutPolicy{Namespace: "fleet", Name: name}} {
 			run := func(c client.WithWatch) []string {
 				x := &exchange{client: c, blank: blank, initial: initial, last: blank}
 				for _, request := range append([]apiRequest{post("")}, requests...) {

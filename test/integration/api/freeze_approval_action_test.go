@@ -8,7 +8,6 @@ import (
 	. "github.com/onsi/gomega"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -223,7 +222,7 @@ var _ = Describe("the author", Ordered, func() {
 		rules := map[string][]string{"acts-act": {"create", "patch", "retry"}, "acts-attest": {"create", "attest", "retry"}}
 		for name, verbs := range rules {
 			create(ctx, &rbacv1.ClusterRole{
-				ObjectMeta: metav1.ObjectMeta{Name: name},
+				Name: name,
 				Rules: []rbacv1.PolicyRule{{
 					APIGroups: []string{fleetv1.GroupVersion.Group}, Resources: []string{"approvals", "freezes", "rolloutactions"},
 					Verbs: verbs,
@@ -234,9 +233,9 @@ var _ = Describe("the author", Ordered, func() {
 			"jane@example.com": "acts-act", "john@example.com": "acts-act", "git": "acts-attest",
 		} {
 			create(ctx, &rbacv1.ClusterRoleBinding{
-				ObjectMeta: metav1.ObjectMeta{GenerateName: "acts-"},
-				RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
-				Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: user}},
+				GenerateName: "acts-",
+				RoleRef:      rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
+				Subjects:     []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: user}},
 			})
 			freeze := object("Freeze", minimalFreeze, `by: `+user)
 			Eventually(func() error { return dryRunCreate(ctx, as(user), freeze.DeepCopy()) }).Should(Succeed(), user)

@@ -12,7 +12,6 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -137,7 +136,7 @@ func guardSpecs() {
 		for _, shape := range groupShapes[3:] { // The others are among versionKinds.
 			Expect(server.InstallSchemaless(ctx, shape.kind)).To(Succeed())
 		}
-		Expect(hub.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: guardedNamespace}})).To(Succeed())
+		Expect(hub.Create(ctx, &corev1.Namespace{Name: guardedNamespace})).To(Succeed())
 		windlass = allow(ctx, guardRegistration("guard", guardedNamespace))
 		// With Fail, an error in an expression cannot pass for an accepted write.
 		policy := capi.Named(schema.FromAPIVersionAndKind("admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy"), "", "windlass-member-guard-guard")
@@ -250,7 +249,7 @@ func guardSpecs() {
 	It("recognizes the hub's own request, also after the owner has applied the current version", func(ctx SpecContext) {
 		g := createGroup(ctx, poolShape, "")
 		writer := drive.Member{Client: withoutDryRun{windlass}, Kinds: capi.Kinds{Cluster: clusterKind, MachineDeployment: poolKind}}
-		pool := drive.Owner{GVK: poolKind, Meta: capi.Meta{Namespace: g.GetNamespace(), Name: g.GetName(), UID: g.GetUID(), ResourceVersion: g.GetResourceVersion()}}
+		pool := drive.Owner{GVK: poolKind, Namespace: g.GetNamespace(), Name: g.GetName(), UID: g.GetUID(), ResourceVersion: g.GetResourceVersion()}
 		Eventually(writer.Refusal).WithArguments(ctx, capi.Cluster{}, pool, drive.Version{Version: "v1.33.10"}).Should(BeEmpty())
 		Expect(g.try(ctx, declared)).To(beGuarded)
 		Expect(g.apply(ctx, groupValues{"v1.33.10", "eu-1"})).To(Succeed())
@@ -301,9 +300,9 @@ func guardSpecs() {
 		other.Spec.GuardVersions = false
 		for _, role := range []string{"windlass-member-upgrade", "windlass-member-cluster-api", "windlass-member-rollback-patches"} {
 			create(ctx, &rbacv1.RoleBinding{
-				ObjectMeta: metav1.ObjectMeta{Namespace: guardedNamespace, Name: role},
-				RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
-				Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: memberAccount}},
+				Namespace: guardedNamespace, Name: role,
+				RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
+				Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: memberAccount}},
 			})
 		}
 		for _, c := range []client.Client{windlass, allow(ctx, other), as(memberAccount)} {

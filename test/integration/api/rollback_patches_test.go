@@ -10,7 +10,6 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -46,9 +45,9 @@ func rollbackPatchesSpecs() {
 	bind := func(ctx context.Context, namespace, user string, roles ...string) {
 		for _, role := range roles {
 			create(ctx, &rbacv1.RoleBinding{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name + "-" + role},
-				RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "windlass-member-" + role},
-				Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: user}},
+				Namespace: namespace, Name: name + "-" + role,
+				RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "windlass-member-" + role},
+				Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: user}},
 			})
 		}
 	}
@@ -101,7 +100,7 @@ func rollbackPatchesSpecs() {
 	)
 
 	It("rejects an earlier patch outside the namespaces of the registration", func(ctx SpecContext) {
-		Expect(hub.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})).To(Succeed())
+		Expect(hub.Create(ctx, &corev1.Namespace{Name: name})).To(Succeed())
 		bind(ctx, name, memberAccount+"-"+name, "upgrade", "cluster-api")
 		o := capi.Named(poolKind, name, "eu-1")
 		o.Object["spec"] = createVersioned(ctx, poolKind, "v1.33.10").Object["spec"]

@@ -17,7 +17,6 @@ import (
 	admissionv1 "k8s.io/api/admission/v1"
 	registrationv1 "k8s.io/api/admissionregistration/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -130,14 +129,14 @@ func serveDefaults(ctx context.Context) {
 		Expect(json.NewEncoder(w).Encode(review)).To(Succeed())
 	}))
 	DeferCleanup(webhook.Close)
-	create(ctx, &registrationv1.MutatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: "defaults"}, Webhooks: []registrationv1.MutatingWebhook{{
+	create(ctx, &registrationv1.MutatingWebhookConfiguration{Name: "defaults", Webhooks: []registrationv1.MutatingWebhook{{
 		Name: "defaults.example.com", SideEffects: new(registrationv1.SideEffectClassNone), AdmissionReviewVersions: []string{"v1"},
 		ClientConfig: registrationv1.WebhookClientConfig{
 			URL: &webhook.URL, CABundle: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: webhook.Certificate().Raw}),
 		},
 		Rules: []registrationv1.RuleWithOperations{{
 			Operations: []registrationv1.OperationType{registrationv1.OperationAll},
-			Rule:       registrationv1.Rule{APIGroups: []string{capi.Group}, APIVersions: []string{"*"}, Resources: []string{"clusters"}},
+			APIGroups:  []string{capi.Group}, APIVersions: []string{"*"}, Resources: []string{"clusters"},
 		}},
 		MatchConditions: []registrationv1.MatchCondition{{Name: "class", Expression: `object.?spec.?topology.?classRef.?name.orValue("") == "defaulted"`}},
 	}}})
@@ -279,7 +278,7 @@ var variableSpecs = func() {
 	It("allows none in the plain manifests, until they are patched", func(ctx SpecContext) {
 		plain, ami := as(memberAccount), topologyWith("old-ami", "x")
 		Expect(tryTopology(ctx, plain, cluster, ami)).To(MatchError(ContainSubstring(variablesRefused)))
-		Expect(hub.Patch(ctx, &registrationv1.ValidatingAdmissionPolicy{ObjectMeta: metav1.ObjectMeta{Name: "windlass-member-writes"}},
+		Expect(hub.Patch(ctx, &registrationv1.ValidatingAdmissionPolicy{Name: "windlass-member-writes"},
 			client.RawPatch(types.JSONPatchType, asJSON(`[{op: replace, path: /spec/variables/0/expression, value: '["amiID"]'}]`)))).To(Succeed())
 		Eventually(tryTopology).WithArguments(ctx, plain, cluster, ami).Should(Succeed())
 	})

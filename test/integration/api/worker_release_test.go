@@ -10,7 +10,6 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -42,12 +41,12 @@ func workerReleaseSpecs() {
 	rejected := MatchError(ContainSubstring("Windlass may change only annotations"))
 	BeforeAll(func(ctx SpecContext) {
 		for namespace, roles := range map[string][]string{inPlaceOnly: nil, both: {"cluster-api"}} {
-			Expect(hub.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
+			Expect(hub.Create(ctx, &corev1.Namespace{Name: namespace})).To(Succeed())
 			for _, role := range append(roles, "upgrade", "worker-release") {
 				create(ctx, &rbacv1.RoleBinding{
-					ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: role},
-					RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "windlass-member-" + role},
-					Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: memberAccount}},
+					Namespace: namespace, Name: role,
+					RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "windlass-member-" + role},
+					Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: memberAccount}},
 				})
 			}
 			Eventually(try).WithArguments(ctx, namespace, poolKind, "", channel).Should(Succeed())

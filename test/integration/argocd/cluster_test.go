@@ -74,7 +74,7 @@ func (c *cluster) manifest() string {
 
 func createNamespace(ctx context.Context, name string) {
 	GinkgoHelper()
-	Expect(stack.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})).To(Succeed())
+	Expect(stack.Client.Create(ctx, &corev1.Namespace{Name: name})).To(Succeed())
 }
 
 // createWithArgoCD pushes the manifest, and adds an Application with some settings.

@@ -79,7 +79,7 @@ func (c *cluster) rollBackAnImage(ctx context.Context) {
 func (c *cluster) freeze(ctx context.Context) {
 	GinkgoHelper()
 	Expect(hub.Hub.Create(ctx, &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: c.Name},
+		Namespace: env.HubNamespace, Name: c.Name,
 		Spec: fleetv1.FreezeSpec{
 			Scope: fleetv1.FreezeScope{Policies: []string{c.Name}}, Until: new(metav1.NewTime(time.Now().Add(time.Hour))),
 			By: "admin", Reason: "test", Reference: "CHG1",

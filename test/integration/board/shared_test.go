@@ -27,7 +27,6 @@ import (
 	"helm.sh/helm/v4/pkg/chart/common"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/yaml"
@@ -134,8 +133,8 @@ func testSharing(ctx context.Context, f *fleet.Fleet) {
 
 	By("passing live updates")
 	Expect(f.Hub.Create(ctx, &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: config.Namespace, Name: "everywhere"},
-		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "an incident", By: "carol@example.com", Reference: "INC7"},
+		Namespace: config.Namespace, Name: "everywhere",
+		Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "an incident", By: "carol@example.com", Reference: "INC7"},
 	})).To(Succeed())
 	Eventually(text("main")).Should(ContainSubstring("everywhere"))
 }

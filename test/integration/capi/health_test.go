@@ -20,7 +20,7 @@ const unhealthyTimeout = time.Second
 
 func healthCheck(cluster string) *clusterv1.MachineHealthCheck {
 	return &clusterv1.MachineHealthCheck{
-		ObjectMeta: metav1.ObjectMeta{Namespace: cluster, Name: cluster},
+		Namespace: cluster, Name: cluster,
 		Spec: clusterv1.MachineHealthCheckSpec{
 			ClusterName: cluster,
 			Selector: metav1.LabelSelector{MatchLabels: map[string]string{

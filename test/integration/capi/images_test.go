@@ -59,7 +59,7 @@ var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
 		Expect(err).NotTo(HaveOccurred())
 		try := func(path string) error {
 			change := client.RawPatch(types.JSONPatchType, fmt.Appendf(nil, `[{"op": "replace", "path": "/spec/topology/%s", "value": "other"}]`, path))
-			return user.Patch(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: imaged, Name: imaged}}, change, client.DryRunAll)
+			return user.Patch(ctx, &clusterv1.Cluster{Namespace: imaged, Name: imaged}, change, client.DryRunAll)
 		}
 		for _, list := range []string{"variables", "workers/machineDeployments/0/variables/overrides"} {
 			Expect(try(list + "/0/value/image")).To(Succeed())
@@ -116,7 +116,7 @@ var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
 			return stack.Client.Patch(ctx, &pools.Items[0], client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"true"}}}`, key)))
 		}
 		Expect(annotate(fleetv1.ExcludeAnnotation)).To(Succeed())
-		Expect(stack.Client.Patch(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: imaged, Name: imaged}}, client.RawPatch(types.JSONPatchType,
+		Expect(stack.Client.Patch(ctx, &clusterv1.Cluster{Namespace: imaged, Name: imaged}, client.RawPatch(types.JSONPatchType,
 			fmt.Appendf(nil, `[{"op":"add","path":"/spec/topology/workers/machineDeployments/0/metadata","value":{"annotations":{%q:""}}}]`,
 				clusterv1.ClusterTopologyDeferUpgradeAnnotation)))).To(Succeed())
 		hub.publish(ctx, "apr")
@@ -184,8 +184,8 @@ func (h imageHub) publish(ctx context.Context, build string, overrides ...fleetv
 // imagePolicy follows the catalog with all clusters, in one wave.
 func imagePolicy() *fleetv1.RolloutPolicy {
 	variables := []fleetv1.ClusterVariable{
-		{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image"}, Value: "${values.image}"},
-		{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image", Pool: "more"}, Value: "${values.gpuImage}"},
+		{Name: "node", Path: "image", Value: "${values.image}"},
+		{Name: "node", Path: "image", Pool: "more", Value: "${values.gpuImage}"},
 	}
 	return lenient.Policy(&fleetv1.RolloutPolicy{ObjectMeta: inHub(), Spec: fleetv1.RolloutPolicySpec{
 		Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: inHub().Name}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: &variables}},
@@ -197,7 +197,7 @@ func imagePolicy() *fleetv1.RolloutPolicy {
 // freeze creates a Freeze of the policy.
 func (h imageHub) freeze(ctx context.Context) *fleetv1.Freeze {
 	GinkgoHelper()
-	freeze := &fleetv1.Freeze{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, GenerateName: "stop-"}, Spec: fleetv1.FreezeSpec{
+	freeze := &fleetv1.Freeze{Namespace: env.HubNamespace, GenerateName: "stop-", Spec: fleetv1.FreezeSpec{
 		Scope: fleetv1.FreezeScope{Policies: []string{inHub().Name}}, By: "admin", Reason: "test", Reference: "CHG1",
 	}}
 	Expect(h.Hub.Create(ctx, freeze)).To(Succeed())

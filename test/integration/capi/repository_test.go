@@ -212,7 +212,7 @@ func createMixedFleet(ctx context.Context) (specs []capistack.ClusterSpec) {
 		}
 		objects, err := spec.Objects()
 		Expect(err).NotTo(HaveOccurred())
-		Expect(stack.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})).To(Succeed())
+		Expect(stack.Client.Create(ctx, &corev1.Namespace{Name: name})).To(Succeed())
 		for _, o := range objects {
 			if inGit := name == charted || name == classed && o.GetKind() == "Cluster"; !inGit {
 				Expect(stack.Client.Create(ctx, o)).To(Succeed())

@@ -9,7 +9,6 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -52,7 +51,7 @@ func undoInGit(ctx context.Context) {
 	patch(ctx, stack.Client, clusterKind, string(c), string(c), `{"metadata":{"labels":{"gitops":"true"}}}`)
 	Expect(hub.AddRepository(ctx, string(c), git.HTTPS, "clusters/${cluster.name}", map[string]string{"gitops": "true"})).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) error { // Its server ends with the spec.
-		return hub.Hub.Delete(ctx, &fleetv1.ClusterRepository{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: string(c)}})
+		return hub.Hub.Delete(ctx, &fleetv1.ClusterRepository{Namespace: env.HubNamespace, Name: string(c)})
 	}, NodeTimeout(time.Minute))
 	syncing, stop := context.WithCancel(ctx)
 	defer stop()

@@ -70,7 +70,7 @@ var (
 	}}
 	byCommit   = fleetv1.ClusterAPITarget{Values: &[]string{"image", "workerImage"}}
 	byVariable = fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{
-		{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image"}, Value: "${values.image}"},
+		{Name: "node", Path: "image", Value: "${values.image}"},
 	}}
 )
 

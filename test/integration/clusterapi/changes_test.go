@@ -16,7 +16,6 @@ import (
 	registrationv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	apitypes "k8s.io/apimachinery/pkg/types"
@@ -97,7 +96,7 @@ func freezeAPoolWithoutSurge(ctx context.Context) {
 // arriveWithoutMachines copies a Cluster and its held pool to another namespace, as clusterctl move does before it copies the Machines.
 func arriveWithoutMachines(ctx context.Context, name string) {
 	const target = "arriving"
-	Expect(stack.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: target}})).To(Succeed())
+	Expect(stack.Client.Create(ctx, &corev1.Namespace{Name: target})).To(Succeed())
 	arrive := func(kind schema.GroupVersionKind, object string) *unstructured.Unstructured {
 		o := capi.Object(kind)
 		Expect(stack.Client.Get(ctx, client.ObjectKey{Namespace: name, Name: object}, o)).To(Succeed())
@@ -126,15 +125,15 @@ func arriveWithoutMachines(ctx context.Context, name string) {
 // applyAsFlux makes a server-side apply of a Cluster with some more JSON fields.
 func applyAsFlux(ctx context.Context, name, fields string) error {
 	body := fmt.Appendf(nil, `{"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"namespace":%q,"name":%[1]q}%s}`, name, fields)
-	return stack.Client.Patch(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: name}},
+	return stack.Client.Patch(ctx, &clusterv1.Cluster{Namespace: name, Name: name},
 		client.RawPatch(apitypes.ApplyPatchType, body), client.FieldOwner("kustomize-controller"))
 }
 
 func freezePolicy(ctx context.Context, name string) *fleetv1.Freeze {
 	GinkgoHelper()
 	freeze := &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
-		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{Policies: []string{name}}, By: "admin", Reason: "test", Reference: "CHG1"},
+		Namespace: env.HubNamespace, Name: name,
+		Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{Policies: []string{name}}, By: "admin", Reason: "test", Reference: "CHG1"},
 	}
 	Expect(hub.Hub.Create(ctx, freeze)).To(Succeed())
 	return freeze
@@ -146,8 +145,8 @@ func addEmptyPool(ctx context.Context, name string) *clusterv1.MachineDeployment
 	existing, err := pools(ctx, name)
 	Expect(err).NotTo(HaveOccurred())
 	pool := &clusterv1.MachineDeployment{
-		ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: name + "-extra"},
-		Spec:       clusterv1.MachineDeploymentSpec{ClusterName: name, Replicas: new(int32(0))},
+		Namespace: name, Name: name + "-extra",
+		Spec: clusterv1.MachineDeploymentSpec{ClusterName: name, Replicas: new(int32(0))},
 	}
 	pool.Spec.Template.Spec = existing[0].Spec.Template.Spec
 	Expect(stack.Client.Create(ctx, pool)).To(Succeed())

@@ -58,7 +58,7 @@ func correctABadImage(ctx context.Context) {
 	const overtaken = "overtaken"
 	freeze := freezePolicy(ctx, overtaken)
 	Expect(hub.Hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: overtaken},
+		Namespace: env.HubNamespace, Name: overtaken,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{Version: "v1.33.10", ClusterAPI: &fleetv1.ClusterAPITarget{}},
 			Clusters: fleetv1.ClusterSelection{Names: []string{path(badImage)}}, Canaries: fleetv1.Canaries{None: new(true)},
@@ -83,7 +83,7 @@ func cancelBehindAHook(ctx context.Context) {
 	patch(ctx, stack.Client, clusterKind, hooked, hooked, `{"metadata":{"annotations":{"`+virtual.HookAnnotation+`":""}}}`)
 	start(ctx, hooked, fleetv1.ClusterAPITarget{})
 	await(ctx, hooked, "Progressing "+policy.ReasonReplacementBlocked+": a lifecycle hook blocks the upgrade: .*"+virtual.HookAnnotation)
-	Expect(hub.Hub.Delete(ctx, &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: hooked}})).To(Succeed())
+	Expect(hub.Hub.Delete(ctx, &fleetv1.RolloutPolicy{Namespace: env.HubNamespace, Name: hooked})).To(Succeed())
 	rollouts := []client.DeleteAllOfOption{client.InNamespace(env.HubNamespace), client.MatchingLabels{"fleet.windlass.dev/policy": hooked}}
 	Expect(hub.Hub.DeleteAllOf(ctx, &fleetv1.Rollout{}, rollouts...)).To(Succeed())
 	Eventually(upgrades).WithContext(ctx).WithArguments(hooked).ShouldNot(ContainElement(MatchRegexp("Progressing|Holding")))
@@ -135,7 +135,7 @@ func changeTheClass(ctx context.Context) {
 func start(ctx context.Context, name string, target fleetv1.ClusterAPITarget) {
 	GinkgoHelper()
 	Expect(hub.Hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Namespace: env.HubNamespace, Name: name,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{ClusterAPI: &target, Version: after, MinorUpgrade: fleetv1.MinorUpgradeAllow},
 			Clusters: fleetv1.ClusterSelection{Names: []string{path(name)}}, Canaries: fleetv1.Canaries{None: new(true)},
@@ -187,7 +187,7 @@ func blockSecondDrain(ctx context.Context, name string) (release func()) {
 func climbTwoMinors(ctx context.Context) {
 	makeTemplate(ctx, climbing, "image-1.33", "0s")
 	Expect(hub.Hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: climbing},
+		Namespace: env.HubNamespace, Name: climbing,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target: fleetv1.Target{
 				Versions: []string{before, after}, MinorUpgrade: fleetv1.MinorUpgradeAllow,

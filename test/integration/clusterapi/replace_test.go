@@ -35,7 +35,7 @@ import (
 // image-<version>.
 func create(ctx context.Context, name, version string, clusters ...string) {
 	GinkgoHelper()
-	calendar := &fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name}}
+	calendar := &fleetv1.MaintenanceCalendar{Namespace: env.HubNamespace, Name: name}
 	calendar.Spec.Windows = []fleetv1.CalendarWindow{{
 		Schedule: new(fleetv1.Schedule("0 0 * * *")), Duration: &metav1.Duration{Duration: 24 * time.Hour},
 	}}
@@ -51,7 +51,7 @@ func create(ctx context.Context, name, version string, clusters ...string) {
 	}
 	replaced := &fleetv1.ClusterAPITarget{Templates: fleetv1.MachineTemplates{ControlPlane: "image-${version}", Workers: "image-${version}"}}
 	Expect(hub.Hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Namespace: env.HubNamespace, Name: name,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{ClusterAPI: replaced, Version: version, MinorUpgrade: fleetv1.MinorUpgradeAllow},
 			Clusters: fleetv1.ClusterSelection{Names: paths}, Canaries: fleetv1.Canaries{Names: paths[:1]},
@@ -88,7 +88,7 @@ func closedFrom(at time.Time) []fleetv1.CalendarExclusion {
 // closeCalendarAt closes the calendar of a policy from the given time.
 func closeCalendarAt(ctx context.Context, name string, at time.Time) {
 	GinkgoHelper()
-	calendar := &fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name}}
+	calendar := &fleetv1.MaintenanceCalendar{Namespace: env.HubNamespace, Name: name}
 	Eventually(func() error {
 		if err := hub.Hub.Get(ctx, client.ObjectKeyFromObject(calendar), calendar); err != nil {
 			return err
@@ -213,7 +213,7 @@ var _ = It("names the field manager that reverts the version, and does not rewri
 
 var _ = It("leaves clusters alone that a policy for upgrades in place selects", func(ctx SpecContext) {
 	p := lenient.Policy(&fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "in-place"},
+		Namespace: env.HubNamespace, Name: "in-place",
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{Channel: new("1.34-classic/stable")},
 			Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
@@ -260,7 +260,7 @@ var _ = It("upgrades in place on the same management cluster, and only the clust
 		same[name] = patched
 	}
 	Expect(hub.Hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: edge},
+		Namespace: env.HubNamespace, Name: edge,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{Channel: new(channel), Version: patched},
 			Clusters: fleetv1.ClusterSelection{Names: []string{path(edge), path(listed)}}, Canaries: fleetv1.Canaries{None: new(true)},
@@ -297,8 +297,8 @@ var _ = It("may set versions and name machine templates in the management cluste
 	try := func(o client.Object, patch string) error {
 		return user.Patch(ctx, o, client.RawPatch(apitypes.MergePatchType, []byte(patch)), client.DryRunAll)
 	}
-	c := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: listed, Name: listed}}
-	pool := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: plain, Name: plain + "-md"}}
+	c := &clusterv1.Cluster{Namespace: listed, Name: listed}
+	pool := &clusterv1.MachineDeployment{Namespace: plain, Name: plain + "-md"}
 	Expect(try(c, `{"spec":{"topology":{"version":"`+after+`"}}}`)).To(Succeed())
 	Expect(try(pool, `{"spec":{"template":{"spec":{"version":"`+after+`"}}}}`)).To(Succeed())
 	const refused = "may change only annotations"

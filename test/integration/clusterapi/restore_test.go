@@ -69,9 +69,9 @@ func publishRestored(ctx context.Context, image string) {
 }
 
 func restoredPolicy(rollback fleetv1.Rollback) *fleetv1.RolloutPolicy {
-	image := fleetv1.ClusterVariable{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image"}, Value: "${values.image}"}
+	image := fleetv1.ClusterVariable{Name: "node", Path: "image", Value: "${values.image}"}
 	return &fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: restored},
+		Namespace: env.HubNamespace, Name: restored,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: restored}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{image}}},
 			Clusters: fleetv1.ClusterSelection{Names: []string{path(restored)}}, AnyTime: new(true),

@@ -77,7 +77,7 @@ func startScripted(ctx context.Context) {
 		kinds = append(kinds, c.kind)
 	}
 	Expect(scripted.InstallSchemaless(ctx, kinds...)).To(Succeed())
-	Expect(scripted.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: scriptedNamespace}})).To(Succeed())
+	Expect(scripted.Client.Create(ctx, &corev1.Namespace{Name: scriptedNamespace})).To(Succeed())
 	createFrom(ctx, scripted.Client, templateKind, scriptedNamespace, "new", "{}")
 	for _, c := range scriptedClusters {
 		cluster := createFrom(ctx, scripted.Client, clusterKind, scriptedNamespace, c.name,

@@ -34,7 +34,7 @@ const (
 func requests(operation registrationv1.OperationType, group string, resources ...string) registrationv1.RuleWithOperations {
 	return registrationv1.RuleWithOperations{
 		Operations: []registrationv1.OperationType{operation},
-		Rule:       registrationv1.Rule{APIGroups: []string{group}, APIVersions: []string{"*"}, Resources: resources},
+		APIGroups:  []string{group}, APIVersions: []string{"*"}, Resources: resources,
 	}
 }
 
@@ -58,7 +58,7 @@ func intercept(ctx context.Context, c client.Client, rule registrationv1.RuleWit
 		_ = json.NewEncoder(w).Encode(review) // as above
 	}))
 	DeferCleanup(server.Close)
-	config := &registrationv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"}}
+	config := &registrationv1.ValidatingWebhookConfiguration{GenerateName: "test-"}
 	config.Webhooks = []registrationv1.ValidatingWebhook{{
 		Name: "test.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(registrationv1.SideEffectClassNone),
 		ClientConfig: registrationv1.WebhookClientConfig{

@@ -13,7 +13,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -61,7 +60,7 @@ func replica() lock.Lock {
 // createContenders creates machines that compete for the lock of a cluster.
 func createContenders(ctx context.Context) (capi.Cluster, []capi.Machine) {
 	GinkgoHelper()
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "locks-"}}
+	namespace := &corev1.Namespace{GenerateName: "locks-"}
 	Expect(testEnv.member.Client.Create(ctx, namespace)).To(Succeed())
 	spec := build.Cluster(namespace.Name, "race").ControlPlane(acquirers)
 	machines := make([]capi.Machine, acquirers)
@@ -71,10 +70,10 @@ func createContenders(ctx context.Context) (capi.Cluster, []capi.Machine) {
 		if err := testEnv.member.Client.Create(ctx, planned[i]); err != nil {
 			return err
 		}
-		machines[i] = capi.Machine{Meta: capi.Meta{Namespace: namespace.Name, Name: planned[i].Name, UID: planned[i].UID}}
+		machines[i] = capi.Machine{Namespace: namespace.Name, Name: planned[i].Name, UID: planned[i].UID}
 		return nil
 	})
-	return capi.Cluster{Meta: capi.Meta{Namespace: namespace.Name, Name: "race", UID: "uid-race"}}, machines
+	return capi.Cluster{Namespace: namespace.Name, Name: "race", UID: "uid-race"}, machines
 }
 
 // together calls do for all acquirers concurrently.

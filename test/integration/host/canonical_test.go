@@ -123,7 +123,7 @@ func (s *standalone) restart(ctx context.Context, flags ...string) {
 	if s.process != nil {
 		s.process.Kill()
 	}
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: protocol.AgentLease}}
+	lease := &coordinationv1.Lease{Namespace: metav1.NamespaceSystem, Name: protocol.AgentLease}
 	Expect(client.IgnoreNotFound(s.Client.Delete(ctx, lease))).To(Succeed())
 	var err error
 	s.process, err = s.world.Run("engine", s.binary, append(flags, "--kubeconfig="+s.kubeconfig, "--allow-member-addresses=127.0.0.0/8",
@@ -297,7 +297,7 @@ var _ = Describe("Canonical's annotation", Ordered, ContinueOnFailure, func() {
 		s.set("wait-md", theirs.To, target)
 		s.awaitWarning(ctx, "wait-md", "windlass.dev/in-place-upgrade-to .* "+withoutControllers)
 
-		lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: protocol.ProviderLeases()[1]}}
+		lease := &coordinationv1.Lease{Namespace: "default", Name: protocol.ProviderLeases()[1]}
 		Expect(s.Client.Create(ctx, lease)).To(Succeed())
 		s.restart(ctx, withoutControllers)
 		Consistently(refreshed, 3*time.Second, often).Should(BeEmpty())

@@ -28,12 +28,10 @@ import (
 func deploy(t testing.TB, s *env.Server, node string) {
 	t.Helper()
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: "default", Name: "web-" + node, Labels: map[string]string{"app": "web"},
-			OwnerReferences: []metav1.OwnerReference{{
-				APIVersion: "apps/v1", Kind: "ReplicaSet", Name: "web", UID: "uid-web", Controller: new(true),
-			}},
-		},
+		Namespace: "default", Name: "web-" + node, Labels: map[string]string{"app": "web"},
+		OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: "apps/v1", Kind: "ReplicaSet", Name: "web", UID: "uid-web", Controller: new(true),
+		}},
 		Spec: corev1.PodSpec{NodeName: node, Containers: []corev1.Container{{Name: "c", Image: "i"}}},
 	}
 	if err := s.Client.Create(t.Context(), pod); err != nil {
@@ -50,7 +48,7 @@ func deploy(t testing.TB, s *env.Server, node string) {
 func budget(t testing.TB, s *env.Server) *policyv1.PodDisruptionBudget {
 	t.Helper()
 	pdb := &policyv1.PodDisruptionBudget{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "web"},
+		Namespace: "default", Name: "web",
 		Spec: policyv1.PodDisruptionBudgetSpec{
 			MinAvailable: new(intstr.FromInt32(2)), Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "web"}},
 		},

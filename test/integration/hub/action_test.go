@@ -10,7 +10,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	authenticationv1 "k8s.io/api/authentication/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -41,7 +40,7 @@ func createAction(ctx context.Context, g Gomega, of string, verb fleetv1.Verb, c
 	caller := &authenticationv1.SelfSubjectReview{}
 	g.Expect(world.Hub.Create(ctx, caller)).To(Succeed())
 	a := &fleetv1.RolloutAction{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, GenerateName: of + "-"},
+		Namespace: env.HubNamespace, GenerateName: of + "-",
 		Spec: fleetv1.RolloutActionSpec{
 			Rollout: newest(ctx, g, of).Name, Verb: verb, Clusters: clusters, Reason: "a story",
 			By: caller.Status.UserInfo.Username,

@@ -113,9 +113,9 @@ var _ = Describe("a wave that needs an approval", func() {
 func editorClient(ctx context.Context, name string) client.Client {
 	GinkgoHelper()
 	Expect(world.Hub.Create(ctx, &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{GenerateName: "editor-"},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "windlass-editor"},
-		Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: name}},
+		GenerateName: "editor-",
+		RoleRef:      rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "windlass-editor"},
+		Subjects:     []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: name}},
 	})).To(Succeed())
 	impersonating := restclient.CopyConfig(world.Server.Config)
 	impersonating.Impersonate = restclient.ImpersonationConfig{UserName: name}
@@ -137,7 +137,7 @@ func awaitAdmissionDelay(ctx context.Context) {
 // newApproval returns an Approval for a wave of the rollout's current plan.
 func newApproval(name, by string, ro fleetv1.Rollout, wave string) *fleetv1.Approval {
 	return &fleetv1.Approval{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Namespace: env.HubNamespace, Name: name,
 		Spec: fleetv1.ApprovalSpec{
 			Rollout: ro.Name, Wave: wave, PlanDigest: ro.Status.Digest, Decision: fleetv1.DecisionApproved, By: by,
 			Reason: "no alarms",

@@ -46,8 +46,8 @@ func (w window) spec() []fleetv1.CalendarWindow {
 func calendar(ctx context.Context, g Gomega, name string, w window) *fleetv1.MaintenanceCalendar {
 	GinkgoHelper()
 	cal := &fleetv1.MaintenanceCalendar{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
-		Spec:       fleetv1.MaintenanceCalendarSpec{Windows: w.spec()},
+		Namespace: env.HubNamespace, Name: name,
+		Spec: fleetv1.MaintenanceCalendarSpec{Windows: w.spec()},
 	}
 	g.Expect(world.Hub.Create(ctx, cal)).To(Succeed())
 	return cal

@@ -87,7 +87,7 @@ func (c checkedCluster) windlass(ctx context.Context, s *env.Server, args ...str
 
 // try creates a Check and runs it. The text is "<exit code> <result>: <message>".
 func (c checkedCluster) try(ctx context.Context, spec string, args ...string) string {
-	check := &fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, GenerateName: "try-"}}
+	check := &fleetv1.Check{Namespace: env.HubNamespace, GenerateName: "try-"}
 	c.Expect(yaml.UnmarshalStrict([]byte(spec), &check.Spec)).To(Succeed())
 	c.Expect(world.Hub.Create(ctx, check)).To(Succeed())
 	results, code := c.windlass(ctx, world.Server, append([]string{"check", "run", check.Name}, args...)...)
@@ -196,13 +196,13 @@ func (c checkedCluster) objects(ctx context.Context) {
 	} {
 		c.Expect(c.try(ctx, "{objects: {"+spec+"}}")).To(Equal(want), spec)
 	}
-	secrets := &fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "secrets"}}
+	secrets := &fleetv1.Check{Namespace: env.HubNamespace, Name: "secrets"}
 	secrets.Spec.Objects = &fleetv1.ObjectsCheck{APIVersion: "v1", Kind: "Secret", Expression: "true"}
 	c.Expect(world.Hub.Create(ctx, secrets)).To(MatchError(ContainSubstring("objects.kind: must not be Secret")))
 }
 
 func (c checkedCluster) validity(ctx context.Context) {
-	check := &fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "typo"}}
+	check := &fleetv1.Check{Namespace: env.HubNamespace, Name: "typo"}
 	check.Spec.Objects = &fleetv1.ObjectsCheck{APIVersion: "v1", Kind: "Pod", Expression: "1 => 2"}
 	conditions := func() ([]metav1.Condition, error) {
 		err := world.Hub.Get(ctx, key(check), check)

@@ -30,7 +30,7 @@ func (c checkedCluster) failureOutlivesItsRollout(ctx context.Context) {
 		}).Should(Succeed())
 	}
 	annotations := func(g Gomega) map[string]string { return recorded(ctx, g, checkedPath).Annotations }
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: checked}}
+	p := &fleetv1.RolloutPolicy{Namespace: env.HubNamespace, Name: checked}
 	c.Expect(world.Hub.Get(ctx, key(p), p)).To(Succeed())
 	edit(ctx, c, p, func(s *fleetv1.RolloutPolicySpec) {
 		s.Checks = []fleetv1.PolicyCheck{{Name: "workloads", At: fleetv1.AfterCluster}}

@@ -29,7 +29,7 @@ func freeze(ctx context.Context, g Gomega) {
 	g.Expect(err).NotTo(HaveOccurred())
 
 	fz := &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Namespace: env.HubNamespace, Name: name,
 		Spec: fleetv1.FreezeSpec{
 			Scope: fleetv1.FreezeScope{Clusters: []string{frozen}}, Reason: "disks are lost", By: env.FieldOwner,
 		},

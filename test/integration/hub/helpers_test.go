@@ -106,7 +106,7 @@ func recorded(ctx context.Context, g Gomega, path string) fleetv1.WorkloadCluste
 // machine timeout exceeds every wait in the suite, so that a blocked refresh does not fail on a slow host.
 func policyFor(spec string) *fleetv1.RolloutPolicy {
 	return &fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: spec},
+		Namespace: env.HubNamespace, Name: spec,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   to(nextTarget, nextVersion),
 			Clusters: fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{specLabel: spec}}},

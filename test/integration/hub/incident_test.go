@@ -26,7 +26,7 @@ func incident(ctx context.Context, g Gomega) {
 	const name, path = "incident", north + "/incident/eu-1"
 	smallClusters(ctx, g, name, path)
 	g.Expect(world.Hub.Create(ctx, &fleetv1.Check{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Namespace: env.HubNamespace, Name: name,
 		Spec: fleetv1.CheckSpec{Objects: &fleetv1.ObjectsCheck{
 			In: fleetv1.InManagement, APIVersion: "cluster.x-k8s.io/v1beta2", Kind: "Machine", Expression: "!has(object.metadata.labels.broken)",
 		}},

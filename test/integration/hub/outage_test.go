@@ -8,7 +8,6 @@ import (
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -36,7 +35,7 @@ func outage(ctx context.Context, g Gomega) {
 	open() // The node continues unobserved.
 
 	g.Eventually(func(g Gomega) {
-		mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: east}}
+		mc := &fleetv1.ManagementCluster{Namespace: env.HubNamespace, Name: east}
 		g.Expect(world.Hub.Get(ctx, key(mc), mc)).To(Succeed())
 		g.Expect(meta.IsStatusConditionFalse(mc.Status.Conditions, fleetv1.ReachableCondition)).To(BeTrue())
 		g.Expect(upgrade(ctx, g, name, well).Status.Phase).To(Equal(fleetv1.UpgradeSucceeded))

@@ -82,8 +82,8 @@ func createUnvalidated(ctx context.Context, g Gomega, name string, w window) *fl
 		g.Expect(world.Hub.Patch(ctx, crd, client.RawPatch(types.MergePatchType, patch))).To(Succeed())
 	}
 	cal := &fleetv1.MaintenanceCalendar{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
-		Spec:       fleetv1.MaintenanceCalendarSpec{Windows: w.spec()},
+		Namespace: env.HubNamespace, Name: name,
+		Spec: fleetv1.MaintenanceCalendarSpec{Windows: w.spec()},
 	}
 	other := cal.DeepCopy()
 	other.Name += "-again"

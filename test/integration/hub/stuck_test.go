@@ -56,7 +56,7 @@ var _ = Describe("a hub with faults around it", Ordered, ContinueOnFailure, func
 		apply(ctx, Default, policyFor(name))
 		Expect(world.AwaitMachine(ctx, path, inFlight)).Error().NotTo(HaveOccurred())
 		hang.Store(true)
-		freeze := &fleetv1.Freeze{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name}, Spec: fleetv1.FreezeSpec{
+		freeze := &fleetv1.Freeze{Namespace: env.HubNamespace, Name: name, Spec: fleetv1.FreezeSpec{
 			Scope: fleetv1.FreezeScope{Policies: []string{name}}, By: "windlass-test", Reason: "test",
 		}}
 		Expect(world.Hub.Create(ctx, freeze)).To(Succeed())

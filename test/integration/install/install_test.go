@@ -21,7 +21,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/config"
@@ -122,7 +121,7 @@ var _ = Describe("A hub", Ordered, func() {
 // typeWarnings has the controller manager type-check an admission policy.
 func typeWarnings(ctx context.Context, spec admissionv1.ValidatingAdmissionPolicySpec) []admissionv1.ExpressionWarning {
 	GinkgoHelper()
-	p := &admissionv1.ValidatingAdmissionPolicy{ObjectMeta: metav1.ObjectMeta{GenerateName: "unbound-"}, Spec: spec}
+	p := &admissionv1.ValidatingAdmissionPolicy{GenerateName: "unbound-", Spec: spec}
 	Expect(hub.Client.Create(ctx, p)).To(Succeed())
 	Eventually(ctx, func() (*admissionv1.TypeChecking, error) {
 		err := hub.Client.Get(ctx, client.ObjectKeyFromObject(p), p)

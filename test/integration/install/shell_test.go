@@ -20,7 +20,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -83,7 +82,7 @@ func (s shell) kubectl(ctx context.Context, args []string) {
 		}
 	case "delete namespace":
 		for _, name := range args[2:] {
-			deleted = append(deleted, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
+			deleted = append(deleted, &corev1.Namespace{Name: name})
 		}
 	case "delete crd":
 		selector, err := labels.Parse(args[3])

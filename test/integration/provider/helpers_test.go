@@ -65,7 +65,7 @@ func create(ctx context.Context, spec build.ClusterSpec, member string) string {
 // policyFor returns a policy that upgrades the cluster of a spec to the next target.
 func policyFor(spec string) *fleetv1.RolloutPolicy {
 	return lenient.Policy(&fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: spec},
+		Namespace: env.HubNamespace, Name: spec,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target: fleetv1.Target{Channel: new(strings.TrimPrefix(nextTarget, "channel=")), Version: nextVersion},
 			Clusters: fleetv1.ClusterSelection{

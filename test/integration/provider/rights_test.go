@@ -27,7 +27,7 @@ import (
 // reason.
 func refreshBy(ctx context.Context, member string, who fleetv1.Refresh, reason string) *metav1.Condition {
 	GinkgoHelper()
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: member}}
+	mc := &fleetv1.ManagementCluster{Namespace: env.HubNamespace, Name: member}
 	patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"refresh":%q}}`, who))
 	Expect(testEnv.Hub.Patch(ctx, mc, patch)).To(Succeed())
 	var ready *metav1.Condition

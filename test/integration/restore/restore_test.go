@@ -190,10 +190,10 @@ func loseHub(ctx context.Context) {
 // awaitGarbageCollector returns when that has deleted a Secret whose owner has an unknown UID, and so has seen all earlier Secrets.
 func awaitGarbageCollector(ctx context.Context) {
 	GinkgoHelper()
-	orphan := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+	orphan := &corev1.Secret{
 		Namespace: env.HubNamespace, Name: "orphan",
 		OwnerReferences: []metav1.OwnerReference{{APIVersion: fleetv1.GroupVersion.String(), Kind: "ManagementCluster", Name: member, UID: "lost"}},
-	}}
+	}
 	Expect(world.Hub.Create(ctx, orphan)).To(Succeed())
 	Eventually(ctx, world.Hub.Get).WithArguments(client.ObjectKeyFromObject(orphan), &corev1.Secret{}).Should(Satisfy(apierrors.IsNotFound))
 }

@@ -114,7 +114,7 @@ var _ = It("has Cluster API replace each machine of a cluster", func(ctx SpecCon
 		Expect(stack.Server.Client.Create(ctx, o)).To(Succeed())
 	}
 	Eventually(ctx, func() string { return windlass(ctx, "status", "-o", "json") }).Should(ContainSubstring(`"clusterAPIRelease": "v1.12.7"`))
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: replacement}}
+	p := &fleetv1.RolloutPolicy{Namespace: env.HubNamespace, Name: replacement}
 	Expect(hub.Hub.Patch(ctx, p, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"target": {"version": "v1.33.12"}}}`)))).To(Succeed())
 	Eventually(ctx, func() string { return windlass(ctx, "status", replacement, "--all") }).Should(ContainSubstring("KnownObstacle"))
 	Expect(windlass(ctx, "plan", replacement)).To(ContainSubstring("this canary runs management cluster " + replacement))
@@ -124,7 +124,7 @@ var _ = It("has Cluster API replace each machine of a cluster", func(ctx SpecCon
 func rollOut(ctx context.Context, name string, target fleetv1.Target, clusters ...string) {
 	GinkgoHelper()
 	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Namespace: env.HubNamespace, Name: name,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target: target, Clusters: fleetv1.ClusterSelection{Names: clusters}, AnyTime: new(true),
 			Canaries: fleetv1.Canaries{Names: clusters[:1], SoakDuration: &metav1.Duration{Duration: time.Second}},

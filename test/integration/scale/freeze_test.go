@@ -78,8 +78,8 @@ func BenchmarkFreeze(b *testing.B) {
 
 func (h *hub) freezeAll() *fleetv1.Freeze {
 	freeze := &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "stop"},
-		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, By: env.FieldOwner, Reason: "benchmark"},
+		Namespace: env.HubNamespace, Name: "stop",
+		Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, By: env.FieldOwner, Reason: "benchmark"},
 	}
 	must(h.tb, h.Hub.Create(h.tb.Context(), freeze))
 	return freeze

@@ -119,8 +119,8 @@ func (h *hub) createClusters(namespaces, clusters int) {
 	must(tb, err)
 	h.api = managementServer{server, h.World}
 	must(tb, h.api.Client.Create(ctx, &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: protocol.ProviderLeases()[0]},
-		Spec:       coordinationv1.LeaseSpec{RenewTime: new(metav1.NewMicroTime(time.Now().AddDate(1, 0, 0)))},
+		Namespace: "default", Name: protocol.ProviderLeases()[0],
+		Spec: coordinationv1.LeaseSpec{RenewTime: new(metav1.NewMicroTime(time.Now().AddDate(1, 0, 0)))},
 	}))
 	var all errgroup.Group
 	all.SetLimit(16)
@@ -188,7 +188,7 @@ func (h *hub) fill(named func(int) string, have, want int) {
 func (h *hub) register(namespace string) *fleetv1.ManagementCluster {
 	ctx := h.tb.Context()
 	// Copied objects have no Namespace, and without one the API server refuses the write that the hub tries until it is confined.
-	must(h.tb, client.IgnoreAlreadyExists(h.api.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})))
+	must(h.tb, client.IgnoreAlreadyExists(h.api.Client.Create(ctx, &corev1.Namespace{Name: namespace})))
 	proxy, err := h.api.world.Proxy(h.api.Server, name(len(h.members)))
 	must(h.tb, err)
 	h.members = append(h.members, proxy)

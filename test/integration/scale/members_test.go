@@ -17,7 +17,6 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -275,7 +274,7 @@ func BenchmarkChangedMachine(b *testing.B) {
 				quiet := h.usageAfter(2 * time.Second)
 				before, next := h.usageAfter(period), time.Tick(period/changes)
 				for i := range changes {
-					m := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: name(0), Name: clusterName(i%clusters) + "-a-0"}}
+					m := &clusterv1.Machine{Namespace: name(0), Name: clusterName(i%clusters) + "-a-0"}
 					release := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"revision=%d"}}}`, protocol.OnMachine.Release, i+1)
 					must(b, h.api.Client.Patch(b.Context(), m, client.RawPatch(types.MergePatchType, release)))
 					<-next

@@ -59,13 +59,13 @@ func BenchmarkObservation(b *testing.B) {
 func (h *hub) createWorkloads(deployments int) {
 	ctx := h.tb.Context()
 	for i := range clustersOfMember {
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: name(0), Name: clusterName(i) + "-kubeconfig"}}
+		secret := &corev1.Secret{Namespace: name(0), Name: clusterName(i) + "-kubeconfig"}
 		must(h.tb, client.IgnoreNotFound(h.api.Client.Delete(ctx, secret)))
 		secret.Data = map[string][]byte{"value": h.api.Kubeconfig()}
 		must(h.tb, h.api.Client.Create(ctx, secret))
 	}
 	for i := range deployments {
-		d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: fmt.Sprint("app-", i)}}
+		d := &appsv1.Deployment{Namespace: "default", Name: fmt.Sprint("app-", i)}
 		d.Spec.Replicas = new(int32(0))
 		d.Spec.Template.Labels = map[string]string{"app": d.Name}
 		d.Spec.Selector = &metav1.LabelSelector{MatchLabels: d.Spec.Template.Labels}
@@ -80,7 +80,7 @@ func (h *hub) pretendRollout() {
 	p.Spec.Paused = true
 	p.Spec.Recovery = fleetv1.RecoveryAutomatic
 	p.Spec.Checks = []fleetv1.PolicyCheck{{Name: "workloads", At: fleetv1.AfterCluster}}
-	check := &fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: "workloads"}}
+	check := &fleetv1.Check{Namespace: p.Namespace, Name: "workloads"}
 	check.Spec.Builtin = fleetv1.BuiltinWorkloads
 	must(h.tb, h.Hub.Create(ctx, check))
 	must(h.tb, h.Hub.Create(ctx, p))
@@ -106,7 +106,7 @@ func (h *hub) pretendRollout() {
 
 func (h *hub) storeSuccess(cu *fleetv1.ClusterUpgrade, now metav1.Time) error {
 	ctx := h.tb.Context()
-	baseline := &fleetv1.CheckRun{ObjectMeta: metav1.ObjectMeta{Namespace: cu.Namespace, Name: cu.Name + "-baseline"}, Spec: fleetv1.CheckRunSpec{
+	baseline := &fleetv1.CheckRun{Namespace: cu.Namespace, Name: cu.Name + "-baseline", Spec: fleetv1.CheckRunSpec{
 		Check: "workloads", At: fleetv1.BeforeCluster, RecordsBaseline: true,
 		Rollout: &cu.Spec.Rollout, ClusterUpgrade: cu.Name, WorkloadCluster: cu.Spec.WorkloadCluster.Name,
 	}}

@@ -71,7 +71,7 @@ func benchmarkPlan(b *testing.B, clusters int) {
 
 func policy(name, cluster string) *fleetv1.RolloutPolicy {
 	yes := true
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name}}
+	p := &fleetv1.RolloutPolicy{Namespace: env.HubNamespace, Name: name}
 	p.Spec = fleetv1.RolloutPolicySpec{
 		Target: fleetv1.Target{Channel: new("1.33-classic/stable"), Version: "v1.33.9"}, AnyTime: &yes,
 		Canaries: fleetv1.Canaries{None: &yes}, Waves: []fleetv1.Wave{{Name: "rest", Rest: &yes, MaxConcurrency: new(intstr.FromString("100%"))}},
@@ -86,7 +86,7 @@ func policy(name, cluster string) *fleetv1.RolloutPolicy {
 
 // populate creates clusters of an unreachable management cluster, which is enough for planning.
 func populate(ctx context.Context, hub client.Client, clusters int) error {
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "mgmt"}}
+	mc := &fleetv1.ManagementCluster{Namespace: env.HubNamespace, Name: "mgmt"}
 	mc.Spec.KubeconfigSecretRef.Name, mc.Spec.Access = "none", fleetv1.AccessUpgrade
 	if err := hub.Create(ctx, mc); err != nil {
 		return err
@@ -102,7 +102,7 @@ func populate(ctx context.Context, hub client.Client, clusters int) error {
 
 func record(ctx context.Context, hub client.Client, name string) error {
 	wc := &fleetv1.WorkloadCluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name, Labels: map[string]string{"name": name}},
+		Namespace: env.HubNamespace, Name: name, Labels: map[string]string{"name": name},
 		Spec: fleetv1.WorkloadClusterSpec{
 			ManagementCluster: "mgmt", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name, UID: types.UID("uid-" + name)},
 		},

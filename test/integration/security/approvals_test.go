@@ -15,7 +15,6 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -30,7 +29,7 @@ import (
 // policyOf returns a policy, requested by edith, that upgrades one cluster of the bank.
 func policyOf(name, cluster string) *fleetv1.RolloutPolicy {
 	return lenient.Policy(&fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Namespace: env.HubNamespace, Name: name,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{Channel: new("1.33-classic/stable"), Version: "v1.33.9"},
 			Clusters: fleetv1.ClusterSelection{Names: []string{bank + "/shop/" + cluster}},
@@ -44,7 +43,7 @@ func policyOf(name, cluster string) *fleetv1.RolloutPolicy {
 
 func approvalOf(name, by string, decision fleetv1.Decision, ro fleetv1.Rollout) *fleetv1.Approval {
 	return &fleetv1.Approval{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Namespace: env.HubNamespace, Name: name,
 		Spec: fleetv1.ApprovalSpec{
 			Rollout: ro.Name, Wave: "rest", PlanDigest: ro.Status.Digest, Decision: decision, Reason: "looked at", By: by,
 		},
@@ -53,7 +52,7 @@ func approvalOf(name, by string, decision fleetv1.Decision, ro fleetv1.Rollout) 
 
 var _ = It("upgrades nothing that a second user has not approved, whoever writes the policy", func(ctx SpecContext) {
 	asks, other := userClient(ctx, edith, "windlass-editor"), userClient(ctx, joe, "windlass-editor")
-	member := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: bank}}
+	member := &fleetv1.ManagementCluster{Namespace: env.HubNamespace, Name: bank}
 	Expect(userClient(ctx, "reggie", "windlass-viewer", "windlass-registrar").Patch(ctx, member, merge(`{"spec":{"minApprovals":2}}`))).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) error {
 		return testEnv.Hub.Patch(ctx, member, merge(`{"spec":{"minApprovals":null}}`))
@@ -197,14 +196,14 @@ func attester(ctx context.Context, name, resource string) {
 	GinkgoHelper()
 	role := "attest-" + resource
 	Expect(client.IgnoreAlreadyExists(testEnv.Hub.Create(ctx, &rbacv1.ClusterRole{
-		ObjectMeta: metav1.ObjectMeta{Name: role},
-		Rules:      []rbacv1.PolicyRule{{APIGroups: []string{fleetv1.GroupVersion.Group}, Resources: []string{resource}, Verbs: []string{"attest"}}},
+		Name:  role,
+		Rules: []rbacv1.PolicyRule{{APIGroups: []string{fleetv1.GroupVersion.Group}, Resources: []string{resource}, Verbs: []string{"attest"}}},
 	}))).To(Succeed())
 	userClient(ctx, name, "windlass-viewer", role)
 }
 
 var _ = Describe("an Approval", func() {
-	ro := fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Name: "none"}, Status: fleetv1.RolloutStatus{Digest: "d"}}
+	ro := fleetv1.Rollout{Name: "none", Status: fleetv1.RolloutStatus{Digest: "d"}}
 
 	It("must come from a user, however many ServiceAccounts that user creates", func(ctx SpecContext) {
 		for _, name := range []string{"one", "two"} {
@@ -235,12 +234,12 @@ var _ = Describe("an Approval", func() {
 })
 
 var _ = It("keeps no namespace from being deleted", func(ctx SpecContext) {
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "left"}}
+	namespace := &corev1.Namespace{Name: "left"}
 	Expect(testEnv.Hub.Create(ctx, namespace)).To(Succeed())
 	a := approvalOf("a", "windlass-test", fleetv1.DecisionRejected, fleetv1.Rollout{
-		ObjectMeta: metav1.ObjectMeta{Name: "none"}, Status: fleetv1.RolloutStatus{Digest: "d"},
+		Name: "none", Status: fleetv1.RolloutStatus{Digest: "d"},
 	})
-	fz := &fleetv1.Freeze{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Spec: fleetv1.FreezeSpec{
+	fz := &fleetv1.Freeze{Name: "a", Spec: fleetv1.FreezeSpec{
 		Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "holidays", By: "windlass-test",
 	}}
 	for _, o := range []client.Object{a, fz} {

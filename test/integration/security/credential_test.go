@@ -116,7 +116,7 @@ var _ = Describe("A registration", Ordered, func() {
 		Expect(err).NotTo(HaveOccurred())
 		token := func(account string) error {
 			return asHub.SubResource("token").Create(ctx,
-				&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: account}}, &authenticationv1.TokenRequest{})
+				&corev1.ServiceAccount{Namespace: "windlass-system", Name: account}, &authenticationv1.TokenRequest{})
 		}
 		Expect(token("windlass-member" + identity)).To(Succeed())
 		Expect(token("windlass-engine")).To(MatchError(ContainSubstring("forbidden")))
@@ -151,9 +151,9 @@ var _ = Describe("A registration", Ordered, func() {
 	}, NodeTimeout(2*time.Minute))
 
 	It("reports a cluster with a MachinePool as unsupported, and stays ready if it may not list them", func(ctx SpecContext) {
-		pool := &clusterv1.MachinePool{ObjectMeta: metav1.ObjectMeta{
+		pool := &clusterv1.MachinePool{
 			Namespace: "shop", Name: "spot", Labels: map[string]string{clusterv1.ClusterNameLabel: "fr-1"},
-		}}
+		}
 		pool.Spec.ClusterName, pool.Spec.Template.Spec = "fr-1", clusterv1.MachineSpec{
 			ClusterName: "fr-1", Bootstrap: clusterv1.Bootstrap{DataSecretName: new("spot")},
 			InfrastructureRef: clusterv1.ContractVersionedObjectReference{APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "AWSMachinePool", Name: "spot"},
@@ -190,9 +190,10 @@ var _ = DescribeTable("The hub may write only the Secrets of renewed tokens", fu
 	Expect(err).NotTo(HaveOccurred())
 	asHub, err := client.New(config, client.Options{})
 	Expect(err).NotTo(HaveOccurred())
-	err = asHub.Create(ctx, &corev1.Secret{Type: kind, ObjectMeta: metav1.ObjectMeta{
+	err = asHub.Create(ctx, &corev1.Secret{
+		Type:      kind,
 		Namespace: env.HubNamespace, Name: name, Annotations: map[string]string{corev1.ServiceAccountNameKey: "default"},
-	}}, client.DryRunAll)
+	}, client.DryRunAll)
 	if allowed {
 		Expect(err).NotTo(HaveOccurred())
 	} else {

@@ -37,7 +37,7 @@ func merge(text string) client.Patch { return client.RawPatch(types.MergePatchTy
 var _ = Describe("a Freeze", Ordered, func() {
 	var author, editor, oncall client.WithWatch
 	freeze := &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "holidays"},
+		Namespace: env.HubNamespace, Name: "holidays",
 		Spec: fleetv1.FreezeSpec{
 			Scope: fleetv1.FreezeScope{Policies: []string{"none"}}, From: new(metav1.NewTime(time.Now().Add(-time.Hour))),
 			Until: new(metav1.NewTime(time.Now().Add(24 * time.Hour))), Reason: "holidays", By: joe,
@@ -46,7 +46,7 @@ var _ = Describe("a Freeze", Ordered, func() {
 	at := func(d time.Duration) string { return `"` + time.Now().Add(d).UTC().Format(time.RFC3339) + `"` }
 	thaw := func(c client.WithWatch) error {
 		p := act.Commands{
-			Hub: c, Namespace: env.HubNamespace, Out: GinkgoWriter, Now: time.Now(), Program: "windlass", Options: act.Options{Reason: "patched"},
+			Hub: c, Namespace: env.HubNamespace, Out: GinkgoWriter, Now: time.Now(), Program: "windlass", Reason: "patched",
 		}
 		return p.Thaw(context.Background(), freeze.Name)
 	}

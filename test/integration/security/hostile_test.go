@@ -34,8 +34,8 @@ var _ = Describe("a tenant", Ordered, func() {
 	bind := func(ctx SpecContext, kind, role string, who rbacv1.Subject) {
 		GinkgoHelper()
 		Expect(testEnv.Hub.Create(ctx, &rbacv1.RoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "test-"},
-			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: kind, Name: role}, Subjects: []rbacv1.Subject{who},
+			Namespace: namespace, GenerateName: "test-",
+			RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: kind, Name: role}, Subjects: []rbacv1.Subject{who},
 		})).To(Succeed())
 	}
 	register := func(ctx SpecContext, name string, labels map[string]string, kubeconfig []byte) {
@@ -62,10 +62,10 @@ var _ = Describe("a tenant", Ordered, func() {
 	labelled := map[string]string{fleetv1.CredentialLabel: "true"}
 
 	BeforeAll(func(ctx SpecContext) {
-		Expect(testEnv.Hub.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
+		Expect(testEnv.Hub.Create(ctx, &corev1.Namespace{Name: namespace})).To(Succeed())
 		Expect(testEnv.Hub.Create(ctx, &rbacv1.Role{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "secrets"},
-			Rules:      []rbacv1.PolicyRule{{APIGroups: []string{""}, Resources: []string{"secrets"}, Verbs: []string{"*"}}},
+			Namespace: namespace, Name: "secrets",
+			Rules: []rbacv1.PolicyRule{{APIGroups: []string{""}, Resources: []string{"secrets"}, Verbs: []string{"*"}}},
 		})).To(Succeed())
 		tina := rbacv1.Subject{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: "tina"}
 		bind(ctx, "Role", "secrets", tina)
@@ -88,7 +88,7 @@ var _ = Describe("a tenant", Ordered, func() {
 			rbacv1.Subject{Kind: rbacv1.ServiceAccountKind, Namespace: "windlass-system", Name: "windlass-hub"})
 		Eventually(ready).WithArguments(ctx, namespace, "also").Should(says("KubeconfigInvalid", "run kubectl label secret"))
 
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "also"}}
+		secret := &corev1.Secret{Namespace: namespace, Name: "also"}
 		label := client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"labels":{"`+fleetv1.CredentialLabel+`":"true"}}}`))
 		Expect(tenant.Patch(ctx, secret, label)).To(Succeed())
 		for _, of := range []string{namespace, env.HubNamespace} { // the real one stays in use

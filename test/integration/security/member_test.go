@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
@@ -77,7 +76,7 @@ var _ = Describe("a stolen hub credential for a management cluster", func() {
 		Expect(c.Get(ctx, client.ObjectKey{Namespace: "shop", Name: "eu-1-kubeconfig"}, secret)).To(Succeed())
 		Expect(apierrors.IsForbidden(c.Get(ctx, client.ObjectKey{Namespace: "kube-system", Name: "any"}, secret))).To(BeTrue())
 		lock := func(namespace, name string) error {
-			return c.Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}, client.DryRunAll)
+			return c.Create(ctx, &corev1.ConfigMap{Namespace: namespace, Name: name}, client.DryRunAll)
 		}
 		Expect(lock("shop", "eu-1-cp-inplace-upgrade-lock")).To(Succeed())
 		Expect(lock("shop", "settings")).To(MatchError(ContainSubstring("names end in -cp-inplace-upgrade-lock")))

@@ -33,7 +33,7 @@ var _ = It("connects with 100 namespaces and the optional permissions, and finds
 	var namespaces []string
 	for i := range 100 {
 		namespaces = append(namespaces, fmt.Sprint("team-", i))
-		Expect(member.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespaces[i]}})).To(Succeed())
+		Expect(member.Client.Create(ctx, &corev1.Namespace{Name: namespaces[i]})).To(Succeed())
 	}
 	_, err = member.Cluster(ctx, build.Cluster(last, "de-1"))
 	Expect(err).NotTo(HaveOccurred())
@@ -55,10 +55,8 @@ var _ = It("connects with 100 namespaces and the optional permissions, and finds
 		return p.Unregister(ctx, mc, false)
 	})
 	Expect(p.Register(ctx, current(), register.Options{
-		Settings: register.Settings{
-			Namespaces: namespaces, Access: "Upgrade", Refresh: "K8sd", WorkloadAccess: "RunJobs",
-			ClusterAPI: new(true), RollbackPatches: new(true), GuardVersions: new(true), SetWorkerRelease: new(true), RenewToken: new(true),
-		},
+		Namespaces: namespaces, Access: "Upgrade", Refresh: "K8sd", WorkloadAccess: "RunJobs",
+		ClusterAPI: new(true), RollbackPatches: new(true), GuardVersions: new(true), SetWorkerRelease: new(true), RenewToken: new(true),
 		TokenDuration: time.Hour, Timeout: 3 * time.Minute,
 	})).To(Succeed())
 	status := current().Status

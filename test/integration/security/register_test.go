@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -142,7 +141,7 @@ func expectReadOnlyPlan(ctx context.Context, name string, member *env.Management
 	}).WithContext(ctx).Should(Succeed())
 
 	// The hub reads a cluster live before it treats it as deleted.
-	gone := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "gone"}}
+	gone := &clusterv1.Cluster{Namespace: "shop", Name: "gone"}
 	Expect(member.Client.Delete(ctx, gone)).To(Succeed())
 	Eventually(rights.Check).WithArguments(ctx, member.Server, "system:serviceaccount:windlass-system:windlass-member"+officeSuffix, "shop").
 		WithContext(ctx).Should(BeZero())

@@ -27,7 +27,7 @@ var _ = Describe("a registrar", func() {
 	newSecret := func(ctx context.Context, finalizers ...string) string {
 		GinkgoHelper()
 		secret := &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, GenerateName: "sample-", Finalizers: finalizers},
+			Namespace: env.HubNamespace, GenerateName: "sample-", Finalizers: finalizers,
 			StringData: map[string]string{"key": "sample"},
 		}
 		Expect(testEnv.Hub.Create(ctx, secret)).To(Succeed())
@@ -48,7 +48,7 @@ var _ = Describe("a registrar", func() {
 	roleFor := func(ctx context.Context, rules ...rbacv1.PolicyRule) string {
 		GinkgoHelper()
 		rollouts := rbacv1.PolicyRule{APIGroups: []string{fleetv1.GroupVersion.Group}, Resources: []string{"rollouts"}, Verbs: []string{"list"}}
-		role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"}, Rules: append(rules, rollouts)}
+		role := &rbacv1.ClusterRole{GenerateName: "test-", Rules: append(rules, rollouts)}
 		Expect(testEnv.Hub.Create(ctx, role)).To(Succeed())
 		return role.Name
 	}
@@ -73,7 +73,7 @@ var _ = Describe("a registrar", func() {
 	},
 		Entry("with --cascade=orphan", metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationOrphan)}, nil, "--cascade=background"),
 		Entry("with --cascade=foreground", metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationForeground)}, nil, "--cascade=background"),
-		Entry("with orphanDependents", metav1.DeleteOptions{OrphanDependents: new(true)}, nil, "--cascade=background"),
+		Entry("with orphanDependents", metav1.DeleteOptions{OrphanDependents: new(true)}, nil, "--cascade=background"), //nolint:staticcheck // the API server still accepts it
 		Entry("with a finalizer", metav1.DeleteOptions{}, []string{"example.com/backup"}, "has finalizers"),
 	)
 

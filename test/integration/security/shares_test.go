@@ -25,7 +25,7 @@ var _ = It("does not continue after a canary whose upgrade was forged in its man
 		cluster(ctx, build.Cluster("shop", of).ControlPlane(3).Label("story", name))
 	}
 	p := lenient.Policy(&fleetv1.RolloutPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Namespace: env.HubNamespace, Name: name,
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   fleetv1.Target{Channel: new("1.33-classic/stable")}, // Without a version, the kubelets provide no evidence.
 			Clusters: fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"story": name}}},

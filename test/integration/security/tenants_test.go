@@ -14,7 +14,6 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/clientcmd"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -65,7 +64,7 @@ var _ = Describe("Tenants that share a management cluster", Ordered, func() {
 	}
 	claimable := func(ctx context.Context, c client.Client) (namespaces []string) {
 		for _, namespace := range []string{"shop", red, blue} {
-			o := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "eu-1"}}
+			o := &clusterv1.Cluster{Namespace: namespace, Name: "eu-1"}
 			if c.Patch(ctx, o, merge(`{"metadata":{"annotations":{"fleet.windlass.dev/claim":"hub/1"}}}`), client.DryRunAll) == nil {
 				namespaces = append(namespaces, namespace)
 			}
@@ -87,11 +86,11 @@ var _ = Describe("Tenants that share a management cluster", Ordered, func() {
 		healthy(ctx, bank+"/shop/eu-1")
 		for _, tenant := range []string{red, blue} {
 			Expect(member.Cluster(ctx, build.Cluster(tenant, "eu-1").ControlPlane(0))).Error().NotTo(HaveOccurred())
-			Expect(testEnv.Hub.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: tenant}})).To(Succeed())
+			Expect(testEnv.Hub.Create(ctx, &corev1.Namespace{Name: tenant})).To(Succeed())
 			Expect(testEnv.Hub.Create(ctx, &rbacv1.RoleBinding{
-				ObjectMeta: metav1.ObjectMeta{Namespace: tenant, Name: "windlass-hub-secrets"},
-				RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: "windlass-hub-secrets"},
-				Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: "windlass-system", Name: "windlass-hub"}},
+				Namespace: tenant, Name: "windlass-hub-secrets",
+				RoleRef:  rbacv1.RoleRef{Kind: "ClusterRole", Name: "windlass-hub-secrets"},
+				Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: "windlass-system", Name: "windlass-hub"}},
 			})).To(Succeed())
 		}
 		for _, tenant := range []string{env.HubNamespace, red, blue} {

@@ -10,7 +10,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -56,7 +55,7 @@ func (in installation) expectHalts(ctx context.Context) {
 
 // expectFinishedToRest expects the cluster that is behind to be only reported. Writing catchUp shows that nothing else holds it back.
 func (in installation) expectFinishedToRest(ctx context.Context) {
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: config.FleetNamespace, Name: released.Finished}}
+	p := &fleetv1.RolloutPolicy{Namespace: config.FleetNamespace, Name: released.Finished}
 	Expect(in.Hub.Client.Get(ctx, client.ObjectKeyFromObject(p), p)).To(Succeed())
 	Expect(p.Status.Behind).To(HaveField("Clusters", ConsistOf(HaveSuffix(released.Latecomer))))
 	Expect(in.Waits(ctx)).To(HaveKeyWithValue(released.Finished, []string{"v1.33.9 Succeeded, 1 started"}))

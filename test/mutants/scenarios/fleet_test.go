@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/yaml"
 
@@ -112,8 +111,8 @@ func (f *fleet) rollout(policy string) *fleetv1.Rollout {
 // request creates a RolloutAction for the newest Rollout of a policy.
 func (f *fleet) request(verb fleetv1.Verb, policy string) {
 	f.Create(&fleetv1.RolloutAction{
-		ObjectMeta: metav1.ObjectMeta{Name: strings.ToLower(string(verb))},
-		Spec:       fleetv1.RolloutActionSpec{Rollout: f.rollout(policy).Name, Verb: verb, By: f.User, Reason: "test"},
+		Name: strings.ToLower(string(verb)),
+		Spec: fleetv1.RolloutActionSpec{Rollout: f.rollout(policy).Name, Verb: verb, By: f.User, Reason: "test"},
 	})
 }
 

@@ -62,7 +62,7 @@ func only(cluster string) string { return "clusters: {names: [mgmt/shop/" + clus
 // decide approves or rejects the wave rest.
 func (f *fleet) decide(name string, decision fleetv1.Decision) {
 	ro := f.rollout("k8s")
-	f.Create(&fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.ApprovalSpec{
+	f.Create(&fleetv1.Approval{Name: name, Spec: fleetv1.ApprovalSpec{
 		Rollout: ro.Name, Wave: "rest", PlanDigest: ro.Status.Digest, Decision: decision, By: f.User, Reason: "test",
 	}})
 }
@@ -330,7 +330,7 @@ func TestMinorUpgrades(t *testing.T) {
 }
 
 func (f *fleet) expedite(policy, release string) {
-	f.Create(&fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: "expedite"}, Spec: fleetv1.RolloutActionSpec{
+	f.Create(&fleetv1.RolloutAction{Name: "expedite", Spec: fleetv1.RolloutActionSpec{
 		Verb: fleetv1.VerbExpedite, Policy: policy, Releases: []string{release}, By: f.User, Reason: "test",
 		Soak: &metav1.Duration{Duration: time.Minute}, Until: new(metav1.NewTime(f.Clock.Now().Add(time.Hour))),
 	}})

@@ -149,12 +149,10 @@ func trueCondition(condition, reason string) metav1.Condition {
 
 func managementCluster(name string, r region, count int32) *fleetv1.ManagementCluster {
 	return &fleetv1.ManagementCluster{
-		TypeMeta: typeMeta("ManagementCluster"),
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: "mgmt-" + name, UID: uid(name), Generation: 1,
-			Labels:      map[string]string{"region": r.name},
-			Annotations: map[string]string{fleetv1.TimeZoneAnnotation: r.zone},
-		},
+		TypeMeta:  typeMeta("ManagementCluster"),
+		Namespace: namespace, Name: "mgmt-" + name, UID: uid(name), Generation: 1,
+		Labels:      map[string]string{"region": r.name},
+		Annotations: map[string]string{fleetv1.TimeZoneAnnotation: r.zone},
 		Spec: fleetv1.ManagementClusterSpec{
 			KubeconfigSecretRef: fleetv1.SecretRef{Name: "mgmt-" + name}, Engine: fleetv1.EngineAgent,
 			Refresh: fleetv1.RefreshK8sd, Access: fleetv1.AccessUpgrade, WorkloadAccess: fleetv1.WorkloadAccessNone, MaxConcurrentClusters: new(int32(8)),
@@ -180,11 +178,9 @@ func workloadCluster(member string, r region, n, i int) *fleetv1.WorkloadCluster
 		labels["example.com/site"] = fmt.Sprintf("%s-%02d", member, n) // the only cluster of its site
 	}
 	wc := &fleetv1.WorkloadCluster{
-		TypeMeta: typeMeta("WorkloadCluster"),
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: fmt.Sprintf("mgmt-%s-%s-%s", member, cluster.Name, string(cluster.UID)[:8]),
-			UID: uid("wc", cluster.Name), Labels: labels,
-		},
+		TypeMeta:  typeMeta("WorkloadCluster"),
+		Namespace: namespace, Name: fmt.Sprintf("mgmt-%s-%s-%s", member, cluster.Name, string(cluster.UID)[:8]),
+		UID: uid("wc", cluster.Name), Labels: labels,
 		Spec: fleetv1.WorkloadClusterSpec{ManagementCluster: "mgmt-" + member, Cluster: cluster},
 	}
 	at := At()

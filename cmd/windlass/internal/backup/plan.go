@@ -84,8 +84,8 @@ func (r planner) plan(takenAt time.Time, namespaces []saved) *Plan {
 // hubFreeze returns the active Freeze of this restore. If a user has lifted that too early, it returns another one.
 func (r planner) hubFreeze() (f *fleetv1.Freeze, exists bool) {
 	f = &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: config.Namespace, Name: fleetv1.RestoreFreezePrefix + r.backup, Annotations: fleetv1.NotPruned()},
-		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "the hub was restored from a backup", By: r.hub.user},
+		Namespace: config.Namespace, Name: fleetv1.RestoreFreezePrefix + r.backup, Annotations: fleetv1.NotPruned(),
+		Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "the hub was restored from a backup", By: r.hub.user},
 	}
 	for number := 2; ; number++ {
 		current, found := r.hub.objects[idOf(f)].(*fleetv1.Freeze)

@@ -64,7 +64,7 @@ func TestEachStopIsKept(t *testing.T) {
 		return "kind: RolloutAction, metadata: {name: x}, spec: {rollout: prod-2, " + spec + "}"
 	}
 	policyWith := func(uid types.UID) []client.Object {
-		return []client.Object{&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod", UID: uid}}}
+		return []client.Object{&fleetv1.RolloutPolicy{Namespace: "fleet", Name: "prod", UID: uid}}
 	}
 	const undo = "kind: Rollout, metadata: {name: undo}, spec: {policy: {uid: p}, rollback: {rollout: prod-2}, action: '%s'}"
 	for name, tt := range map[string]struct {
@@ -182,9 +182,9 @@ func TestExpiredCredentialsAreNamed(t *testing.T) {
 		return "kind: ManagementCluster, metadata: {name: " + name + "}, spec: {kubeconfigSecretRef: {name: old}}, status: {credentialExpiry: " + expiry + "}"
 	}
 	const past, future = "'2027-01-11T08:30:00Z'", "'2027-01-11T09:30:00Z'"
-	again := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "again"}}
+	again := &fleetv1.ManagementCluster{Namespace: "fleet", Name: "again"}
 	again.Spec.KubeconfigSecretRef.Name = "new"
-	renewed := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "renewed"}}
+	renewed := &fleetv1.ManagementCluster{Namespace: "fleet", Name: "renewed"}
 	renewed.Spec.KubeconfigSecretRef.Name = "old"
 	renewed.Status.CredentialExpiry = &metav1.Time{Time: takenAt.Add(24 * time.Hour)}
 	p := planFor(t, []string{member("expired", past), member("valid", future), member("lasting", "null"), member("again", past), member("renewed", past)},

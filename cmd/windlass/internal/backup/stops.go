@@ -166,7 +166,7 @@ func (s stop) freeze(namespace, backup, user string) *fleetv1.Freeze {
 	about = strings.TrimRight(about[:min(len(about), 40)], "-.")
 	hash := sha256.Sum256([]byte(strings.Join([]string{backup, s.policy, s.cluster, s.why}, "\x00")))
 	return &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprintf("%s-%s-%x", s.kind, about, hash[:3]), Annotations: fleetv1.NotPruned()},
-		Spec:       fleetv1.FreezeSpec{Scope: scope, Until: s.until, Reason: fleetv1.Bound("before the restore, " + s.why), By: cmp.Or(s.by, user)},
+		Namespace: namespace, Name: fmt.Sprintf("%s-%s-%x", s.kind, about, hash[:3]), Annotations: fleetv1.NotPruned(),
+		Spec: fleetv1.FreezeSpec{Scope: scope, Until: s.until, Reason: fleetv1.Bound("before the restore, " + s.why), By: cmp.Or(s.by, user)},
 	}
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
@@ -24,7 +23,7 @@ func TestASharedManagementClusterRequiresNamespaces(t *testing.T) {
 	} {
 		member := fakeapi.NewBuilder()
 		for _, account := range c.accounts {
-			member.WithObjects(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: account}})
+			member.WithObjects(&corev1.ServiceAccount{Namespace: "windlass-system", Name: account})
 		}
 		got, err := Cleaner{Client: member.Build(), Namespaces: c.given}.namespaces(t.Context())
 		if diff := cmp.Diff(c.want, got); diff != "" || (err != nil) != (c.want == nil) {

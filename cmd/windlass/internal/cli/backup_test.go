@@ -18,7 +18,6 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -61,7 +60,7 @@ func newBackedUp(t *testing.T, clusters ...string) *backedUp {
 		e.AddCluster(mgmt, virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}})
 		e.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 	}
-	e.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: mgmt}, Data: map[string][]byte{"value": []byte("kubeconfig")}})
+	e.Create(&corev1.Secret{Name: mgmt, Data: map[string][]byte{"value": []byte("kubeconfig")}})
 	b.create(&fleetv1.VersionCatalog{}, "{metadata: {name: k8s}, spec: {versions: [{version: v1.33.9}]}}")
 	return b
 }

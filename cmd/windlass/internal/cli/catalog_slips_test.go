@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
@@ -28,7 +27,7 @@ func TestCatalogAddWarnsOfAVersionThatItsSourceLacks(t *testing.T) {
 		t.Run(arguments, func(t *testing.T) {
 			newHub(t)
 			h := catalogHub{fakeapi.Hub(t, &fleetv1.VersionCatalog{
-				ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "up"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceRKE2},
+				Namespace: "fleet", Name: "up", Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceRKE2},
 				Status: fleetv1.VersionCatalogStatus{Versions: []fleetv1.SeenVersion{
 					{Version: "v1.34.2+rke2r1", Published: true},
 					{Version: "v1.33.90+rke2r1"},

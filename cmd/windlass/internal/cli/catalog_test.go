@@ -30,7 +30,7 @@ func newCatalogHub(t *testing.T) catalogHub {
 	t.Helper()
 	newHub(t)
 	return catalogHub{fakeapi.Hub(t, &fleetv1.VersionCatalog{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "up"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceKubernetes},
+		Namespace: "fleet", Name: "up", Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceKubernetes},
 	}).Build()}
 }
 

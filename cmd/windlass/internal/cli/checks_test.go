@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -106,7 +105,7 @@ func TestCommandsReportAFailingCheck(t *testing.T) {
 	e.Run(time.Hour)
 	windlass("status")
 	windlass("explain eu-2")
-	e.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "ticket"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
+	e.Create(&fleetv1.Check{Name: "ticket", Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
 	e.Run(time.Hour)
 	windlass("report " + virtual.List[*fleetv1.Rollout](e)[0].Name)
 	for _, line := range []string{"check run workloads", "check run workloads --cluster eu-3", "preflight --to next", "preflight k8s-1-33 --member-context mgmt"} {

@@ -10,8 +10,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/golden"
@@ -115,7 +113,7 @@ func TestADraftWithAFixedTarget(t *testing.T) {
 	s.prints("policy new --version v1.34.1", "minorUpgrade: Allow")
 	s.prints("policy new --version 1.34", `--version "1.34" must be a whole Kubernetes version`)
 	s.prints("policy new --version v1.34.1 --follow", "mutually exclusive")
-	s.Create(&fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: "upstream"}, Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{
+	s.Create(&fleetv1.VersionCatalog{Name: "upstream", Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{
 		{Version: "v1.34.2"}, {Version: "v1.34.10"}, {Version: "v1.34.11", Blocked: true}, {Version: "v1.34.12+rke2r1"}, {Version: "v1.35.1"},
 	}}})
 	s.prints("policy new", "version: v1.34.10", "!is known")
@@ -156,7 +154,7 @@ func TestAWrongVerbIsAnsweredWithTheRightCommand(t *testing.T) {
 func TestAnApproverIsToldOfAFailedCheckAndItsOverride(t *testing.T) {
 	s := kubeadmSituation(t)
 	s.SetWorkloads("mgmt-eu", "eu-1", virtual.WorkloadsAvailable)
-	s.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
+	s.Create(&fleetv1.Check{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
 	s.Create(policyOf(t, `{metadata: {name: k8s}, spec: {target: {version: v1.33.9, clusterAPI: {}}, clusters: {all: true}, anyTime: true,
   canaries: {names: [mgmt-eu/shop/eu-1], soakDuration: 9h}, waves: [{name: rest, rest: true, approval: {count: 1}}],
   checks: [{name: workloads, at: Soak, waves: [canaries]}], change: {requestedBy: requester@example.com}}}`))

@@ -162,7 +162,7 @@ func TestThePrintedStepBypassesTheJobBeforeARollback(t *testing.T) {
 func TestThePrintedStepRepeatsTheJobBeforeARollback(t *testing.T) {
 	s, steps := failedBackupSession(t)
 	e := s.env
-	e.Delete(&fleetv1.CheckRun{ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: steps["delete"].Args[1]}})
+	e.Delete(&fleetv1.CheckRun{Namespace: virtual.Namespace, Name: steps["delete"].Args[1]})
 	e.Run(50 * time.Second)
 	e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsUnreachable) // The Job passes, and the cluster does not recover.
 	e.Run(15 * time.Second)

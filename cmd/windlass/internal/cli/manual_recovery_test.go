@@ -271,7 +271,7 @@ func (s *situation) holdPool() {
 func (s *situation) freeze() {
 	s.t.Helper()
 	s.Create(&fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Name: "holidays"},
+		Name: "holidays",
 		Spec: fleetv1.FreezeSpec{
 			Scope: fleetv1.FreezeScope{All: new(true)}, Until: new(metav1.NewTime(time.Date(2027, 1, 4, 8, 0, 0, 0, time.UTC))),
 			Reason: "Christmas holidays", By: "omar@example.com",

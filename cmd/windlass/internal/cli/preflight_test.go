@@ -88,7 +88,7 @@ func TestAMinorUpgradeWaitsForTheNetworkAddOnWhilePatchesContinue(t *testing.T) 
 		if err != nil {
 			t.Fatal(err)
 		}
-		agent := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "cilium"}}
+		agent := &appsv1.DaemonSet{Namespace: metav1.NamespaceSystem, Name: "cilium"}
 		agent.Spec.Template.Spec.Containers = []corev1.Container{{Image: "registry.example.com:5000/cilium:" + tag + "@sha256:12ab"}}
 		err = errors.Join(client.IgnoreNotFound(workload.Delete(t.Context(), agent.DeepCopy())), workload.Create(t.Context(), agent))
 		agent.Status = appsv1.DaemonSetStatus{DesiredNumberScheduled: 2, UpdatedNumberScheduled: updated, NumberAvailable: 2}

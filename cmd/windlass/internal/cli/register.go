@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/util/cert"
@@ -252,7 +251,7 @@ func (o *options) registrar(
 	}
 	if !needsHub {
 		p.Hub.Namespace, err = o.namespace()
-		return p, &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: p.Hub.Namespace, Name: name}}, err
+		return p, &fleetv1.ManagementCluster{Namespace: p.Hub.Namespace, Name: name}, err
 	}
 	if p.Hub.Client, p.Hub.Namespace, err = o.oneNamespace(c); err != nil {
 		return nil, nil, err

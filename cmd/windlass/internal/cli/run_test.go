@@ -45,14 +45,14 @@ func (h *hubServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if h.refuse != 0 && strings.HasPrefix(r.URL.Path, group+"/") {
 		w.WriteHeader(h.refuse)
 		answer, known = metav1.Status{
-			TypeMeta: metav1.TypeMeta{Kind: "Status", APIVersion: "v1"}, Status: "Failure", Code: int32(h.refuse),
+			Kind: "Status", APIVersion: "v1", Status: "Failure", Code: int32(h.refuse),
 			Reason: metav1.StatusReason(strings.ReplaceAll(http.StatusText(h.refuse), " ", "")),
 		}, true
 	}
 	if !known {
 		w.WriteHeader(http.StatusNotFound)
 		answer = metav1.Status{
-			TypeMeta: metav1.TypeMeta{Kind: "Status", APIVersion: "v1"}, Status: "Failure", Reason: "NotFound", Code: 404,
+			Kind: "Status", APIVersion: "v1", Status: "Failure", Reason: "NotFound", Code: 404,
 		}
 	}
 	_ = json.NewEncoder(w).Encode(answer)
@@ -73,7 +73,7 @@ func newHub(t *testing.T) *hubServer {
 		}}},
 	}}
 	resources := metav1.APIResourceList{
-		TypeMeta: metav1.TypeMeta{Kind: "APIResourceList"}, GroupVersion: fleetv1.GroupVersion.String(),
+		Kind: "APIResourceList", GroupVersion: fleetv1.GroupVersion.String(),
 	}
 	for kind, name := range map[string]string{
 		"ManagementCluster": "managementclusters", "WorkloadCluster": "workloadclusters", "RolloutPolicy": "rolloutpolicies",
@@ -90,14 +90,14 @@ func newHub(t *testing.T) *hubServer {
 	}
 	h.lists[group] = resources
 	policies := fleetv1.RolloutPolicyList{
-		TypeMeta: metav1.TypeMeta{Kind: "RolloutPolicyList", APIVersion: fleetv1.GroupVersion.String()},
-		Items:    []fleetv1.RolloutPolicy{{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1-33", UID: "p"}}},
+		Kind: "RolloutPolicyList", APIVersion: fleetv1.GroupVersion.String(),
+		Items: []fleetv1.RolloutPolicy{{Namespace: "fleet", Name: "k8s-1-33", UID: "p"}},
 	}
 	rollouts := fleetv1.RolloutList{
-		TypeMeta: metav1.TypeMeta{Kind: "RolloutList", APIVersion: fleetv1.GroupVersion.String()},
+		Kind: "RolloutList", APIVersion: fleetv1.GroupVersion.String(),
 		Items: []fleetv1.Rollout{{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1-33-7xk2p"},
-			Spec:       fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: "k8s-1-33", UID: "p"}, Number: 1},
+			Namespace: "fleet", Name: "k8s-1-33-7xk2p",
+			Spec: fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: "k8s-1-33", UID: "p"}, Number: 1},
 			Status: fleetv1.RolloutStatus{
 				Phase: fleetv1.RolloutHalted, Total: 3, Failed: 1, Waiting: &fleetv1.Waiting{Reason: "CanaryFailed"},
 			},
@@ -227,7 +227,7 @@ func TestExitCodesDistinguishErrorsFromFindings(t *testing.T) {
 
 func TestAClusterThatIsNotAHubIsAnError(t *testing.T) {
 	h := newHub(t)
-	h.lists["/apis"] = metav1.APIGroupList{TypeMeta: metav1.TypeMeta{Kind: "APIGroupList"}}
+	h.lists["/apis"] = metav1.APIGroupList{Kind: "APIGroupList"}
 	delete(h.lists, group)
 	code, _, errs := windlass(t, "status")
 	if code != exitError || !strings.Contains(errs, "it is not a Windlass hub") {
@@ -320,7 +320,7 @@ func TestReportReadsTheRecordAlone(t *testing.T) {
 	const path = group + "/namespaces/fleet/rolloutrecords/"
 	for i, name := range []string{"k8s-1-33-7xk2p-1", "k8s-1-33-7xk2p-2"} {
 		h.lists[path+name] = fleetv1.RolloutRecord{
-			TypeMeta: metav1.TypeMeta{Kind: "RolloutRecord", APIVersion: fleetv1.GroupVersion.String()},
+			Kind: "RolloutRecord", APIVersion: fleetv1.GroupVersion.String(),
 			Spec: fleetv1.RolloutRecordSpec{
 				Rollout: fleetv1.LocalRef{Name: "k8s-1-33-7xk2p"}, Part: int32(i) + 1, Parts: 2,
 				Clusters: []fleetv1.RecordedCluster{{Name: "a/shop/" + name, Wave: "early"}}[:i],

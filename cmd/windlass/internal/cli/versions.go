@@ -165,10 +165,10 @@ func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, onHub 
 
 // totalsOf counts the clusters of a hub or of files.
 func totalsOf(objects *files.Objects, now time.Time) status.Totals {
-	state := &hubstate.State{Objects: hubstate.Objects{
+	state := &hubstate.State{
 		ManagementClusters: objects.Members, WorkloadClusters: objects.Clusters, Policies: objects.Policies, Rollouts: objects.Rollouts,
 		ClusterUpgrades: objects.Upgrades, Catalogs: objects.Catalogs, Repositories: objects.Repositories,
-	}}
+	}
 	all := status.TotalsOf(status.Of(state, now).Clusters)
 	totals := status.Totals{}
 	for _, figure := range []status.Figure{status.FigureClusters, status.FigureBehind, status.FigureAwaitingCorrection, status.FigureBlocked} {

@@ -76,8 +76,8 @@ func request(t *testing.T, objects string, files map[string]string) Request {
 	return Request{
 		Dir: dir, Namespace: "fleet", Readers: func(string) []*appliers.Reader { return []*appliers.Reader{reader} },
 		Clusters: []*fleetv1.WorkloadCluster{{
-			ObjectMeta: metav1.ObjectMeta{Name: "web"},
-			Spec:       fleetv1.WorkloadClusterSpec{ManagementCluster: "mgmt", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: "web"}},
+			Name: "web",
+			Spec: fleetv1.WorkloadClusterSpec{ManagementCluster: "mgmt", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: "web"}},
 			Status: fleetv1.WorkloadClusterStatus{
 				ClusterClass: "docker", NotInPlace: "it uses kubeadm", GitOps: &fleetv1.GitOpsStatus{Object: "its tool"},
 				ControlPlane: &fleetv1.OwnerStatus{Kind: "KubeadmControlPlane", Name: "web-cp", Version: "v1.34.3"},
@@ -186,7 +186,7 @@ func TestTheTextNamesWhatNeedsAReview(t *testing.T) {
 			r := request(t, byFlux, tc.files)
 			if tc.declaredAt != "" {
 				spec := fleetv1.ClusterRepositorySpec{Clusters: &metav1.LabelSelector{}, Path: tc.declaredAt}
-				r.Repositories = append(r.Repositories, &fleetv1.ClusterRepository{ObjectMeta: metav1.ObjectMeta{Name: "old"}, Spec: spec})
+				r.Repositories = append(r.Repositories, &fleetv1.ClusterRepository{Name: "old", Spec: spec})
 			}
 			result := draft(t, r)
 			if diff := cmp.Diff(tc.want, result.Text()); diff != "" {

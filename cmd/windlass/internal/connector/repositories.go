@@ -70,7 +70,7 @@ func (r Request) newRepository(all []*fleetv1.ClusterRepository, url, branch str
 	}
 	spec.Clusters = &metav1.LabelSelector{}
 	spec.ClusterNames = nil
-	return &fleetv1.ClusterRepository{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: name}, Spec: spec}
+	return &fleetv1.ClusterRepository{Namespace: r.Namespace, Name: name, Spec: spec}
 }
 
 // pathPattern replaces the name and the namespace of a cluster in its path with variables, unless the result would also be the path
@@ -124,8 +124,8 @@ func (r *Result) YAML() (string, error) {
 	var documents []string
 	for _, repo := range r.Repositories {
 		data, err := yaml.Marshal(fleetv1.ClusterRepository{
-			TypeMeta:   metav1.TypeMeta{APIVersion: fleetv1.GroupVersion.String(), Kind: "ClusterRepository"},
-			ObjectMeta: metav1.ObjectMeta{Namespace: repo.Namespace, Name: repo.Name, Labels: repo.Labels}, Spec: repo.Spec,
+			APIVersion: fleetv1.GroupVersion.String(), Kind: "ClusterRepository",
+			Namespace: repo.Namespace, Name: repo.Name, Labels: repo.Labels, Spec: repo.Spec,
 		})
 		if err != nil {
 			return "", err

@@ -154,7 +154,7 @@ func (s series) asRule(duration time.Duration) []converted {
 	for _, o := range s.skipped {
 		lines = append(lines, "EXDATE"+kind+o.wall.Format(local))
 	}
-	rule := window.Exclusion{Recurrence: window.Recurrence{RRule: strings.Join(lines, "\n"), Duration: duration}}
+	rule := window.Exclusion{RRule: strings.Join(lines, "\n"), Duration: duration}
 	return append([]converted{{rule, s.start.instant()}}, s.asDates(others)...)
 }
 

@@ -94,7 +94,7 @@ func (r *reader) readRule(e *event, c *ics.ComponentBase) error {
 }
 
 func (r *reader) readUntil(e *event, text string) error {
-	m, err := r.moment(&ics.IANAProperty{BaseProperty: ics.BaseProperty{IANAToken: "UNTIL"}}, text)
+	m, err := r.moment(&ics.IANAProperty{IANAToken: "UNTIL"}, text)
 	switch {
 	case err != nil, m.wall.After(lastDate):
 		return err

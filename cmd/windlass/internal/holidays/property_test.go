@@ -165,7 +165,7 @@ func (e *randomEvent) imported(file string, scope holidays.Scope) *window.Calend
 		}
 		duration, err := time.ParseDuration(x.Duration)
 		e.must(err)
-		spec.Exclusions = append(spec.Exclusions, window.Exclusion{Recurrence: window.Recurrence{RRule: string(*x.RRule), Duration: duration}})
+		spec.Exclusions = append(spec.Exclusions, window.Exclusion{RRule: string(*x.RRule), Duration: duration})
 	}
 	c, _, err := window.Compile(spec)
 	e.must(err)

@@ -19,7 +19,7 @@ import (
 func TestCompare(t *testing.T) {
 	type status = fleetv1.WorkloadClusterStatus
 	ami := func(pool, value string) fleetv1.ClusterVariable {
-		return fleetv1.ClusterVariable{VariableRef: fleetv1.VariableRef{Name: "amiID", Pool: pool}, Value: value}
+		return fleetv1.ClusterVariable{Name: "amiID", Pool: pool, Value: value}
 	}
 	for name, c := range map[string]struct {
 		change func(*status, *fleetv1.Target)
@@ -78,7 +78,7 @@ func TestABlockedImageMakesNoClusterOld(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			image := func(value string) []fleetv1.ClusterVariable {
-				return []fleetv1.ClusterVariable{{VariableRef: fleetv1.VariableRef{Name: "amiID"}, Value: value}}
+				return []fleetv1.ClusterVariable{{Name: "amiID", Value: value}}
 			}
 			wc, p, catalog := &fleetv1.WorkloadCluster{}, &fleetv1.RolloutPolicy{}, &fleetv1.VersionCatalog{}
 			wc.Status = fleetv1.WorkloadClusterStatus{ClusterClass: "base", Variables: image(c.runs), ControlPlane: &fleetv1.OwnerStatus{Version: "v1.33.4"}}

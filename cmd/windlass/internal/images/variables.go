@@ -100,7 +100,7 @@ func Planned(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []fleetv1.
 	changes, current := slices.Clone(cu.Spec.Variables), slices.Clone(wc.Status.Variables)
 	for _, v := range cu.Spec.ClusterAPI.VariableList() {
 		if !Has(current, v.Field()) {
-			current = append(current, fleetv1.ClusterVariable{VariableRef: fleetv1.VariableRef{Name: v.Name, Path: v.Path}})
+			current = append(current, fleetv1.ClusterVariable{Name: v.Name, Path: v.Path})
 		}
 	}
 	remaining, _ := cu.Spec.ClusterAPI.VariableChanges(current) // The plan reports a refusal.

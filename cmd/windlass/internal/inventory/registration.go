@@ -25,7 +25,7 @@ func IsOffline(mc *fleetv1.ManagementCluster) bool { return mc.Labels[offlineLab
 // managementCluster returns a registration that allows both upgrade methods, so that a plan shows the full effect of a policy.
 func managementCluster(name, namespace string, now time.Time) *fleetv1.ManagementCluster {
 	mc := &fleetv1.ManagementCluster{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: map[string]string{offlineLabel: offlineValue}},
+		Namespace: namespace, Name: name, Labels: map[string]string{offlineLabel: offlineValue},
 		Spec: fleetv1.ManagementClusterSpec{
 			KubeconfigSecretRef: fleetv1.SecretRef{Name: name}, Access: fleetv1.AccessUpgrade, ClusterAPI: true, RollbackPatches: true,
 			GuardVersions: true,

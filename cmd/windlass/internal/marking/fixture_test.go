@@ -10,8 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/render"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -53,8 +51,8 @@ func mark(t *testing.T, files tree, content func(string) string, clusters []Clus
 // cluster runs v1.34.3 with the image ami-0a4 in its machine template, and has only a control plane.
 func cluster(name, path string, options ...func(*Cluster)) Cluster {
 	c := Cluster{Source: render.Source{Tool: render.Flux, Path: path}, Inventory: &fleetv1.WorkloadCluster{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
-		Spec:       fleetv1.WorkloadClusterSpec{ManagementCluster: "mgmt", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name}},
+		Name: name,
+		Spec: fleetv1.WorkloadClusterSpec{ManagementCluster: "mgmt", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name}},
 		Status: fleetv1.WorkloadClusterStatus{NotInPlace: "it uses kubeadm", ControlPlane: &fleetv1.OwnerStatus{
 			Kind: "KubeadmControlPlane", Name: name + "-cp", Version: "v1.34.3", KubeletSource: inTemplate("ami-0a4"),
 		}},
@@ -92,7 +90,7 @@ func withPool(name, image string) func(*Cluster) {
 func withClass(c *Cluster) {
 	s := &c.Inventory.Status
 	s.ClusterClass = "aws"
-	s.Variables = []fleetv1.ClusterVariable{{VariableRef: fleetv1.VariableRef{Name: "amiID"}, Value: "ami-0a4"}}
+	s.Variables = []fleetv1.ClusterVariable{{Name: "amiID", Value: "ami-0a4"}}
 	s.ControlPlane.KubeletSource.Type = fleetv1.KubeletVariable
 	s.ControlPlane.KubeletSource.Variable = "amiID"
 }

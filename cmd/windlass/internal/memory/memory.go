@@ -65,7 +65,7 @@ func NewItem(list client.ObjectList) (client.Object, error) {
 	if err != nil {
 		return nil, err
 	}
-	item, is := reflect.New(reflect.TypeOf(items).Elem().Elem()).Interface().(client.Object)
+	item, is := reflect.TypeAssert[client.Object](reflect.New(reflect.TypeOf(items).Elem().Elem()))
 	if !is {
 		return nil, errors.New("the items of the list are not objects")
 	}

@@ -160,7 +160,7 @@ func (d *drafter) add(name string, f *fleet) (err error) {
 	if observe.ByName(d.objects.Policies)[name] != nil {
 		return fmt.Errorf("namespace %s already has a RolloutPolicy %s; delete it to draft it again, or choose another name", d.Namespace, name)
 	}
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: d.Namespace, Name: name}, Spec: *f.production().Spec.DeepCopy()}
+	p := &fleetv1.RolloutPolicy{Namespace: d.Namespace, Name: name, Spec: *f.production().Spec.DeepCopy()}
 	p.Spec.Paused = false
 	p.Spec.Change = &fleetv1.Change{RequestedBy: d.RequestedBy}
 	waves := d.wavesOf(f)

@@ -159,7 +159,7 @@ func (d *drafter) lacksCopies(s *stage) bool {
 func (d *drafter) copiesFor(p *fleetv1.RolloutPolicy, s *stage) (copies []*fleetv1.MaintenanceCalendar) {
 	for _, name := range s.Spec.Calendars {
 		c := &fleetv1.MaintenanceCalendar{
-			ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Name + "-" + s.Name + "-" + name}, Spec: observe.ByName(d.objects.Calendars)[name].Spec,
+			Namespace: p.Namespace, Name: p.Name + "-" + s.Name + "-" + name, Spec: observe.ByName(d.objects.Calendars)[name].Spec,
 		}
 		c.Spec.ClusterSelector = s.Spec.Clusters.Selector
 		copies = append(copies, c)

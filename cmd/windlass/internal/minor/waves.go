@@ -109,7 +109,7 @@ func (d *drafter) keepTester(waves []*wave, f *fleet) (others, last []*wave) {
 		f.omitted = append(f.omitted, tester)
 		return waves, nil
 	}
-	w := &wave{Wave: fleetv1.Wave{Name: "last", Names: []string{tester}}, comment: "Until the end, it tries the patches of " + d.previous() + "."}
+	w := &wave{Name: "last", Names: []string{tester}, comment: "Until the end, it tries the patches of " + d.previous() + "."}
 	w.addGates(from)
 	return waves, []*wave{w}
 }
@@ -167,10 +167,10 @@ func (s *stage) waves() []*wave {
 
 // waveLike returns a wave with the limits and the checks of one of the stage, and without clusters.
 func (s *stage) waveLike(own fleetv1.Wave) *wave {
-	w := &wave{Wave: fleetv1.Wave{
+	w := &wave{
 		Name: strings.ReplaceAll(s.Name, ".", "-") + "-" + own.Name, MaxConcurrency: own.MaxConcurrency, MaxFailures: own.MaxFailures,
 		SoakDuration: own.SoakDuration, Deadline: own.Deadline, OnDeadline: own.OnDeadline, Approval: own.Approval,
-	}}
+	}
 	if own.MinConcurrency > 0 { // No policy can write the rule of the default wave, so the draft has its result.
 		planned := slices.IndexFunc(s.plan.Waves, func(w plan.Wave) bool { return w.Name == own.Name })
 		w.MaxConcurrency = new(intstr.FromInt(own.MinConcurrency))

@@ -74,7 +74,7 @@ func withSourceVariables(all []fleetv1.ClusterVariable, wc *fleetv1.WorkloadClus
 		listed := slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool { return v.Field() != s.Variable })
 		if len(listed) == 0 { // The inventory lists it once it is registered.
 			name, path, _ := strings.Cut(s.Variable, ".")
-			listed = append(listed, fleetv1.ClusterVariable{VariableRef: fleetv1.VariableRef{Name: name, Path: path}, Value: s.Image()})
+			listed = append(listed, fleetv1.ClusterVariable{Name: name, Path: path, Value: s.Image()})
 		}
 		all = append(all, listed...)
 	}

@@ -83,8 +83,8 @@ func TestUpdateSetsTheVariablesOfATopology(t *testing.T) {
   workers: {machineDeployments: [{name: gpu, variables: {overrides: [{name: node, value: {image: jan-gpu}}]}}]}}}}`
 	wc := &fleetv1.WorkloadCluster{Status: fleetv1.WorkloadClusterStatus{
 		ClusterClass: "basic", ControlPlane: &fleetv1.OwnerStatus{Version: "v2"}, Variables: []fleetv1.ClusterVariable{
-			{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image"}, Value: "feb"},
-			{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image", Pool: "gpu"}, Value: "feb-gpu"},
+			{Name: "node", Path: "image", Value: "feb"},
+			{Name: "node", Path: "image", Pool: "gpu", Value: "feb-gpu"},
 		},
 	}}
 	got, _, err := ownerfile.Update(file, wc, []advice.FileEdit{{Kind: "Cluster", Name: "eu", Fields: []advice.FileField{{Field: "spec.topology.version"}}}})
@@ -105,7 +105,7 @@ func TestUpdateLeavesTheVariablesThatNoUpgradeHasChanged(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			wc := &fleetv1.WorkloadCluster{Status: fleetv1.WorkloadClusterStatus{
 				ClusterClass: "basic", ControlPlane: &fleetv1.OwnerStatus{Version: "v1"}, Variables: []fleetv1.ClusterVariable{
-					{VariableRef: fleetv1.VariableRef{Name: "image"}, Value: "feb"}, {VariableRef: fleetv1.VariableRef{Name: c.variable}, Value: c.value},
+					{Name: "image", Value: "feb"}, {Name: c.variable, Value: c.value},
 				},
 				Verified: &fleetv1.VerifiedUpgrade{Objects: []fleetv1.VerifiedObject{{Earlier: []fleetv1.EarlierValue{{Field: c.replaced, Value: "jan"}}}}},
 			}}

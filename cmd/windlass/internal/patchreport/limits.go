@@ -20,7 +20,7 @@ import (
 
 // limits returns what the report cannot know: first what is wrong with this hub, then what holds for any.
 func (b *builder) limits() (all []string) {
-	status, _ := report.Of(&hubstate.State{Objects: hubstate.Objects{Leader: b.state.Leader}}, "", b.now) // It fails only for a named policy.
+	status, _ := report.Of(&hubstate.State{Leader: b.state.Leader}, "", b.now) // It fails only for a named policy.
 	if problem := status.Hub.Problem(); problem != "" {
 		all = append(all, "The hub is not running, so the state of the clusters may be out of date: "+recorded.Message(problem)+".")
 	}

@@ -33,10 +33,11 @@ type attempt struct {
 }
 
 func (a attempt) upgrade(name string) upgrade {
-	r := &rollout{recalled: a.recalled, RolloutRecordSpec: fleetv1.RolloutRecordSpec{
-		Rollout: fleetv1.LocalRef{Name: name}, Version: "v1." + a.to, Repair: a.repair, Undoes: a.undoes,
+	r := &rollout{
+		recalled: a.recalled,
+		Rollout:  fleetv1.LocalRef{Name: name}, Version: "v1." + a.to, Repair: a.repair, Undoes: a.undoes,
 		CreatedAt: fleetv1.WholeSeconds(on(a.planned)), EndedAt: fleetv1.WholeSeconds(on(a.ended)),
-	}}
+	}
 	c := &fleetv1.RecordedCluster{From: []string{"v1." + a.from}, Result: a.result, BehindSince: fleetv1.WholeSeconds(on(a.since)), EndedAt: r.EndedAt}
 	if !a.unstarted {
 		c.StartedAt = r.CreatedAt
@@ -125,9 +126,9 @@ func TestAnUpgradeThatHasNotBroughtAWorkingFixDoesNotEndARow(t *testing.T) {
 	successor := attempt{from: "33.2", to: "33.3", since: 18, planned: 19, ended: 21, result: ok}
 	minor := attempt{from: "33.1", to: "34.1", since: 5, planned: 8, ended: 9, result: ok}
 	fault := func(until int, unrelated bool) []episode {
-		return []episode{{Episode: fleetv1.Episode{
+		return []episode{{
 			Kind: fleetv1.EpisodeBroken, Rollout: "0", From: *fleetv1.WholeSeconds(on(4)), Until: fleetv1.WholeSeconds(on(until)), Unrelated: unrelated,
-		}}}
+		}}
 	}
 	for name, c := range map[string]struct {
 		attempts  []attempt
@@ -190,9 +191,9 @@ func TestTheLastLagOfADeletedClusterEndsItsRows(t *testing.T) {
 		"it was deleted with its patch": {[]attempt{patch}, "v1.33.1", 1, 5, []string{"Met 4d"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			history := &cluster{lastLag: &episode{Episode: fleetv1.Episode{
+			history := &cluster{lastLag: &episode{
 				Kind: fleetv1.EpisodeBehind, From: *fleetv1.WholeSeconds(on(c.since)), Until: fleetv1.WholeSeconds(on(c.deleted)), Has: c.has,
-			}}}
+			}}
 			for i, a := range c.attempts {
 				history.upgrades = append(history.upgrades, a.upgrade(fmt.Sprint(i)))
 			}

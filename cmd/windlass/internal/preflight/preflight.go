@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -116,7 +115,7 @@ func OnHub(ctx context.Context, hub client.Client, namespace, id string, timeout
 	for i, r := range runs {
 		name := fmt.Sprintf("manual-%s-%d", id, i+1)
 		byName[name] = r
-		requests = append(requests, &fleetv1.CheckRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: labels}, Spec: r.spec})
+		requests = append(requests, &fleetv1.CheckRun{Namespace: namespace, Name: name, Labels: labels, Spec: r.spec})
 	}
 	for _, some := range [][]*fleetv1.CheckRun{requests[:1], requests[1:]} { // a refusal is reported once
 		if err := objects.Create(ctx, hub, some...); err != nil {

@@ -30,8 +30,8 @@ func (f *randomFleet) upgradeOfCanary() *fleetv1.ClusterUpgrade {
 func (f *randomFleet) setChecks(weak bool) {
 	f.weakChecks = weak
 	for _, c := range []*fleetv1.Check{
-		{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}},
-		{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{
+		{Name: "workloads", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}},
+		{Name: "smoke", Spec: fleetv1.CheckSpec{
 			Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}, Timeout: &metav1.Duration{Duration: f.jobTimeout()},
 		}},
 	} {
@@ -78,8 +78,8 @@ func (f *randomFleet) replaceRun(create bool) {
 		}
 		if f.Delete(run); create {
 			f.Create(&fleetv1.CheckRun{
-				ObjectMeta: metav1.ObjectMeta{Name: run.Name},
-				Spec:       fleetv1.CheckRunSpec{Builtin: fleetv1.BuiltinWebhooks, At: fleetv1.Manual, WorkloadCluster: run.Spec.WorkloadCluster},
+				Name: run.Name,
+				Spec: fleetv1.CheckRunSpec{Builtin: fleetv1.BuiltinWebhooks, At: fleetv1.Manual, WorkloadCluster: run.Spec.WorkloadCluster},
 			})
 		}
 	})

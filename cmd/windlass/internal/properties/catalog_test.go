@@ -120,7 +120,7 @@ func (f *randomFleet) createCatalog() {
 	if !f.shortest && f.relaxes("keepValuesFor") {
 		spec.KeepValuesFor = &metav1.Duration{}
 	}
-	f.Create(&fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: catalogName}, Spec: spec})
+	f.Create(&fleetv1.VersionCatalog{Name: catalogName, Spec: spec})
 }
 
 func (f *randomFleet) deleteCatalog() {
@@ -160,7 +160,7 @@ var catalogCommand = regexp.MustCompile(`^kubectl patch versioncatalog ` + catal
 
 // patchCatalog has the effect of a printed command that blocks or accepts a version.
 func (f *randomFleet) patchCatalog(text string) {
-	c := &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: catalogName}}
+	c := &fleetv1.VersionCatalog{Namespace: virtual.Namespace, Name: catalogName}
 	err := f.Operator().Get(context.Background(), client.ObjectKeyFromObject(c), c)
 	before := slices.Clone(c.Spec.Versions)
 	if err == nil {

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -251,10 +250,10 @@ func (f *stagedFleet) checkExpedite(end time.Time, restored bool) {
 func (f *stagedFleet) restore() {
 	var backup []client.Object
 	for _, p := range virtual.List[*fleetv1.RolloutPolicy](f.Env) {
-		backup = append(backup, &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: p.Name}, Spec: p.Spec})
+		backup = append(backup, &fleetv1.RolloutPolicy{Name: p.Name, Spec: p.Spec})
 	}
 	for _, a := range virtual.List[*fleetv1.RolloutAction](f.Env) {
-		backup = append(backup, &fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: a.Name}, Spec: a.Spec})
+		backup = append(backup, &fleetv1.RolloutAction{Name: a.Name, Spec: a.Spec})
 	}
 	f.StopHub()
 	for _, kind := range []func(*virtual.Env){

@@ -134,7 +134,7 @@ func (c *forecastCase) drawPolicy(several bool) {
 	} else if c.oneIn(2, "calendar") {
 		spec.AnyTime, spec.Calendars = nil, []string{c.drawCalendar()}
 	}
-	c.policy = &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: "k8s"}, Spec: spec}
+	c.policy = &fleetv1.RolloutPolicy{Namespace: virtual.Namespace, Name: "k8s", Spec: spec}
 	c.note("policy %s", c.document(c.policy))
 }
 
@@ -208,7 +208,7 @@ func (c *forecastCase) drawCalendar() string {
 	length := time.Duration(oneOf(c.randomFleet, "machines per window", 3, 4, 5))*machineTime + machineTime*3/4
 	spec := fmt.Sprintf("{timeZone: UTC, windows: [{schedule: '%s * * * *', duration: %s}]}", oneOf(c.randomFleet, "opens", "0,32", "4,32"), length)
 	c.note("calendar %s", spec)
-	calendar := &fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: "windows"}}
+	calendar := &fleetv1.MaintenanceCalendar{Name: "windows"}
 	c.must(yaml.UnmarshalStrict([]byte(spec), &calendar.Spec))
 	c.Create(calendar)
 	return calendar.Name

@@ -53,7 +53,7 @@ func (c *forecastCase) addManagementCluster(name string) {
 
 // drawCatalog creates a catalog with a release for each minor version, and returns how the policy follows it.
 func (c *forecastCase) drawCatalog(several bool) *fleetv1.Follow {
-	catalog := &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: catalogName}}
+	catalog := &fleetv1.VersionCatalog{Name: catalogName}
 	catalog.Spec.Versions = []fleetv1.ListedVersion{c.release(0, goodImage)}
 	switch {
 	case c.bad != nil:

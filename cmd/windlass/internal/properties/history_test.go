@@ -225,14 +225,14 @@ func TestReportsSayWhenAndWhyAReleaseWasBlocked(t *testing.T) {
 		virtual.Edit(f.Env, catalogName, func(c *fleetv1.VersionCatalog) { c.Spec.Versions = nil })
 		f.Run(time.Minute)
 		f.want("report --since 30d --policy staging", block+", until .* Reason: <b>leaks</b>", "!leaks.*leaks")
-		f.Delete(&fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: catalogName}})
+		f.Delete(&fleetv1.VersionCatalog{Namespace: virtual.Namespace, Name: catalogName})
 		f.want("report --cluster s1", block+". Reason: <b>leaks</b>")
 	})
 }
 
 func TestALagContinuesWhenItsClusterLeavesAndJoinsAPolicy(t *testing.T) {
 	copyPolicy := func(f *stagedFleet, removeFirst bool) {
-		renamed := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: "prod"}}
+		renamed := &fleetv1.RolloutPolicy{Namespace: virtual.Namespace, Name: "prod"}
 		renamed.Spec = f.policyNamed("production").Spec
 		if removeFirst {
 			f.removePolicy("production")

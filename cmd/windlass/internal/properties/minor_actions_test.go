@@ -175,7 +175,7 @@ func (u onCall) awaitStart(cluster string) {
 func (u onCall) deletePolicy(name string) *fleetv1.RolloutPolicy {
 	p := observe.ByName(virtual.List[*fleetv1.RolloutPolicy](u.Env))[name]
 	u.Delete(p)
-	return &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: p.Spec}
+	return &fleetv1.RolloutPolicy{Name: name, Spec: p.Spec}
 }
 
 func (u onCall) finish() {

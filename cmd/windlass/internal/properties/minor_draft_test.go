@@ -194,7 +194,7 @@ func TestANewDraftAdoptsTheLastUnfinishedCluster(t *testing.T) {
 			f.want("cancel minor-1-34 --reason=doubts", "Done")
 			f.wantOnly(time.Hour, nextMinor, "s1")
 			f.want("policy new --minor v1.35 --except team!=p1", "Start with --minor v1.34")
-			f.Delete(&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "minor-1-34"}})
+			f.Delete(&fleetv1.RolloutPolicy{Namespace: "fleet", Name: "minor-1-34"})
 			f.Run(time.Hour)
 			f.drafted("v1.34 --except team=p1", "p1 gets no patches")
 			f.startDraft("v1.34 again --except team=s2 --except team=p2 --except team=p3", comment("has not finished the upgrade of mgmt/shop/p1"), "- mgmt/shop/p1 soakDuration: 24h approval:")

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -142,7 +141,7 @@ func (f *stagedFleet) minorRecord(cluster string) string {
 
 // removePolicy deletes a policy together with its history.
 func (f *stagedFleet) removePolicy(name string) {
-	f.Delete(&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: name}})
+	f.Delete(&fleetv1.RolloutPolicy{Namespace: virtual.Namespace, Name: name})
 	f.Run(10 * time.Minute)
 	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
 		if ro.Spec.Policy.Name == name {

@@ -8,8 +8,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -254,7 +252,7 @@ func TestEachStopOfAPatchPolicyHoldsItsClustersInTheMinorUpgrade(t *testing.T) {
 			spec := policies[slices.IndexFunc(policies, func(p *fleetv1.RolloutPolicy) bool { return p.Name == "production" })].Spec
 			f.removePolicy("production")
 			return func() {
-				f.Create(&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: "production"}, Spec: spec})
+				f.Create(&fleetv1.RolloutPolicy{Namespace: virtual.Namespace, Name: "production", Spec: spec})
 			}
 		},
 	}

@@ -128,7 +128,7 @@ func TestAMinorUpgradeWaitsForTheSoakOfAPatch(t *testing.T) {
 func TestAMinorUpgradeWaitsForTheSoakChecksOfAPatchWithoutASoakDuration(t *testing.T) {
 	onBothKinds(t, routes[:1], func(f *stagedFleet, kind minorKind) {
 		f.offerMinor()
-		f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
+		f.Create(&fleetv1.Check{Name: "smoke", Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
 		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) {
 			s.Canaries.SoakDuration = &metav1.Duration{}
 			s.Checks = []fleetv1.PolicyCheck{{Name: "smoke", At: fleetv1.Soak}}

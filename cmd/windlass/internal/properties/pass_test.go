@@ -72,7 +72,7 @@ func replacesMachines(kind stagingKind) bool { return kind.route == withImages }
 
 // soakWithSlowJob gives a policy a Soak check whose Job takes 30 minutes.
 func (f *stagedFleet) soakWithSlowJob(policy string) {
-	f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{
+	f.Create(&fleetv1.Check{Name: "smoke", Spec: fleetv1.CheckSpec{
 		Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}, Timeout: &metav1.Duration{Duration: slowJobTimeout},
 	}})
 	for _, name := range f.clusters {

@@ -21,7 +21,7 @@ const longestSoak = 4 * time.Hour
 
 // createPolicy creates the shortest policy for a target. In most fleets, it draws further settings.
 func (f *randomFleet) createPolicy(name string, target fleetv1.Target, patchedBy ...string) {
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.RolloutPolicySpec{
+	p := &fleetv1.RolloutPolicy{Name: name, Spec: fleetv1.RolloutPolicySpec{
 		PatchedBy: patchedBy, Target: target, Clusters: fleetv1.ClusterSelection{All: new(true)},
 		Canaries: fleetv1.Canaries{Names: []string{"mgmt/shop/" + canaryName}},
 		Upgrade:  &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Timeout: &metav1.Duration{Duration: machineTimeout}}},

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -73,7 +71,7 @@ func (f *randomFleet) repairEvents() []fleetEvent {
 func (f *randomFleet) requestRollback() {
 	pickObject(f, func(cu *fleetv1.ClusterUpgrade) {
 		f.commands++
-		a := &fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint("rollback-", f.commands)}, Spec: fleetv1.RolloutActionSpec{
+		a := &fleetv1.RolloutAction{Name: fmt.Sprint("rollback-", f.commands), Spec: fleetv1.RolloutActionSpec{
 			Rollout: cu.Spec.Rollout.Name, Verb: fleetv1.VerbRollback, Clusters: []string{cu.Path()}, By: f.User, Reason: "test",
 		}}
 		f.note("  of %s in %s", cu.Spec.Cluster.Name, cu.Spec.Rollout.Name)

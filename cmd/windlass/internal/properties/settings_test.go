@@ -54,7 +54,7 @@ func selectRegion(name string) *metav1.LabelSelector {
 func (f *randomFleet) addWesternCalendar() {
 	spec := stops{closesAt: f.stops.closesAt.Add(westernDelay)}.calendar()
 	spec.ClusterSelector = selectRegion(west)
-	f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: west}, Spec: spec})
+	f.Create(&fleetv1.MaintenanceCalendar{Name: west, Spec: spec})
 }
 
 func (f *randomFleet) minorEvents() []fleetEvent {

@@ -108,7 +108,7 @@ func (f *randomFleet) drawStops() {
 	if f.stops.byCluster || f.settings.finishInWindow || f.oneIn(3, "calendar") {
 		f.stops.closesAt = f.Clock.Now().Add(time.Duration(oneOf(f, "closes in", -25, 13, 18, 35, 600)) * time.Minute)
 		f.note("the window closes at %s for %s", f.stops.closesAt.Format(time.TimeOnly), closedTime)
-		f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: calendarName}, Spec: f.stops.calendar()})
+		f.Create(&fleetv1.MaintenanceCalendar{Name: calendarName, Spec: f.stops.calendar()})
 	}
 	if f.stops.byCluster {
 		f.addWesternCalendar()

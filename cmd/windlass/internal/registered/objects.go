@@ -68,7 +68,7 @@ func Delete(ctx context.Context, c client.Client, objects []*unstructured.Unstru
 // again, and an interrupted command still finds the ServiceAccount.
 func deleteObject(ctx context.Context, c client.Client, o *unstructured.Unstructured) error {
 	if o.GetKind() == "ServiceAccount" && o.GetName() == AgentAccount {
-		lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: protocol.AgentLease}}
+		lease := &coordinationv1.Lease{Namespace: metav1.NamespaceSystem, Name: protocol.AgentLease}
 		if err := client.IgnoreNotFound(c.Delete(ctx, lease)); err != nil {
 			return fmt.Errorf("deleting its Lease: %w", err)
 		}

@@ -6,6 +6,7 @@ package render
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -90,7 +91,7 @@ func (b *build) template(c *chart.Chart, values map[string]any, release common.R
 			return map[string]any{}
 		},
 	}
-	return engine.Engine{CustomTemplateFuncs: functions}.Render(c, all)
+	return engine.Engine{CustomTemplateFuncs: functions}.RenderWithContext(context.Background(), c, all) // Only lookup would use it.
 }
 
 // loadChart reads a chart with those of its dependencies that are in the checkout.

@@ -58,7 +58,7 @@ func (env *environment) apply(e simulate.Event) {
 	case simulate.ClusterLeaves:
 		env.Clusters = slices.DeleteFunc(env.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Path() == e.Cluster })
 	case simulate.Frozen:
-		f := &fleetv1.Freeze{ObjectMeta: metav1.ObjectMeta{Name: e.Name, CreationTimestamp: metav1.NewTime(e.At)}}
+		f := &fleetv1.Freeze{Name: e.Name, CreationTimestamp: metav1.NewTime(e.At)}
 		f.Spec = fleetv1.FreezeSpec{Reason: e.Text, By: e.By, From: fleetv1.WholeSeconds(e.From), Until: fleetv1.WholeSeconds(e.Until)}
 		if f.Spec.Scope.All = new(true); e.Cluster != "" {
 			f.Spec.Scope = fleetv1.FreezeScope{Clusters: []string{e.Cluster}}

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/settings"
@@ -34,8 +33,8 @@ func policyOf(t *testing.T, fields string) settings.Policy {
 		t.Fatal(err)
 	}
 	catalogs := []*fleetv1.VersionCatalog{
-		{ObjectMeta: metav1.ObjectMeta{Name: "kubernetes"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceKubernetes}},
-		{ObjectMeta: metav1.ObjectMeta{Name: "snap"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap}},
+		{Name: "kubernetes", Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceKubernetes}},
+		{Name: "snap", Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap}},
 	}
 	return settings.Policy{RolloutPolicySpec: spec, Catalogs: catalogs}
 }

@@ -92,7 +92,7 @@ func (u *user) answer(args []string) {
 // rejectUntilResolved rejects the wave that waits. Its author approves it two days later, if it still does.
 func (u *user) rejectUntilResolved(by, rollout string) {
 	u.addCause(rejectedPatch, rollout)
-	u.entries = append(u.entries, entry{kind: "Rejection", period: period{from: u.now()}})
+	u.entries = append(u.entries, entry{kind: "Rejection", from: u.now()})
 	u.review(by, "reject", rollout)
 	u.schedule(2*day, func() {
 		u.beforeReview()

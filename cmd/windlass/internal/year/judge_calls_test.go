@@ -66,7 +66,7 @@ func (x *cause) explains(item advice.Item) bool {
 }
 
 func (f *fleet) addCause(kind causeKind, detail string) {
-	f.causes = append(f.causes, &cause{period: period{from: f.now()}, kind: kind, detail: detail})
+	f.causes = append(f.causes, &cause{from: f.now(), kind: kind, detail: detail})
 }
 
 // addApprovalCause records an event after which a running minor upgrade may need another Rollout, and thus another approval.

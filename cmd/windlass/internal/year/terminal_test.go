@@ -64,7 +64,7 @@ func (t *terminal) windlass(verb string, args ...string) string {
 	t.count("windlass "+verb, args...)
 	if kind, found := map[string]string{"cancel": "Cancel", "restart": "Restart", "upgrade-now": "UpgradeNow", "rollback": "Rollback"}[verb]; found {
 		t.actions = append(t.actions, entry{kind, args[0], period{from: t.now()}})
-		t.entries = append(t.entries, entry{kind: kind, period: period{from: t.now()}})
+		t.entries = append(t.entries, entry{kind: kind, from: t.now()})
 	}
 	out := t.mustExecute(append(strings.Fields(verb), args...)...)
 	if *showDetails {

@@ -101,7 +101,7 @@ func (u *user) reportsDone(policy string) bool {
 // cancelMinorUpgrade stops it for a while.
 func (u *user) cancelMinorUpgrade(lasts time.Duration) {
 	u.windlass("cancel", u.minor.policy, "--reason=doubts")
-	s := &stop{period: period{from: u.now()}, kind: cancellation}
+	s := &stop{from: u.now(), kind: cancellation}
 	u.stops = append(u.stops, s)
 	u.addCause(unfinishedCluster, "")
 	u.schedule(lasts, func() {

@@ -46,7 +46,7 @@ func TestWorkloads(t *testing.T) {
 		return &appsv1.DaemonSet{ObjectMeta: named("cni"), Status: appsv1.DaemonSetStatus{DesiredNumberScheduled: 3, NumberAvailable: available}}
 	}
 	node := func(name, kubelet string, cordoned bool) client.Object {
-		n := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.NodeSpec{Unschedulable: cordoned}}
+		n := &corev1.Node{Name: name, Spec: corev1.NodeSpec{Unschedulable: cordoned}}
 		n.Status.NodeInfo.KubeletVersion = kubelet
 		return n
 	}
@@ -144,7 +144,7 @@ func TestCloseLeavesNoConnection(t *testing.T) {
 	server.StartTLS()
 	defer server.Close()
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
-	c, err := Connect(&rest.Config{Host: server.URL, BearerToken: "secret", TLSClientConfig: rest.TLSClientConfig{CAData: ca}})
+	c, err := Connect(&rest.Config{Host: server.URL, BearerToken: "secret", CAData: ca})
 	if err != nil {
 		t.Fatal(err)
 	}

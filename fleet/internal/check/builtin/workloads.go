@@ -112,9 +112,7 @@ func workload(kind string, o client.Object, selector *metav1.LabelSelector, avai
 		return subject{}
 	}
 	s := subject{
-		Finding: fleetv1.Finding{
-			Object: Name(kind, o), Fix: fmt.Sprintf("find the cause with kubectl --context=… -n %s describe %s %s", o.GetNamespace(), strings.ToLower(kind), o.GetName()),
-		},
+		Object: Name(kind, o), Fix: fmt.Sprintf("find the cause with kubectl --context=… -n %s describe %s %s", o.GetNamespace(), strings.ToLower(kind), o.GetName()),
 		pods:    fleetv1.WorkloadPods{Kind: kind, Name: client.ObjectKeyFromObject(o).String(), Available: available, Desired: desired},
 		created: o.GetCreationTimestamp().Time, namespace: o.GetNamespace(), selector: selector,
 	}

@@ -126,7 +126,7 @@ func TestASoakToleratesAutoscaling(t *testing.T) {
 		pod := &corev1.Pod{ObjectMeta: named("app-1"), Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{RestartCount: c.restarts}}}}
 		pod.Labels = map[string]string{"app": "app"}
 		leaving := &corev1.Node{
-			ObjectMeta: metav1.ObjectMeta{Name: "a"}, Spec: corev1.NodeSpec{Unschedulable: true, Taints: []corev1.Taint{{Key: "ToBeDeletedByClusterAutoscaler"}}},
+			Name: "a", Spec: corev1.NodeSpec{Unschedulable: true, Taints: []corev1.Taint{{Key: "ToBeDeletedByClusterAutoscaler"}}},
 		}
 		r := Request{Spec: fleetv1.CheckRunSpec{At: fleetv1.Soak}, Passing: c.passing, Now: start.Add(c.age)}
 		r.Baseline = evaluateWorkload(t, "DaemonSet 10/10", Request{Spec: recording}).Baseline

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -115,7 +114,7 @@ func editOfContent(previous fleetv1.CheckRevision, rule fleetv1.PolicyCheck, che
 	current, spec := previous, []byte(nil)
 	current.Check, current.Generation = rule.Name, 0
 	if rule.Default {
-		checks = []*fleetv1.Check{{ObjectMeta: metav1.ObjectMeta{Name: rule.Name}, Spec: *rule.SpecIn(nil)}}
+		checks = []*fleetv1.Check{{Name: rule.Name, Spec: *rule.SpecIn(nil)}}
 	}
 	if i := slices.IndexFunc(checks, func(c *fleetv1.Check) bool { return c.Name == rule.Name }); i >= 0 {
 		current.Hash, current.Generation = plan.ContentHash(&checks[i].Spec), max(1, checks[i].Generation)

@@ -32,9 +32,10 @@ func subjectOf(f fleetv1.CheckFailure) subject {
 }
 
 func failureOf(c policy.Check) fleetv1.CheckFailure {
-	return fleetv1.CheckFailure{Time: metav1.NewTime(c.Since.Truncate(time.Second)), Cluster: c.Cluster, RecordedCheck: fleetv1.RecordedCheck{
+	return fleetv1.CheckFailure{
+		Time: metav1.NewTime(c.Since.Truncate(time.Second)), Cluster: c.Cluster,
 		Name: c.Name, At: fleetv1.CheckPoint(c.At), Result: fleetv1.CheckResult(c.Result), Message: fleetv1.BoundTo(MaxMessage, c.Message),
-	}}
+	}
 }
 
 // WithResults adds the runs that do not pass to the failures, and marks those that a pass has followed.

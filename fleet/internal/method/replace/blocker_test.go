@@ -32,17 +32,17 @@ func TestEtcdBlocksOnlyIfAReplacementDoesNotExplainIt(t *testing.T) {
 		"a member is unhealthy":                {member: capi.False, want: outcome{"the etcd member of machine cp-1 is not healthy", "cp-1", false}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			cp := capi.ControlPlane{Meta: capi.Meta{Name: "cp"}, EtcdHealthy: capi.False}
-			g := group{NodeGroup: workload.NodeGroup{Meta: cp.Meta, ControlPlane: true, Replicas: new(int32(1)), StatusReplicas: 1, Etcd: cp.Etcd(), Unavailable: c.unavailable}}
+			cp := capi.ControlPlane{Name: "cp", EtcdHealthy: capi.False}
+			g := group{Meta: cp.Meta, ControlPlane: true, Replicas: new(int32(1)), StatusReplicas: 1, Etcd: cp.Etcd(), Unavailable: c.unavailable}
 			g.machines = []capi.Machine{{
-				Meta: capi.Meta{Name: "cp-1", Deleting: c.deleting}, NodeName: "cp-1", NodeReady: capi.True, NodeHealthy: capi.True, EtcdMember: c.member,
+				Name: "cp-1", Deleting: c.deleting, NodeName: "cp-1", NodeReady: capi.True, NodeHealthy: capi.True, EtcdMember: c.member,
 				EtcdPod: c.pod,
 			}}
 			if c.lags {
 				g.StatusReplicas++
 			}
 			if c.surge {
-				g.machines = append(g.machines, capi.Machine{Meta: capi.Meta{Name: "cp-2"}, NodeName: "cp-2", NodeReady: capi.True, NodeHealthy: capi.True})
+				g.machines = append(g.machines, capi.Machine{Name: "cp-2", NodeName: "cp-2", NodeReady: capi.True, NodeHealthy: capi.True})
 			}
 			b := findBlocker(&workload.ClusterState{}, []group{g})
 			if diff := cmp.Diff(c.want, outcome{b.Cause, b.Machine, b.Routine}); diff != "" {
@@ -59,7 +59,7 @@ func TestDeletionIsNotAdvisedIfEtcdNeedsTheMachine(t *testing.T) {
 		2: "If that persists, repair the member",
 		3: "If that persists, repair the member or delete the machine",
 	} {
-		g := group{NodeGroup: workload.NodeGroup{ControlPlane: true}, machines: make([]capi.Machine, machines)}
+		g := group{ControlPlane: true, machines: make([]capi.Machine, machines)}
 		if diff := cmp.Diff(want, unhealthyEtcd(g, unhealthy).Advice); diff != "" {
 			t.Errorf("%d machines (-want +got):\n%s", machines, diff)
 		}

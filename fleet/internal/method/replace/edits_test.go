@@ -18,7 +18,7 @@ import (
 func TestEditsLeaveNoOldImageAndStartNoMachinePool(t *testing.T) {
 	const image = "image: ami-1 # windlass: ${values.image}\n"
 	variable := func(value string) []fleetv1.ClusterVariable {
-		return []fleetv1.ClusterVariable{{VariableRef: fleetv1.VariableRef{Name: "image"}, Value: value}}
+		return []fleetv1.ClusterVariable{{Name: "image", Value: value}}
 	}
 	type target = fleetv1.ClusterAPITarget
 	values := target{Values: &[]string{"image"}}

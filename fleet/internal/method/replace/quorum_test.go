@@ -50,7 +50,7 @@ func TestAMachineWithoutANodeGoesOnlyIfEtcdKeepsItsQuorum(t *testing.T) {
 
 func TestK0sNamesItsPlanOnlyInPlace(t *testing.T) {
 	for _, recreates := range []bool{false, true} {
-		g := group{NodeGroup: workload.NodeGroup{Recreates: recreates}}
+		g := group{Recreates: recreates}
 		g.GVK.Kind = "K0sControlPlane"
 		if got := withAutopilot(g, cluster.Blocker{}).Advice; strings.Contains(got, "Plan autopilot") == recreates {
 			t.Errorf("with Recreate %t, the advice is %q", recreates, got)
@@ -59,7 +59,7 @@ func TestK0sNamesItsPlanOnlyInPlace(t *testing.T) {
 }
 
 func TestAStuckRebuildGetsThePatchOfItsPool(t *testing.T) {
-	pool := workload.NodeGroup{Meta: capi.Meta{Namespace: "shop", Name: "eu-md"}, Version: "v1.33.4+rke2r1"}
+	pool := workload.NodeGroup{Namespace: "shop", Name: "eu-md", Version: "v1.33.4+rke2r1"}
 	pool.GVK.Kind = "MachineDeployment"
 	state := &workload.ClusterState{Owners: []workload.NodeGroup{pool}}
 	state.Cluster.TopologyVersion = "v1.33.4+rke2r2"

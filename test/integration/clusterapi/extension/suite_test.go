@@ -18,7 +18,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
@@ -63,9 +62,9 @@ var _ = BeforeSuite(func() {
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() error { return stack.Close() })
 	Expect(stack.Cluster(ctx, capistack.ClusterSpec{Namespace: name, Name: name, Version: before, ControlPlane: 3, Workers: 2})).To(Succeed())
-	patchSpec(ctx, stack.Client, &controlplanev1.KubeadmControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: name + "-cp"}},
+	patchSpec(ctx, stack.Client, &controlplanev1.KubeadmControlPlane{Namespace: name, Name: name + "-cp"},
 		`{"rollout":{"strategy":{"rollingUpdate":{"maxSurge":0}}}}`)
-	patchSpec(ctx, stack.Client, &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: name + "-md"}},
+	patchSpec(ctx, stack.Client, &clusterv1.MachineDeployment{Namespace: name, Name: name + "-md"},
 		`{"rollout":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}`)
 	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true, RollbackPatches: true}
 	Expect(hub.Register(ctx, stack.Server, spec, nil)).To(Succeed())
@@ -107,7 +106,7 @@ var _ = It("patches the existing machines within their windows, and quotes an up
 	patchSpec(ctx, hub.Hub, policy, `{"target":{"version":"`+bad+`"}}`)
 	failing := await(ctx, `^Progressing ReplacementBlocked: the update of machine (\S+) in place fails, .*InPlaceUpdateFailed.* or delete the machine`)[1]
 	Expect(kubelets(ctx)).To(ConsistOf(bad, bad, bad, good, good))
-	Expect(stack.Client.Delete(ctx, &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: failing}})).To(Succeed())
+	Expect(stack.Client.Delete(ctx, &clusterv1.Machine{Namespace: name, Name: failing})).To(Succeed())
 	e.set(finish)
 	Eventually(ctx, upgrades).Should(HaveEach(HavePrefix("Succeeded Proven")))
 	Expect(kubelets(ctx)).To(And(HaveLen(5), HaveEach(bad)))
