@@ -165,7 +165,7 @@ func (s *State) behindInput(r *Record, clusters []*Workload) (plan.Input, error)
 	in = inOneWave(in, in.Waves[len(in.Waves)-1])
 	in.Candidates = slices.DeleteFunc(in.Candidates, lacksValues)
 	s.applyFindings(&in, r)
-	s.omitContested(&in, r)
+	omitContested(in.Candidates, s.timelines(), r)
 	failed := s.failedBefore(r)
 	for i := range in.Candidates {
 		in.Candidates[i].FailedBefore = failed[in.Candidates[i].ID]
@@ -176,12 +176,10 @@ func (s *State) behindInput(r *Record, clusters []*Workload) (plan.Input, error)
 
 // omitContested refuses the clusters in which another policy has replaced the artifact of this one with another of the same version.
 // Otherwise the catch-ups of the two policies would replace the machines in turns.
-func (s *State) omitContested(in *plan.Input, r *Record) {
-	timelines := s.timelines()
-	for i := range in.Candidates {
-		c := &in.Candidates[i]
-		w := s.Fleet.Workload(c.ID)
-		if other := timelines[c.ID].replacedByOtherPolicy(w, r); other != nil && !c.AtTarget {
+func omitContested(candidates []plan.Candidate, timelines map[string]timeline, r *Record) {
+	for i := range candidates {
+		c := &candidates[i]
+		if other := timelines[c.ID].replacedByOtherPolicy(r); other != nil && !c.AtTarget {
 			c.Refusal = refusal(policy.ReasonFailedBefore, "policy %s has since installed %s; select it in only one policy, and restart that",
 				other.Policy, other.Artifact)
 		}

@@ -28,6 +28,8 @@ type publication struct {
 	target Target
 	// rollout is set if the catalog does not have it. It then counts as published at the creation of that rollout.
 	rollout *Record
+	// isFixedTarget means that it is the current target of a policy without follow.
+	isFixedTarget bool
 }
 
 // minorPublications is the clusters of a policy that run one minor version, with its releases, the newest first.
@@ -52,7 +54,7 @@ func (s *State) publicationsByMinor(now time.Time) (all []minorPublications) {
 func (s *State) publications(minor int, now time.Time) []publication {
 	listed := s.listedPublications(minor, now)
 	all := slices.Clone(listed)
-	for _, r := range s.releases() {
+	for i, r := range s.releases() {
 		same := func(p publication) bool {
 			return p.Version == r.Version && slices.Equal(p.target.Pairs, r.Target.Pairs)
 		}
@@ -61,7 +63,7 @@ func (s *State) publications(minor int, now time.Time) []publication {
 		}
 		recalled := len(s.findings(finding.CountAsBehind, r.Target, finding.Catalog)) > 0
 		published := Published{Version: r.Version, VersionSince: r.CreatedAt, Since: r.CreatedAt, Blocked: recalled}
-		all = append(all, publication{Published: published, target: r.Target, rollout: r})
+		all = append(all, publication{Published: published, target: r.Target, rollout: r, isFixedTarget: i == 0 && !s.follows()})
 	}
 	if s.follows() { // Otherwise the last edit of the target counts, even if it has lowered the version.
 		slices.SortStableFunc(all, func(a, b publication) int { return version.CompareReleases(b.Version, a.Version) })
@@ -103,8 +105,7 @@ func (p publication) isInstalled(w *Workload, history timeline, order policy.Ord
 	t, last := p.target, history.lastArtifact()
 	succeeded := history.where(func(u *Upgrade) bool { return u.ClusterUID == w.UID && u.succeeded() && u.RolledBackBy == "" }).upgrades
 	if p.rollout != nil && slices.ContainsFunc(succeeded, func(u *Upgrade) bool { return u.RolloutUID == p.rollout.UID }) {
-		// With follow, the catalog has replaced this release. A fixed one is still the target, and an owner may have changed its values.
-		return history.state.follows() || t.Resolver.Installed(w)
+		return !p.isFixedTarget || t.Resolver.Installed(w) // An owner may have changed its values since.
 	}
 	if last.isIncomplete() && t.hasValues() {
 		name := t.artifact(w)

@@ -122,7 +122,11 @@ func (t timeline) hasChangedSince(u *Upgrade) bool {
 
 // replacedByOtherPolicy returns the last change of a cluster, if another policy made it with the version of a rollout, after this policy
 // had installed the artifact of that rollout. Otherwise it returns nil.
-func (t timeline) replacedByOtherPolicy(w *Workload, r *Record) *Upgrade {
+func (t timeline) replacedByOtherPolicy(r *Record) *Upgrade {
+	if len(t.upgrades) == 0 {
+		return nil
+	}
+	w := t.state.Fleet.Workload(t.upgrades[0].Cluster)
 	changes := t.changes(w.UID)
 	if len(changes) == 0 {
 		return nil
