@@ -101,10 +101,11 @@ func (l linked) hasCancelled(version string) bool {
 		ro != nil && ro.Spec.Target.Version == version && ro.Status.Phase == fleetv1.RolloutCancelled
 }
 
-// isStoppedForUser reports whether only a user can end the wait of the subject's rollout. That includes a suspension for a fault in a linked
-// policy whose rollout was cancelled, which the rollout itself cannot see.
+// isStoppedForUser reports whether only a user can end the wait of the subject's rollout. That includes a retry in a halted rollout
+// that waits for a fault in a linked policy whose rollout was cancelled, which the rollout itself cannot see.
 func isStoppedForUser(why *Why, s subject) bool {
-	if why.Reason != policy.ReasonVersionSuspended || why.Until != fleetv1.UntilEvent {
+	holdsRetry := why.Reason == policy.ReasonVersionSuspended && s.ownRollout().Status.Phase == fleetv1.RolloutHalted
+	if !holdsRetry || why.Until != fleetv1.UntilEvent {
 		return why.Until == fleetv1.UntilAct
 	}
 	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool {
