@@ -47,7 +47,7 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 			have: []string{stored("1.37.2"), stored("1.37.10"), repository}, want: stored("1.37.10"),
 		},
 		"other minors of setup-envtest do not count": {
-			have: []string{stored("1.35.9"), stored("1.37.0"), repository}, want: repository,
+			have: []string{stored("1.35.9"), stored("1.38.0"), repository}, want: repository,
 		},
 		"an incomplete folder of setup-envtest does not count": {
 			partial: []string{stored("1.37.2")}, have: []string{repository}, want: repository,
@@ -57,7 +57,7 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 		"binaries are built if downloads fail":     {want: repository, built: true},
 		"an incomplete build is completed":         {partial: []string{repository}, want: repository, built: true},
 		"any supported version that is stored will do": {
-			version: "any", have: []string{stored("1.29.9"), stored("1.31.2"), stored("1.37.0")}, want: stored("1.31.2"),
+			version: "any", have: []string{stored("1.29.9"), stored("1.31.2"), stored("1.38.0")}, want: stored("1.31.2"),
 		},
 		"setup-envtest comes before conda-forge":            {version: "any", fetched: stored("1.37.4"), conda: "1.34", want: stored("1.37.4")},
 		"conda-forge comes before the compiler":             {version: "any", conda: "1.34", want: "root/bin/k8s/conda-1.30-1.37"},

@@ -11,7 +11,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -93,13 +92,21 @@ func (w *World) apiServerCommand(name, dir, tokens string, port int) []string {
 		"--audit-policy-file=" + filepath.Join(w.root, "test", "env", "testdata", "audit.yaml"),
 		// Pods never run here, and no controller creates default ServiceAccounts.
 		"--disable-admission-plugins=ServiceAccount",
-		// The check for removed APIs needs one in a workload cluster with its own API server, whose name has dots.
-		"--runtime-config=storage.k8s.io/v1beta1=" + strconv.FormatBool(strings.Contains(name, ".")),
+		"--runtime-config=" + deprecatedAPI(name),
 		// The server has a single tenant, so requests need no fair queuing.
 		"--enable-priority-and-fairness=false",
 		// The watch caches of built-in kinds and the metrics of etcd take two thirds of an idle server's CPU time.
 		"--watch-cache-sizes=" + uncachedResources(), "--etcd-count-metric-poll-period=0", "--etcd-db-metric-poll-interval=0",
 	}
+}
+
+// deprecatedAPI returns the API that the check for removed APIs needs in a workload cluster with its own API server, whose name has
+// dots. An older Kubernetes does not start with an API that it does not know.
+func deprecatedAPI(server string) string {
+	if !strings.Contains(server, ".") || os.Getenv(VersionVariable) != "" {
+		return ""
+	}
+	return "resource.k8s.io/v1beta1=true"
 }
 
 // uncachedResources turns off the watch cache of each built-in kind. Custom resources keep theirs.

@@ -83,7 +83,8 @@ func Compare(rules []authorizationv1.ResourceRule, requests []auditv1.Event) Dif
 	return d
 }
 
-// list returns each permission in the rules once, except the self-reviews that every user may create.
+// list returns each permission in the rules once, except the self-reviews that every user may create, and the ClusterTrustBundles that
+// Kubernetes lets every ServiceAccount read.
 func list(rules []authorizationv1.ResourceRule) []string {
 	var all []string
 	for _, rule := range rules {
@@ -95,7 +96,7 @@ func list(rules []authorizationv1.ResourceRule) []string {
 			if group == "authentication.k8s.io" || group == authorizationv1.GroupName {
 				continue
 			}
-			for _, resource := range rule.Resources {
+			for _, resource := range slices.DeleteFunc(slices.Clone(rule.Resources), isPublic) {
 				for _, verb := range rule.Verbs {
 					for _, name := range names {
 						all = append(all, permission(verb, group, resource, name))
@@ -107,6 +108,8 @@ func list(rules []authorizationv1.ResourceRule) []string {
 	slices.Sort(all)
 	return slices.Compact(all)
 }
+
+func isPublic(resource string) bool { return resource == "clustertrustbundles" }
 
 // permission formats a permission, such as "patch machines.cluster.x-k8s.io" or, for one object, "get namespaces
 // kube-system".

@@ -142,15 +142,15 @@ func (c checkedCluster) preflight(ctx context.Context) {
 		return all
 	}
 	old := c.create(ctx, client.WithFieldOwner(c.workload, "old-operator"),
-		`{apiVersion: storage.k8s.io/v1beta1, kind: VolumeAttributesClass, metadata: {name: fast}, driverName: csi, parameters: {iops: "1"}}`)
-	c.Expect(problems(c.windlass(ctx, world.Server, "preflight", "--to=v1.37"))).To(Equal(want), "one earlier write is only a warning")
+		`{apiVersion: resource.k8s.io/v1beta1, kind: DeviceClass, metadata: {name: gpu}, spec: {}}`)
+	c.Expect(problems(c.windlass(ctx, world.Server, "preflight", "--to=v1.38"))).To(Equal(want), "one earlier write is only a warning")
 
 	writing, stop := context.WithCancel(ctx)
 	defer stop()
 	go wait.UntilWithContext(writing, func(ctx context.Context) {
 		_ = c.workload.Patch(ctx, old.DeepCopy(), client.RawPatch(types.MergePatchType, []byte("{}")))
 	}, 200*time.Millisecond)
-	c.Expect(problems(c.windlass(ctx, world.Server, "preflight", "--to=v1.36.9"))).To(Equal(want), "the API is still served in that version")
-	want["storage.k8s.io/v1beta1 volumeattributesclasses"] = "is removed in 1.37, and is being written (written by old-operator)"
-	c.Expect(problems(c.windlass(ctx, world.Members[north].Server, "preflight", "--to=v1.37", "--member-context="+north, "--namespaces="+checked))).To(Equal(want))
+	c.Expect(problems(c.windlass(ctx, world.Server, "preflight", "--to=v1.37.9"))).To(Equal(want), "the API is still served in that version")
+	want["resource.k8s.io/v1beta1 deviceclasses"] = "is removed in 1.38, and is being written (written by old-operator)"
+	c.Expect(problems(c.windlass(ctx, world.Members[north].Server, "preflight", "--to=v1.38", "--member-context="+north, "--namespaces="+checked))).To(Equal(want))
 }
