@@ -29,6 +29,6 @@ jobs:
     - name: Install Node.js, and micromamba, with which the tests get Gitea and oauth2-proxy
       run: |
         "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba nodejs=26
-        echo "$RUNNER_TEMP/mamba/bin" >> "$GITHUB_PATH"
+        sudo ln -sf "$RUNNER_TEMP"/mamba/bin/{micromamba,node,npm} /usr/local/bin/
     # As root it can install Chromium, and start the hub as a container does.
     - run: sudo env "PATH=$PATH" "HOME=$HOME" .ci/run ${{ matrix.stage }}
