@@ -6,6 +6,7 @@ package policy
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -62,7 +63,7 @@ func (s *rolloutSnapshot) untried(c *Cluster) *Waiting {
 	case a.first != nil:
 		return s.waitForTrial(c, a)
 	}
-	if other := s.onlyTrial(); other != nil {
+	if other := cmp.Or(s.onlyTrial(s.artifacts.all), s.onlyTrial(s.artifacts.byName[a.Name])); other != nil {
 		return s.waitForTrial(c, other)
 	}
 	if better := s.betterCandidate(c); better != nil {
@@ -79,12 +80,13 @@ func (s *rolloutSnapshot) waitForTrial(c *Cluster, a *artifact) *Waiting {
 	return wait(ReasonWaitingForTrial, "%s tries %s first", a.first.Path, a.label())
 }
 
-// onlyTrial returns the artifact that is being tried while none has passed. Until then, the release may be bad as a whole.
-func (s *rolloutSnapshot) onlyTrial() *artifact {
-	if s.artifacts.anyPassed() {
+// onlyTrial returns the one of some artifacts that is being tried while none of them has passed. Until then, they may be bad as a
+// whole. That holds for all artifacts of a release, and for the lookups of one artifact.
+func (s *rolloutSnapshot) onlyTrial(related []*artifact) *artifact {
+	if slices.ContainsFunc(related, (*artifact).passed) {
 		return nil
 	}
-	for _, a := range s.artifacts.all {
+	for _, a := range related {
 		if a.first != nil && !s.awaitsLaterWave(a.first) {
 			return a
 		}
