@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	flagLine    = regexp.MustCompile(`^ +(?:(-\w), )?(--[\w-]+)(?: (\S+))?  `)
+	flagLine    = regexp.MustCompile(`^ +(?:(-\w), )?(--[\w-]+)(?:\[=true\|false\]| (\S+))?  `)
 	defaultText = regexp.MustCompile(`\(default (.*)\)$`)
 	commandLine = regexp.MustCompile(`^  ([a-z][a-z-]*) +\S`)
 )
