@@ -65,12 +65,8 @@ func fetchBinaries(ctx context.Context, minor string) error {
 }
 
 func buildBinaries(ctx context.Context, root, dir string, log io.Writer) error {
-	return Build(ctx, filepath.Join(root, "test", "binaries"), dir, log, EtcdRecipe(), kubernetesRecipe("kube-apiserver", "5 minutes"))
-}
-
-// EtcdRecipe builds etcd in the module test/binaries.
-func EtcdRecipe() Recipe {
-	return Recipe{Name: "etcd", Package: "./etcd", Flags: []string{"-ldflags", "-s -w"}, Usual: "1 minute"}
+	etcd := Recipe{Name: "etcd", Package: "./etcd", Flags: []string{"-ldflags", "-s -w"}, Usual: "1 minute"}
+	return Build(ctx, filepath.Join(root, "test", "binaries"), dir, log, etcd, kubernetesRecipe("kube-apiserver", "5 minutes"))
 }
 
 // Build compiles the binaries that are missing from dir, using the Go module in the directory module. Only one process

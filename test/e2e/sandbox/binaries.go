@@ -49,8 +49,10 @@ func Download(ctx context.Context, log io.Writer) error {
 	if err := install("clients", []string{"kubernetes-client==" + NextPatch[1:], "kubernetes-helm==4.2.0"}, "kubectl", "helm"); err != nil {
 		return err
 	}
-	// The etcd of conda-forge is too old for kubeadm's probes.
-	if err := env.Build(ctx, filepath.Join(root, "test", "binaries"), bin, log, env.EtcdRecipe()); err != nil {
+	// The etcd of conda-forge is too old for the probes of these versions of kubeadm, and etcd 3.7 lacks their flags. The module of
+	// Cluster API has etcd 3.6.
+	etcd := env.Recipe{Name: "etcd", Package: "go.etcd.io/etcd/server/v3", Flags: []string{"-ldflags", "-s -w"}, Usual: "1 minute"}
+	if err := env.Build(ctx, filepath.Join(root, "test", "capistack", "binaries"), bin, log, etcd); err != nil {
 		return err
 	}
 	_, err = capistack.Binaries(ctx, log)
