@@ -164,7 +164,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "control-plane-lease", guarantee: 6, pkg: scenarios, test: "TestNodesAndResults/control-plane-lease",
-		file: "engine/internal/quorum/leases.go", old: "now.Sub(l.aliveAfter) <= validFor", new: "true",
+		file: "engine/internal/quorum/leases.go", old: "now.Sub(l.aliveAfter) <= validFor", new: "validFor >= 0",
 	},
 	{
 		name: "verification", guarantee: 7, pkg: scenarios, test: "TestNodesAndResults/verification",
