@@ -142,7 +142,7 @@ func (c checkedCluster) preflight(ctx context.Context) {
 		return all
 	}
 	old := c.create(ctx, client.WithFieldOwner(c.workload, "old-operator"),
-		`{apiVersion: resource.k8s.io/v1beta1, kind: DeviceClass, metadata: {name: gpu}, spec: {}}`)
+		`{apiVersion: resource.k8s.io/v1beta1, kind: DeviceClass, metadata: {name: gpu}, spec: {selectors: [{cel: {expression: "true"}}]}}`)
 	c.Expect(problems(c.windlass(ctx, world.Server, "preflight", "--to=v1.38"))).To(Equal(want), "one earlier write is only a warning")
 
 	writing, stop := context.WithCancel(ctx)
