@@ -127,6 +127,9 @@ func (s *server) answer(w http.ResponseWriter, r *http.Request) {
 	case wants.Get("sendInitialEvents") != "":
 		reply(w, http.StatusUnprocessableEntity, object{"kind": "Status", "code": 422, "reason": "Invalid"})
 	case wants.Get("watch") != "", s.mute && strings.HasPrefix(path, "/apis/cluster.x-k8s.io/v1beta2/"):
+		// To reuse a connection, net/http drains a closed body until a timer fires. That waits for the mutex of a pending read, and
+		// testing/synctest advances no time while a goroutine waits for a mutex.
+		w.Header().Set("Connection", "close")
 		w.WriteHeader(http.StatusOK)
 		http.NewResponseController(w).Flush() //nolint:errcheck // it is supported
 		if strings.HasSuffix(path, "/clusters") {
