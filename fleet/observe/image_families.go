@@ -150,7 +150,7 @@ func (f *families) withRelated(images []string) []string {
 	belongs, all := remembered(isAmong), slices.Clone(images)
 	for _, cu := range f.series.Inventory.Upgrades {
 		for _, c := range cu.Spec.Variables {
-			if cu.Status.StartedAt != nil && belongs(c.From) {
+			if hasEverStarted(cu) && belongs(c.From) {
 				all = append(all, c.To)
 			}
 		}
@@ -236,12 +236,17 @@ func (f *families) replacedByUpgrades(belongs func(image string) bool) (images [
 	for _, cu := range f.series.Inventory.Upgrades {
 		wc := clusters[cu.Spec.WorkloadCluster.Name]
 		for _, c := range cu.Spec.Variables {
-			if wc != nil && cu.Status.StartedAt != nil && belongs(c.To) && isEvidence(wc, c.From) {
+			if wc != nil && hasEverStarted(cu) && belongs(c.To) && isEvidence(wc, c.From) {
 				images = append(images, c.From)
 			}
 		}
 	}
 	return images
+}
+
+// hasEverStarted includes the attempts before a retry or a deferral, which clear status.startedAt.
+func hasEverStarted(cu *fleetv1.ClusterUpgrade) bool {
+	return cu.Status.StartedAt != nil || cu.Status.EarlierStartedAt != nil
 }
 
 // remembered evaluates a condition once for each image, since most clusters have the same few.

@@ -33,7 +33,7 @@ func pause(wc *fleetv1.WorkloadCluster) (pausedSince, unpausedAt time.Time) {
 func (h Hub) replacesLostWitness(trial *fleetv1.ClusterUpgrade) bool {
 	clusters := ByName(h.WorkloadClusters)
 	return slices.ContainsFunc(OwnUpgrades(h), func(cu *fleetv1.ClusterUpgrade) bool {
-		wentFirst := (cu.Spec.Canary || cu.Spec.Trial) && cu.Status.StartedAt != nil
+		wentFirst := (cu.Spec.Canary || cu.Spec.Trial) && hasEverStarted(cu)
 		if !wentFirst || cu.Name == trial.Name || cu.Spec.Artifact != trial.Spec.Artifact {
 			return false
 		}
