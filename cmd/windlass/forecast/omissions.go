@@ -21,7 +21,6 @@ func (s *Series) omissions() (all []string) {
 	for _, step := range s.steps {
 		if step.simulation != nil {
 			all = slices.Concat(all, step.omittedRecoveries(), s.omittedDamage(step), s.omittedDrop(step), s.omittedTakeover(step), s.omittedHold(step))
-			all = append(all, s.omittedRecheck(step)...)
 		}
 	}
 	for _, p := range s.policies {
@@ -148,22 +147,6 @@ func (s *Series) omittedTakeover(step *seriesStep) []string {
 		}
 	}
 	return nil
-}
-
-// omittedRecheck is about a rollout that was planned before a correction had installed its release in a cluster.
-func (s *Series) omittedRecheck(step *seriesStep) (all []string) {
-	undo := step.Hub.Rollout.Spec.Rollback
-	if undo == nil || !undo.Correction {
-		return nil
-	}
-	for _, other := range s.steps {
-		repeats := slices.ContainsFunc(other.Fleet.Clusters, func(c policy.Cluster) bool { return c.Path == undo.Cluster && c.Artifact == undo.To })
-		if repeats && other != step && step.runsAt(other.At) {
-			all = append(all, fmt.Sprintf("the forecast omits that Rollout %s only checks %s after its correction, and so ends earlier",
-				other.Hub.Rollout.Name, undo.Cluster))
-		}
-	}
-	return all
 }
 
 // omittedHold is about a suspension in the followed policy while a step is running.

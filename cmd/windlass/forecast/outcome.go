@@ -84,7 +84,9 @@ func (s *seriesStep) finish() {
 // applyLaterStatus adds to the result of a step what has happened to its Rollout after it has stopped.
 func (s *seriesStep) applyLaterStatus() {
 	t, status := s.simulation, &s.Hub.Rollout.Status
-	if w := status.Waiting; w != nil && w.Reason == policy.ReasonRolledBack {
+	// A correction that supersedes the rollout at once causes no wait.
+	hasWaited := status.EndedAt == nil || s.rolledBackAt.Before(status.EndedAt.Time)
+	if w := status.Waiting; w != nil && w.Reason == policy.ReasonRolledBack && hasWaited {
 		t.Reason = w.Reason
 		t.rolledBack = w.Message
 		t.Message = w.Reason + ": " + w.Message

@@ -32,6 +32,24 @@ func (s *Series) startRollback(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) {
 	}
 }
 
+// shortenAfterCorrections removes the time for the machines of a cluster in which a running correction installs the same artifact. The
+// hub only checks that cluster.
+func (s *Series) shortenAfterCorrections(step *seriesStep) {
+	for i := range step.Fleet.Clusters {
+		c := &step.Fleet.Clusters[i]
+		corrects := func(other *seriesStep) bool {
+			undo := other.Hub.Rollout.Spec.Rollback
+			return other != step && undo != nil && undo.Correction && undo.Cluster == c.Path && undo.To == c.Artifact
+		}
+		if !slices.ContainsFunc(s.overlapping, corrects) {
+			continue
+		}
+		for j := range c.Work {
+			c.Work[j].Each, c.Work[j].Sync = time.Second, 0
+		}
+	}
+}
+
 // repairEvents tell the simulator what a step changes for other rollouts, and that it replaces the machines that an earlier one has broken.
 func (r *Rollout) repairEvents() (events []simulate.Event) {
 	undo := r.Hub.Rollout.Spec.Rollback
@@ -98,6 +116,9 @@ func (s *Series) applyRollbacks(p *fleetv1.RolloutPolicy) {
 		h.WorkloadClusters = s.inv.Clusters
 		h.CheckRuns = runs
 		replay.AwaitNextImage(h, s.now)
+		if w := ro.Status.Waiting; w != nil && w.Reason == policy.ReasonRolledBack {
+			step.rolledBackAt = cmp.Or(step.rolledBackAt, s.now)
+		}
 		if ro.IsRollback() && step.finished && observe.Fleet(h).Stopped == policy.PhaseSuperseded {
 			ro.Status.Phase = fleetv1.RolloutSuperseded
 			ro.Status.EndedAt = fleetv1.WholeSeconds(s.now)

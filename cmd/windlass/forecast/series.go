@@ -68,6 +68,8 @@ type seriesStep struct {
 	standstills []standstill
 	// awaited means that follow.afterTimeout of a later policy depends on what it is doing, so each change of that is a standstill too.
 	awaited bool
+	// rolledBackAt is when it first had the reason RolledBack.
+	rolledBackAt time.Time
 	// channelMoves are nil until the step is first simulated.
 	channelMoves []simulate.ChannelMove
 }
@@ -311,6 +313,7 @@ func (s *Series) simulateOverlapping() {
 		in.Events = append(in.Events, step.repairEvents()...)
 		if step.simulation == nil {
 			step.channelMoves = s.channelMoves(step)
+			s.shortenAfterCorrections(step)
 		}
 		in.ChannelMoves = step.channelMoves
 		if isMinorPolicy(s.chosen()) {

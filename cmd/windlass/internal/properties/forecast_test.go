@@ -182,7 +182,7 @@ func clustersOf(plan *forecast.Preview) (all []clusterOutcome) {
 }
 
 // statedOmissions are the only warnings that a forecast may have.
-var statedOmissions = regexp.MustCompile(`(?m)^Warning: the forecast omits (the automatic retry|that Rollout \S+ only checks) .*$`)
+var statedOmissions = regexp.MustCompile(`(?m)^Warning: the forecast omits the automatic retry .*$`)
 
 func (c *forecastCase) steps(command, file string, flags ...string) []forecast.StepSummary {
 	out, code := c.windlass(append([]string{command, "-f", file, "--from", c.Clock.Now().Format(time.RFC3339), "-o", "json"}, flags...)...)
