@@ -46,7 +46,7 @@ type trialCluster struct {
 	name, minor, region, wave string
 	// unavailable means that it is paused or held by its owner, or that no check can reach it.
 	unavailable bool
-	// interrupted means that this has happened during its upgrade.
+	// interrupted means that this has happened during its upgrade, or during the soak for which others wait.
 	interrupted bool
 	// stopped means that the operator has skipped it, or has ended a rollout.
 	stopped bool
@@ -261,6 +261,7 @@ func (f *trialFleet) makeUnavailable(c *trialCluster) {
 	f.note("%s %s", how, c.name)
 	switch how {
 	case "pause":
+		c.interrupted = c.interrupted || f.isSoakingFirst(c)
 		f.Owner(mgmt, c.name).SetPaused(true)
 	case "hold":
 		f.Annotate(mgmt, "Cluster", c.name, map[string]string{ownerHold: "sale"})
@@ -268,6 +269,15 @@ func (f *trialFleet) makeUnavailable(c *trialCluster) {
 		f.SetWorkloads(mgmt, c.name, virtual.WorkloadsUnreachable)
 	}
 	f.Run(time.Minute)
+}
+
+// isSoakingFirst reports whether a canary or a trial is in its soak. If its owner pauses it, the hub waits a day for its result
+// (docs/reference/recovery-rules.md).
+func (f *trialFleet) isSoakingFirst(c *trialCluster) bool {
+	return slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool {
+		wentFirst := cu.Spec.Cluster.Name == c.name && (cu.Spec.Canary || cu.Spec.Trial)
+		return wentFirst && cu.Status.Phase == fleetv1.UpgradeSucceeded && f.Clock.Since(cu.Status.EndedAt.Time) < f.soak
+	})
 }
 
 func (f *trialFleet) makeAvailable(c *trialCluster) {
