@@ -47,7 +47,8 @@ func BrokenAtRest(wc *fleetv1.WorkloadCluster, upgrades []*fleetv1.ClusterUpgrad
 		isRunning := cu.Status.Phase == fleetv1.UpgradeProgressing || cu.Status.Phase == fleetv1.UpgradeVerifying
 		return isRunning && cu.Spec.Intent == fleetv1.IntentRun && cu.Spec.WorkloadCluster.UID == wc.UID
 	}
-	if cause == nil || slices.ContainsFunc(upgrades, isWorking) || now.Sub(faultSince(wc)) < machineTimeout(cause) {
+	pausedSince, _ := pause(wc) // Cluster API finishes no machine of a paused cluster, so that time does not count.
+	if cause == nil || slices.ContainsFunc(upgrades, isWorking) || policy.Earlier(now, pausedSince).Sub(faultSince(wc)) < machineTimeout(cause) {
 		return nil
 	}
 	return cause
