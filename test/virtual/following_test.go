@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -66,9 +67,14 @@ var stagingScenarios = map[string]func(*fixture){
 		f.NextBootTime = 999 * time.Hour
 		f.Owner(mgmt, "us2").SetPaused(false)
 		f.Run(2 * time.Hour)
-		flags := f.wantAdvice("accept-unverified")[1].Steps[1].Flags
-		key, value, _ := strings.Cut(flags[len(flags)-1], "=")
-		virtual.Edit(f.Env, policyName, func(p *fleetv1.RolloutPolicy) { p.Annotations = map[string]string{key: value} })
+		if items := f.wantAdvice("^FailureBudgetExceeded; mgmt/shop/us2"); len(items) != 1 {
+			f.t.Errorf("one broken cluster requires %d actions", len(items))
+		}
+		f.wantFleet(6*time.Hour, 1, initial, "a", initial, "a+initial")
+		release := observe.ReleaseID(virtual.List[*fleetv1.Rollout](f.Env)[0].Spec.Target)
+		virtual.Edit(f.Env, policyName, func(p *fleetv1.RolloutPolicy) {
+			p.Annotations = map[string]string{fleetv1.AcceptUnverifiedAnnotation: release}
+		})
 		f.wantFleet(3*time.Hour, 2, "a", "a", "a", "a+initial")
 	},
 	"the next image is compared with the state before the damage": func(f *fixture) {

@@ -152,7 +152,7 @@ var overlappingSeasons = map[string]struct {
 			badBuilds: map[int]flaw{1: {damage: corruptsData, tier: "production"}, 2: {damage: getsNoInstance}},
 			incidents: map[int][]incident{1: {{suddenStop, duringSoak, 2, day}}},
 		},
-		wantCalls: 3,
+		wantCalls: 2, // Build 2 has replaced build 1 when the cluster recovers, so that is not tried again.
 	},
 }
 

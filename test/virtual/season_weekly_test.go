@@ -126,9 +126,12 @@ func (s *weeklySeason) addEvents(weeks int) {
 func (s *weeklySeason) run() {
 	for s.lasts.contains(s.Clock.Now()) {
 		s.Run(30 * time.Second)
-		if slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](s.Env), isBusy) {
+		switch {
+		case slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](s.Env), isBusy):
 			s.Run(time.Minute)
-		} else {
+		case s.needsChecks(): // A soak counts only while its check is evaluated.
+			s.keepChecking()
+		default:
 			s.Jump(s.Clock.Now().Truncate(time.Hour).Add(time.Hour))
 		}
 	}

@@ -118,13 +118,14 @@ var trialScenarios = map[string]func(*fixture){
 		}
 	},
 	"a shorter soak of the canaries voids the approval of a trial": func(f *fixture) {
+		f.Run(time.Minute) // A canary that the hub has never seen would be a typing error.
 		f.RemoveCluster(mgmt, "eu1")
 		f.edit(needsApproval)
 		f.setImages("good")
 		f.Run(5 * time.Minute)
 		f.approve("first")
 		f.wantFleet(time.Hour, 1, "good", initial, initial)
-		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration = nil })
+		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration = minutes(0) })
 		f.wantFleet(time.Hour, 1, "good", initial, initial)
 		f.wantAdvice("^AwaitingApproval")
 	},
