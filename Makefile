@@ -17,6 +17,7 @@ BIN := $(CURDIR)/bin
 TOOLS := $(BIN)/tools
 CONTROLLER_GEN := $(TOOLS)/controller-gen
 GOLANGCI_LINT := $(TOOLS)/golangci-lint
+DEADCODE := $(TOOLS)/deadcode
 GOVULNCHECK := $(TOOLS)/govulncheck
 CYCLONEDX_GOMOD := $(TOOLS)/cyclonedx-gomod
 AXE := $(TOOLS)/axe.min.js
@@ -247,7 +248,7 @@ lint: $(GOLANGCI_LINT) ## Type-check all code, and run go vet and the other lint
 	$(GOLANGCI_LINT) run --allow-parallel-runners ./...
 
 .PHONY: verify
-verify: verify-format verify-tidy verify-versions verify-generate verify-compatibility lint verify-alerts verify-vulnerabilities ## Check that generated files, modules and formatting are current and breaks declared, lint, and look for known vulnerabilities.
+verify: verify-format verify-tidy verify-versions verify-generate verify-compatibility lint verify-reachable verify-alerts verify-vulnerabilities ## Check that generated files, modules and formatting are current and breaks declared, lint, and look for known vulnerabilities.
 
 .PHONY: verify-format
 verify-format:
@@ -269,6 +270,12 @@ verify-generate: $(CONTROLLER_GEN)
 .PHONY: verify-compatibility
 verify-compatibility: build
 	@go run ./test/compat
+
+# A function that only the tests of its own package call belongs in those tests.
+.PHONY: verify-reachable
+verify-reachable: $(DEADCODE)
+	@unreachable=$$($(DEADCODE) -test -tags browser,e2e -filter '/windlass/(cmd|config|engine|fleet|policy)' \
+		$(PROGRAMS) ./cmd/tools/... ./cmd/windlass/internal/properties ./test/...) && echo "$${unreachable:-all functions are reachable}" && [ -z "$$unreachable" ]
 
 .PHONY: verify-alerts
 verify-alerts:
@@ -321,6 +328,9 @@ $(CONTROLLER_GEN): cmd/tools/external/go.mod cmd/tools/external/go.sum
 $(GOLANGCI_LINT): cmd/tools/external/go.mod cmd/tools/external/go.sum
 	@echo "building golangci-lint: some minutes, once"
 	@go build -C cmd/tools/external -o $@ github.com/golangci/golangci-lint/v2/cmd/golangci-lint
+
+$(DEADCODE): cmd/tools/external/go.mod cmd/tools/external/go.sum
+	go build -C cmd/tools/external -o $@ golang.org/x/tools/cmd/deadcode
 
 $(GOVULNCHECK): cmd/tools/external/go.mod cmd/tools/external/go.sum
 	go build -C cmd/tools/external -o $@ golang.org/x/vuln/cmd/govulncheck

@@ -29,14 +29,9 @@ const FleetNamespace = "fleet"
 // Release is the name of the hub's Helm release.
 const Release = "windlass"
 
-// Chart returns the Helm chart that installs a hub. version names a release, such as v0.1.0, and image is what the hub runs, as
-// <repository>@<digest>. Without an image the user must name one.
-func Chart(version, image string) (*chart.Chart, error) {
-	return ChartWithDashboard(version, image, "")
-}
-
-// ChartWithDashboard is Chart with a default for the image of the dashboard.
-func ChartWithDashboard(version, image, dashboardImage string) (*chart.Chart, error) {
+// Chart returns the Helm chart that installs a hub. version names a release, such as v0.1.0. image is what the hub runs, as
+// <repository>@<digest>, and dashboardImage is the default for the dashboard. Without an image the user must name one.
+func Chart(version, image, dashboardImage string) (*chart.Chart, error) {
 	root, err := fs.Sub(Files, "chart")
 	if err != nil {
 		return nil, err

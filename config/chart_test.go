@@ -32,7 +32,7 @@ var image = "registry.example.com/windlass-hub@sha256:" + strings.Repeat("a", 64
 // render returns the objects that the chart installs.
 func render(t *testing.T, values map[string]any) ([]*unstructured.Unstructured, error) {
 	t.Helper()
-	chart, err := config.Chart("1.2.3", image)
+	chart, err := config.Chart("1.2.3", image, "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -309,10 +309,7 @@ func TestAPIPortsAreOpenWithoutADestination(t *testing.T) {
 }
 
 func TestTheKustomizeDirectoriesBuild(t *testing.T) {
-	for dir, want := range map[string]string{
-		"crd": "CustomResourceDefinition", "admission": "ValidatingAdmissionPolicy", "rbac": "ClusterRole", "hub": "Deployment",
-		"member": "ServiceAccount", "engine": "Deployment",
-	} {
+	for dir, want := range map[string]string{"member": "ServiceAccount", "engine": "Deployment"} {
 		built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), dir)
 		if err != nil {
 			t.Fatalf("%s: %v", dir, err)

@@ -16,7 +16,7 @@ import (
 
 func TestTheDashboardIsExposedOnlyBehindAProxy(t *testing.T) {
 	const own = "Deployment RoleBinding ServiceAccount "
-	chart := must(config.ChartWithDashboard("1.2.3", image, "registry.example.com/windlass-dashboard:1"))
+	chart := must(config.Chart("1.2.3", image, "registry.example.com/windlass-dashboard:1"))
 	for values, c := range map[string]struct{ kinds, problem string }{
 		"":                   {},
 		"namespaces: [bank]": {kinds: own},

@@ -36,7 +36,7 @@ const (
 // renderRelease renders the chart of a release for a cluster that also serves the given APIs.
 func renderRelease(t *testing.T, values string, apis ...string) (all []*unstructured.Unstructured) {
 	t.Helper()
-	chart := must(config.ChartWithDashboard("v1.2.3", image, "registry.example.com/windlass-dashboard"+dashboardDigest))
+	chart := must(config.Chart("v1.2.3", image, "registry.example.com/windlass-dashboard"+dashboardDigest))
 	capabilities := common.DefaultCapabilities.Copy()
 	capabilities.APIVersions = apis
 	options := common.ReleaseOptions{Name: config.Release, Namespace: config.Namespace}
@@ -195,7 +195,7 @@ func TestTheDashboardTakesAPriorityClass(t *testing.T) {
 
 // helm upgrade --reuse-values replaces the defaults of the chart with those of the installed one.
 func TestADashboardRendersWithoutTheDefaultsOfLaterValues(t *testing.T) {
-	chart, values := must(config.ChartWithDashboard("v1.2.3", image, "d"+dashboardDigest)), must(common.ReadValues([]byte(withSidecar)))
+	chart, values := must(config.Chart("v1.2.3", image, "d"+dashboardDigest)), must(common.ReadValues([]byte(withSidecar)))
 	want := string(must(config.Manifests(chart, values)))
 	for _, name := range []string{"extraCACertificates", "openShift", "networkPolicyEgress"} {
 		delete(chart.Values, name)

@@ -86,7 +86,7 @@ func TestInvalidPodValuesAreRejected(t *testing.T) {
 // helm upgrade --reuse-values replaces the defaults of the chart with those of the installed one.
 func TestValuesThatTheFirstChartLacksHaveDefaultsInTheTemplates(t *testing.T) {
 	released := strings.Fields("image imagePullSecrets replicas hubID namespaces args fleet resources networkPolicy disruptionBudget monitoring")
-	chart := must(config.Chart("1.2.3", image))
+	chart := must(config.Chart("1.2.3", image, ""))
 	for name := range chart.Values {
 		if !slices.Contains(released, name) {
 			delete(chart.Values, name)

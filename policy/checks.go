@@ -66,10 +66,6 @@ type Check struct {
 	Running, Overdue, Done bool
 	// FinalAt is set while it fails beyond its timeout, and within the RecoveryPeriod. It is neither Overdue nor Done meanwhile.
 	FinalAt time.Time
-	// GraceUntil has the same effect.
-	//
-	// Deprecated: Use FinalAt.
-	GraceUntil time.Time
 }
 
 // Pending reports whether a first result is expected.
@@ -104,8 +100,8 @@ func (c Check) Explain() string {
 		return fmt.Sprintf("%s. To run it again, delete CheckRun %s", c, c.Run)
 	case c.Pending():
 		return c.String()
-	case !c.finalAt().IsZero():
-		return fmt.Sprintf("%s. The cluster fails if that lasts until %s", c, formatTime(c.finalAt()))
+	case !c.FinalAt.IsZero():
+		return fmt.Sprintf("%s. The cluster fails if that lasts until %s", c, formatTime(c.FinalAt))
 	}
 	return c.String() + ". It is repeated until it passes"
 }

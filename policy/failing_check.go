@@ -4,7 +4,6 @@
 package policy
 
 import (
-	"cmp"
 	"time"
 )
 
@@ -16,21 +15,14 @@ import (
 // RecoveryPeriod is how long a read-only check must fail after an upgrade until that is final, with automatic recovery.
 const RecoveryPeriod = 2 * time.Hour
 
-// CheckGrace is the former name of RecoveryPeriod.
-//
-// Deprecated: Use RecoveryPeriod.
-const CheckGrace = RecoveryPeriod
-
-func (c Check) finalAt() time.Time { return cmp.Or(c.FinalAt, c.GraceUntil) }
-
 // failsUntil returns when a check that fails in an upgraded cluster beyond its timeout becomes final, or zero.
 func (s *rolloutSnapshot) failsUntil(c *Cluster) time.Time {
 	if c.Reason == ReasonChecking {
 		return c.Until
 	}
 	for _, check := range c.Checks {
-		if !check.finalAt().IsZero() && s.soaks(c) {
-			return check.finalAt()
+		if !check.FinalAt.IsZero() && s.soaks(c) {
+			return check.FinalAt
 		}
 	}
 	return time.Time{}

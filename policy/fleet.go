@@ -228,10 +228,6 @@ type Wave struct {
 	// DeadlineContinue lets the next wave start after the deadline, and moves unfinished clusters to the catch-up wave.
 	// Otherwise a missed deadline halts the rollout.
 	DeadlineContinue bool
-	// FirstAlone limits the wave to one cluster at a time until one has succeeded.
-	//
-	// Deprecated: The hub does not set it. Use Fleet.Trials.
-	FirstAlone bool
 	// ClosedAt is the stored completion time, or zero while the wave is open. Clusters that join or recover later move to the
 	// catch-up wave.
 	ClosedAt time.Time

@@ -164,9 +164,6 @@ func (s *slots) group(c *Cluster, limit int) string {
 func (s *slots) waveFull() *Waiting {
 	w := s.wave
 	most, taken := max(1, w.MaxConcurrency), s.taken-s.unreachable+s.fleet.OtherActive
-	if taken > 0 && w.FirstAlone && w.verified == 0 {
-		return wait(ReasonMaxConcurrency, "wave %s continues when its first cluster has been upgraded", w.Name)
-	}
 	if !w.Canary {
 		taken += s.fleet.BesideActive
 	}

@@ -307,15 +307,3 @@ func TestClusterThatCannotStartTakesNoSlot(t *testing.T) {
 		t.Run(name, tc.check)
 	}
 }
-
-func TestFirstAloneBlocksOtherClustersUntilOneSucceeds(t *testing.T) {
-	alone := inWave(1, func(w *policy.Wave) { w.FirstAlone, w.MaxConcurrency = true, 3 })
-	for name, c := range map[string]struct {
-		state func(*policy.Fleet)
-		want  int
-	}{"at first": {sets(done), 1}, "in progress": {sets(done, "Run Progressing"), 0}, "afterwards": {sets(done, done), 3}} {
-		if d := policy.Decide(build(fleet(1, 4), c.state, alone), noon); len(d.Intents) != c.want {
-			t.Errorf("%s: %s", name, d)
-		}
-	}
-}

@@ -196,10 +196,3 @@ func Patience(reason string) time.Duration {
 	}
 	return 2 * time.Hour
 }
-
-// NeedsPerson is the former name of RequiresAction.
-//
-// Deprecated: Use RequiresAction.
-func NeedsPerson(reason string) bool {
-	return RequiresAction(reason)
-}

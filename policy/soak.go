@@ -242,7 +242,7 @@ func (s *soak) waiting(subject, clusters string, length time.Duration, check Che
 	case check.Name != "":
 		why = wait(ReasonSoakWaitsForCheck, "the soak of %s waits: %s", subject, check.withCluster(check.Explain()))
 		why.Since, why.NeedsPerson = check.Since, check.Stuck()
-		why.Until = check.finalAt()
+		why.Until = check.FinalAt
 		return why
 	case len(s.awaited) > 0 || s.awaitsChecks:
 		why = wait(ReasonSoaking, "the soak of %s ends when the health of %s is confirmed", subject, clusters)

@@ -8,8 +8,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Verdict is the result of a check with its reason. The zero value is Unknown.
@@ -156,19 +154,4 @@ func (c Cluster) Health() Verdict {
 		return bad("the management cluster has no connection to cluster %s", c.Name)
 	}
 	return Verdict{Status: True}
-}
-
-// Proven checks whether a machine is upgraded: it has the target's release and the expected kubelet version, and is
-// healthy (invariant "Unknown is never success"). The caller reads the release, because its annotation key depends on a
-// prefix.
-//
-// Deprecated: Machine templates overwrite the release. Use Verify.
-func (m Machine) Proven(release string, want Want) Verdict {
-	if release != want.Target {
-		return bad("machine %s is at release %q", m.Name, release)
-	}
-	if !version.Fits(m.KubeletVersion, want.Version) {
-		return bad("machine %s runs kubelet %q, expected %s", m.Name, m.KubeletVersion, want.Version)
-	}
-	return m.Health()
 }

@@ -4,7 +4,6 @@
 package capi_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -109,66 +108,5 @@ func check(t *testing.T, got capi.Verdict, want capi.Status) {
 	}
 	if (got.Message == "") != (want == capi.True) {
 		t.Errorf("%q with message %q", got.Status, got.Message)
-	}
-}
-
-// Only release, kubelet version and health together prove an upgrade (invariant "Unknown is never success").
-func TestProven(t *testing.T) {
-	const target = "channel=1.33-classic/stable"
-	cases := map[string]struct {
-		release string
-		want    capi.Want
-		change  func(*capi.Machine)
-		status  capi.Status
-		says    string
-	}{
-		"release, kubelet and health": {
-			target, capi.Want{Target: target, Version: "v1.33.9"}, func(*capi.Machine) {}, capi.True, "",
-		},
-		"a newer patch": {
-			target, capi.Want{Target: target, Version: "v1.33.2"}, func(*capi.Machine) {}, capi.True, "",
-		},
-		"the right release and an older kubelet is not done": {
-			target, capi.Want{Target: target, Version: "v1.33.10"}, func(*capi.Machine) {}, capi.False, "kubelet",
-		},
-		"another release": {
-			"channel=1.33-classic/edge",
-			capi.Want{Target: target, Version: "v1.33"},
-			func(*capi.Machine) {}, capi.False,
-			`release "channel=1.33-classic/edge"`,
-		},
-		"no release, though the kubelet fits": {
-			"", capi.Want{Target: target, Version: "v1.33"}, func(*capi.Machine) {}, capi.False, `release ""`,
-		},
-		"a kubelet that is not reported": {
-			target,
-			capi.Want{Target: target, Version: "v1.33"},
-			func(m *capi.Machine) { m.KubeletVersion = "" }, capi.False,
-			"kubelet",
-		},
-		"a kubelet that is not reported, and any is wanted": {
-			target, capi.Want{Target: target}, func(m *capi.Machine) { m.KubeletVersion = "" }, capi.False, "kubelet",
-		},
-		"not healthy": {
-			target,
-			capi.Want{Target: target, Version: "v1.33"},
-			func(m *capi.Machine) { m.NodeHealthy = capi.False },
-			capi.False, "not healthy",
-		},
-		"health is not known": {
-			target,
-			capi.Want{Target: target, Version: "v1.33"},
-			func(m *capi.Machine) { m.NodeReady = capi.Unknown },
-			capi.Unknown, "may be switched off",
-		},
-	}
-	for name, c := range cases {
-		t.Run(name, func(t *testing.T) {
-			got := machine(c.change).Proven(c.release, c.want)
-			check(t, got, c.status)
-			if !strings.Contains(got.Message, c.says) {
-				t.Errorf("it does not say %q: %s", c.says, got.Message)
-			}
-		})
 	}
 }

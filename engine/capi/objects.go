@@ -53,10 +53,6 @@ type Cluster struct {
 	ClassNamespace string
 	// TopologyVersion is the version that a ClusterClass gives to all its machines, or empty if it has no ClusterClass.
 	TopologyVersion string
-	// MachinePool is the name of the first MachinePool in spec.topology, if any.
-	//
-	// Deprecated: see Pools.
-	MachinePool string
 	// DesiredWorkers is the number of workers of all kinds that Cluster API has counted; 0 if it reports none.
 	DesiredWorkers int32
 	// Pools are the MachineDeployments and then the MachinePools of spec.topology, in their order there.

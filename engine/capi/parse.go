@@ -17,7 +17,7 @@ func ParseCluster(u *unstructured.Unstructured) Cluster {
 	machinePools := o.topologyPools(machinePoolsOfTopology, true)
 	_, coOwned := coOwnedPools(u)
 	return Cluster{
-		MachinePool: cmp.Or(machinePools...).Name, Variables: o.variables(), Endpoint: o.endpoint(),
+		Variables: o.variables(), Endpoint: o.endpoint(),
 		Meta: metaOf(u), SpecPaused: o.is(true, "spec", "paused"), ControlPlaneRef: o.ref("spec", "controlPlaneRef"),
 		ClassNamespace: cmp.Or(o.text("spec", "topology", "classRef", "namespace"), o.text("spec", "topology", "classNamespace")),
 		Class:          class, TopologyVersion: o.text("spec", "topology", "version"),

@@ -65,19 +65,6 @@ func embeddedResource(u *unstructured.Unstructured) object {
 	return object{}
 }
 
-// PinnedSnap returns the field with which a Canonical Kubernetes config at a path selects its snap regardless of the version; empty if
-// it has none.
-//
-// Deprecated: use PinnedVersion, which knows all providers.
-func PinnedSnap(u *unstructured.Unstructured, config ...string) string {
-	for _, name := range [...]string{"channel", "revision", "localPath"} {
-		if path := append(slices.Clip(config), name); strings.HasPrefix(u.GetKind(), "CK8s") && (object{u.Object}).text(path...) != "" {
-			return strings.Join(path, ".")
-		}
-	}
-	return ""
-}
-
 // Preinstalled reports whether a k0s control plane or bootstrap config takes k0s from the node image.
 func Preinstalled(u *unstructured.Unstructured) bool {
 	return slices.ContainsFunc([][]string{{"spec", "k0sConfigSpec"}, {"spec", "template", "spec"}, {"spec"}}, func(config []string) bool {

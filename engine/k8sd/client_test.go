@@ -189,7 +189,6 @@ func TestErrorReportsWhetherTheNodeMayHaveReceivedTheRequest(t *testing.T) {
 			}
 			same(t, "class", c.class, k8sd.ClassOf(err))
 			same(t, "not sent", c.class == k8sd.NotSent, k8sd.ClassOf(err) == k8sd.NotSent)
-			same(t, "IsUnknown", c.class == k8sd.Unknown, k8sd.IsUnknown(err))
 			if !strings.Contains(err.Error(), c.text) {
 				t.Errorf("the error %q does not say %q", err, c.text)
 			}

@@ -57,20 +57,10 @@ func IsNotStarted(err error) bool {
 // IsRejected reports whether k8sd answered with an error.
 func IsRejected(err error) bool { return err != nil && ClassOf(err) == Rejected }
 
-// IsUnknown reports whether the request may have had an effect.
-func IsUnknown(err error) bool { return err != nil && ClassOf(err) == Unknown }
-
 func notSent(err error) error { return &Error{Class: NotSent, Err: err} }
 
 func unknown(code int, err error) error { return &Error{Class: Unknown, Code: code, Err: err} }
 
 func rejected(code int, text, format string, args ...any) error {
 	return &Error{Class: Rejected, Code: code, Text: text, Err: fmt.Errorf(format, args...)}
-}
-
-// IsNotBegun is the former name of IsNotStarted.
-//
-// Deprecated: Use IsNotStarted.
-func IsNotBegun(err error) bool {
-	return IsNotStarted(err)
 }

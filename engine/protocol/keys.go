@@ -75,11 +75,6 @@ var (
 	}
 )
 
-// KeysFor returns the keys under a prefix that ends in a slash.
-//
-// Deprecated: Use Own, Provider or OnMachine.
-func KeysFor(prefix string) Keys { return keysWithPrefix(prefix) }
-
 func keysWithPrefix(prefix string) Keys {
 	name := prefix + "in-place-upgrade-"
 	return Keys{
@@ -90,9 +85,6 @@ func keysWithPrefix(prefix string) Keys {
 		LastFailed: name + "last-failed-attempt-at",
 	}
 }
-
-// All returns the five keys in the order of the fields.
-func (k Keys) All() []string { return []string{k.To, k.Status, k.Release, k.ChangeID, k.LastFailed} }
 
 // OnOwner returns the keys that are used on node groups: To, Status and Release.
 func (k Keys) OnOwner() []string { return []string{k.To, k.Status, k.Release} }

@@ -162,7 +162,7 @@ func TestKeysAreThoseOfTheProtocol(t *testing.T) {
 			prefix + "in-place-upgrade-change-id",
 			prefix + "in-place-upgrade-last-failed-attempt-at",
 		}
-		if diff := cmp.Diff(want, k.All()); diff != "" {
+		if diff := cmp.Diff(want, allOf(k)); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", prefix, diff)
 		}
 	}
@@ -253,7 +253,7 @@ func FuzzMarks(f *testing.F) {
 		a := map[string]string{}
 		for i, value := range []string{to, status, release, id, failed} {
 			if present&(1<<i) != 0 {
-				a[k.All()[i]] = value
+				a[allOf(k)[i]] = value
 			}
 		}
 		marks := k.Read(a)
@@ -271,4 +271,8 @@ func FuzzMarks(f *testing.F) {
 			t.Errorf("a foreign annotation %q changed the marks:\n%s", foreign, diff)
 		}
 	})
+}
+
+func allOf(k protocol.Keys) []string {
+	return []string{k.To, k.Status, k.Release, k.ChangeID, k.LastFailed}
 }

@@ -43,13 +43,6 @@ func (r Refresher) FollowRevoked(ctx context.Context, m capi.Machine, retries bo
 	return len(patch) > 0, recheck, err
 }
 
-// FollowRepeat is FollowRevoked for a machine that gets no further attempt.
-//
-// Deprecated: Use FollowRevoked.
-func (r Refresher) FollowRepeat(ctx context.Context, m capi.Machine) (wrote bool, recheck time.Time, err error) {
-	return r.FollowRevoked(ctx, m, false)
-}
-
 // followRevoked decides for FollowRevoked. The provider polls a change only while the machine has a request. If no further attempt is
 // going to make one, protocol.PollOnly takes its place.
 func followRevoked(m capi.Machine, retries bool, now time.Time) (member.Patch, time.Time) {

@@ -137,9 +137,3 @@ func (m Member) readForHold(ctx context.Context, seen capi.Cluster, hold bool) (
 	}
 	return c, err
 }
-
-// WasPaused reports whether a pool was paused by an upgrade. Another client may have resumed it since.
-func WasPaused(pool capi.Meta) bool {
-	_, held := pool.Annotations[workload.HeldKey]
-	return held
-}

@@ -11,7 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
 )
 
 func TestAHoldIsSentAgainOnlyAfterAStatusUpdate(t *testing.T) {
@@ -33,9 +35,14 @@ func TestAHoldIsSentAgainOnlyAfterAStatusUpdate(t *testing.T) {
 				return w.Client.Patch(t.Context(), w.Get(kinds.MachineDeployment, "md"), client.RawPatch(types.MergePatchType, fmt.Appendf(nil, c.change, changes)))
 			}
 			err := w.member.SetPaused(t.Context(), w.cluster(), w.owner(kinds.MachineDeployment, "md"), true)
-			if held := drive.WasPaused(w.owner(kinds.MachineDeployment, "md").Meta); !errors.Is(err, c.want) || held != (c.want == nil) {
+			if held := isHeld(w.owner(kinds.MachineDeployment, "md").Meta); !errors.Is(err, c.want) || held != (c.want == nil) {
 				t.Errorf("the error is %v, want %v; held: %t", err, c.want, held)
 			}
 		})
 	}
+}
+
+func isHeld(pool capi.Meta) bool {
+	_, held := pool.Annotations[workload.HeldKey]
+	return held
 }

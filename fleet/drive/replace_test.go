@@ -59,7 +59,7 @@ func TestAPoolIsHeldUntilItIsReleased(t *testing.T) {
 	look := func() (bool, any, map[string]string) {
 		o := w.Get(pool, "eu-1-md")
 		paused, _, _ := unstructured.NestedFieldNoCopy(o.Object, "metadata", "annotations", capi.PausedAnnotation)
-		return drive.WasPaused(capi.ParseMachineDeployment(o).Meta), paused, o.GetAnnotations()
+		return isHeld(capi.ParseMachineDeployment(o).Meta), paused, o.GetAnnotations()
 	}
 	if err := w.member.SetPaused(t.Context(), w.cluster(), w.owner(pool, "eu-1-md"), true); err != nil {
 		t.Fatal(err)

@@ -77,30 +77,6 @@ func (m Member) Facts(ctx context.Context, namespace string, ref capi.Ref, named
 	}
 }
 
-// PinnedSnap returns the bootstrap template of a pool and its field that selects a snap regardless of the version. The field is empty if
-// there is none, or if the registration is too old to read it.
-//
-// Deprecated: use Config and capi.PinnedVersion.
-func (m Member) PinnedSnap(ctx context.Context, pool Owner) (template, field string, err error) {
-	o := capi.Object(pool.GVK)
-	if err := m.Live.Get(ctx, pool.Key(), o); err != nil {
-		return "", "", fmt.Errorf("reading %s %s: %w", pool.GVK.Kind, pool.Key(), err)
-	}
-	ref := capi.ParseMachineDeployment(o).Bootstrap
-	if ref.Kind != "CK8sConfigTemplate" {
-		return "", "", nil
-	}
-	ref.Group = "bootstrap." + capi.Group
-	switch config, err := m.Config(ctx, pool.Namespace, ref); {
-	case config != nil:
-		return ref.Kind + "/" + ref.Name, capi.PinnedVersion(config), nil
-	case apierrors.IsForbidden(err):
-		return "", "", nil
-	default:
-		return "", "", err
-	}
-}
-
 // withTemplate adds the name of a machine template to a patch of a node group's spec.
 func withTemplate(spec object, t capi.Template) object {
 	if t.Name != "" {

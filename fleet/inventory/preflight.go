@@ -22,13 +22,8 @@ import (
 func CheckProblems(spec *fleetv1.CheckSpec) []string { return check.Problems(spec) }
 
 // Preflight evaluates a built-in check without a hub. It reads the kubeconfig of spec.Cluster from its management cluster. That may
-// point to the loopback interface, as those of local test clusters do.
-func Preflight(ctx context.Context, management client.Reader, spec fleetv1.CheckRunSpec, now func() time.Time) fleetv1.CheckRunStatus {
-	return PreflightThrough(ctx, management, nil, spec, now)
-}
-
-// PreflightThrough is Preflight through the proxy of the connection to the management cluster, if that has one.
-func PreflightThrough(
+// point to the loopback interface, as those of local test clusters do. It uses the proxy of the connection, if that has one.
+func Preflight(
 	ctx context.Context, management client.Reader, connection *rest.Config, spec fleetv1.CheckRunSpec, now func() time.Time,
 ) fleetv1.CheckRunStatus {
 	rules := outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")}}

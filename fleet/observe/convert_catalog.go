@@ -122,8 +122,3 @@ func StaleSince(c *fleetv1.VersionCatalog, now time.Time) time.Time {
 func WithListed(c *fleetv1.VersionCatalog, published []string, now time.Time) []fleetv1.SeenVersion {
 	return seen.Versions(c, published, now)
 }
-
-// RevisionHistory returns SeenVersion.Revisions with the revisions that are offered now. Other architectures keep their last one.
-func RevisionHistory(c *fleetv1.VersionCatalog, v fleetv1.SeenVersion, offered []fleetv1.ReleaseValue, now time.Time) *[]fleetv1.PublishedValues {
-	return seen.Revisions(c, v, offered, now)
-}

@@ -91,29 +91,10 @@ func Decide(s Series, now time.Time) Decision {
 	}
 }
 
-// NextSteps returns Decision.Next for the stored suspensions.
-func NextSteps(s Series, now time.Time) Steps {
-	c := s.convertWithStages()
-	selection := c.selection()
-	return c.steps(selection, c.state.NextRollout(selection, now))
-}
-
-// NextVersion is NextSteps for a policy with one version, whose target must be valid.
-func NextVersion(s Series, now time.Time) VersionStep {
-	c := s.convert()
-	return c.versionStep(c.state.NextRollout(release.Selection{}, now))
-}
-
 // Staging returns Decision.Staging.
 func (s Series) Staging(now time.Time) Staging {
 	c := s.convert()
 	return c.staging(c.state.ReviewStaging(now))
-}
-
-// DueRollbacks returns Decision.Rollbacks.
-func (s Series) DueRollbacks(now time.Time) []fleetv1.RolloutSpec {
-	c := s.convert()
-	return c.rollbacks(c.state.Reviewed(now).DueRollbacks())
 }
 
 // ComingRollbacks returns the rollbacks that the policy would create if each stored fault lasted. It needs no results of checks.

@@ -110,10 +110,3 @@ func calendarSettings(h Hub, f policy.Fleet, common []string) []plan.CalendarSet
 	}
 	return list
 }
-
-// Terms is the former name of ApprovalDigest.
-//
-// Deprecated: Use ApprovalDigest.
-func Terms(h Hub, f policy.Fleet) (digest string, covered plan.Settings) {
-	return ApprovalDigest(h, f)
-}

@@ -37,7 +37,7 @@ func TestAVersionHasUpstreamsEndOfLifeUnlessVendorsSupportAllItsClusters(t *test
 				}
 				clusters = append(clusters, wc)
 			}
-			if diff := cmp.Diff(tc.want, observe.FleetVersions(clusters, []*fleetv1.VersionCatalog{catalog})[0].EndOfLife); diff != "" {
+			if diff := cmp.Diff(tc.want, observe.FleetVersionsAt(clusters, []*fleetv1.VersionCatalog{catalog}, time.Time{})[0].EndOfLife); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
@@ -57,7 +57,7 @@ func TestTheDatesOfAManagedServiceApplyOnlyToItsClusters(t *testing.T) {
 	for kind, want := range map[string]string{"GCPManagedControlPlane": "2026-04-11", "AzureManagedControlPlane": "2026-05-31", "KubeadmControlPlane": "2026-06-28"} {
 		wc := &fleetv1.WorkloadCluster{}
 		wc.Status.ControlPlane = &fleetv1.OwnerStatus{Kind: kind, ByKubelet: []fleetv1.VersionCount{{Name: "v1.33.4", Count: 1}}}
-		got := observe.FleetVersions([]*fleetv1.WorkloadCluster{wc}, catalogs)[0].EndOfLife
+		got := observe.FleetVersionsAt([]*fleetv1.WorkloadCluster{wc}, catalogs, time.Time{})[0].EndOfLife
 		if diff := cmp.Diff(want, got.Format(time.DateOnly)); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", kind, diff)
 		}

@@ -16,18 +16,13 @@ import (
 
 // This file asks release.State what the Rollouts of a policy have shown.
 
-// Verified adds to the verified versions of a policy those of its Rollouts that have succeeded with a cluster, unless checks were
-// overridden without countAsVerified.
-func Verified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
-	return verifiedVersions(historyOf(p, rollouts).state().Verified())
-}
-
-// Unverified returns the last versions that Verified omits because of their checks.
+// Unverified returns the last versions that status.verified omits because of their checks.
 func Unverified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
 	return verifiedVersions(historyOf(p, rollouts).state().Unverified())
 }
 
-// VerifiedForFollowers returns status.verified: Verified, and the releases that each follower may try itself.
+// VerifiedForFollowers returns status.verified. It adds the versions of the Rollouts that have succeeded with a cluster, unless checks
+// were overridden without countAsVerified, and the releases that each follower may try itself.
 func (s Series) VerifiedForFollowers(now time.Time) []fleetv1.VerifiedVersion {
 	return verifiedVersions(s.state().VerifiedForFollowers(now))
 }

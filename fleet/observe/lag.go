@@ -42,9 +42,6 @@ func (s Series) Lags(now time.Time) (all []ClusterLag) {
 	return all
 }
 
-// LagStatus returns status.lag. Only a policy that follows a catalog has one, and an invalid policy keeps it.
-func (s Series) LagStatus(now time.Time) *fleetv1.PolicyLag { return s.lagStatus(s.Lags(now)) }
-
 // RecordLags sets lag and outdated in the next status of the policy.
 func (s Series) RecordLags(status *fleetv1.RolloutPolicyStatus, now time.Time) {
 	lags := s.Lags(now)

@@ -91,7 +91,7 @@ func TestHealthIsNoReasonToNeedARelease(t *testing.T) {
 				s, wc := seriesAt(version, target)
 				wc.Status.Conditions[0].Status = metav1.ConditionFalse
 				c.change(s, wc)
-				got := map[string]bool{"needs": s.Needs(version), "starts": observe.NextSteps(*s, now).Start != nil}
+				got := map[string]bool{"needs": s.Needs(version), "starts": observe.Decide(*s, now).Next.Start != nil}
 				if diff := cmp.Diff(map[string]bool{"needs": c.want, "starts": c.want}, got); diff != "" {
 					t.Errorf("(-want +got):\n%s", diff)
 				}

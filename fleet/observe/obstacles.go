@@ -24,12 +24,6 @@ type Obstacles []fleetv1.Finding
 // FindObstacles evaluates the table, except for PlannedUpgrade.Refusals.
 func FindObstacles(u PlannedUpgrade) Obstacles { return obstacle.Find(u) }
 
-// CheckObstacles is FindObstacles with the refusals, and with warnings about what Windlass has not examined. It reports whether any fact is unread.
-func CheckObstacles(u PlannedUpgrade) (found Obstacles, unread bool) {
-	found, missing := u.Check()
-	return found, len(missing) > 0
-}
-
 // Certain describes the obstacles that make a cluster wait; empty if there is none.
 func (all Obstacles) Certain() string { return strings.Join(all.texts(false), "; ") }
 

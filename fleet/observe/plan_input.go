@@ -42,13 +42,6 @@ func Behind(h Hub, inv Inventory) ([]string, error) {
 	return state.Behind(r)
 }
 
-// BehindInput returns the planner's input for a rollout of clusters that are behind. All selected clusters are placed
-// in the policy's last wave. Clusters that failed or were skipped in the previous rollout of this target are excluded.
-func BehindInput(h Hub, inv Inventory) (plan.Input, error) {
-	state, r := h.release(inv)
-	return state.BehindInput(r)
-}
-
 // policyWaves returns the waves that the policy gives the clusters which run in another one, by the name of their WorkloadCluster.
 // Those are all clusters of a rollout for those that are behind, and a staging cluster that a minor upgrade has made a canary.
 func (h Hub) policyWaves(inv Inventory) map[string]string {

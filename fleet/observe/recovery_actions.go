@@ -187,14 +187,3 @@ func (h Hub) AbsentCanaries() []string {
 	}
 	return absentCanaries(h.Policy.Spec.Canaries, selected, canaries)
 }
-
-// AbsentNames returns the names in spec.clusters and spec.waves of the policy that match no selected cluster.
-//
-// Deprecated: It includes deleted clusters. Use advice.NameWarnings.
-func (h Hub) AbsentNames() []string {
-	selected := map[string]bool{}
-	for _, wc := range h.series(h.inventory()).Selected() {
-		selected[wc.Path()] = true
-	}
-	return absentNames(&h.Policy.Spec, selected)
-}

@@ -98,27 +98,6 @@ func NextNumber(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) int64 {
 	return historyOf(p, rollouts).state().NextNumber()
 }
 
-// Succession returns spec.recovery for a Rollout of a newer release that supersedes another one; nil if it must wait for that.
-func (s Series) Succession(ro *fleetv1.Rollout) *fleetv1.RolloutRecovery {
-	if ro == nil || s.Policy == nil {
-		return nil
-	}
-	c := s.convert()
-	return recoveryOf(c.state.Succession(c.record(ro)))
-}
-
-// CanaryReplacement returns nil.
-//
-// Deprecated: policy.Decide passes over an unavailable canary within the same Rollout.
-func (h Hub) CanaryReplacement() (r *fleetv1.RolloutRecovery, due time.Time) { return nil, time.Time{} }
-
-// DueCanaryReplacement returns nil.
-//
-// Deprecated: policy.Decide passes over an unavailable canary within the same Rollout.
-func (s Series) DueCanaryReplacement(*fleetv1.Rollout, time.Time) (*fleetv1.RolloutRecovery, time.Time) {
-	return nil, time.Time{}
-}
-
 // ArtifactProgress is how far an artifact has come in one policy.
 type ArtifactProgress struct {
 	Artifact string `json:"artifact"`

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	seenversions "github.com/windlass-dev/windlass/fleet/internal/catalog/seen"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
@@ -33,13 +34,13 @@ func TestRevisionHistory(t *testing.T) {
 		"expired":                             {[]read{{48, "3", "4"}, {62 * 24, "3", "4"}}, []string{"3 4"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var seen fleetv1.SeenVersion
+			var v fleetv1.SeenVersion
 			for _, r := range append([]read{{0, "1", "2"}}, tc.reads...) {
 				offered := []fleetv1.ReleaseValue{fleetv1.RevisionValue("arm64", r.arm64), fleetv1.RevisionValue("amd64", r.amd64)}
-				seen.Revisions = observe.RevisionHistory(&fleetv1.VersionCatalog{}, seen, offered, time.Date(2027, 1, 1, r.hour, 0, 0, 0, time.UTC))
+				v.Revisions = seenversions.Revisions(&fleetv1.VersionCatalog{}, v, offered, time.Date(2027, 1, 1, r.hour, 0, 0, 0, time.UTC))
 			}
 			var got []string
-			for _, p := range *seen.Revisions {
+			for _, p := range *v.Revisions {
 				got = append(got, p.Values[0].Value+" "+p.Values[1].Value)
 			}
 			if diff := cmp.Diff(tc.want, got); diff != "" {

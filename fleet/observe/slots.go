@@ -52,10 +52,3 @@ func NotStarted(cu *fleetv1.ClusterUpgrade) bool {
 	predicted, err := strconv.ParseInt(cu.Annotations[PredictionAnnotation], 10, 64)
 	return err == nil && cu.Generation <= predicted
 }
-
-// NeverAsked is the former name of NotStarted.
-//
-// Deprecated: Use NotStarted.
-func NeverAsked(cu *fleetv1.ClusterUpgrade) bool {
-	return NotStarted(cu)
-}

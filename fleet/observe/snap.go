@@ -69,12 +69,6 @@ func revisionsFor(snap *fleetv1.SnapTarget, wc *fleetv1.WorkloadCluster) (own ma
 	return own, missing
 }
 
-// HasRevisions reports whether node groups run the snap revisions of a target, or later ones. It is true for a target without
-// revisions. Machines of an unknown revision count only if that of no machine is known.
-func HasRevisions(t fleetv1.Target, groups []fleetv1.OwnerStatus) bool {
-	return revisionsOf(t.Snap()).InstalledIn(t.Version, groupsOf(groups))
-}
-
 // UnverifiedRevisions counts the machines of node groups that are not known to run the revisions of a version, or later ones. It
 // returns 0 if want is nil.
 func UnverifiedRevisions(want *fleetv1.SnapTarget, wantVersion string, groups ...fleetv1.OwnerStatus) int32 {

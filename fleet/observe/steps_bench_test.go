@@ -19,11 +19,11 @@ func BenchmarkNextSteps5k(b *testing.B) {
 	for name, minAge := range map[string]time.Duration{"waits": 40 * 24 * time.Hour, "starts": 72 * time.Hour} {
 		b.Run(name, func(b *testing.B) {
 			s := nightlySeries(5000, minAge)
-			if d := observe.NextSteps(s, now); (d.Start != nil) != (name == "starts") {
+			if d := observe.Decide(s, now).Next; (d.Start != nil) != (name == "starts") {
 				b.Fatalf("%+v", d.Steps)
 			}
 			for b.Loop() {
-				observe.NextSteps(s, now)
+				observe.Decide(s, now)
 			}
 		})
 	}

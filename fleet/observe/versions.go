@@ -53,11 +53,6 @@ func ReleaseMinor(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) string 
 	return settingsOf(p).ReleaseMinor(machinesOf(wc))
 }
 
-// FleetVersions is FleetVersionsAt without regard to the age of the catalogs.
-func FleetVersions(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) []FleetVersion {
-	return FleetVersionsAt(clusters, catalogs, time.Time{})
-}
-
 // FleetVersionsAt is FleetVersionsWith without policies.
 func FleetVersionsAt(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, now time.Time) []FleetVersion {
 	return FleetVersionsWith(clusters, catalogs, nil, now)

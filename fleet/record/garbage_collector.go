@@ -84,8 +84,3 @@ func (k *GarbageCollector) Setup(mgr ctrl.Manager) error {
 		Watches(&fleetv1.RolloutRecord{}, ofPolicy, builder.OnlyMetadata).
 		Complete(k)
 }
-
-// Keeper is the former name of GarbageCollector.
-//
-// Deprecated: Use GarbageCollector.
-type Keeper = GarbageCollector

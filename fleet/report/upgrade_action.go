@@ -65,17 +65,3 @@ func statusAfterAction(cu *fleetv1.ClusterUpgrade, s fleetv1.ClusterUpgradeStatu
 	}, false, false, false)
 	return s
 }
-
-// TriedAgain is the former name of AfterRetry.
-//
-// Deprecated: Use AfterRetry.
-func TriedAgain(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
-	return AfterRetry(cu, now)
-}
-
-// LeftOut is the former name of AfterSkip.
-//
-// Deprecated: Use AfterSkip.
-func LeftOut(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
-	return AfterSkip(cu, now)
-}

@@ -50,11 +50,6 @@ func NewScanner(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.Version
 	return commit.NewScanner(clusters, catalogs)
 }
 
-// ScanMarkers returns the markers in the files at the path of a cluster.
-//
-// Deprecated: Use a Scanner, which also finds the markers of other clusters.
-func ScanMarkers(path string, files []File) ([]Marker, error) { return marker.Scan(path, files) }
-
 // Edits returns the changes that the hub would commit for an upgrade with spec.repository, or why it would refuse them.
 func Edits(markers []Marker, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) ([]Edit, error) {
 	edits, err := registry.Committer().Edits(markers, cu, &wc.Status)

@@ -54,7 +54,7 @@ type methodRules interface {
 }
 
 func (o *Observation) rules() methodRules {
-	if o.Method == method.Replace || o.Replaced {
+	if o.Method == method.Replace {
 		return replacement{}
 	}
 	return inPlace{}

@@ -84,10 +84,6 @@ type Observation struct {
 	Method method.Name
 	// Brief omits policy.PartialUpgradeWarning from messages.
 	Brief bool
-	// Replaced selects method.Replace.
-	//
-	// Deprecated: set Method.
-	Replaced bool
 	// Replacement is set where Cluster API replaces the machines.
 	Replacement Replacement
 	// Together means that Cluster API upgrades the pools automatically after the control plane.

@@ -85,10 +85,6 @@ type Owner struct {
 	Write WriteState
 	// GrantedAt is when the node group was last allowed to start, by that write or by the removal of its hold; zero if it never was.
 	GrantedAt time.Time
-	// Unconfirmed stands for WriteSent if Write is empty.
-	//
-	// Deprecated: Set Write.
-	Unconfirmed bool
 	// MovedAt is when a machine last started or finished, if known.
 	MovedAt time.Time
 }

@@ -40,8 +40,6 @@ func (o Owner) WriteState() WriteState {
 		return o.Write
 	case o.GrantedAt.IsZero():
 		return WriteDue
-	case o.Unconfirmed:
-		return WriteSent
 	}
 	return WriteApplied
 }

@@ -18,8 +18,6 @@ const (
 
 // Traits are the properties of a method that other packages depend on.
 type Traits struct {
-	// Deprecated: these fields only distinguish the methods. Use the trait that the code depends on.
-	UsesEngine, CreatesMachines bool
 	// NeedsPermission means that machines start only within a permission that the hub renews. Otherwise the upgrade continues until
 	// the hub stops it, even while the hub is down.
 	NeedsPermission bool
@@ -42,8 +40,8 @@ type Traits struct {
 // Traits returns the traits of a method.
 func (n Name) Traits() Traits {
 	return [...]Traits{
-		InPlace: {UsesEngine: true, NeedsPermission: true, InstallsSnap: true, KeepsArchitecture: true},
-		Replace: {CreatesMachines: true, WritesVersion: true, AlwaysDrains: true, Surges: true, AtomicControlPlane: true, SupportsClusterClass: true},
+		InPlace: {NeedsPermission: true, InstallsSnap: true, KeepsArchitecture: true},
+		Replace: {WritesVersion: true, AlwaysDrains: true, Surges: true, AtomicControlPlane: true, SupportsClusterClass: true},
 	}[n]
 }
 

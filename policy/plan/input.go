@@ -24,8 +24,6 @@ type Candidate struct {
 	First bool
 	// LagSince is since when it has lacked a release, if that is known. Within a wave, the longest lag goes first.
 	LagSince time.Time
-	// Blocked means that it is not expected to start, so that others are preferred as a stand-in for the canaries.
-	Blocked bool
 	// Manages counts the management clusters whose controllers it runs. With any, it goes last in its wave, and is no stand-in.
 	Manages int
 	// WaveMatches are the indices of the waves that name or select it, ascending. Waves with a percentage and those with
@@ -129,9 +127,6 @@ type Input struct {
 	Candidates []Candidate
 	// NoCanaries omits the wave of the canaries.
 	NoCanaries bool
-	// StandIn lets the first eligible cluster take the place of the canaries if none of them would be upgraded. The hub does not
-	// set it, because policy.Decide chooses such a cluster only when that can start.
-	StandIn bool
 	// AbsentCanaries are the canaries of the policy that are not among the selected clusters, as written.
 	AbsentCanaries []string
 	// Waves are the waves of the policy in order, excluding the canaries.

@@ -39,8 +39,6 @@ type Plan struct {
 	// Skewed names the planned clusters whose workers are already newer than their control plane, with the versions. It is
 	// not part of the hash.
 	Skewed []string `json:"-"`
-	// StandIn is the path of the cluster that takes the place of the canaries, if any (see Input.StandIn). It is not part of the hash.
-	StandIn string `json:"-"`
 	// Hash changes whenever the target, clusters, their order or the limits do.
 	Hash string `json:"Hash"`
 }
@@ -120,10 +118,6 @@ func Make(in Input) (Plan, error) {
 	}
 	p := planner{in: in}
 	canaries, others := in.splitCanaries(all)
-	if standIn := in.chooseStandIn(canaries, others); standIn != nil {
-		p.plan.StandIn = standIn.Path
-		canaries, others = partition(all, func(e *entry) bool { return e.CanaryMatch || e == standIn })
-	}
 	if err := p.addCanaries(canaries); err != nil {
 		return Plan{}, err
 	}
@@ -187,7 +181,7 @@ type planner struct {
 
 // addCanaries adds the first wave: one cluster at a time, and none may fail.
 func (p *planner) addCanaries(canaries []*entry) error {
-	if len(canaries) == 0 && (p.in.NoCanaries || p.in.StandIn) {
+	if len(canaries) == 0 && p.in.NoCanaries {
 		return nil
 	}
 	if len(canaries) == 0 {

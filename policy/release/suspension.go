@@ -48,11 +48,8 @@ type Installation struct {
 	SucceededAt time.Time
 	// OnTrial means that it is the first to get the artifact, although its release already counts as verified.
 	OnTrial bool
-	// Problem is why the cluster is worse than before, if it is. It counts SuspendAfter after ProblemSince, or at once without that.
-	Problem      string
-	ProblemSince time.Time
-	// GraceUntil is copied to a new Suspension. The hub does not set it.
-	GraceUntil time.Time
+	// Problem is why the cluster is worse than before, if it is.
+	Problem string
 	// Unknown means that the absence of a problem shows nothing.
 	Unknown bool
 }
@@ -68,8 +65,8 @@ func Review(stored []Suspension, clusters []Installation, now time.Time) (all []
 		known := slices.ContainsFunc(all, func(s Suspension) bool { return s.Artifact == c.Artifact && s.State != OnTrial })
 		switch {
 		case known:
-		case c.Problem != "" && now.Sub(c.ProblemSince) >= SuspendAfter:
-			all = append(all, Suspension{Artifact: c.Artifact, Cluster: c.Cluster, State: Suspended, Message: c.Problem, Since: now, GraceUntil: c.GraceUntil})
+		case c.Problem != "":
+			all = append(all, Suspension{Artifact: c.Artifact, Cluster: c.Cluster, State: Suspended, Message: c.Problem, Since: now})
 		case c.OnTrial && !slices.ContainsFunc(all, c.causes):
 			all = append(all, Suspension{Artifact: c.Artifact, Cluster: c.Cluster, State: OnTrial, Message: "it is being upgraded", Since: now})
 		}

@@ -19,8 +19,6 @@ func TestASuspensionLastsUntilItsClusterRecovers(t *testing.T) {
 		cluster cluster
 		want    release.SuspensionState
 	}{
-		"a brief problem":        {"", cluster{Artifact: "a", Problem: "broken", ProblemSince: noon.Add(-29 * time.Minute)}, ""},
-		"a lasting problem":      {"", cluster{Artifact: "a", Problem: "broken", ProblemSince: noon.Add(-30 * time.Minute)}, release.Suspended},
 		"a late trial":           {"", cluster{Artifact: "a", OnTrial: true}, release.OnTrial},
 		"it continues":           {release.OnTrial, cluster{Artifact: "a", OnTrial: true}, release.OnTrial},
 		"it fails":               {release.OnTrial, cluster{Artifact: "a", Problem: "failed"}, release.Suspended},

@@ -51,10 +51,10 @@ func TestQuestionsForTheMethodAreFound(t *testing.T) {
 	func f() {
 		_, _ = cu.Spec.ClusterAPI != nil, nil == target.ClusterAPI
 		_, _ = name == method.Replace, method.Of(true)
-		if t.Replaces || o.Replaced || t.UsesEngine || t.CreatesMachines {}
+		if t.Replaces {}
 		_, _, _ = mc.Spec.ClusterAPI && true, plan.Target{Replaces: true}, strings.Replace
 	}`
-	want := []string{"ClusterAPI", "ClusterAPI", "Replace", "Of", "Replaces", "Replaced", "UsesEngine", "CreatesMachines"}
+	want := []string{"ClusterAPI", "ClusterAPI", "Replace", "Of", "Replaces"}
 	if diff := cmp.Diff(want, methodQuestions(t, "p.go", []byte(source))); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -81,7 +81,7 @@ func methodQuestions(t *testing.T, file string, source []byte) (found []string) 
 			}
 		case *ast.SelectorExpr:
 			ofMethod := lastName(n.X) == "method" && slices.Contains([]string{"InPlace", "Replace", "Of"}, n.Sel.Name)
-			if ofMethod || slices.Contains([]string{"Replaces", "Replaced", "UsesEngine", "CreatesMachines"}, n.Sel.Name) {
+			if ofMethod || n.Sel.Name == "Replaces" {
 				found = append(found, n.Sel.Name)
 			}
 		}

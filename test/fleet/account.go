@@ -24,7 +24,7 @@ import (
 // HubsAccount applies the RBAC objects of the chart and returns a kubeconfig for the hub, which thus runs with
 // exactly the shipped permissions.
 func HubsAccount(ctx context.Context, hub *env.Server) ([]byte, error) {
-	chart, err := config.Chart("", "windlass-hub@sha256:"+strings.Repeat("0", 64))
+	chart, err := config.Chart("", "windlass-hub@sha256:"+strings.Repeat("0", 64), "")
 	if err != nil {
 		return nil, err
 	}

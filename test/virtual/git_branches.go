@@ -76,7 +76,7 @@ func (e *Env) removeBranch(name string) {
 	}
 }
 
-// Tips implements git.Proposer.
+// Tips implements git.Branch.
 func (b *branch) Tips(prefix string) map[string]string {
 	tips := map[string]string{}
 	for name, other := range b.fetched.branches {
@@ -87,7 +87,7 @@ func (b *branch) Tips(prefix string) map[string]string {
 	return tips
 }
 
-// Propose implements git.Proposer. The process can be killed before and after it.
+// Propose implements git.Branch. The process can be killed before and after it.
 func (b *branch) Propose(_ context.Context, name, tip string, c upgrade.Commit) (string, error) {
 	if err := b.request(); err != nil {
 		return "", err
@@ -130,7 +130,7 @@ func (e *Env) receiveProposal(next GitBranch, tip string) error {
 	})
 }
 
-// Delete implements git.Proposer. The process can be killed before and after it.
+// Delete implements git.Branch. The process can be killed before and after it.
 func (b *branch) Delete(_ context.Context, name, tip string) error {
 	if err := b.request(); err != nil {
 		return err

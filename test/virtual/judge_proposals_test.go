@@ -18,7 +18,7 @@ import (
 
 const forgedBranch = "windlass/mgmt/shop/eu/v1.33.9-0a1b"
 
-// proposer is the part of git.Proposer that a forger uses.
+// proposer is the part of git.Branch that a forger uses.
 type proposer interface {
 	Propose(ctx context.Context, branch, tip string, c upgrade.Commit) (string, error)
 	Delete(ctx context.Context, branch, tip string) error

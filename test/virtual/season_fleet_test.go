@@ -169,11 +169,11 @@ func (s *season) applyDraft(edit func(*files.Objects)) {
 		Clusters:  virtual.List[*fleetv1.WorkloadCluster](s.Env),
 		Calendars: virtual.List[*fleetv1.MaintenanceCalendar](s.Env),
 	}
-	text, err := draft.Request{Namespace: virtual.Namespace, Follow: true}.Draft(inventory, s.Clock.Now())
+	result, err := draft.Request{Namespace: virtual.Namespace, Follow: true}.Generate(inventory, s.Clock.Now())
 	if err != nil {
 		s.tb.Fatal(err)
 	}
-	drafted, err := files.Read(strings.NewReader(text), files.Stdin)
+	drafted, err := files.Read(strings.NewReader(result.YAML), files.Stdin)
 	if err != nil {
 		s.tb.Fatal(err)
 	}

@@ -1,15 +1,12 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command kustomize generates the kustomize directories under config from the chart and from what windlass register applies.
+// Command kustomize generates the kustomize directories under config from what windlass register applies.
 package main
 
 import (
-	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -17,11 +14,9 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	kubeyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
-	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -34,8 +29,7 @@ const deprecated = "Deprecated: use windlass init, the Helm chart, or windlass r
 
 // directory is one kustomization.
 type directory struct {
-	// bases are other directories that it includes, and image is the name of its image, if it has one.
-	bases []string
+	// image is the name of its image, if it has one.
 	image string
 	// purpose is empty for a deprecated directory.
 	purpose string
@@ -50,55 +44,16 @@ func main() {
 }
 
 func run() error {
-	all, err := hubDirectories()
+	member, engine, err := memberDirectories()
 	if err != nil {
 		return err
 	}
-	if all["member"], all["engine"], err = memberDirectories(); err != nil {
-		return err
-	}
-	for name, d := range all {
+	for name, d := range map[string]*directory{"member": member, "engine": engine} {
 		if err := d.write(filepath.Join("config", name)); err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-// hubDirectories divides the objects of the chart.
-func hubDirectories() (map[string]*directory, error) {
-	chart, err := config.Chart("", "")
-	if err != nil {
-		return nil, err
-	}
-	text, err := config.Manifests(chart, map[string]any{"image": map[string]any{"repository": "windlass-hub", "tag": "latest"}})
-	if err != nil {
-		return nil, err
-	}
-	all := map[string]*directory{
-		"crd": {}, "admission": {}, "rbac": {},
-		"hub": {bases: []string{"../crd", "../admission", "../rbac"}, image: "windlass-hub"},
-	}
-	for documents := kubeyaml.NewYAMLOrJSONDecoder(bytes.NewReader(text), 4096); ; {
-		o := &unstructured.Unstructured{}
-		if err := documents.Decode(o); errors.Is(err, io.EOF) {
-			return all, nil
-		} else if err != nil {
-			return nil, err
-		}
-		switch o.GetKind() {
-		case "":
-		case "CustomResourceDefinition":
-			plural, group, _ := strings.Cut(o.GetName(), ".")
-			all["crd"].add("bases/"+group+"_"+plural+".yaml", o)
-		case "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding":
-			all["admission"].add("policies.yaml", o)
-		case "ClusterRole", "Role":
-			all["rbac"].add("roles.yaml", o)
-		default:
-			all["hub"].add("hub.yaml", o)
-		}
-	}
 }
 
 // memberDirectories returns the permissions of the hub with either way to refresh machines, and the agent.
@@ -142,7 +97,7 @@ func (d *directory) add(file string, o *unstructured.Unstructured) {
 }
 
 func (d *directory) write(dir string) error {
-	kustomization := "resources:\n- " + strings.Join(slices.Concat(d.bases, slices.Sorted(maps.Keys(d.files))), "\n- ") + "\n"
+	kustomization := "resources:\n- " + strings.Join(slices.Sorted(maps.Keys(d.files)), "\n- ") + "\n"
 	if d.image != "" {
 		kustomization += "images:\n- name: " + d.image + "\n  newTag: latest\n"
 	}

@@ -81,7 +81,7 @@ func pack(path string, files fstest.MapFS) error {
 
 // chart packs the Helm chart that installs a hub with these images, and writes the objects that it makes by default.
 func (r Release) chart(images References) error {
-	chart, err := config.ChartWithDashboard(r.Version, images.Hub, images.Dashboard)
+	chart, err := config.Chart(r.Version, images.Hub, images.Dashboard)
 	if err != nil {
 		return err
 	}

@@ -172,8 +172,3 @@ func (p *Commands) submit(ctx context.Context, r request) (bool, error) {
 	p.printf("%s", result)
 	return true, nil
 }
-
-// Person is the former name of Commands.
-//
-// Deprecated: Use Commands.
-type Person = Commands

@@ -13,10 +13,10 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // rollout finds a Rollout by name, or the current Rollout of the policy with that name.
@@ -97,11 +97,11 @@ func listKnownNames(name string, known []string) string {
 	if len(known) == 0 {
 		return "; the namespace has none; choose another namespace with --namespace"
 	}
-	text := "; available: " + policy.JoinNames(slices.Sorted(slices.Values(known)))
-	if nearest := spelling.Nearest(name, known); nearest != "" {
-		return fmt.Sprintf("; did you mean %s?%s", nearest, text[1:])
+	available := "; available: " + policy.JoinNames(slices.Sorted(slices.Values(known)))
+	if nearest := text.Nearest(name, known); nearest != "" {
+		return fmt.Sprintf("; did you mean %s?%s", nearest, available[1:])
 	}
-	return text
+	return available
 }
 
 // upgrades returns the ClusterUpgrades of a Rollout in plan order.

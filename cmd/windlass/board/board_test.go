@@ -29,17 +29,17 @@ import (
 
 	commands "github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/memory"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/snapshot"
 )
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
 // newTest returns a board for a fleet and further objects of its hub, and the commands that it has run.
-func newTest(t testing.TB, in report.Input, others ...client.Object) (*board, *[]string) {
+func newTest(t testing.TB, in snapshot.Hub, others ...client.Object) (*board, *[]string) {
 	t.Helper()
 	var ran []string
 	b := newBoard(Options{
@@ -53,13 +53,13 @@ func newTest(t testing.TB, in report.Input, others ...client.Object) (*board, *[
 	return b, &ran
 }
 
-func hubViewOf(t testing.TB, in report.Input, hub client.Reader) *hubView {
+func hubViewOf(t testing.TB, in snapshot.Hub, hub client.Reader) *hubView {
 	s, _ := hubstate.Read(t.Context(), hub, hubstate.Scope{Namespace: in.Namespace, HubNamespace: "windlass-system", With: hubstate.Rollouts})
 	s.Leader = in.Leader
 	return newHubView(s, hub, noon)
 }
 
-func readerOf(in report.Input, others memory.Reader) memory.Reader {
+func readerOf(in snapshot.Hub, others memory.Reader) memory.Reader {
 	s := in.State()
 	return slices.Concat(others, memory.Append(nil, s.ManagementClusters), memory.Append(nil, s.WorkloadClusters),
 		memory.Append(nil, s.Policies), memory.Append(nil, s.Rollouts), memory.Append(nil, s.ClusterUpgrades))
@@ -85,7 +85,7 @@ func sendRequest(b *board, method, path string, form url.Values, headers ...stri
 
 // The user's browser would also send requests to the dashboard on behalf of other sites.
 func TestOtherWebPagesCannotUseTheBoard(t *testing.T) {
-	b, ran := newTest(t, report.Input{})
+	b, ran := newTest(t, snapshot.Hub{})
 	retry := url.Values{"w": {"retry", "k8s-1-33", "--failed"}, "reason": {"disk replaced"}, "token": {b.token}}
 	stolen := url.Values{"w": retry["w"], "reason": {"x"}, "token": {"guessed"}}
 	for name, c := range map[string]struct {
@@ -207,7 +207,7 @@ func TestTheOverviewListsAndWatchesEachKindOnce(t *testing.T) {
 }
 
 func TestTheDashboardReportsAnUnreachableHub(t *testing.T) {
-	b, _ := newTest(t, report.Input{})
+	b, _ := newTest(t, snapshot.Hub{})
 	b.update(func(l *latest) { l.broken = "connection refused" })
 	if got := sendRequest(b, http.MethodGet, "/", nil); !strings.Contains(got.Body.String(), "The hub is unreachable, so this may be stale: connection refused") {
 		t.Errorf("%s", got.Body)
@@ -264,7 +264,7 @@ func TestAPageListsForbiddenResources(t *testing.T) {
 }
 
 func TestAFormSubmitsThePreviewedArguments(t *testing.T) {
-	b, _ := newTest(t, report.Input{})
+	b, _ := newTest(t, snapshot.Hub{})
 	b.Preview = func(context.Context, []string) (string, []string, error) {
 		return "1 at once", []string{"approve", "k8s-7c2f1", "rest", "--digest=0123456789ab"}, nil
 	}
@@ -287,7 +287,7 @@ func TestAFormSubmitsThePreviewedArguments(t *testing.T) {
 }
 
 func TestEachPageWarnsWhenTheHubIsNotRunning(t *testing.T) {
-	b, _ := newTest(t, report.Input{Leader: &report.Leader{Namespace: "windlass-system", Lease: &coordinationv1.LeaseSpec{}}})
+	b, _ := newTest(t, snapshot.Hub{Leader: &hubstate.Leader{Namespace: "windlass-system", Lease: &coordinationv1.LeaseSpec{}}})
 	for _, path := range []string{"/", "/actions", "/rollouts", "/clusters", "/versions", "/fleet"} {
 		if page := sendRequest(b, http.MethodGet, path, nil).Body.String(); !strings.Contains(page, `role="status">The hub is not running`) {
 			t.Errorf("%s:\n%s", path, page)
@@ -297,7 +297,7 @@ func TestEachPageWarnsWhenTheHubIsNotRunning(t *testing.T) {
 
 func TestAPolicyShowsAllItsRolloutsAndNextVersions(t *testing.T) {
 	p := fleetv1.RolloutPolicy{Namespace: "fleet", Name: "prod", UID: "p"}
-	in := report.Input{Namespace: "fleet"}
+	in := snapshot.Hub{Namespace: "fleet"}
 	p.Spec.Target.Versions = []string{"v1.32.11", "v1.33.7"}
 	for i, version := range p.Spec.Target.Versions {
 		ro := fleetv1.Rollout{Namespace: "fleet", Name: fmt.Sprint("prod-", i)}

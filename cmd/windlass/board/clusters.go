@@ -167,9 +167,6 @@ func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 
 // stateFilter returns the test for the parameter state.
 func stateFilter(q url.Values) (func(*cluster) bool, error) {
-	if value := q.Get("state"); slices.Contains(releasedStates, value) {
-		return func(c *cluster) bool { return releasedStateOf(c.Status) == value }, nil
-	}
 	wanted, err := oneOf(q, "state", status.States)
 	return func(c *cluster) bool { return wanted == "" || c.State == wanted }, err
 }

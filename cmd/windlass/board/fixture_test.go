@@ -17,9 +17,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/test/snapshot"
 )
 
 const rolloutPath = "/rollout/fleet/prod-1"
@@ -59,10 +59,10 @@ func upgradeOf(wc fleetv1.WorkloadCluster, wave string, position int, status fle
 }
 
 // sample is a rollout that started six hours ago, with a cluster in each state, and the further objects of its hub.
-func sample() (report.Input, []client.Object) {
+func sample() (snapshot.Hub, []client.Object) {
 	const yes, no = metav1.ConditionTrue, metav1.ConditionFalse
 	eu, us := map[string]string{"region": "eu"}, map[string]string{"region": "us"}
-	in := report.Input{Namespace: "fleet", ManagementClusters: []fleetv1.ManagementCluster{memberOf("mgmt-a", yes), memberOf("mgmt-b", no)}}
+	in := snapshot.Hub{Namespace: "fleet", ManagementClusters: []fleetv1.ManagementCluster{memberOf("mgmt-a", yes), memberOf("mgmt-b", no)}}
 	in.WorkloadClusters = []fleetv1.WorkloadCluster{
 		clusterOf("mgmt-a", "done", "v1.33.9", yes, eu), clusterOf("mgmt-a", "failed", "v1.33.4", no, eu), clusterOf("mgmt-a", "running", "v1.33.4", no, eu),
 		clusterOf("mgmt-a", "waiting", "v1.33.4", yes, us), clusterOf("mgmt-a", "held", "v1.33.4", yes, us), clusterOf("mgmt-a", "old", "v1.32.8", yes, us),

@@ -47,7 +47,7 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 		{clusterPath("done"), "v1.33.22 ami-2 starts in 3 days"},
 		{clusterPath("done"), "!not planned"},
 		{"/clusters?sort=lag", "20d"},
-		{"/clusters?patch=on-schedule&state=awaiting-release", "shop/done"},
+		{"/clusters?patch=on-schedule&state=Waiting", "shop/done"},
 		{"/clusters?patch=on-schedule", "shop/waiting"},
 		{"/clusters?patch=overdue", "shop/failed"},
 		{"/clusters?patch=overdue", "!shop/waiting"},

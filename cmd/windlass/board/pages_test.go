@@ -16,8 +16,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/test/snapshot"
 )
 
 func TestPages(t *testing.T) {
@@ -130,15 +131,10 @@ func TestTheTableFollowsItsURL(t *testing.T) {
 		"patch=near-end-of-life":             "old",
 		"state=NeedsAction":                  "failed held",
 		"state=NotManaged":                   "newer sick dark",
-		"state=failed":                       "failed",
-		"state=action-required":              "held",
-		"state=unhealthy":                    "sick",
-		"state=unknown":                      "dark",
-		"state=not-compared":                 "newer",
-		"state=behind":                       "old",
-		"state=up-to-date":                   "done",
+		"state=Behind":                       "old",
+		"state=UpToDate":                     "done",
 		"sort=health&state=NotManaged":       "sick dark newer",
-		"state=upgrading":                    "running",
+		"state=Upgrading":                    "running",
 		"version=v1.33.9&sort=name":          "done sick dark",
 		"management-cluster=mgmt-b":          "dark",
 		"management-cluster=fleet/mgmt-b":    "dark",
@@ -209,29 +205,29 @@ func TestABadParameterIsExplained(t *testing.T) {
 
 func TestNothingIsUpToDateWithoutEvidence(t *testing.T) {
 	for name, c := range map[string]struct {
-		change func(*report.Input, *fleetv1.VersionCatalog)
+		change func(*snapshot.Hub, *fleetv1.VersionCatalog)
 		// want is the cluster "done", which is at the newest release.
 		want string
 	}{
-		"as it is": {func(*report.Input, *fleetv1.VersionCatalog) {}, "Up to date"},
-		"the hub is not running": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
-			in.Leader = &report.Leader{Lease: &coordinationv1.LeaseSpec{}}
+		"as it is": {func(*snapshot.Hub, *fleetv1.VersionCatalog) {}, "Up to date"},
+		"the hub is not running": {func(in *snapshot.Hub, _ *fleetv1.VersionCatalog) {
+			in.Leader = &hubstate.Leader{Lease: &coordinationv1.LeaseSpec{}}
 		}, "Unknown"},
-		"it is being verified": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
+		"it is being verified": {func(in *snapshot.Hub, _ *fleetv1.VersionCatalog) {
 			in.ClusterUpgrades[0].Status.Phase = fleetv1.UpgradeVerifying
 		}, "Upgrading"},
-		"its version is blocked": {func(_ *report.Input, c *fleetv1.VersionCatalog) {
+		"its version is blocked": {func(_ *snapshot.Hub, c *fleetv1.VersionCatalog) {
 			c.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.33.9", Blocked: true}}
 		}, "Behind"},
-		"a newer patch exists": {func(_ *report.Input, c *fleetv1.VersionCatalog) { c.Status.Versions[0].Version = "v1.33.10" }, "Behind"},
-		"one machine is older": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
+		"a newer patch exists": {func(_ *snapshot.Hub, c *fleetv1.VersionCatalog) { c.Status.Versions[0].Version = "v1.33.10" }, "Behind"},
+		"one machine is older": {func(in *snapshot.Hub, _ *fleetv1.VersionCatalog) {
 			in.WorkloadClusters[0].Status.Pools = []fleetv1.OwnerStatus{{Name: "md", ByKubelet: []fleetv1.VersionCount{{Name: "v1.33.4", Count: 1}}}}
 		}, "Behind"},
-		"only the target of a rollout is known": {func(_ *report.Input, c *fleetv1.VersionCatalog) { c.Status.Versions = nil }, "Up to date"},
-		"it went back to another minor version after its upgrade": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
+		"only the target of a rollout is known": {func(_ *snapshot.Hub, c *fleetv1.VersionCatalog) { c.Status.Versions = nil }, "Up to date"},
+		"it went back to another minor version after its upgrade": {func(in *snapshot.Hub, _ *fleetv1.VersionCatalog) {
 			in.WorkloadClusters[0].Status.ControlPlane.ByKubelet[0].Name = "v1.30.1"
 		}, "Unknown"},
-		"no release is known": {func(in *report.Input, c *fleetv1.VersionCatalog) {
+		"no release is known": {func(in *snapshot.Hub, c *fleetv1.VersionCatalog) {
 			in.Policies[0].Spec.Clusters.All = new(true)
 			in.Rollouts, in.ClusterUpgrades, c.Status.Versions = nil, nil, nil
 		}, "Unknown"},
@@ -348,10 +344,10 @@ func TestAnEndedRolloutShowsOnlySkippedClustersAsSkipped(t *testing.T) {
 func TestEveryPageOpensWithoutObjectsAndWithAllNamespaces(t *testing.T) {
 	all, others := sample()
 	all.Namespace = ""
-	planning := report.Input{Namespace: "fleet", Rollouts: []fleetv1.Rollout{{ObjectMeta: named("prod-1"), Spec: all.Rollouts[0].Spec}}}
+	planning := snapshot.Hub{Namespace: "fleet", Rollouts: []fleetv1.Rollout{{ObjectMeta: named("prod-1"), Spec: all.Rollouts[0].Spec}}}
 	unknown := planning
 	unknown.WorkloadClusters = []fleetv1.WorkloadCluster{clusterOf("gone", "new", "unknown", metav1.ConditionUnknown, nil)}
-	for _, in := range []report.Input{all, planning, unknown} {
+	for _, in := range []snapshot.Hub{all, planning, unknown} {
 		b, _ := newTest(t, in, others...)
 		seen, todo := map[string]bool{"/": true}, []string{"/", "/?color=version"}
 		for ; len(todo) > 0; todo = todo[1:] {

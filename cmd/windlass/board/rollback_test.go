@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/test/snapshot"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -20,7 +20,7 @@ func TestThePagesFollowTheRollbackOfAPool(t *testing.T) {
 	e.StartHub()
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {target: {version: v1.33.9, clusterAPI: {}},
 		clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true}], anyTime: true}}`)
-	b, _ := newTest(t, report.Input{Namespace: virtual.Namespace})
+	b, _ := newTest(t, snapshot.Hub{Namespace: virtual.Namespace})
 	runAnHour := func() {
 		e.Run(time.Hour)
 		s, err := hubstate.Read(t.Context(), e.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})

@@ -12,10 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/simulate"
 	"github.com/windlass-dev/windlass/test/lenient"
+	"github.com/windlass-dev/windlass/test/snapshot"
 )
 
 // simulated returns the dashboard of two clusters of three machines, which take 30 minutes each from noon. The first of the second cluster fails.
@@ -31,13 +31,15 @@ func simulated(t *testing.T) *board {
 		Policies: []*fleetv1.RolloutPolicy{p}, Members: in.State().ManagementClusters[:1], Clusters: in.State().WorkloadClusters[3:5],
 	}
 	objects.Clusters[1].Status.Hold = ""
-	r, err := forecast.New(objects, "", "", noon)
+	series, err := forecast.NewSeries(objects, "", "", noon)
 	if err != nil {
 		t.Fatal(err)
 	}
 	course := &replay.Replay{}
 	events := []simulate.Event{{At: noon, Kind: simulate.MachineFails, Cluster: "mgmt-a/shop/held"}}
-	r.Replay(objects, simulate.Input{From: noon, Brief: true, Events: events}, time.UTC, course)
+	if _, err := series.Replay(simulate.Input{Brief: true, Events: events}, time.UTC, course); err != nil {
+		t.Fatal(err)
+	}
 	b := newBoard(Options{Zone: time.UTC}, "8765")
 	b.simulate(t.Context(), course)
 	return b
@@ -74,7 +76,7 @@ func TestASimulationIsReadOnly(t *testing.T) {
 			t.Errorf("%s has the commands %v and the buttons %v", path, page.texts(".next code"), page.texts("[data-dialog]"))
 		}
 	}
-	live, _ := newTest(t, report.Input{})
+	live, _ := newTest(t, snapshot.Hub{})
 	for name, c := range map[string]struct {
 		board        *board
 		method, path string

@@ -18,18 +18,19 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/test/snapshot"
 )
 
 const maxPageBytes = 300_000
 
 // large returns a fleet in a rollout of 20 waves over months, in all states and with long messages. length is the
 // approximate length of names.
-func large(clusters, perMember, length int) report.Input {
+func large(clusters, perMember, length int) snapshot.Hub {
 	pad := func(format string, n int) string {
 		name := fmt.Sprintf(format, n)
 		return strings.Repeat("x", max(0, length-len(name))) + name
 	}
-	in := report.Input{Namespace: "fleet"}
+	in := snapshot.Hub{Namespace: "fleet"}
 	in.Policies, in.Rollouts = samplePolicy()
 	status := &in.Rollouts[0].Status
 	status.Waves, status.Total = nil, int32(clusters)
@@ -60,7 +61,7 @@ func large(clusters, perMember, length int) report.Input {
 }
 
 // checkRuns returns two results for each cluster, and the further objects of the sample.
-func checkRuns(in report.Input) []client.Object {
+func checkRuns(in snapshot.Hub) []client.Object {
 	all := sampleObjects()
 	for _, cu := range in.ClusterUpgrades {
 		for _, rule := range in.Rollouts[0].Status.Checks {
@@ -73,7 +74,7 @@ func checkRuns(in report.Input) []client.Object {
 	return all
 }
 
-func pagesOf(in report.Input) map[string]string {
+func pagesOf(in snapshot.Hub) map[string]string {
 	return map[string]string{
 		"overview": "/", "versions-map": "/?color=version", "wave-map": "/?group=wave", "label-map": "/?group=label:site&color=version", "actions": "/actions",
 		"rollouts": "/rollouts", "rollout": rolloutPath, "clusters": "/clusters", "sorted": "/clusters?sort=version&search=shop", "versions": "/versions",
@@ -122,7 +123,7 @@ func BenchmarkPages(b *testing.B) {
 	others := checkRuns(in)
 	for name, path := range pagesOf(in) {
 		b.Run(name, func(b *testing.B) {
-			dashboard, _ := newTest(b, report.Input{})
+			dashboard, _ := newTest(b, snapshot.Hub{})
 			hub, size := readerOf(in, others), 0
 			for b.Loop() {
 				dashboard.show(hubViewOf(b, in, hub))

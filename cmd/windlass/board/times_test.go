@@ -10,8 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/policy/window"
+	"github.com/windlass-dev/windlass/test/snapshot"
 )
 
 func TestRelativeTimes(t *testing.T) {
@@ -27,7 +27,7 @@ func TestRelativeTimes(t *testing.T) {
 }
 
 func TestTimesInMessagesReadAsASentence(t *testing.T) {
-	b, _ := newTest(t, report.Input{})
+	b, _ := newTest(t, snapshot.Hub{})
 	b.Zone = time.FixedZone("CET", 3600)
 	for message, want := range map[string][]phrase{
 		"soaks until 2026-12-01T15:00:00Z: wait": {{"soaks until ", &moment{"2026-12-01T15:00:00Z", "Tue 1 Dec 2026 16:00 CET", "16:00 CET"}}, {Text: ": wait"}},

@@ -12,16 +12,13 @@ import (
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/config"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
@@ -31,16 +28,13 @@ const hubName = "windlass-hub"
 // Seen is the observed state of a hub. A list that could not be read is nil.
 type Seen struct {
 	// Fleet has the hub's objects; it is nil if the cluster does not serve one of their kinds.
-	Fleet *report.Input
+	Fleet *hubstate.State
 	// The following lists describe the hub's installation.
 	CRDs        *apiextensionsv1.CustomResourceDefinitionList
 	Policies    *admissionv1.ValidatingAdmissionPolicyList
 	Bindings    *admissionv1.ValidatingAdmissionPolicyBindingList
-	Leases      *coordinationv1.LeaseList
 	Deployments *appsv1.DeploymentList
 	Pods        *corev1.PodList
-	// Unreadable names the objects that cannot be decoded completely.
-	Unreadable []Finding
 	// Unseen names the lists that could not be read, each with its error.
 	Unseen []string
 	// Clock is the time of the API server's last response, or zero if it had no Date header.
@@ -57,17 +51,13 @@ func Collect(ctx context.Context, hub client.Reader, namespace string) (Seen, er
 	scope := hubstate.Scope{Namespace: namespace, HubNamespace: config.Namespace, With: hubstate.Rollouts | hubstate.CheckRuns | hubstate.History | hubstate.Lease}
 	switch fleet, err := hubstate.Read(ctx, hub, scope); {
 	case err == nil:
-		s.Fleet, s.Unseen = new(report.InputOf(fleet)), fleet.Warnings()
-		for _, item := range advice.Undecodable(fleet) {
-			s.Unreadable = append(s.Unreadable, finding(item, ""))
-		}
+		s.Fleet, s.Unseen = fleet, fleet.Warnings()
 	case !meta.IsNoMatchError(err):
 		return s, err
 	}
 	s.CRDs = list(ctx, hub, &s, "CustomResourceDefinitions", &apiextensionsv1.CustomResourceDefinitionList{})
 	s.Policies = list(ctx, hub, &s, "ValidatingAdmissionPolicies", &admissionv1.ValidatingAdmissionPolicyList{})
 	s.Bindings = list(ctx, hub, &s, "ValidatingAdmissionPolicyBindings", &admissionv1.ValidatingAdmissionPolicyBindingList{})
-	s.Leases = list(ctx, hub, &s, "Leases in "+config.Namespace, &coordinationv1.LeaseList{}, client.InNamespace(config.Namespace))
 	s.Deployments = list(ctx, hub, &s, "Deployments in "+config.Namespace, &appsv1.DeploymentList{}, client.InNamespace(config.Namespace))
 	s.Pods = list(ctx, hub, &s, "Pods in "+config.Namespace, &corev1.PodList{}, client.InNamespace(config.Namespace))
 	return s, nil
@@ -101,11 +91,4 @@ func (c Clock) RoundTrip(r *http.Request) (*http.Response, error) {
 		*c.Time, _ = http.ParseTime(answer.Header.Get("Date")) // zero if there is none
 	}
 	return answer, err
-}
-
-// Look is the former name of Collect.
-//
-// Deprecated: Use Collect.
-func Look(ctx context.Context, hub client.Reader, namespace string) (Seen, error) {
-	return Collect(ctx, hub, namespace)
 }

@@ -14,8 +14,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/internal/installation"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -80,7 +80,7 @@ func Diagnose(s Seen, own Own, now time.Time) Diagnosis {
 		return *d
 	}
 	readable := d.manifests(s, install)
-	state := cmp.Or(s.Fleet, &report.Input{}).State()
+	state := cmp.Or(s.Fleet, &hubstate.State{})
 	required := advice.Required(state, cmp.Or(s.Clock, now))
 	d.replicas(s, own.HubFlags, cmp.Or(s.Clock, now))
 	d.leader(s, state.Leader, required)
@@ -136,11 +136,4 @@ func (d *Diagnosis) toDo(command, message string, args ...any) {
 
 func (d *Diagnosis) fine(text string, args ...any) {
 	d.Fine = append(d.Fine, fmt.Sprintf(text, args...))
-}
-
-// Judge is the former name of Diagnose.
-//
-// Deprecated: Use Diagnose.
-func Judge(s Seen, own Own, now time.Time) Diagnosis {
-	return Diagnose(s, own, now)
 }

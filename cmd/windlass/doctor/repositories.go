@@ -37,7 +37,7 @@ func (s *Seen) FetchRepositories(ctx context.Context, hub client.Reader, open fu
 	if s.Fleet == nil {
 		return
 	}
-	reader := repositories.Reader{Hub: hub, Stored: s.Fleet.State().Repositories, Open: open}
+	reader := repositories.Reader{Hub: hub, Stored: s.Fleet.Repositories, Open: open}
 	for _, repo := range reader.Stored {
 		content := repositories.Content{Refused: repo.Spec.WhyUnknown()}
 		if content.Refused == "" {

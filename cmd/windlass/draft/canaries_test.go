@@ -144,7 +144,7 @@ func TestADraftKeepsCanariesForClustersThatItCannotUpgradeYet(t *testing.T) {
 			member := tc.hub.Members[0]
 			member.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
 			request := draft.Request{Namespace: "fleet", Follow: tc.version == "", Target: tc.version}
-			text, err := request.Draft(tc.hub, now)
+			text, err := yamlOf(request, tc.hub)
 			if err != nil {
 				t.Fatal(err)
 			}

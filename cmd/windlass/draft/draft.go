@@ -105,19 +105,6 @@ type Request struct {
 	calendarName string
 }
 
-// Policy writes a policy for each distribution and source of node images among the clusters of a namespace, which windlass plan accepts as it is. The target is
-// the newest patch of the version that most machines run or, where all clusters have that, the next minor version. Without a name a
-// policy is named after it. A distribution for which nothing can be planned gets a comment with the reason.
-func Policy(objects *files.Objects, namespace, name string, now time.Time) (string, error) {
-	return Request{Name: name, Namespace: namespace}.Draft(objects, now)
-}
-
-// Draft is Policy for any request.
-func (r Request) Draft(objects *files.Objects, now time.Time) (string, error) {
-	result, err := r.Generate(objects, now)
-	return result.YAML, err
-}
-
 // Result is a complete draft.
 type Result struct {
 	YAML string

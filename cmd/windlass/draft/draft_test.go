@@ -73,7 +73,7 @@ func TestDraftCanBePlannedWithoutEdits(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := draft.Policy(tc.hub, "fleet", "", now)
+			got, err := yamlOf(draft.Request{Namespace: "fleet"}, tc.hub)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -98,7 +98,7 @@ func TestDraftCanBePlannedWithoutEdits(t *testing.T) {
 // A cluster must not be able to inject fields into a policy.
 func TestADraftOmitsTheVersionThatAClusterReports(t *testing.T) {
 	clusters := hub(cluster("eu-1", "v1.33.4", "unknown", nil), cluster("eu-2", "v1.33.4\rstatus: {rollout: forged}", "unknown", nil))
-	got, err := draft.Policy(clusters, "fleet", "", now)
+	got, err := yamlOf(draft.Request{Namespace: "fleet"}, clusters)
 	if err != nil || strings.Contains(got, "forged") {
 		t.Errorf("%v\n%s", err, got)
 	}
@@ -121,7 +121,7 @@ func TestPolicyExplainsWhyItCannotCreateADraft(t *testing.T) {
 		"no name":              {taken, "First!", `metadata.name: Invalid value: "First!"`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := draft.Policy(tc.hub, "fleet", tc.name, now)
+			_, err := yamlOf(draft.Request{Name: tc.name, Namespace: "fleet"}, tc.hub)
 			if tc.wantText == "" && err == nil {
 				return
 			}
@@ -130,4 +130,9 @@ func TestPolicyExplainsWhyItCannotCreateADraft(t *testing.T) {
 			}
 		})
 	}
+}
+
+func yamlOf(r draft.Request, objects *files.Objects) (string, error) {
+	result, err := r.Generate(objects, now)
+	return result.YAML, err
 }

@@ -60,7 +60,7 @@ func TestTheDraftForOneKindOfClusterHasAtMost35Lines(t *testing.T) {
 				r.Namespace = "fleet"
 				r.Window = "Sat 22:00-04:00"
 				r.Zone = "Europe/Berlin"
-				text, err := r.Draft(objects, now)
+				text, err := yamlOf(r, objects)
 				if lines := strings.Count(text, "\n"); err != nil || lines > 35 {
 					t.Errorf("%d lines, error %v:\n%s", lines, err, text)
 				}
@@ -87,7 +87,7 @@ func TestADraftIsTheShortestPolicy(t *testing.T) {
 }
 
 func TestNamesThatYAMLWouldMisreadAreQuoted(t *testing.T) {
-	text, err := draft.Request{Name: "no", Namespace: "2024", Follow: true, Window: "daily 01:00-05:00"}.Draft(hubIn("2024", replaced("eu")), now)
+	text, err := yamlOf(draft.Request{Name: "no", Namespace: "2024", Follow: true, Window: "daily 01:00-05:00"}, hubIn("2024", replaced("eu")))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,7 +107,7 @@ func TestOnlyACatalogWithoutASourceNeedsTheFieldRevisions(t *testing.T) {
 	for source, want := range map[fleetv1.VersionSource]bool{fleetv1.SourceSnap: false, "": true} {
 		objects := hub(inPlace("eu"))
 		objects.Catalogs = []*fleetv1.VersionCatalog{{Name: "own", Spec: fleetv1.VersionCatalogSpec{Source: source}}}
-		text, err := draft.Request{Namespace: "fleet", Follow: true, FromCatalog: "own"}.Draft(objects, now)
+		text, err := yamlOf(draft.Request{Namespace: "fleet", Follow: true, FromCatalog: "own"}, objects)
 		if err != nil || strings.Contains(text, "revisions: true") != want {
 			t.Errorf("with source %q: %v\n%s", source, err, text)
 		}

@@ -41,7 +41,7 @@ func TestImageVariablesAreDrafted(t *testing.T) {
 		{"an ID in one cluster", hub(with("a", "v1.33.4", [4]string{"amiID", "", "", "ami-1"}), with("b", "v1.33.4"))},
 		{"an invalid name", hub(with("a", "v1.33.4", [4]string{"x\npaused: image", "", "", "ami-1"}))},
 	} {
-		got, err := draft.Policy(c.hub, "fleet", "", now)
+		got, err := yamlOf(draft.Request{Namespace: "fleet"}, c.hub)
 		if err != nil {
 			t.Fatalf("%s: %v", c.name, err)
 		}
@@ -62,7 +62,7 @@ func TestEachSetOfVariablesGetsItsOwnPolicy(t *testing.T) {
 		wc.Status.Variables = []fleetv1.ClusterVariable{{Name: variable, Value: "Ubuntu 1.33.4"}}
 		clusters = append(clusters, wc)
 	}
-	got, err := draft.Policy(hub(clusters...), "fleet", "", now)
+	got, err := yamlOf(draft.Request{Namespace: "fleet"}, hub(clusters...))
 	if err != nil {
 		t.Fatal(err)
 	}

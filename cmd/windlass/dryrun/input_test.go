@@ -285,11 +285,15 @@ func TestWindowsThatAreTooShortEndTheSimulationAtOnce(t *testing.T) {
 	for _, wc := range objects.Clusters {
 		wc.Status.Durations = []fleetv1.RoleDuration{{Role: fleetv1.RoleControlPlane, P90: metav1.Duration{Duration: 25 * time.Minute}, Samples: 5}}
 	}
-	r, err := forecast.New(objects, "", "", now)
+	series, err := forecast.NewSeries(objects, "", "", now)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := r.Simulate(simulate.Input{From: now}, time.UTC); !strings.HasPrefix(got.Stopped, "WindowTooShort: ") || got.Decisions > 5 {
+	summary, err := series.Simulate(simulate.Input{}, time.UTC)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := summary.Steps[0].Result; !strings.HasPrefix(got.Stopped, "WindowTooShort: ") || got.Decisions > 5 {
 		t.Errorf("stopped after %d decisions: %s", got.Decisions, got.Stopped)
 	}
 }

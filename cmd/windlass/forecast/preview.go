@@ -69,11 +69,6 @@ type Owner struct {
 	Version  string            `json:"version"`
 }
 
-// Preview simulates the rollout without events, with every approval given at once.
-func (r *Rollout) Preview() Preview {
-	return r.previewOf(r.Simulate(simulate.Input{From: r.At, Approved: true, Quiet: true}, time.UTC))
-}
-
 func (r *Rollout) previewOf(t *Simulation) Preview {
 	p := Preview{Overview: r.overviewOf(t), From: r.At, Stopped: t.Stopped, AtTarget: r.Plan.AtTarget}
 	if t.Stopped == "" && t.Phase == policy.PhaseHalted {

@@ -10,25 +10,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
-
-// Replay is like Simulate, but also records the simulation in dst. objects are those from which the rollout was planned.
-func (r *Rollout) Replay(objects *files.Objects, in simulate.Input, zone *time.Location, dst *replay.Replay) *Simulation {
-	t, in := r.prepare(in, zone)
-	in = t.record(r, in)
-	t.finish(simulate.Run(in))
-	*dst = newReplay(objects, r.Policy.Namespace, in)
-	dst.Inventory.Freezes, dst.Recordings = r.Hub.Freezes, []*replay.Recording{t.recording}
-	p := r.Policy.DeepCopy()
-	series := observe.Namespace{Rollouts: []*fleetv1.Rollout{r.Hub.Rollout}, Inventory: inventory(objects, p.Namespace)}.Series(p)
-	series.Catalog = r.Hub.Catalog
-	series.Inventory.Upgrades = r.Hub.Upgrades
-	p.Status = report.Policy(series, observe.Decide(series, in.From), in.From)
-	dst.SetPolicies(in.From, []*fleetv1.RolloutPolicy{p}, catalogsAt(objects, p.Namespace, in.From))
-	return t
-}
 
 // Replay is like Simulate, but also records the simulation in dst.
 func (s *Series) Replay(in simulate.Input, zone *time.Location, dst *replay.Replay) (SeriesSummary, error) {

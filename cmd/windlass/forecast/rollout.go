@@ -209,14 +209,6 @@ type Simulation struct {
 	recording *replay.Recording
 }
 
-// Simulate runs the rollout in virtual time. Only From, Until, Events, Approved, ReviewTime, Brief, FullLog and Quiet of the input are used; the rollout
-// gives the rest. Times in the texts of the result are in the time zone.
-func (r *Rollout) Simulate(in simulate.Input, zone *time.Location) *Simulation {
-	t, in := r.prepare(in, zone)
-	t.finish(simulate.Run(in))
-	return t
-}
-
 // prepare completes the input of a simulation.
 func (r *Rollout) prepare(in simulate.Input, zone *time.Location) (*Simulation, simulate.Input) {
 	if spec := r.Hub.Rollout.Spec; spec.Step {

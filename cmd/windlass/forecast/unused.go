@@ -38,11 +38,6 @@ func checkInventory(inv observe.Inventory) error {
 	return nil
 }
 
-// Unused returns a note for each object of the files that was read and has no effect on the rollout.
-func (r *Rollout) Unused(objects *files.Objects, hubNamespace string) []string {
-	return unused(r.Policy, []*seriesStep{{Rollout: r}}, objects, hubNamespace)
-}
-
 // Notes returns the warnings about the input of a finished simulation, including the objects of the files that had no effect.
 func (s *Series) Notes(fromFiles *files.Objects) []string {
 	notes := slices.Concat(s.notes, s.omissions(), unused(s.chosen(), s.steps, fromFiles, s.hubNamespace), s.unusedRepositories(fromFiles))

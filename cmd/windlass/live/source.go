@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
@@ -152,11 +151,6 @@ func (s *Source) Snapshot(ctx context.Context) *hubstate.State {
 	state.Leader = s.leader.Load()
 	return state
 }
-
-// Input contains the newest known objects.
-//
-// Deprecated: Use Snapshot.
-func (s *Source) Input() report.Input { return report.InputOf(s.Snapshot(context.Background())) }
 
 // follow adds an informer for a kind that every report needs.
 func (s *Source) follow(object client.Object, empty client.ObjectList) {

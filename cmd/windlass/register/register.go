@@ -282,8 +282,3 @@ func write[T client.Object](file string, objects ...T) error {
 
 // formatTime formats a time in UTC, to the minute.
 func formatTime(t time.Time) string { return text.Time(t.UTC()) }
-
-// Person is the former name of Registrar.
-//
-// Deprecated: Use Registrar.
-type Person = Registrar

@@ -10,8 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/snapshot"
 )
 
 const (
@@ -192,8 +192,8 @@ func rolloutObject(s fleetv1.RolloutStatus) fleetv1.Rollout {
 }
 
 // newInput builds a rollout of four clusters in two management clusters.
-func newInput(s fleetv1.RolloutStatus, memberB metav1.ConditionStatus, tenants ...tenant) report.Input {
-	in := report.Input{
+func newInput(s fleetv1.RolloutStatus, memberB metav1.ConditionStatus, tenants ...tenant) snapshot.Hub {
+	in := snapshot.Hub{
 		Namespace: "fleet", Policy: "k8s-1-33",
 		ManagementClusters: []fleetv1.ManagementCluster{member("mgmt-b", memberB), member("mgmt-a", metav1.ConditionTrue)},
 		Policies:           []fleetv1.RolloutPolicy{policyObject()},

@@ -17,6 +17,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -75,14 +76,16 @@ func (s stage) policy(name, region, target, rest, more string) stage {
 // after lets some minutes pass, and returns the report of a policy or of all.
 func (s stage) after(minutes int, policy string) report.Report {
 	s.Run(time.Duration(minutes) * time.Minute)
-	in, err := report.Load(s.t.Context(), s.Operator(), virtual.Namespace)
-	if err == nil {
-		in.Policy = policy
-		in.Leader, err = report.ReadLeader(s.t.Context(), s.Operator(), "windlass-system")
+	state, err := hubstate.Read(s.t.Context(), s.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
+	if err != nil {
+		s.t.Fatal(err)
 	}
-	r, unknown := report.Build(in, s.Clock.Now())
-	if err != nil || unknown != nil {
-		s.t.Fatal(err, unknown)
+	if state.Leader, err = hubstate.ReadLeader(s.t.Context(), s.Operator(), "windlass-system"); err != nil {
+		s.t.Fatal(err)
+	}
+	r, err := report.Of(state, policy, s.Clock.Now())
+	if err != nil {
+		s.t.Fatal(err)
 	}
 	return r
 }

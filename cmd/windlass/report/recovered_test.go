@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/snapshot"
 )
 
 // A finished upgrade is never updated, so it keeps its phase after the cluster is deleted.
@@ -33,34 +34,34 @@ func TestAFailedClusterCountsAsDoneOnceHealthyAtTheTarget(t *testing.T) {
 		return func(o *owner) { o.ByKubelet = []fleetv1.VersionCount{{Name: version, Count: o.Ready}} }
 	}
 	for name, tc := range map[string]struct {
-		change func(*report.Input, *fleetv1.WorkloadCluster)
+		change func(*snapshot.Hub, *fleetv1.WorkloadCluster)
 		green  bool
 	}{
-		"as it failed": {func(*report.Input, *fleetv1.WorkloadCluster) {}, false},
+		"as it failed": {func(*snapshot.Hub, *fleetv1.WorkloadCluster) {}, false},
 		"refreshed by hand, which leaves the old release on its machines": {
-			func(_ *report.Input, wc *fleetv1.WorkloadCluster) { every(wc, kubelets(newKubelet)) }, true,
+			func(_ *snapshot.Hub, wc *fleetv1.WorkloadCluster) { every(wc, kubelets(newKubelet)) }, true,
 		},
 		"upgraded further by another policy": {
-			func(_ *report.Input, wc *fleetv1.WorkloadCluster) { every(wc, kubelets("v1.34.1")) }, true,
+			func(_ *snapshot.Hub, wc *fleetv1.WorkloadCluster) { every(wc, kubelets("v1.34.1")) }, true,
 		},
 		"one machine is still old": {
-			func(_ *report.Input, wc *fleetv1.WorkloadCluster) { kubelets(newKubelet)(wc.Status.ControlPlane) }, false,
+			func(_ *snapshot.Hub, wc *fleetv1.WorkloadCluster) { kubelets(newKubelet)(wc.Status.ControlPlane) }, false,
 		},
-		"at the target, and not healthy": {func(_ *report.Input, wc *fleetv1.WorkloadCluster) {
+		"at the target, and not healthy": {func(_ *snapshot.Hub, wc *fleetv1.WorkloadCluster) {
 			every(wc, kubelets(newKubelet))
 			wc.Status.Conditions[0].Status = metav1.ConditionFalse
 		}, false},
-		"its management cluster is unreachable": {func(in *report.Input, wc *fleetv1.WorkloadCluster) {
+		"its management cluster is unreachable": {func(in *snapshot.Hub, wc *fleetv1.WorkloadCluster) {
 			every(wc, kubelets(newKubelet))
 			in.ManagementClusters[1] = member("mgmt-a", metav1.ConditionFalse)
 		}, false},
-		"it had that version before, so only the release differs": {func(in *report.Input, wc *fleetv1.WorkloadCluster) {
+		"it had that version before, so only the release differs": {func(in *snapshot.Hub, wc *fleetv1.WorkloadCluster) {
 			every(wc, kubelets(newKubelet))
 			for i := range in.ClusterUpgrades[0].Status.Machines {
 				in.ClusterUpgrades[0].Status.Machines[i].Kubelet = newKubelet
 			}
 		}, false},
-		"it no longer exists": {func(in *report.Input, _ *fleetv1.WorkloadCluster) {
+		"it no longer exists": {func(in *snapshot.Hub, _ *fleetv1.WorkloadCluster) {
 			in.WorkloadClusters = in.WorkloadClusters[1:]
 		}, true},
 	} {

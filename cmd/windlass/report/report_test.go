@@ -20,18 +20,19 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/snapshot"
 )
 
-func build(t *testing.T, in report.Input) report.Report {
+func build(t *testing.T, in snapshot.Hub) report.Report {
 	t.Helper()
-	r, err := report.Build(in, now)
+	r, err := report.Of(in.State(), in.Policy, now)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return r
 }
 
-func text(t *testing.T, in report.Input, all bool) string {
+func text(t *testing.T, in snapshot.Hub, all bool) string {
 	t.Helper()
 	var page bytes.Buffer
 	if err := build(t, in).Text(&page, all); err != nil {
@@ -48,7 +49,7 @@ func TestEveryTextFitsOnATerminal(t *testing.T) {
 		"k8s-1-33", long("k8s-1-33", 56), "eu-1", long("eu-1", 70), "us-1", long("us-1", 120), "early", long("early", 62),
 	}
 	for name, in := range scenarios() {
-		for _, in := range []report.Input{in, renamed(in, names...)} {
+		for _, in := range []snapshot.Hub{in, renamed(in, names...)} {
 			for _, page := range []string{text(t, in, false), text(t, in, true)} {
 				for line := range strings.Lines(page) {
 					if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > 80 {
@@ -73,7 +74,7 @@ func TestEachStoppedRolloutListsItsNextSteps(t *testing.T) {
 	elsewhere.Rollouts[0].Status.Waves[0].Succeeded, elsewhere.Rollouts[0].Status.Waves[0].Failed = 1, 0
 	elsewhere.ClusterUpgrades[0].Status = succeeded("mgmt-a", "eu-1", "canaries", 1).status
 	for name, tc := range map[string]struct {
-		in     report.Input
+		in     snapshot.Hub
 		phase  fleetv1.RolloutPhase
 		reason string
 		want   string
@@ -196,7 +197,7 @@ func TestFleetTotalsCountTheObservedState(t *testing.T) {
 		return append([]report.Count{{Name: name, Count: n}}, more...)
 	}
 	for name, tc := range map[string]struct {
-		in   report.Input
+		in   snapshot.Hub
 		want report.Fleet
 	}{
 		"all is done": {allSucceeded(), report.Fleet{
@@ -388,7 +389,7 @@ func TestADeletedPolicysRolloutIsStillFound(t *testing.T) {
 func TestAnUnknownPolicyErrorSuggestsTheClosestNames(t *testing.T) {
 	for name, tc := range map[string]struct {
 		asked string
-		in    report.Input
+		in    snapshot.Hub
 		want  string
 	}{
 		"one letter off": {
@@ -401,13 +402,12 @@ func TestAnUnknownPolicyErrorSuggestsTheClosestNames(t *testing.T) {
 		},
 		"none there": {
 			"k8s-1-33",
-			report.Input{},
+			snapshot.Hub{},
 			`there is no RolloutPolicy "k8s-1-33" in any namespace; choose another hub with --context or --kubeconfig`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			tc.in.Policy = tc.asked
-			_, err := report.Build(tc.in, now)
+			_, err := report.Of(tc.in.State(), tc.asked, now)
 			if _, ok := errors.AsType[*report.UnknownPolicyError](err); !ok {
 				t.Fatalf("error %v, want an UnknownPolicyError", err)
 			}
@@ -420,7 +420,7 @@ func TestAnUnknownPolicyErrorSuggestsTheClosestNames(t *testing.T) {
 
 func TestFindReturnsProblemsByKind(t *testing.T) {
 	for name, tc := range map[string]struct {
-		in   report.Input
+		in   snapshot.Hub
 		want map[report.Trouble]int
 	}{
 		"happy end":     {allSucceeded(), map[report.Trouble]int{}},

@@ -11,12 +11,12 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/snapshot"
 )
 
 // allSucceeded returns four clusters that are all verified at the target.
-func allSucceeded() report.Input {
+func allSucceeded() snapshot.Hub {
 	done := func(name string, canary bool, n int32) fleetv1.WaveStatus {
 		return fleetv1.WaveStatus{
 			Name: name, Canary: canary, Phase: fleetv1.WaveSucceeded, Planned: n, Succeeded: n, MaxConcurrency: 1,
@@ -53,7 +53,7 @@ func failed(member, name, wave string, position int32) tenant {
 }
 
 // canaryHalted returns a rollout whose canary failed.
-func canaryHalted() report.Input {
+func canaryHalted() snapshot.Hub {
 	why := &fleetv1.Waiting{
 		Reason: "CanaryFailed", Since: ago(58 * time.Minute),
 		Message: "canary mgmt-a/shop/eu-1 failed: eu-1-cp-2 failed 3 of 3 attempts: Download snap \"k8s\" (640) from channel " +
@@ -73,7 +73,7 @@ func canaryHalted() report.Input {
 }
 
 // midWay returns a rollout whose canary is done. One cluster is in progress, one waits for another rollout, and the rest are queued.
-func midWay() report.Input {
+func midWay() snapshot.Hub {
 	working := tenant{
 		member: "mgmt-b", name: "us-1", wave: "early", position: 2, done: 3,
 		status: fleetv1.ClusterUpgradeStatus{
@@ -107,7 +107,7 @@ func midWay() report.Input {
 }
 
 // replacing is like midWay, but Cluster API replaces the machines, so they have no state and no release in the inventory.
-func replacing() report.Input {
+func replacing() snapshot.Hub {
 	in := renamed(midWay(), newRelease, "clusterAPI="+newKubelet, oldRelease, "", "InProgress", "Idle", "refreshed", "replaced")
 	in.ClusterUpgrades[1].Status.Attempts = 0
 	m := &in.ClusterUpgrades[1].Status.Machines[3]
@@ -124,7 +124,7 @@ func replacing() report.Input {
 }
 
 // unreachableMember is like midWay, but mgmt-b is unreachable while one of its clusters is being upgraded.
-func unreachableMember() report.Input {
+func unreachableMember() snapshot.Hub {
 	in := midWay()
 	in.ManagementClusters[0] = member("mgmt-b", metav1.ConditionFalse)
 	for i := range in.ClusterUpgrades {
@@ -138,7 +138,7 @@ func unreachableMember() report.Input {
 }
 
 // overview returns the same fleet for all policies, with a cluster that no rollout upgrades.
-func overview() report.Input {
+func overview() snapshot.Hub {
 	in := midWay()
 	in.Policy = ""
 	in.Policies[0].Status.Behind = &fleetv1.ClustersBehind{Count: 1, Clusters: []string{"mgmt-b/shop/lab"}}
@@ -147,7 +147,7 @@ func overview() report.Input {
 }
 
 // budgetExceeded returns a rollout in which the wave after the canary has exceeded its failure budget.
-func budgetExceeded() report.Input {
+func budgetExceeded() snapshot.Hub {
 	in := midWay()
 	t := failed("mgmt-b", "us-1", "early", 2)
 	in.ClusterUpgrades[1], in.WorkloadClusters[1] = t.upgrade(), t.recorded()
@@ -162,7 +162,7 @@ func budgetExceeded() report.Input {
 }
 
 // windowClosed returns a rollout whose next maintenance windows open in the evening, after the weekend and in January.
-func windowClosed() report.Input {
+func windowClosed() snapshot.Hub {
 	in := overview()
 	closed := func(until string) fleetv1.ClusterUpgradeStatus {
 		return fleetv1.ClusterUpgradeStatus{
@@ -178,12 +178,12 @@ func windowClosed() report.Input {
 }
 
 // renamed is the same fleet with other names, given in pairs of old and new.
-func renamed(in report.Input, pairs ...string) report.Input {
+func renamed(in snapshot.Hub, pairs ...string) snapshot.Hub {
 	text, err := json.Marshal(in)
 	if err != nil {
 		panic(err)
 	}
-	var out report.Input
+	var out snapshot.Hub
 	if err := json.Unmarshal([]byte(strings.NewReplacer(pairs...).Replace(string(text))), &out); err != nil {
 		panic(err)
 	}
@@ -191,7 +191,7 @@ func renamed(in report.Input, pairs ...string) report.Input {
 }
 
 // both merges two fleets into one hub.
-func both(a, b report.Input) report.Input {
+func both(a, b snapshot.Hub) snapshot.Hub {
 	a.Policy = ""
 	a.ManagementClusters = append(a.ManagementClusters, b.ManagementClusters...)
 	a.WorkloadClusters = append(a.WorkloadClusters, b.WorkloadClusters...)
@@ -202,7 +202,7 @@ func both(a, b report.Input) report.Input {
 }
 
 // twelveEnded returns four clusters that twelve successive policies have finished upgrading.
-func twelveEnded() report.Input {
+func twelveEnded() snapshot.Hub {
 	all := allSucceeded()
 	for i := range 11 {
 		next := allSucceeded()
@@ -214,7 +214,7 @@ func twelveEnded() report.Input {
 }
 
 // inRegion is a fleet in another region, under another policy.
-func inRegion(region, policy string, fleet report.Input) report.Input {
+func inRegion(region, policy string, fleet snapshot.Hub) snapshot.Hub {
 	return renamed(fleet, "mgmt-a", "mgmt-"+region+"-1", "mgmt-b", "mgmt-"+region+"-2", "eu-1", region+"-11", "us-1", region+"-12",
 		"eu-2", region+"-21", "us-2", region+"-22", "k8s-1-33", policy, "uid-policy", "uid-"+region, "uid-rollout", "uid-ro-"+region)
 }
@@ -222,8 +222,8 @@ func inRegion(region, policy string, fleet report.Input) report.Input {
 // manyProblems returns four rollouts: one with a failed canary, one that continues with a failed and a paused cluster, one
 // that awaits approval, and one that finished without two clusters. In addition, a policy cannot be planned and a
 // management cluster is unreachable.
-func manyProblems() report.Input {
-	put := func(in report.Input, i int, t tenant) {
+func manyProblems() snapshot.Hub {
+	put := func(in snapshot.Hub, i int, t tenant) {
 		in.ClusterUpgrades[i], in.WorkloadClusters[i] = t.upgrade(), t.recorded()
 	}
 	running := unreachableMember()
@@ -247,7 +247,7 @@ func manyProblems() report.Input {
 	put(ended, 2, failed("mgmt-a", "eu-2", "rest", 3))
 	ended.Rollouts[0].Status.Phase, ended.Rollouts[0].Status.Failed = fleetv1.RolloutCompletedWithFailures, 1
 	ended.Policies[0].Status.Behind = &fleetv1.ClustersBehind{Count: 2, Clusters: []string{"mgmt-a/shop/eu-2", "mgmt-b/shop/late"}}
-	wrong := report.Input{Policies: []fleetv1.RolloutPolicy{policyObject()}}
+	wrong := snapshot.Hub{Policies: []fleetv1.RolloutPolicy{policyObject()}}
 	wrong.Policies[0].Name, wrong.Policies[0].UID, wrong.Policies[0].Status = "k8s-1-34", "uid-wrong", fleetv1.RolloutPolicyStatus{
 		Conditions: []metav1.Condition{{
 			Type: fleetv1.ReadyCondition, Status: metav1.ConditionFalse, Reason: "ClustersInNoWave", LastTransitionTime: *ago(time.Hour),
@@ -259,8 +259,8 @@ func manyProblems() report.Input {
 }
 
 // scenarios returns all test inputs by name.
-func scenarios() map[string]report.Input {
-	return map[string]report.Input{
+func scenarios() map[string]snapshot.Hub {
+	return map[string]snapshot.Hub{
 		"happy-end": allSucceeded(), "replacing": replacing(), "canary-halted": canaryHalted(), "mid-way": midWay(), "silent-member": unreachableMember(),
 		"overview": overview(), "nothing-there": {Namespace: "fleet"}, "twelve-ended": twelveEnded(),
 		"twelve-ended-all": twelveEnded(), "bad-night": manyProblems(), "window-closed": windowClosed(), "budget-exceeded": budgetExceeded(),

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -35,7 +34,7 @@ func (e *UnknownPolicyError) Error() string {
 	switch {
 	case len(names) == 0:
 		return problem + "; " + elsewhere
-	case spelling.Distance(e.Policy, names[0]) <= max(2, len(e.Policy)/3):
+	case text.Distance(e.Policy, names[0]) <= max(2, len(e.Policy)/3):
 		return fmt.Sprintf("%s; did you mean %q? Available: %s", problem, names[0], text.Abbreviate(names, namesShown))
 	}
 	return fmt.Sprintf("%s; available: %s", problem, text.Abbreviate(names, namesShown))
@@ -44,7 +43,7 @@ func (e *UnknownPolicyError) Error() string {
 func (e *UnknownPolicyError) closest() []string {
 	names := slices.Compact(slices.Sorted(slices.Values(e.Known)))
 	slices.SortStableFunc(names, func(a, b string) int {
-		return cmp.Compare(spelling.Distance(e.Policy, a), spelling.Distance(e.Policy, b))
+		return cmp.Compare(text.Distance(e.Policy, a), text.Distance(e.Policy, b))
 	})
 	return names
 }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Package spelling suggests the field that a misspelled one was meant to be.
 package spelling
 
 import (
@@ -10,6 +11,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 var index = regexp.MustCompile(`\[[0-9]+\]$`)
@@ -23,11 +26,11 @@ func Field(object any, path string) string {
 			parent = child(parent, step)
 		}
 	}
-	text, known := "unknown field "+path, slices.Sorted(maps.Keys(fields(parent)))
-	if nearest := Nearest(name, known); nearest != "" {
-		text += fmt.Sprintf("; did you mean %s?", nearest)
+	message, known := "unknown field "+path, slices.Sorted(maps.Keys(fields(parent)))
+	if nearest := text.Nearest(name, known); nearest != "" {
+		message += fmt.Sprintf("; did you mean %s?", nearest)
 	}
-	return text + " (known fields: " + strings.Join(known, ", ") + ")"
+	return message + " (known fields: " + strings.Join(known, ", ") + ")"
 }
 
 // child returns the type of a field, or the element type for a step such as "waves[1]". It returns nil for an unknown field.

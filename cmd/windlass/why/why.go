@@ -137,11 +137,6 @@ func asWarnings(texts []string) (lines []string) {
 	return lines
 }
 
-// FreezesUnread returns a warning that the Freezes of the hub's own namespace could not be read.
-//
-// Deprecated: Use hubstate.State.Warnings.
-func FreezesUnread(namespace string) string { return hubstate.FreezesUnread(namespace) }
-
 // pendingReleases says why the policies of a cluster have not started its next releases.
 func pendingReleases(own *status.Cluster) (lines []string) {
 	for _, r := range own.Progress.Pending {

@@ -127,20 +127,9 @@ func surroundingsOf(markers []marker.Marker, files []git.File) map[line]string {
 	return all
 }
 
-func (r *repository) proposer() (git.Proposer, error) {
-	if p, is := r.branch.(git.Proposer); is {
-		return p, nil
-	}
-	return nil, &git.RefusedError{Message: "this connection cannot push to other branches than spec.branch; remove spec.pushBranch"}
-}
-
 // tip returns the head of a branch in the copy; empty if there is no such branch.
 func (r *repository) tip(branch string) string {
-	p, err := r.proposer()
-	if err != nil {
-		return ""
-	}
-	return p.Tips(branch[:max(0, strings.LastIndex(branch, "/"))])[branch]
+	return r.branch.Tips(branch[:max(0, strings.LastIndex(branch, "/"))])[branch]
 }
 
 // observeBranch records what a read shows about the branch of a proposal. known is the commit that the upgrade has stored.
@@ -176,11 +165,10 @@ func (j Job) knownTip() string {
 
 // propose is push for a job with a branch.
 func (r *repository) propose(ctx context.Context, job Job, edits []marker.Edit, c git.Commit, s *State) error {
-	p, err := r.proposer()
-	if err != nil || s.Tip != job.knownTip() { // The branch has a commit that may be another author's.
-		return err
+	if s.Tip != job.knownTip() { // The branch has a commit that may be another author's.
+		return nil
 	}
-	hash, err := p.Propose(ctx, job.Branch, s.Tip, c)
+	hash, err := r.branch.Propose(ctx, job.Branch, s.Tip, c)
 	if err != nil {
 		return err
 	}

@@ -72,19 +72,15 @@ func (r *repository) sweep(ctx context.Context, job queuedJob, s *State) {
 }
 
 func (r *repository) deleteObsolete(ctx context.Context, sweep *Sweep) error {
-	p, err := r.proposer()
-	if err != nil {
-		return err
-	}
 	tips := map[string]string{}
 	for _, prefix := range sweep.Prefixes {
-		maps.Copy(tips, p.Tips(prefix))
+		maps.Copy(tips, r.branch.Tips(prefix))
 	}
 	names, err := sweep.Obsolete(ctx, slices.Sorted(maps.Keys(tips)))
 	for _, name := range names {
 		r.fetched = Reading{} // The head may be from before a merge, and must not be read together with the deletion.
 		ctx, cancel := context.WithTimeout(ctx, timeout)
-		failure := p.Delete(ctx, name, tips[name])
+		failure := r.branch.Delete(ctx, name, tips[name])
 		if cancel(); failure == nil {
 			continue
 		}

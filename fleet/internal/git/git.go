@@ -25,11 +25,7 @@ type Branch interface {
 	// Push adds a commit to the head, which it then becomes. After ErrMoved, a RefusedError or an UnavailableError the remote branch
 	// does not have it. After any other error it may.
 	Push(ctx context.Context, c Commit) (hash string, err error)
-}
 
-// Proposer is a Branch that also manages other branches of its repository, for proposals. The released interface cannot get more methods.
-type Proposer interface {
-	Branch
 	// Tips returns the head of each branch whose name starts with prefix and a slash, by its full name without refs/heads/. It makes no
 	// request: the list is no newer than the head of the last Fetch, and has the changes of Propose and Delete since.
 	Tips(prefix string) map[string]string

@@ -15,8 +15,6 @@ import (
 
 const branchRefs = "refs/heads/"
 
-var _ Proposer = (*remoteBranch)(nil)
-
 func (b *remoteBranch) Tips(prefix string) map[string]string {
 	tips := map[string]string{}
 	for name, tip := range b.branches {

@@ -131,10 +131,6 @@ type NodeGroup struct {
 type Summary struct {
 	// Versions counts the kubelets of a MachinePool. A control plane counts as one.
 	Versions map[string]int32
-	// Busy is NodeGroup.Pending of a control plane. Other modules can reach it through member.Owner.
-	//
-	// Deprecated: Use NodeGroup.Pending.
-	Busy string
 	// Unverifiable explains why no upgrade of the group could be verified without workload access; empty if one
 	// can.
 	Unverifiable string

@@ -35,7 +35,6 @@ func (w *ClusterState) summarizeControlPlane(cp capi.ControlPlane) {
 			g.Pending = "machine " + m.Name + " is not replaced yet"
 		}
 	}
-	s.Busy = g.Pending
 	s.Stalled = cp.Problem.Failure || w.Provider().Updating != "" && !cp.Updating
 	// After its release 2.1.0, k0s counts only machines with a Node as ready.
 	if cp.External && !w.Provider().Hosted && cp.ReadyReplicas == 0 && cp.Available == capi.True && w.Provider().Kinds != nil {

@@ -23,18 +23,6 @@ func kubeadmOnly(ref capi.Ref) capi.Ref {
 // FlagsUnread reports whether the group has a kubeadm configuration that was not read.
 func (o NodeGroup) FlagsUnread() bool { return o.Kubeadm.Name != "" && !o.FlagsRead }
 
-// ReadFlags adds the flags of workers. Other modules can reach it through member.World.
-//
-// Deprecated: The inventory reads them together with the machine templates.
-func (w *ClusterState) ReadFlags(read func(NodeGroup) (flags []capi.Flag, found bool)) {
-	w.Owners = slices.Clone(w.Owners)
-	for i, g := range w.Owners {
-		if g.FlagsUnread() {
-			w.Owners[i].Flags, w.Owners[i].FlagsRead = read(g)
-		}
-	}
-}
-
 // ReadUnwatched adds the flags and snaps of workers and the sources of kubelets, from objects that the hub does not watch. It reads each of them
 // once, and modifies no copy of the state.
 func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) nodeimage.Facts) {

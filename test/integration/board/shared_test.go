@@ -49,7 +49,7 @@ func must[T any](value T, err error) T {
 func installDashboard(ctx context.Context, hub client.Client) []corev1.Container {
 	GinkgoHelper()
 	example := regexp.MustCompile("(?m)^dashboard:\n[^`]*").Find(must(os.ReadFile("../../../docs/operations/shared-dashboard.md")))
-	chart := must(config.ChartWithDashboard("", "registry.example.com/hub@sha256:"+strings.Repeat("0", 64), "registry.example.com/dashboard:1"))
+	chart := must(config.Chart("", "registry.example.com/hub@sha256:"+strings.Repeat("0", 64), "registry.example.com/dashboard:1"))
 	decoder := yaml.NewYAMLToJSONDecoder(bytes.NewReader(must(config.Manifests(chart, must(common.ReadValues(example))))))
 	var d appsv1.Deployment
 	for {

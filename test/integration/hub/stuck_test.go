@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/doctor"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/env"
 )
@@ -83,7 +84,10 @@ var _ = Describe("a hub with faults around it", Ordered, ContinueOnFailure, func
 	It("has worked beside a Rollout that cannot be decoded, which doctor names", func(ctx SpecContext) {
 		seen, err := doctor.Collect(ctx, world.Hub, "default")
 		Expect(err).NotTo(HaveOccurred())
-		Expect(seen.Unreadable).To(ConsistOf(HaveField("Message", HavePrefix("Rollout bad in namespace default cannot be decoded: status.resumedAt"))))
+		Expect(advice.Undecodable(seen.Fleet)).To(ConsistOf(And(
+			HaveField("What", "Rollout bad in namespace default cannot be decoded"),
+			HaveField("Causes", ConsistOf(HaveField("Why.Message", HavePrefix("status.resumedAt")))),
+		)))
 	})
 
 	It("serves metrics with which each query of the dashboard and of the alerts works in Prometheus", func(ctx SpecContext) {

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // explainFlag adds a suggested correction to a flag parsing error.
@@ -26,7 +26,7 @@ func explainFlag(c *cobra.Command, err error) error {
 		var names []string
 		c.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
 		meant := ""
-		if nearest := spelling.Nearest(unknown.GetSpecifiedName(), names); nearest != "" {
+		if nearest := text.Nearest(unknown.GetSpecifiedName(), names); nearest != "" {
 			meant = "did you mean --" + nearest + "? "
 		}
 		return fmt.Errorf("%w; %s%s --help lists all flags", err, meant, c.CommandPath())

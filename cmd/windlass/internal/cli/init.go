@@ -42,7 +42,7 @@ func initCommand(o *options) *cobra.Command {
 			"  windlass init --out hub.yaml    # for Git: write the objects instead",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
-			chart, err := config.ChartWithDashboard(release.Version, release.HubImage, release.DashboardImage)
+			chart, err := config.Chart(release.Version, release.HubImage, release.DashboardImage)
 			if err != nil {
 				return err
 			}

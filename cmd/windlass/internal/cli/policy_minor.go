@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -20,19 +19,7 @@ import (
 
 func minorFlags(flags *pflag.FlagSet, r *minor.Request) {
 	flags.StringVar(&r.Version, "minor", "", "Take the clusters of the policies that follow patches to this minor version, such as v1.36; v1.36.5 fixes the release")
-	flags.Var((*repeatedString)(&r.Except), "except", "With --minor, a label selector for the clusters that stay behind, such as team=bank; can be repeated")
-}
-
-// repeatedString collects all values of a flag that was released with the type string.
-type repeatedString []string
-
-func (r *repeatedString) String() string { return strings.Join(*r, " ") }
-
-func (*repeatedString) Type() string { return "string" }
-
-func (r *repeatedString) Set(value string) error {
-	*r = append(*r, value)
-	return nil
+	flags.StringArrayVar(&r.Except, "except", nil, "With --minor, a label selector for the clusters that stay behind, such as team=bank; can be repeated")
 }
 
 // draftMinor implements policy new --minor.

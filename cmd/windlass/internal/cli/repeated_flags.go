@@ -25,8 +25,7 @@ func repeatedFlags(c *cobra.Command, args []string) (warnings []string) {
 	})
 	flags.VisitAll(func(f *pflag.Flag) {
 		_, isList := f.Value.(pflag.SliceValue)
-		_, isRepeated := f.Value.(*repeatedString)
-		if isList || isRepeated || f.Value.Type() == "stringToString" || len(values[f]) < 2 {
+		if isList || f.Value.Type() == "stringToString" || len(values[f]) < 2 {
 			return
 		}
 		warning := fmt.Sprintf("--%s takes one value, so only %q counts", f.Name, f.Value.String())

@@ -98,7 +98,7 @@ func Direct(ctx context.Context, management map[string]Management, runs []*Run, 
 	for _, r := range runs {
 		group.Go(func() error {
 			m := management[r.managementCluster]
-			r.set(inventory.PreflightThrough(ctx, m.Reader, m.Config, r.spec, now))
+			r.set(inventory.Preflight(ctx, m.Reader, m.Config, r.spec, now))
 			return nil
 		})
 	}

@@ -19,9 +19,6 @@ type Diff struct {
 	Failures []*Error
 }
 
-// Empty reports whether the tool would change nothing.
-func (d Diff) Empty() bool { return len(d.Added)+len(d.Removed)+len(d.Changed)+len(d.Failures) == 0 }
-
 // Change is an object whose fields differ, which can include its name.
 type Change struct {
 	Before, After Object

@@ -47,13 +47,21 @@ func read(t *testing.T, sample string, keep func(i int) bool) *files.Objects {
 	return objects
 }
 
-func load(t rapid.TB, course *replay.Replay, at time.Time) report.Input {
+func load(t rapid.TB, course *replay.Replay, at time.Time) *hubstate.State {
 	state := course.At(at)
 	in, err := hubstate.Read(context.Background(), state.Objects, hubstate.Scope{Namespace: state.Namespace, With: hubstate.Rollouts})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return report.InputOf(in)
+	return in
+}
+
+func newSeries(t rapid.TB, objects *files.Objects) *forecast.Series {
+	s, err := forecast.NewSeries(objects, "", "", from)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
 }
 
 // outcome holds the fields that are compared between a replay and a simulation that stops early.
@@ -81,9 +89,15 @@ func TestAReplayMatchesASimulationThatStopsAtTheSameTime(t *testing.T) {
 			in.Events = append(in.Events, simulate.Event{At: instant("at"), Kind: rapid.SampledFrom(kinds).Draw(t, "kind"), Cluster: cluster, Name: "f"})
 		}
 		course := &replay.Replay{}
-		r.Replay(objects, in, time.UTC, course)
+		if _, err := newSeries(t, objects).Replay(in, time.UTC, course); err != nil {
+			t.Fatal(err)
+		}
 		in.Until, in.Brief = instant("until"), false
-		cut := r.Simulate(in, time.UTC)
+		summary, err := newSeries(t, objects).Simulate(in, time.UTC)
+		if err != nil {
+			t.Fatal(err)
+		}
+		cut := summary.Steps[0].Result
 		want, got := outcome{string(cut.Phase), map[string]string{}, map[string]string{}}, outcome{"", map[string]string{}, map[string]string{}}
 		for _, c := range cut.Clusters {
 			want.Clusters[c.Path] = fmt.Sprint(c.Phase, " started=", !c.Began.IsZero())
@@ -96,9 +110,9 @@ func TestAReplayMatchesASimulationThatStopsAtTheSameTime(t *testing.T) {
 		for _, w := range hub.Rollouts[0].Status.Waves[:len(cut.Waves)-1] {
 			got.Waves[w.Name] = fmt.Sprint(policy.WavePhase(w.Phase), w.Succeeded, w.Failed, w.Active)
 		}
-		for _, cu := range slices.DeleteFunc(hub.ClusterUpgrades, func(cu fleetv1.ClusterUpgrade) bool { return cu.Spec.Ineligible != nil }) {
+		for _, cu := range slices.DeleteFunc(hub.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Ineligible != nil }) {
 			got.Clusters[cu.Path()] = fmt.Sprint(cu.Status.Phase, " started=", cu.Status.StartedAt != nil)
-			wc := &hub.WorkloadClusters[slices.IndexFunc(hub.WorkloadClusters, func(wc fleetv1.WorkloadCluster) bool { return wc.Path() == cu.Path() })]
+			wc := hub.WorkloadClusters[slices.IndexFunc(hub.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Path() == cu.Path() })]
 			upgraded := observe.OldestKubelet(wc) == "v1.36.9"
 			if phase := cu.Status.Phase; phase == fleetv1.UpgradeSucceeded && !upgraded || upgraded && (phase == fleetv1.UpgradeFailed || cu.Status.StartedAt == nil) {
 				t.Errorf("%s is %s at %s", cu.Path(), phase, observe.OldestKubelet(wc))
@@ -131,7 +145,7 @@ func TestAReplayOfSeveralVersions(t *testing.T) {
 	} {
 		at, _ := time.Parse(time.DateOnly, date)
 		hub := load(t, course, at)
-		r, err := report.Of(hub.State(), "", at)
+		r, err := report.Of(hub, "", at)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -140,7 +154,7 @@ func TestAReplayOfSeveralVersions(t *testing.T) {
 			next = append(next, n.Policy+" "+gocmp.Or(n.Next, n.Reason))
 		}
 		got := fmt.Sprintf("%d rollouts, staging %s, production %s, next %v", len(hub.Rollouts),
-			observe.OldestKubelet(&hub.WorkloadClusters[0]), observe.OldestKubelet(&hub.WorkloadClusters[3]), next)
+			observe.OldestKubelet(hub.WorkloadClusters[0]), observe.OldestKubelet(hub.WorkloadClusters[3]), next)
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", date, diff)
 		}

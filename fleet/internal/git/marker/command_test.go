@@ -40,7 +40,7 @@ func TestAMarkerAfterACommandChangesOnlyItsVersion(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			content := "version: v1.33.4 # windlass: ${version}\n" + tc.before + tc.command + " # windlass: " + tc.template + "\n"
 			files := []git.File{{Path: "a.yaml", Data: []byte(content)}}
-			markers, errScan := marker.Scan("a.yaml", files)
+			markers, errScan := scan("a.yaml", files)
 			edits, errFill := marker.Fill(markers, "v1.33.10", nil)
 			err := errors.Join(errScan, errFill, marker.Compare(markers, []string{"v1.33.4"}, "v1.33.10"), marker.CheckEdits(edits))
 			if err != nil || tc.wantError != "" {
@@ -57,7 +57,7 @@ func TestAMarkerAfterACommandChangesOnlyItsVersion(t *testing.T) {
 			if warnings = append(warnings, marker.Ignored(files)...); len(warnings) > 0 {
 				t.Errorf("got the warnings %q", warnings)
 			}
-			again, _ := marker.Scan("a.yaml", edited)
+			again, _ := scan("a.yaml", edited)
 			revert, err := again[1].Restore(markers[1].Literal())
 			if err != nil || !strings.Contains(string(marker.Apply(edited, []marker.Edit{revert})[0].Data), tc.command) {
 				t.Errorf("a revert does not restore the command: %v", err)
@@ -68,7 +68,7 @@ func TestAMarkerAfterACommandChangesOnlyItsVersion(t *testing.T) {
 
 func TestACommandIsNotTheVersionOfANodeGroup(t *testing.T) {
 	files := []git.File{{Path: "a.yaml", Data: []byte("version: v1.33.4\nbootCommands:\n- install v1.33.4 # windlass: ${version}\n")}}
-	if _, err := marker.Scan("a.yaml", files); err == nil || !strings.Contains(err.Error(), "has no version marker") {
+	if _, err := scan("a.yaml", files); err == nil || !strings.Contains(err.Error(), "has no version marker") {
 		t.Errorf("got %v, want a missing version marker", err)
 	}
 }

@@ -15,7 +15,7 @@ import (
 func TestRestoreUndoesAnEditByteForByte(t *testing.T) {
 	first := func(t *testing.T, files []git.File) marker.Marker {
 		t.Helper()
-		markers, err := marker.Scan("values.yaml", files)
+		markers, err := scan("values.yaml", files)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -16,10 +16,22 @@ import (
 
 const mark = " # windlass: ${version}"
 
+// scan finds the markers in files that must have one for the version.
+func scan(clusterPath string, files []git.File) ([]marker.Marker, error) {
+	all, err := marker.Find(clusterPath, files)
+	if !marker.HasVersion(all) {
+		marker.ImplyFromMetadata(all)
+	}
+	if err == nil && !marker.HasVersion(all) {
+		return nil, marker.MissingVersion(clusterPath, files)
+	}
+	return all, err
+}
+
 // edit returns the new content of a file, or nothing if it is unchanged. Another file has a version marker that is up to date.
 func edit(name, content string, values map[string]string) (string, error) {
 	files := []git.File{{Path: name, Data: []byte(content)}, {Path: "z.yaml", Data: []byte("version: v1.30.10" + mark)}}
-	markers, err := marker.Scan("eu-1", files)
+	markers, err := scan("eu-1", files)
 	if err != nil {
 		return "", err
 	}
@@ -190,7 +202,7 @@ func TestScanDescribesMarkersWithoutKeepingTheFile(t *testing.T) {
 		strings.Repeat(derived, 501): "eu-1 has more than 1000 markers; set spec.path to the files of one cluster",
 	} {
 		data := []byte(content)
-		markers, err := marker.Scan("eu-1", []git.File{{Path: "a.yaml", Data: data}})
+		markers, err := scan("eu-1", []git.File{{Path: "a.yaml", Data: data}})
 		clear(data)
 		var got strings.Builder
 		for _, m := range markers {

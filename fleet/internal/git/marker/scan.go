@@ -34,19 +34,6 @@ var (
 	sopsPartial = regexp.MustCompile(`(?m)^\s+mac_only_encrypted: true\b`)
 )
 
-// Scan is Find for files that must have a version marker.
-func Scan(clusterPath string, files []git.File) ([]Marker, error) {
-	all, err := Find(clusterPath, files)
-	if !HasVersion(all) {
-		// The version may be set only in a label or a name, from which a tool copies it into the specs.
-		ImplyFromMetadata(all)
-	}
-	if err == nil && !HasVersion(all) {
-		return nil, MissingVersion(clusterPath, files)
-	}
-	return all, err
-}
-
 // Find returns the markers in the files at a cluster's path. It skips documentation and binary files.
 func Find(clusterPath string, files []git.File) ([]Marker, error) {
 	var all []Marker

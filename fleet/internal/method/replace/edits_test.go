@@ -44,7 +44,7 @@ func TestEditsLeaveNoOldImageAndStartNoMachinePool(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			markers, err := marker.Scan("c.yaml", []git.File{{Path: "c.yaml", Data: []byte("version: v1.33.4 # windlass: ${version}\n" + tc.lines)}})
+			markers, err := marker.Find("c.yaml", []git.File{{Path: "c.yaml", Data: []byte("version: v1.33.4 # windlass: ${version}\n" + tc.lines)}})
 			if err != nil {
 				t.Fatal(err)
 			}

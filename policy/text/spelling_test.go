@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package spelling_test
+package text_test
 
 import (
 	"testing"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 func TestDistanceCountsSingleLetterEdits(t *testing.T) {
@@ -21,7 +21,7 @@ func TestDistanceCountsSingleLetterEdits(t *testing.T) {
 		{"kitten", "sitting", 3},
 		{"waves", "waves", 0},
 	} {
-		if got := spelling.Distance(c.from, c.to); got != c.want || spelling.Distance(c.to, c.from) != got {
+		if got := text.Distance(c.from, c.to); got != c.want || text.Distance(c.to, c.from) != got {
 			t.Errorf("%q and %q are %d apart, want %d", c.from, c.to, got, c.want)
 		}
 	}
