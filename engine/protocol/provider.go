@@ -11,7 +11,7 @@ const ProviderFresh = time.Minute
 // AgentLease is the name of the leader election Lease of windlass-engine.
 const AgentLease = "windlass-engine"
 
-// BatchesLabel on that Lease means that the agent knows Plan.Only.
+// BatchesLabel on that Lease means that the agent knows Plan.Only, and records what it installs. The hub works with no other agent.
 const BatchesLabel = "windlass.dev/batches"
 
 // ProviderLeases returns the names of the providers' leader election Leases. The providers count as running if one of

@@ -129,7 +129,7 @@ func expiringCredential(mc *fleetv1.ManagementCluster) *Why {
 	return conditionProblem(mc.Status.Conditions, fleetv1.CredentialExpiresCondition, metav1.ConditionFalse)
 }
 
-// absentRefresher reports a missing agent, and missing providers if a cluster can be upgraded in place.
+// absentRefresher reports an agent that is missing or too old, and missing providers if a cluster can be upgraded in place.
 func (a advisor) absentRefresher(mc *fleetv1.ManagementCluster) *Why {
 	inPlace := func(wc *fleetv1.WorkloadCluster) bool {
 		return wc.Spec.ManagementCluster == mc.Name && wc.Namespace == mc.Namespace && observe.SupportsInPlace(wc)
@@ -138,6 +138,8 @@ func (a advisor) absentRefresher(mc *fleetv1.ManagementCluster) *Why {
 	case e == nil || mc.Spec.Access != fleetv1.AccessUpgrade:
 	case mc.Spec.Engine == fleetv1.EngineAgent && !e.AgentPresent:
 		return action(policy.ReasonEngineAbsent, "windlass-engine is not running there", nil)
+	case mc.Spec.Engine == fleetv1.EngineAgent && e.AgentLacksBatches:
+		return action(policy.ReasonEngineAbsent, "windlass-engine there is too old for this hub", nil)
 	case mc.Spec.Refresher() == fleetv1.RefreshProvider && !e.ProviderPresent && slices.ContainsFunc(a.WorkloadClusters, inPlace):
 		return action(policy.ReasonProviderAbsent, "the Canonical Kubernetes providers are not running", nil)
 	}

@@ -5,7 +5,6 @@ package drive
 
 import (
 	"context"
-	"maps"
 	"time"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -29,9 +28,6 @@ type Migration struct {
 // Migrations returns the conversions that the objects of this holder need, node groups first. hub is the ID of the
 // hub whose engine works in the management cluster, or empty for an agent. target is what the upgrade installs.
 func (m Member) Migrations(w member.World, hub, target string, now time.Time) []Migration {
-	if m.Format1Agent {
-		return nil
-	}
 	var all []Migration
 	add := func(gvk schema.GroupVersionKind, object capi.Meta, c changes) {
 		if c = c.withoutUnchanged(object.Annotations); len(c) > 0 {
@@ -134,46 +130,4 @@ func (c changes) move(annotations, keys map[string]string) {
 			c[from], c[to] = nil, &value
 		}
 	}
-}
-
-// View returns a cluster as the hub reads it. For an agent of format 1 the two sets of keys are exchanged here, and again in each
-// write, so that the agent keeps working until it is upgraded.
-func (m Member) View(w member.World) member.World {
-	if !m.Format1Agent {
-		return w
-	}
-	for i := range w.Owners {
-		w.Owners[i].Annotations = swapKeys(w.Owners[i].Annotations, ownerKeys)
-	}
-	for i := range w.Machines {
-		w.Machines[i].Annotations = swapKeys(w.Machines[i].Annotations, machineKeys)
-	}
-	return w
-}
-
-// stored returns changes with the keys that the management cluster stores.
-func (m Member) stored(gvk schema.GroupVersionKind, c changes) changes {
-	switch {
-	case !m.Format1Agent:
-		return c
-	case gvk == m.Kinds.Machine:
-		return swapKeys(c, machineKeys)
-	}
-	return swapKeys(c, ownerKeys)
-}
-
-// swapKeys returns a copy in which the keys of each pair are swapped.
-func swapKeys[V any](in map[string]V, pairs map[string]string) map[string]V {
-	out := maps.Clone(in)
-	for a, b := range pairs {
-		delete(out, a)
-		delete(out, b)
-		if value, found := in[a]; found {
-			out[b] = value
-		}
-		if value, found := in[b]; found {
-			out[a] = value
-		}
-	}
-	return out
 }

@@ -39,16 +39,13 @@ func TestAMachineOfFormat1IsMigratedOnce(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		before, want map[string]string
-		oldAgent     bool
 	}{
 		"ours":                 {before: format1Machine(us.String()), want: migrated},
 		"already migrated":     {before: migrated, want: migrated},
 		"of another holder":    {before: format1Machine("other"), want: format1Machine("other")},
-		"used by an old agent": {before: format1Machine(us.String()), want: format1Machine(us.String()), oldAgent: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newFixture(t, fakeapi.Machine("m", "n", "v1.33.4", maps.Clone(c.before)))
-			w.member.Format1Agent = c.oldAgent
 			pending := func() int {
 				all := w.member.Migrations(member.World{Machines: []capi.Machine{w.machine("m")}}, "hub-1", format1Target, now)
 				if err := w.member.Migrate(t.Context(), all); err != nil {
@@ -64,11 +61,3 @@ func TestAMachineOfFormat1IsMigratedOnce(t *testing.T) {
 	}
 }
 
-func TestTheAnnotationsOfAnOldAgentAreReadAsOurs(t *testing.T) {
-	w := newFixture(t, fakeapi.Machine("m", "n", "v1.33.4", format1Machine(us.String())))
-	w.member.Format1Agent = true
-	got := w.member.View(member.World{Machines: []capi.Machine{w.machine("m")}}).Machines[0].Annotations
-	if own := keys.Read(got); own.To != format1Target || own.ChangeID != "7" || protocol.Foreign(got) {
-		t.Errorf("the hub reads %v", got)
-	}
-}

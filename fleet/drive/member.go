@@ -30,8 +30,6 @@ type Member struct {
 	Holder   Holder
 	// Unclaimed allows writes to a cluster that has no claim. It is for the removal of obsolete holds only.
 	Unclaimed bool
-	// Format1Agent means that the agent in the management cluster uses the annotation keys of storage format 1 (see View).
-	Format1Agent bool
 	// MinorUpgrade is recorded with the claim, unless it is the zero value.
 	MinorUpgrade fleetv1.MinorUpgradeRecord
 }

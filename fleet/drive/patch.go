@@ -87,7 +87,7 @@ type object = map[string]any
 func (m Member) merge(ctx context.Context, gvk schema.GroupVersionKind, seen capi.Meta, c changes, spec object, options ...client.PatchOption) error {
 	metadata := object{"uid": seen.UID, "resourceVersion": seen.ResourceVersion}
 	if len(c) > 0 { // null would remove the annotations of others
-		metadata["annotations"] = m.stored(gvk, c)
+		metadata["annotations"] = c
 	}
 	change := object{"metadata": metadata}
 	if len(spec) > 0 {

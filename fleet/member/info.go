@@ -35,11 +35,11 @@ type info struct {
 	readAt time.Time
 }
 
-// isFresh reports whether the info can be reused. It is never fresh while an expected controller is missing, so
-// that each probe checks for that controller.
+// isFresh reports whether the info can be reused. It is never fresh while an expected controller is missing or too
+// old, so that each probe checks for that controller.
 func (s info) isFresh(spec *fleetv1.ManagementClusterSpec, now time.Time) bool {
 	return now.Sub(s.readAt) < infoInterval && (s.provider || spec.Refresher() == fleetv1.RefreshK8sd) &&
-		(s.agent || spec.Engine != fleetv1.EngineAgent)
+		(s.agent && !s.agentLacksBatches || spec.Engine != fleetv1.EngineAgent)
 }
 
 // readInfo stops at the first error and returns the fields that it has read so far.

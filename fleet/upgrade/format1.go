@@ -17,7 +17,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/drive"
 )
 
-// hasFormat1Agent reports whether the agent of a management cluster still uses the annotation keys of storage format 1.
+// hasFormat1Agent reports whether the agent of a management cluster still uses the annotation keys of storage format 1. The
+// hub cannot read those, and must not convert them while that agent runs, so it does nothing there until the agent is upgraded.
 func hasFormat1Agent(mc *fleetv1.ManagementCluster) bool {
 	return mc.Spec.Engine == fleetv1.EngineAgent && mc.Status.Engine != nil && mc.Status.Engine.KeyPrefix == protocol.ProviderPrefix
 }

@@ -50,7 +50,7 @@ func (s *clusterSnapshot) readUncached(ctx context.Context) (workload.ClusterSta
 		return workload.ClusterState{}, err
 	}
 	state.MachinePoolsUnread = s.State.MachinePoolsUnread
-	return s.Writer.View(state), nil
+	return state, nil
 }
 
 // awaitIntent returns a delay if a step would start a node group with an intent that may be older than a stop. After a restart, that

@@ -29,11 +29,6 @@ func impossibleChecks(s *clusterSnapshot, names []string) (blocking []policy.Che
 	for _, name := range names {
 		check := policy.Check{Name: name, At: policy.BeforeCluster, Cluster: s.Object.Path(), Result: policy.CheckUnknown, Overdue: true}
 		switch spec := s.checks.Specs[name]; {
-		case spec != nil && spec.Default: // With an old agent, it only runs after the last machine.
-			continue
-		case s.reach.oldAgent:
-			check.Message = "windlass-engine in " + s.Object.Spec.ManagementCluster + " is too old for at: AfterMachine; register the " +
-				"management cluster again to upgrade it, or use AfterCluster"
 		case spec == nil:
 			check.Message = "Check " + name + " does not exist"
 		case !spec.IsReadOnly():

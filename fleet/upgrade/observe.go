@@ -85,7 +85,7 @@ func (s *clusterSnapshot) observeAgain(w member.World) *clusterSnapshot {
 	next := &clusterSnapshot{
 		reach: reach, method: registry.For(cu), nodes: s.nodes, whole: w,
 		Object: cu, Groups: owners(cu, w), State: state, Writer: s.Writer, Repository: s.Repository, Templates: s.Templates,
-		Engine:        method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent, Batches: reach.batches && !reach.oldAgent},
+		Engine:        method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent, Batches: reach.batches},
 		NodeRevisions: s.nodes.workload.Revisions(w.Machines),
 	}
 	next.setObservation(unjoined)
@@ -96,6 +96,7 @@ func (s *clusterSnapshot) setObservation(unjoined string) {
 	cu, w := s.Object, &s.State
 	s.Observation = baseObservation(cu, s.reach, w)
 	s.Observation.Unjoined = unjoined
+	s.Observation.EngineTooOld = s.reach.engineTooOld
 	s.Observation.DrainNotPermitted = s.reach.drainNotPermitted
 	if w.Present {
 		s.Observation.Deferral.OwnerRequest = cluster.ReadOwnerRequest(w.Cluster.Annotations, fleetv1.DeferUntilAnnotation, fleetv1.HoldAnnotation)

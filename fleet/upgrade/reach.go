@@ -41,10 +41,12 @@ type Reach struct {
 	ProviderAbsent bool
 	// EngineAbsent means that windlass-engine should run there, and does not.
 	EngineAbsent bool
+	// engineTooOld means that it runs, and is of a release that the hub no longer works with.
+	engineTooOld bool
 	// drainNotPermitted means that the upgrade drains nodes, and the hub may not do so there.
 	drainNotPermitted bool
-	// batches means that a check runs between machines, and oldAgent that windlass-engine cannot wait for it.
-	batches, oldAgent bool
+	// batches means that a check runs between machines.
+	batches bool
 	// WorkloadAccess means that the hub may read the workload cluster. It is false if neverReached, since the upgrade would otherwise
 	// wait for reads that cannot succeed, or blame the release for their failure.
 	WorkloadAccess, neverReached bool
@@ -105,6 +107,11 @@ func providerAbsent(mc *fleetv1.ManagementCluster) bool {
 // engineAbsent reports whether the engine should run there, and does not.
 func engineAbsent(mc *fleetv1.ManagementCluster) bool {
 	return mc.Spec.Engine == fleetv1.EngineAgent && !ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).AgentPresent
+}
+
+// engineTooOld reports whether the agent there predates the records and the batches on which the hub relies.
+func engineTooOld(mc *fleetv1.ManagementCluster) bool {
+	return mc.Spec.Engine == fleetv1.EngineAgent && ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).AgentLacksBatches
 }
 
 // withSealer reads the key of the management cluster only for a cluster that has hidden values.

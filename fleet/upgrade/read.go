@@ -9,13 +9,13 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/member"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
 // readMember builds a snapshot from the management cluster and the related hub objects.
@@ -32,8 +32,13 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 		reach.Ready = false
 		reach.Message = "management cluster " + mc.Name + ": the hub may not read namespace " + cu.Spec.Cluster.Namespace
 	}
+	if reach.Ready && hasFormat1Agent(mc) {
+		reach.Ready = false
+		reach.Message = "management cluster " + mc.Name + ": " + cluster.EngineTooOld
+	}
 	reach.SilentSince = unreachableSince(mc, cu)
 	reach.ProviderAbsent, reach.EngineAbsent = providerAbsent(mc), engineAbsent(mc)
+	reach.engineTooOld = engineTooOld(mc)
 	reach.drainNotPermitted = hubobserve.LacksDrainPermission(cu, mc)
 	if mc.Spec.Engine != fleetv1.EngineAgent {
 		reach.Hub = r.HubID
@@ -45,7 +50,6 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	}
 	reach.WaveOpen = isWaveOpen(ro, cu)
 	reach.batches = len(checksBetweenMachines(ro, cu, r.Clock.Now())) > 0
-	reach.oldAgent = ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).AgentLacksBatches
 	reach, err := reach.withInventory(ctx, r.Hub, cu, ro)
 	if err == nil {
 		reach.deferredSince, err = earlierDeferral(ctx, r.Hub, cu, r.Clock.Now())
@@ -59,7 +63,6 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	d := drive.Member{MayWrite: r.MayWrite, Holder: drive.Holder{
 		Hub: r.HubID, UID: cu.UID, Rollout: types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name},
 	}}
-	d.Format1Agent = hasFormat1Agent(mc)
 	d.MinorUpgrade = minorRecordOf(ro, cu)
 	w := member.World{}
 	if reach.Ready {
@@ -68,7 +71,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 			reach.Ready, reach.Message = false, err.Error()
 		}
 	}
-	return r.complete(ctx, observe(cu, reach, d.View(w), d).withTemplates(ctx, mc), ro)
+	return r.complete(ctx, observe(cu, reach, w, d).withTemplates(ctx, mc), ro)
 }
 
 // complete adds everything to a snapshot that is not in the cache of its management cluster.

@@ -71,15 +71,9 @@ func (s *clusterSnapshot) whyTemplateIsKept(g workload.NodeGroup, release string
 		return ""
 	case release == g.Annotations[drive.TemplateReleaseKey]:
 		return "another client has reverted it"
-	case s.Engine.Hub == "" && !slices.ContainsFunc(s.State.Machines, hasInstalledRecord):
-		return "windlass-engine may be too old to upgrade such a pool"
 	}
 	return s.templateOwner(g)
 }
-
-// hasInstalledRecord reports whether a current engine has refreshed a machine. Earlier ones write no record, and keep refreshing
-// a machine whose template overwrites its release annotation.
-func hasInstalledRecord(m capi.Machine) bool { return m.Annotations[protocol.InstalledKey] != "" }
 
 // templateOwner describes the manager that would revert a change of a machine template, if there is one.
 func (s *clusterSnapshot) templateOwner(g workload.NodeGroup) string {

@@ -35,6 +35,9 @@ func (inPlace) conflict(s *clusterSnapshot) policy.Waiting {
 	return upgradedByOthers(s.ForeignMachine)
 }
 
+// EngineTooOld is the message for an agent that the hub no longer works with.
+const EngineTooOld = "windlass-engine is too old for this hub: register the management cluster again to upgrade it"
+
 func (inPlace) methodBlocker(s *clusterSnapshot) policy.Waiting {
 	switch {
 	case s.ProviderAbsent:
@@ -43,6 +46,8 @@ func (inPlace) methodBlocker(s *clusterSnapshot) policy.Waiting {
 	case s.EngineAbsent:
 		return waiting(policy.ReasonEngineAbsent,
 			"windlass-engine is not running in the management cluster: start it there, or set engine: Hub")
+	case s.EngineTooOld:
+		return waiting(policy.ReasonEngineAbsent, "%s", EngineTooOld)
 	case s.DrainNotPermitted:
 		return waiting(policy.ReasonDrainNotPermitted, "%s", DrainNotPermitted)
 	}

@@ -107,6 +107,8 @@ type Observation struct {
 	ProviderAbsent bool
 	// EngineAbsent means that engine is Agent and no engine is running in the management cluster.
 	EngineAbsent bool
+	// EngineTooOld means that the agent which runs there is of a release that the hub no longer works with.
+	EngineTooOld bool
 	// DrainNotPermitted means that the upgrade drains nodes, and the engine lacks the permission for that.
 	DrainNotPermitted bool
 

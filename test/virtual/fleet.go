@@ -50,8 +50,8 @@ type ManagementCluster struct {
 	WithoutCanonicalControllers bool
 	// SnapFolders is that flag of its engine.
 	SnapFolders []string
-	// OldAgent reports that agent as too old for a check between machines.
-	OldAgent bool
+	// oldAgent reports that agent as too old for the hub.
+	oldAgent bool
 	// DeniesDrains is a registration that does not let the hub drain nodes.
 	DeniesDrains bool
 	// ProviderWinsRace makes the provider repeat each failed refresh, even if its request is removed at once.
@@ -115,6 +115,14 @@ func (e *Env) AllowDrains(name string) {
 	e.probe(name)
 }
 
+// SetOldAgent replaces the agent of a management cluster with one that is too old for the hub, or with a current one.
+func (e *Env) SetOldAgent(name string, old bool) {
+	mc := e.members[name]
+	mc.oldAgent = old
+	e.members[name] = mc
+	e.probe(name)
+}
+
 // probe writes the status of a ManagementCluster, as its controller would.
 func (e *Env) probe(name string) {
 	err, now := e.members[name].Unreachable, metav1.NewTime(e.Clock.Now().Truncate(time.Second))
@@ -123,7 +131,7 @@ func (e *Env) probe(name string) {
 		s.ObservedGeneration, s.ClusterID = mc.Generation, "uid-"+name
 		s.ClusterAPIRelease, s.Fingerprints = cmp.Or(e.members[name].ClusterAPI, "v1.14.2"), fingerprintsOf(name)
 		s.Engine = &fleetv1.EngineStatus{ProviderPresent: mc.Spec.Refresh == fleetv1.RefreshProvider, AgentPresent: e.members[name].Agent, Drain: !e.members[name].DeniesDrains}
-		s.Engine.AgentLacksBatches = e.members[name].OldAgent
+		s.Engine.AgentLacksBatches = e.members[name].oldAgent
 		for _, c := range []metav1.Condition{
 			{Type: fleetv1.ReachableCondition, Reason: fleetv1.ReachableReason}, {Type: fleetv1.ReadyCondition, Reason: fleetv1.AvailableReason},
 		} {

@@ -230,16 +230,6 @@ func TestACheckRunsBetweenMachines(t *testing.T) {
 	}
 }
 
-func TestAnAgentThatIsTooOldForACheckIsNamedBeforeTheFirstMachine(t *testing.T) {
-	t.Parallel()
-	f := newStorageFleet(t, virtual.ManagementCluster{Agent: true, OldAgent: true})
-	f.rollOut()
-	f.wantRevisions(time.Hour, 1, noneRefreshed)
-	f.wantAdvice("windlass-engine in mgmt is too old for at: AfterMachine; register the management cluster again")
-	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Checks[0].At = fleetv1.AfterCluster })
-	f.wantRevisions(4*time.Hour, 1, allRefreshed)
-}
-
 func TestNoCheckAfterTheOnlyMachinePassesOnAFrozenStatus(t *testing.T) {
 	t.Parallel()
 	for _, at := range []fleetv1.CheckPoint{fleetv1.AfterCluster, fleetv1.Soak, fleetv1.Finally} {

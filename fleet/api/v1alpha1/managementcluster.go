@@ -351,7 +351,7 @@ type EngineStatus struct {
 	// agentPresent is true if windlass-engine is running, which engine: Agent requires.
 	// +optional
 	AgentPresent bool `json:"agentPresent,omitempty"`
-	// agentLacksBatches is true if windlass-engine is too old to wait for an AfterMachine check.
+	// agentLacksBatches is true if windlass-engine is too old for this hub. No cluster is upgraded in place until you register again.
 	// +optional
 	AgentLacksBatches bool `json:"agentLacksBatches,omitempty"`
 	// drain is true if nodes can be drained, because the hub may read the kubeconfig Secrets of the workload clusters.

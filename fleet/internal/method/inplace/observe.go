@@ -60,7 +60,6 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	refused := false
 	if o.Ours {
 		o.EngineWaits, o.EngineError = parseWaiting(g.Annotations[protocol.WaitingKey])
-		o.EngineError = withAgentHint(o.EngineError, plan)
 		refused = refusesAttempt(g.Annotations[protocol.WaitingKey], p.Role)
 	}
 	v := newVerifier(u, &o, goalFor(u, p))
@@ -128,14 +127,6 @@ func parseWaiting(text string) (waiting, wrong string) {
 		return "", w.Message
 	}
 	return strings.TrimSuffix(w.Reason+": "+w.Message, ": "), ""
-}
-
-// withAgentHint adds the likely cause to the error of an agent whose plan has a field that earlier releases reject.
-func withAgentHint(engineError string, plan protocol.Plan) string {
-	if engineError == "" || !plan.ByRevision || plan.Hub != "" {
-		return engineError
-	}
-	return engineError + "; if windlass-engine is older than the hub, upgrade it or remove target.snapsHeld"
 }
 
 // refusesAttempt reports whether the engine waits for its version guard or for the other members of a control plane, so that no attempt

@@ -4,8 +4,6 @@
 package inplace
 
 import (
-	"maps"
-
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
@@ -18,12 +16,10 @@ type verifier struct {
 	group         *cluster.Owner
 	goal          protocol.Goal
 	nodeRevisions map[string]string
-	// agent means that the engine may be of an earlier release, which ignores the goal, goes by the release and writes no record.
-	agent bool
 }
 
 func newVerifier(u method.Upgrade, group *cluster.Owner, goal protocol.Goal) verifier {
-	return verifier{group: group, goal: goal, nodeRevisions: u.NodeRevisions, agent: u.Engine.Hub == ""}
+	return verifier{group: group, goal: goal, nodeRevisions: u.NodeRevisions}
 }
 
 func (v verifier) want(m capi.Machine) capi.Want {
@@ -32,7 +28,7 @@ func (v verifier) want(m capi.Machine) capi.Want {
 
 // verify returns whether a machine is upgraded, and the target that it is known to have.
 func (v verifier) verify(m capi.Machine) (verdict capi.Verdict, release string) {
-	runs := v.withAgentResult(m).Runs(v.want(m), v.nodeRevisions[m.Name])
+	runs := m.Runs(v.want(m), v.nodeRevisions[m.Name])
 	if runs.Good() {
 		return m.Health(), v.group.Target
 	}
@@ -43,24 +39,6 @@ func (v verifier) verify(m capi.Machine) (verdict capi.Verdict, release string) 
 	return runs, release
 }
 
-// withAgentResult returns a machine with the record that an agent of an earlier release has not written.
-func (v verifier) withAgentResult(m capi.Machine) capi.Machine {
-	if !v.agent || !v.hasOnlyRelease(m) {
-		return m
-	}
-	want := v.want(m)
-	requested := v.group.Ours || v.group.Write.Confirmed()
-	// Start has removed earlier results, so this one belongs to this upgrade.
-	refreshed := requested && protocol.ReadInstalled(m.Annotations).Target == want.Target
-	// Such an agent never refreshes a machine that has the release from its template.
-	accepted := v.group.Finished && want.Revision == "" && !want.Refresh
-	if refreshed || accepted {
-		m.Annotations = maps.Clone(m.Annotations)
-		m.Annotations[protocol.InstalledKey] = protocol.Installed{Target: want.Target, Revision: want.ExpectedRevision()}.Format()
-	}
-	return m
-}
-
 // misleading returns the machines that need a refresh, and that the engine would skip because of their annotations.
 func (v verifier) misleading(machines []capi.Machine) (all []capi.Machine) {
 	for _, m := range machines {
@@ -68,16 +46,10 @@ func (v verifier) misleading(machines []capi.Machine) (all []capi.Machine) {
 		if m.Runs(want, v.nodeRevisions[m.Name]).Good() || !version.Fits(m.KubeletVersion, want.Version) {
 			continue
 		}
-		skippedByAgent := v.agent && v.hasOnlyRelease(m)
-		if skippedByAgent || m.Runs(want, "").Good() {
+		if m.Runs(want, "").Good() {
 			all = append(all, m)
 		}
 	}
 	return all
 }
 
-// hasOnlyRelease reports whether a machine has the target as its release, and no record.
-func (v verifier) hasOnlyRelease(m capi.Machine) bool {
-	_, recorded := m.Annotations[protocol.InstalledKey]
-	return !recorded && protocol.OnMachine.Read(m.Annotations).Release == v.group.Target
-}
