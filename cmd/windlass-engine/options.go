@@ -71,7 +71,6 @@ func command() *cobra.Command {
 	f.IntVar(&o.burst, "kube-api-burst", 100, "burst limit for requests to the API server")
 	f.StringVar(&o.metricsAddress, "metrics-bind-address", "0", "address of the metrics endpoint; 0 disables it")
 	f.StringVar(&o.healthAddress, "health-probe-bind-address", ":8081", "address of /healthz and /readyz; 0 disables them")
-	f.String("key-prefix", "auto", "deprecated, has no effect: the engine always uses the annotation prefix "+protocol.OwnPrefix)
 	standard := flag.NewFlagSet("", flag.ContinueOnError)
 	config.RegisterFlags(standard)
 	o.engine.Outbound.AddFlags(standard)

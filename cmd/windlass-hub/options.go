@@ -90,7 +90,6 @@ func command() *cobra.Command {
 		"how long RolloutRecords are kept; the last one of each policy is always kept")
 	f.StringSliceVar(&o.snapFolders, "snap-folders", nil,
 		"directories on the nodes from which a target.localPath may be installed, unsigned and as root, for example /var/snaps (default none)")
-	f.String("engine-lease-namespace", "kube-system", "deprecated, has no effect: the engine in the hub needs no Lease in management clusters")
 	local := flag.NewFlagSet("", flag.ContinueOnError)
 	o.outbound.AddFlags(local)
 	o.log.BindFlags(local)

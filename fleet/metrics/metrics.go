@@ -40,7 +40,7 @@ var (
 	clusters     = metric("clusters", "Clusters of a rollout's wave by their state.", "policy", "wave", "state")
 	waiting      = metric("clusters_waiting", "Waiting clusters of a rollout, by reason (docs/status.md).", "policy", "reason")
 	allowed      = metric("clusters_allowed", "Clusters of a rollout whose machines may start now.", "policy")
-	behind       = metric("clusters_behind", "Clusters that a policy selects and that its last rollout has left without its target. See `windlass_fleet_clusters` for those that are behind.", "policy")
+	behind       = metric("clusters_behind", "Clusters that a policy selects and that lack its target or a release of its catalog.", "policy")
 	lackingSince = metric("clusters_behind_since_timestamp_seconds", "Since when a cluster of a policy has lacked a published patch release or image.", "policy")
 	machines     = metric("machines", "Machines of a rollout by their state.", "policy", "state")
 	phase        = metric("rollout_phase", "1 for the phase of a policy's newest rollout.", "policy", "rollout", "phase")
@@ -144,8 +144,8 @@ func seriesOf(f *hubstate.State, now time.Time) []prometheus.Metric {
 
 func (s *series) policy(f *hubstate.State, p *fleetv1.RolloutPolicy, now time.Time) {
 	s.at(lackingSince, &metav1.Time{Time: f.Series(p).LackingSince(now)}, p.Namespace, p.Name)
-	if p.Status.Behind != nil {
-		s.add(behind, float64(p.Status.Behind.Count), p.Namespace, p.Name)
+	if p.Status.Outdated != nil {
+		s.add(behind, float64(*p.Status.Outdated), p.Namespace, p.Name)
 	}
 	if r := newest(f, p); r != nil {
 		s.rollout(f, r)

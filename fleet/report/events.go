@@ -120,17 +120,13 @@ func recoveries(before, after *fleetv1.RolloutStatus) (all []Event) {
 		if observe.FollowsRecovery(after, a) {
 			all = append(all, Event{Type: eventNormal, What: "Recovered", Action: "Deciding", Message: message})
 		} else {
-			all = append(all, continued("Deciding", message)...)
+			all = append(all, continued("Deciding", message))
 		}
 	}
 	return all
 }
 
-// continued returns the events for a hub that continues by itself, although no cluster is known to have recovered. The Kubernetes event
-// Recovered is a released interface for that too. Chats do not get it, since it would tell people that a broken cluster works.
-func continued(action, message string) []Event {
-	return []Event{
-		{Type: eventNormal, What: "Continued", Action: action, Message: message},
-		{Type: eventNormal, What: "Recovered", Action: ProgressAction, Message: message},
-	}
+// continued returns the event for a hub that continues by itself, although no cluster is known to have recovered.
+func continued(action, message string) Event {
+	return Event{Type: eventNormal, What: "Continued", Action: action, Message: message}
 }

@@ -32,7 +32,7 @@ func IncidentChanges(before, after []release.Incident) (all []Event) {
 			e.What = "ReleaseFailed"
 			e.Message = x.Artifact + " has failed in " + x.Cluster + ", and is not installed again: " + x.Summary()
 		case x.State == release.IncidentEnded && x.Suspensions > 0:
-			all = append(all, continued(e.Action, fleetv1.Bound(x.Cluster+" no longer suspends "+x.Artifact))...)
+			all = append(all, continued(e.Action, fleetv1.Bound(x.Cluster+" no longer suspends "+x.Artifact)))
 			continue
 		default:
 			continue

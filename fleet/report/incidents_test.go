@@ -12,14 +12,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-func TestTheEndOfASuspensionIsRecordedAsContinuedAndAsRecovered(t *testing.T) {
+func TestTheEndOfASuspensionIsRecordedAsContinued(t *testing.T) {
 	suspended := release.Incident{Cluster: "m/shop/eu-1", Artifact: "v1.35.9", Witness: true, State: release.IncidentSuspended, Suspensions: 1}
 	ended := suspended
 	ended.State = release.IncidentEnded
 	const message = "m/shop/eu-1 no longer suspends v1.35.9"
 	want := []report.Event{
 		{Type: "Normal", What: "Continued", Action: "Observing", Message: message},
-		{Type: "Normal", What: "Recovered", Action: report.ProgressAction, Message: message},
 	}
 	if diff := cmp.Diff(want, report.IncidentChanges([]release.Incident{suspended}, []release.Incident{ended})); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

@@ -52,7 +52,7 @@ func logStatusChange(ctx context.Context, before *fleetv1.RolloutStatus, ro *fle
 		switch {
 		case e.What == "Ended":
 			logEnd(ctx, ro, e.Message)
-		case e.What == "Continued", e.What == "Recovered" && e.Action != report.ProgressAction:
+		case e.What == "Continued", e.What == "Recovered":
 			logger.Info("rollout continues", "reason", e.What, "message", e.Message)
 		}
 	}

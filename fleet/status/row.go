@@ -20,8 +20,6 @@ type Row struct {
 	Release ReleaseState `json:"release"`
 	// BehindSince is the start of its patch lag. It is absent unless the cluster is behind.
 	BehindSince time.Time `json:"behindSince,omitzero"`
-	// Schedule is OnSchedule, Delayed or Overdue. It is absent if the release is unknown or blocked.
-	Schedule Schedule `json:"schedule,omitempty"`
 	// Blocked is the release that it runs, if that is blocked or withdrawn.
 	Blocked string `json:"blocked,omitempty"`
 	// Activity is Upgrading, Failed, Holding, Deferred, Waiting, AwaitingRollout or Idle.
@@ -38,7 +36,7 @@ type Row struct {
 func (c *Cluster) Row() Row {
 	return Row{
 		Namespace: c.Namespace, Cluster: c.Name, Version: c.Release.Compared.Version, Health: c.Health, Release: c.Release.State,
-		BehindSince: c.Release.Since, Schedule: c.Schedule(), Blocked: c.Release.Blocked, Activity: c.Progress.Activity,
+		BehindSince: c.Release.Since, Blocked: c.Release.Blocked, Activity: c.Progress.Activity,
 		RequiresAction: c.RequiresAction(), Now: c.Now(), State: c.State(), Contact: c.Object.Status.Contact,
 	}
 }

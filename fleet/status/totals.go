@@ -18,7 +18,6 @@ const (
 	FigureAwaitingCorrection Figure = "awaitingCorrection"
 	FigureBlocked            Figure = "blocked"
 	FigureReleaseUnknown     Figure = "releaseUnknown"
-	FigureOnSchedule         Figure = "onSchedule"
 	FigureDelayed            Figure = "delayed"
 	FigureOverdue            Figure = "overdue"
 	FigureUpgrading          Figure = "upgrading"
@@ -39,9 +38,8 @@ var figures = map[Figure]func(*Cluster) bool{
 	FigureBlocked:            func(c *Cluster) bool { return c.Release.Blocked != "" },
 	FigureReleaseUnknown:     func(c *Cluster) bool { return c.Release.State == ReleaseUnknown },
 
-	FigureOnSchedule: func(c *Cluster) bool { return c.Schedule() == OnSchedule },
-	FigureDelayed:    func(c *Cluster) bool { return c.Schedule() == Delayed },
-	FigureOverdue:    func(c *Cluster) bool { return c.Schedule() == Overdue },
+	FigureDelayed: func(c *Cluster) bool { return c.isLate() && !c.hasLongLag() },
+	FigureOverdue: func(c *Cluster) bool { return c.isLate() && c.hasLongLag() },
 
 	FigureUpgrading: func(c *Cluster) bool { return c.Progress.Activity == Upgrading },
 }

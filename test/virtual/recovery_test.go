@@ -57,7 +57,7 @@ func TestACorrectedImageSupersedesAHaltOnlyWithAutomaticRecovery(t *testing.T) {
 	f.wantRecoveries(fleetv1.VerbRestart)
 }
 
-func TestASupersededHaltHasTheEventRecoveredButChatsGetOnlyContinued(t *testing.T) {
+func TestASupersededHaltIsContinuedAndNotRecovered(t *testing.T) {
 	t.Parallel()
 	f := recoveringFleet(t, "bad", automatic)
 	f.await(time.Hour, "eu", "^Failed")
@@ -76,8 +76,8 @@ func TestASupersededHaltHasTheEventRecoveredButChatsGetOnlyContinued(t *testing.
 	if len(continued) == 0 || len(messages(f.Events[name], "Recovered ")) > 0 {
 		t.Errorf("chats get %q, want Continued and not Recovered", f.Events[name])
 	}
-	if recovered := messages(f.Progress[name], "Recovered Upgrading "); !slices.Equal(continued, recovered) {
-		t.Errorf("the events Recovered have %q, want %q", recovered, continued)
+	if recovered := messages(f.Progress[name], "Recovered Upgrading "); len(recovered) > 0 {
+		t.Errorf("the events Recovered have %q, want none", recovered)
 	}
 }
 

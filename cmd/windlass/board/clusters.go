@@ -28,7 +28,7 @@ const nearEndOfLife = "near-end-of-life"
 var (
 	patchFilters = map[string][]status.Figure{
 		"up-to-date": {status.FigureUpToDate}, "behind": {status.FigureBehind}, "unknown": {status.FigureReleaseUnknown},
-		"on-schedule": {status.FigureOnSchedule}, "overdue": {status.FigureOverdue}, "blocked": {status.FigureBlocked}, nearEndOfLife: nil,
+		"overdue": {status.FigureOverdue}, "blocked": {status.FigureBlocked}, nearEndOfLife: nil,
 	}
 	healthFilters = map[string][]status.Figure{
 		"healthy": {status.FigureHealthy}, "unhealthy": {status.FigureUnhealthy, status.FigureBroken}, "broken": {status.FigureBroken},

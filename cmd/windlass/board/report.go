@@ -90,7 +90,7 @@ func (b *board) reportPage(r *http.Request, s *hubView) (string, any, error) {
 	const title = "Patch report"
 	page := reportView{
 		Request: reportRequest(r), HTMLLink: link("/report.html", r.URL.Query()),
-		WorkbookLink: link("/report.xlsx", r.URL.Query()), CSVLink: link("/report-excel.csv", r.URL.Query()),
+		WorkbookLink: link("/report.xlsx", r.URL.Query()), CSVLink: link("/report.csv", r.URL.Query()),
 	}
 	policies, keys := sets.New[string](), sets.New[string]()
 	for _, p := range s.Policies {
@@ -125,7 +125,7 @@ func optionsOf(none string, values sets.Set[string]) []option {
 }
 
 // reportFile serves the report as a download. A file has no banner, so it requires a reachable hub.
-func (b *board) reportFile(output, extension string) http.HandlerFunc {
+func (b *board) reportFile(extension string) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		l, err := b.await(r.Context())
 		if err != nil || l.broken != "" {
@@ -147,6 +147,6 @@ func (b *board) reportFile(output, extension string) http.HandlerFunc {
 		}
 		w.Header().Set("Content-Type", contentType)
 		w.Header().Set("Content-Disposition", "attachment; filename=patch-report-"+result.To.Format("2006-01-02")+"."+extension)
-		_ = result.Print(w, output) // It fails only if the client has gone.
+		_ = result.Print(w, extension) // It fails only if the client has gone.
 	}
 }

@@ -21,8 +21,7 @@ func TestTheReportDownloadsAsAWorkbookAndAsCSV(t *testing.T) {
 	}
 	page := get("/report").Body.String()
 	for path, want := range map[string]struct{ contentType, extension, start string }{
-		"/report.xlsx":      {"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", ".xlsx", "PK\x03\x04"},
-		"/report-excel.csv": {"text/csv; charset=utf-8", ".csv", "\ufeffcluster,group,"},
+		"/report.xlsx": {"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", ".xlsx", "PK\x03\x04"},
 	} {
 		if !strings.Contains(page, `href="`+path) {
 			t.Errorf("the page has no link to %s", path)

@@ -6,7 +6,9 @@ package install
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"helm.sh/helm/v4/pkg/chart/common/util"
@@ -57,6 +59,7 @@ func resolveValues(c *chart.Chart, given map[string]any, old *release.Release, r
 	case running != nil:
 		kept = valuesOf(running)
 	}
+	dropRemovedFlag(kept)
 	set, values := imageOf(given), map[string]any{}
 	maps.Copy(values, given)
 	values = util.CoalesceTables(values, kept)
@@ -64,6 +67,20 @@ func resolveValues(c *chart.Chart, given map[string]any, old *release.Release, r
 		delete(values["image"].(map[string]any), "tag") // it would be used instead
 	}
 	return values, CheckImage(c, values)
+}
+
+// dropRemovedFlag removes --engine-lease-namespace from the stored arguments. The hub would not start with it.
+func dropRemovedFlag(kept map[string]any) {
+	const flag = "--engine-lease-namespace"
+	args, _ := kept["args"].([]any)
+	for i, arg := range args {
+		switch text := fmt.Sprint(arg); {
+		case text == flag:
+			kept["args"] = slices.Concat(args[:i], args[min(i+2, len(args)):])
+		case strings.HasPrefix(text, flag+"="):
+			kept["args"] = slices.Concat(args[:i], args[i+1:])
+		}
+	}
 }
 
 // valuesOf reads the settings of a Deployment. With another hubID the hub would not recognize its claims.

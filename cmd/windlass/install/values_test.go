@@ -41,6 +41,12 @@ func TestResolveValues(t *testing.T) {
 			old: "{local: true, hubID: eu}", given: released, want: "{hubID: eu, " + released + "}",
 		},
 		"make run beside a hub": {old: released, args: []string{}, given: "local: true", err: "already running"},
+		"a removed flag in the release": {
+			chart: released, old: "args: [--engine-lease-namespace, x, --probe-interval=5s]", want: "args: [--probe-interval=5s]",
+		},
+		"a removed flag in the Deployment": {
+			chart: released, args: []string{"--probe-interval=5s", "--engine-lease-namespace=x"}, want: "args: [--probe-interval=5s]",
+		},
 		"installed without Helm": {
 			chart: released, args: []string{"--hub-id", "eu", "--probe-interval=5s"}, want: "{hubID: eu, args: [--probe-interval=5s]}",
 		},

@@ -82,7 +82,7 @@ func (f imageFleet) outlook() outlook {
 	eu := status.Of(s, f.Clock.Now()).Cluster("fleet", "mgmt/shop/eu")
 	got := outlook{
 		Watch: "waits", NextVersion: releases.Steps(s, s.Policy("fleet", "prod"))[0].Next, State: eu.State(),
-		OnSchedule: eu.Schedule() == status.OnSchedule, HasPatch: eu.Progress.NextPatch() != nil, WarnsOfRestore: advice.PossibleRollbacks(s, "prod") != nil,
+		OnSchedule: !status.FigureDelayed.Counts(eu) && !status.FigureOverdue.Counts(eu), HasPatch: eu.Progress.NextPatch() != nil, WarnsOfRestore: advice.PossibleRollbacks(s, "prod") != nil,
 	}
 	over, err := releaseResult(s, r, Options{Policy: "prod", Release: "v1.33.4"})
 	if ended, hasFailed := errors.AsType[*EndedError](err); hasFailed && over {

@@ -78,13 +78,7 @@ func From(fleet *status.Fleet, policyName string) (Report, error) {
 	})
 	r.Fleet = sum(r, clusters)
 	x.addStatus(&r, selected, clusters)
-	r.Fleet.Unselected = x.unselected()
 	r.Fleet.Omitted = x.omitted()
-	if f := &r.Fleet; r.Hub.Problem() != "" {
-		f.Healthy, f.Unhealthy, f.Unknown = 0, 0, f.WorkloadClusters
-		f.Broken = 0
-		f.Suspected = 0
-	}
 	return r, nil
 }
 

@@ -39,20 +39,6 @@ func (x *index) others(shown []Rollout) []Cluster {
 	return list
 }
 
-// unselected counts the clusters that no policy selects, unless the report is about one policy.
-func (x *index) unselected() int {
-	if x.policy != "" {
-		return 0
-	}
-	selected := map[*fleetv1.WorkloadCluster]bool{}
-	for _, p := range x.Policies {
-		for _, wc := range x.Series(p).Selected() {
-			selected[wc] = true
-		}
-	}
-	return len(x.WorkloadClusters) - len(selected)
-}
-
 // covered returns the management clusters of a report's rollouts, and the report's existing clusters without duplicates.
 func covered(r Report) (members map[key]bool, clusters []*Cluster) {
 	members, clusters = map[key]bool{}, pointers(r.OtherClusters)
@@ -71,7 +57,7 @@ func covered(r Report) (members map[key]bool, clusters []*Cluster) {
 
 // sum computes the totals of a report.
 func sum(r Report, clusters []*Cluster) Fleet {
-	f := Fleet{ManagementClusters: len(r.ManagementClusters), WorkloadClusters: len(clusters)}
+	f := Fleet{ManagementClusters: len(r.ManagementClusters)}
 	for _, mc := range r.ManagementClusters {
 		if mc.Reachable == string(metav1.ConditionTrue) {
 			f.Reachable++
@@ -79,19 +65,6 @@ func sum(r Report, clusters []*Cluster) Fleet {
 	}
 	release, kubelet := map[string]int{}, map[string]int{}
 	for _, c := range clusters {
-		switch metav1.ConditionStatus(c.Healthy) {
-		case metav1.ConditionTrue:
-			f.Healthy++
-			if c.Broken {
-				f.Broken++
-			} else if c.Suspected {
-				f.Suspected++
-			}
-		case metav1.ConditionFalse:
-			f.Unhealthy++
-		case metav1.ConditionUnknown:
-			f.Unknown++
-		}
 		for _, o := range c.Owners {
 			f.Machines += add(kubelet, o.ByKubelet)
 			add(release, o.ByRelease)

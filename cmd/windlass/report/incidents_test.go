@@ -57,7 +57,7 @@ func TestBrokenClustersAreCountedBeyondTheIncidentsOfTheirPolicy(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff([]int{broken, broken}, []int{r.Fleet.Broken, len(r.Incidents)}); diff != "" {
+	if diff := cmp.Diff([]int{broken, broken}, []int{len(r.Broken), len(r.Incidents)}); diff != "" {
 		t.Errorf("broken clusters and incidents (-want +got):\n%s", diff)
 	}
 }

@@ -18,8 +18,9 @@ import (
 func TestAClusterThatIsGoneSinceItsRolloutEndedIsNotCounted(t *testing.T) {
 	in := allSucceeded()
 	in.WorkloadClusters = in.WorkloadClusters[1:]
-	if f := build(t, in).Fleet; f.WorkloadClusters != 3 || f.Unknown != 0 || f.Machines != 15 {
-		t.Errorf("%d clusters, %d of them unknown, and %d machines; want 3, 0 and 15", f.WorkloadClusters, f.Unknown, f.Machines)
+	r := build(t, in)
+	if clusters, unknown := r.Totals["clusters"], r.Totals["healthUnknown"]; clusters != 3 || unknown != 0 || r.Fleet.Machines != 15 {
+		t.Errorf("%d clusters, %d of them unknown, and %d machines; want 3, 0 and 15", clusters, unknown, r.Fleet.Machines)
 	}
 }
 

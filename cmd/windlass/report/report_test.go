@@ -201,22 +201,21 @@ func TestFleetTotalsCountTheObservedState(t *testing.T) {
 		want report.Fleet
 	}{
 		"all is done": {allSucceeded(), report.Fleet{
-			ManagementClusters: 2, Reachable: 2, WorkloadClusters: 4, Healthy: 4, Machines: 20,
+			ManagementClusters: 2, Reachable: 2, Machines: 20,
 			Upgrades:  report.Upgrades{Done: 4, Total: 4},
 			ByRelease: counts(newRelease, 20), ByKubelet: counts(newKubelet, 20),
 		}},
-		"clusters of an unreachable management cluster are unknown": {unreachableMember(), report.Fleet{
-			ManagementClusters: 2, Reachable: 1, WorkloadClusters: 4, Healthy: 2, Unknown: 2, Machines: 20,
+		"a management cluster is unreachable": {unreachableMember(), report.Fleet{
+			ManagementClusters: 2, Reachable: 1, Machines: 20,
 			Upgrades:  report.Upgrades{Done: 1, Total: 4, Active: 1},
 			ByRelease: counts(oldRelease, 12, report.Count{Name: newRelease, Count: 8}),
 			ByKubelet: counts(oldKubelet, 12, report.Count{Name: newKubelet, Count: 8}),
 		}},
 		"without a policy every recorded cluster counts once": {overview(), report.Fleet{
-			ManagementClusters: 2, Reachable: 2, WorkloadClusters: 5, Healthy: 5, Machines: 25,
-			Unselected: 5, // The policy has no spec.clusters.
-			Upgrades:   report.Upgrades{Done: 1, Total: 4, Active: 1},
-			ByRelease:  counts(oldRelease, 17, report.Count{Name: newRelease, Count: 8}),
-			ByKubelet:  counts(oldKubelet, 17, report.Count{Name: newKubelet, Count: 8}),
+			ManagementClusters: 2, Reachable: 2, Machines: 25,
+			Upgrades:  report.Upgrades{Done: 1, Total: 4, Active: 1},
+			ByRelease: counts(oldRelease, 17, report.Count{Name: newRelease, Count: 8}),
+			ByKubelet: counts(oldKubelet, 17, report.Count{Name: newKubelet, Count: 8}),
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -329,16 +328,16 @@ func TestTheHealthOfAClusterWithAnotherUIDIsIgnored(t *testing.T) {
 
 func TestADeletedClusterIsNotCounted(t *testing.T) {
 	in := midWay()
-	before := build(t, in).Fleet
+	before := build(t, in)
 	gone := &in.ClusterUpgrades[0]
 	gone.Status.Phase = fleetv1.UpgradeRemoved
 	in.WorkloadClusters = slices.DeleteFunc(in.WorkloadClusters, func(wc fleetv1.WorkloadCluster) bool {
 		return wc.Spec.Cluster.UID == gone.Spec.Cluster.UID
 	})
-	after := build(t, in).Fleet
-	if after.WorkloadClusters != before.WorkloadClusters-1 || after.Machines >= before.Machines {
-		t.Errorf("%d clusters and %d machines after %d and %d", after.WorkloadClusters, after.Machines,
-			before.WorkloadClusters, before.Machines)
+	after := build(t, in)
+	if after.Totals["clusters"] != before.Totals["clusters"]-1 || after.Fleet.Machines >= before.Fleet.Machines {
+		t.Errorf("%d clusters and %d machines after %d and %d", after.Totals["clusters"], after.Fleet.Machines,
+			before.Totals["clusters"], before.Fleet.Machines)
 	}
 }
 

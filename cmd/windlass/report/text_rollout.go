@@ -14,7 +14,6 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
 	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -164,44 +163,16 @@ func installed(kubelet, release string) string {
 	return kubelet + " " + release
 }
 
-// everything lists every management cluster, policy and cluster, including those that the overview omits.
+// everything lists every management cluster, and all rows of the summary.
 func (p *page) everything() {
-	var members, policies, clusters []format.Row
+	var members []format.Row
 	for _, mc := range p.ManagementClusters {
 		members = append(members, format.Row{Cells: []string{
 			p.name(mc.Namespace, mc.Name), mc.Engine, mc.Access, cmp.Or(mc.ClusterAPIRelease, "unknown"), strconv.Itoa(mc.Clusters), strconv.Itoa(mc.Machines),
 			p.age(mc.Seen), cmp.Or(mc.Why.line(), readyWord(mc.Ready)),
 		}})
 	}
-	for _, o := range p.Policies {
-		row := []string{p.name(o.Namespace, o.Name), none, none, strconv.Itoa(o.Lagging), "no rollout"}
-		for _, ro := range p.Rollouts {
-			if ro.Namespace == o.Namespace && ro.Name == o.Rollout {
-				row[1], row[2] = Ratio{ro.Upgrades.Done, ro.Upgrades.Total}.String(), strconv.Itoa(ro.Upgrades.Failed)
-				row[4] = ro.Name + " " + ro.Phase
-			}
-		}
-		policies = append(policies, format.Row{Cells: row})
-	}
-	_, all := covered(p.Report)
-	states := map[key]status.State{}
-	for _, c := range p.Clusters {
-		states[key{c.Namespace, c.Cluster}] = c.State
-	}
-	urgency := func(c *Cluster) int { return slices.Index(status.States, states[key{c.Namespace, c.Name}]) }
-	slices.SortFunc(all, func(a, b *Cluster) int {
-		return cmp.Or(urgency(a)-urgency(b), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
-	})
-	for _, c := range all {
-		kubelets, machines := map[string]int{}, 0
-		for _, o := range c.Owners {
-			machines += add(kubelets, o.ByKubelet)
-		}
-		clusters = append(clusters, format.Row{Cells: []string{
-			p.name(c.Namespace, c.Name), screen.Label(states[key{c.Namespace, c.Name}]), strconv.Itoa(machines), countsText(ranked(kubelets)),
-		}})
-	}
 	p.table("MANAGEMENT CLUSTERS", "NAME ENGINE ACCESS CAPI CLUSTERS MACHINES SEEN WHY", members)
-	p.table("POLICIES", "POLICY DONE FAILED BEHIND ROLLOUT", policies)
-	p.table("CLUSTERS", "CLUSTER STATE MACHINES KUBELETS", clusters)
+	p.table("POLICIES", "POLICY VERSION PROGRESS", summary{p}.policyRows())
+	p.table("CLUSTERS", "CLUSTER STATE DETAILS", summary{p}.clusterRows())
 }

@@ -125,24 +125,12 @@ type Incident struct {
 // Hold keeps Cluster API from replacing machines.
 type Hold = advice.Hold
 
-// Fleet holds the totals of a report.
+// Fleet holds the totals of a report that Totals and States lack.
 type Fleet struct {
 	// ManagementClusters counts all management clusters, and Reachable the reachable ones.
 	ManagementClusters int `json:"managementClusters"`
 	Reachable          int `json:"reachable"`
-	// WorkloadClusters counts all clusters, and the next fields count them by health. A cluster that cannot be observed is
-	// unknown, never healthy.
-	WorkloadClusters int `json:"workloadClusters"`
-	Healthy          int `json:"healthy"`
-	Unhealthy        int `json:"unhealthy"`
-	Unknown          int `json:"unknown"`
-	// Broken counts the clusters in Healthy that have a fault although their machines are healthy, such as a failing check.
-	Broken int `json:"broken,omitempty"`
-	// Suspected counts the other clusters in Healthy that may have one.
-	Suspected int `json:"suspected,omitempty"`
-	// Unselected counts the clusters that no policy selects. It is absent in the report of a policy.
-	Unselected int `json:"unselected,omitempty"`
-	// Omitted counts the clusters that are not selected because a tool keeps applying their version. Unselected includes them.
+	// Omitted counts the clusters that are not selected because a tool keeps applying their version.
 	Omitted int `json:"omitted,omitempty"`
 	// Upgrades counts clusters of the current rollouts as their status does.
 	Upgrades Upgrades `json:"upgrades"`

@@ -22,10 +22,9 @@ import (
 // +kubebuilder:printcolumn:name="Rollout",type=string,JSONPath=`.status.rollout`
 // +kubebuilder:printcolumn:name="Selected",type=integer,JSONPath=`.status.selected`
 // +kubebuilder:printcolumn:name="Canaries",type=integer,JSONPath=`.status.canaries`
-// +kubebuilder:printcolumn:name="Behind",type=integer,JSONPath=`.status.behind.count`
+// +kubebuilder:printcolumn:name="Behind",type=integer,JSONPath=`.status.outdated`
 // +kubebuilder:printcolumn:name="Paused",type=boolean,JSONPath=`.spec.paused`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:printcolumn:name="Outdated",type=integer,JSONPath=`.status.outdated`
 // +kubebuilder:validation:XValidation:rule=`size(self.metadata.name) <= 40`,message="metadata.name: must be at most 40 characters, for example k8s-1-33",fieldPath=".metadata"
 // +kubebuilder:validation:XValidation:rule=`!has(self.spec.target) || !has(self.spec.target.follow) || !has(self.spec.target.follow.after) || self.spec.target.follow.after != self.metadata.name`,message="spec.target.follow.after: must name another policy, for example staging",fieldPath=".spec.target.follow.after"
 type RolloutPolicy struct {

@@ -45,7 +45,7 @@ type RolloutPolicyStatus struct {
 	Behind *ClustersBehind `json:"behind,omitempty"`
 	// outdated counts the selected clusters that lack the policy's target or a release of its catalog. Unlike behind, it includes
 	// those that a rollout is going to upgrade. For a policy that follows patches, these are the clusters that windlass clusters
-	// shows as behind. At most a minute old.
+	// shows as behind. It is the column BEHIND. At most a minute old.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Outdated *int32 `json:"outdated,omitempty"`

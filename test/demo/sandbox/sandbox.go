@@ -22,6 +22,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/test/capistack"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
@@ -100,7 +101,7 @@ func (s *Sandbox) runHub(ctx context.Context, clusters int) error {
 	}
 	err := wait.PollUntilContextTimeout(ctx, 2*poll, 5*time.Minute, true, func(ctx context.Context) (bool, error) {
 		r, err := s.Status(ctx)
-		return r.Fleet.Healthy == clusters, errors.Join(err, s.Ended())
+		return r.Totals[status.FigureHealthy] == clusters, errors.Join(err, s.Ended())
 	})
 	if err != nil {
 		return fmt.Errorf("waiting for the hub to find %d healthy clusters: %w", clusters, err)

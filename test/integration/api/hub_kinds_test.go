@@ -197,7 +197,7 @@ var _ = DescribeTable("kubectl get shows", func(ctx SpecContext, resource string
 	Entry(nil, "workloadclusters",
 		"NAME", "CLUSTER", "KUBELETS", "TEMPLATE", "MACHINES", "HEALTHY", "WHY", "PAUSED", "CLAIMED-BY", "SEEN"),
 	Entry(nil, "rolloutpolicies",
-		"NAME", "TARGET", "READY", "WHY", "ROLLOUT", "SELECTED", "CANARIES", "BEHIND", "PAUSED", "AGE", "OUTDATED"),
+		"NAME", "TARGET", "READY", "WHY", "ROLLOUT", "SELECTED", "CANARIES", "BEHIND", "PAUSED", "AGE"),
 	Entry(nil, "rollouts",
 		"NAME", "PHASE", "WAVE", "DONE", "ACTIVE", "FAILED", "DEFERRED", "WHY", "SINCE", "UNTIL"),
 	Entry(nil, "clusterupgrades",

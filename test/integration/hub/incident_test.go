@@ -68,7 +68,7 @@ func incident(ctx context.Context, g Gomega) {
 		var events eventsv1.EventList
 		err := world.Hub.List(ctx, &events, client.MatchingFields{"regarding.uid": string(p.UID)})
 		return events.Items, err
-	}).Should(ContainElements(HaveField("Reason", "Suspended"), HaveField("Reason", "Continued"), HaveField("Reason", "Recovered")))
+	}).Should(ContainElements(HaveField("Reason", "Suspended"), HaveField("Reason", "Continued")))
 
 	// Another rollout checks the cluster against its present state.
 	g.Eventually(ctx, func(g Gomega) []fleetv1.Rollout { return rollouts(ctx, g, name) }).Should(HaveLen(2))

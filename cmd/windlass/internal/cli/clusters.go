@@ -174,12 +174,12 @@ func (l clustersOutput) csv(w io.Writer) error {
 		}
 		return t.UTC().Format(time.RFC3339)
 	}
-	rows := [][]string{{"namespace", "cluster", "version", "health", "release", "behindSince", "schedule", "next", "nextExpected", "now", "state", "contact"}}
+	rows := [][]string{{"namespace", "cluster", "version", "health", "release", "behindSince", "next", "nextExpected", "now", "state", "contact"}}
 	rows[0] = append(rows[0], l.labelColumns...)
 	for _, c := range l.Clusters {
 		u := cmp.Or(c.Next, &next.Upgrade{})
 		row := []string{
-			c.Namespace, c.Cluster, c.Version, string(c.Health), string(c.Release), instant(c.BehindSince), string(c.Schedule), u.Release, instant(u.Expected), c.Now,
+			c.Namespace, c.Cluster, c.Version, string(c.Health), string(c.Release), instant(c.BehindSince), u.Release, instant(u.Expected), c.Now,
 			string(c.State), c.Contact,
 		}
 		for _, key := range l.labelColumns {

@@ -59,8 +59,8 @@ func (s *session) look(title string, broken bool, more ...string) string {
 	if err := json.Unmarshal([]byte(quiet.windlass("status -o json")), &r); err != nil {
 		s.t.Fatal(err)
 	}
-	if got := len(r.Incidents) > 0 && r.Incidents[0].Broken; got != broken || broken && r.Fleet.Healthy-r.Fleet.Broken != 1 {
-		s.t.Errorf("%s: broken is %t, want %t; the fleet is %+v", title, got, broken, r.Fleet)
+	if got := len(r.Incidents) > 0 && r.Incidents[0].Broken; got != broken || broken && r.Totals["healthy"] != 1 {
+		s.t.Errorf("%s: broken is %t, want %t; the fleet is %+v", title, got, broken, r.Totals)
 	}
 	return out
 }

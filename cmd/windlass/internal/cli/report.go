@@ -69,7 +69,7 @@ func reportCommand(o *options) *cobra.Command {
 	flags.StringVarP(&r.Selector, "selector", "l", "", "Include only the clusters with these labels")
 	flags.StringVar(&r.GroupBy, "group-by", "", "Add the figures for each value of this label")
 	flags.StringVarP(&r.output, "output", "o", "text", "Output format: text, json, yaml or csv, "+
-		"for a period also html, and for a period or --fix xlsx (a workbook) or excel (CSV with a byte order mark)")
+		"for a period also html, and for a period or --fix xlsx (a workbook)")
 	hubNamespaceFlag(flags, &r.hubNamespace)
 	r.addFixFlag(command)
 	return command
@@ -136,7 +136,7 @@ func (r *reportOptions) destination(c *cobra.Command, formats ...string) (io.Wri
 }
 
 func (r *reportOptions) printPeriod(c *cobra.Command) error {
-	out, err := r.destination(c, "csv", "excel", "xlsx", "html")
+	out, err := r.destination(c, "csv", "xlsx", "html")
 	if err != nil {
 		return err
 	}

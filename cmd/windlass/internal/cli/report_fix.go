@@ -36,7 +36,7 @@ func (r *reportOptions) addFixFlag(command *cobra.Command) {
 }
 
 func (r *reportOptions) printFix(c *cobra.Command, versions []string) error {
-	out, err := r.destination(c, "csv", "excel", "xlsx")
+	out, err := r.destination(c, "csv", "xlsx")
 	if err != nil {
 		return err
 	}

@@ -108,8 +108,7 @@ func (v *views) look(cluster string) {
 	v.page("/clusters", "")
 	v.page("/cluster/fleet/mgmt/shop/"+cluster, "Node groups")
 	for _, p := range virtual.List[*fleetv1.RolloutPolicy](v.env) {
-		behind := ptr.Deref(p.Status.Behind, fleetv1.ClustersBehind{}).Count
-		fmt.Fprintf(&v.transcript, "kubectl: policy %s has BEHIND %d, OUTDATED %d\n", p.Name, behind, ptr.Deref(p.Status.Outdated, 0))
+		fmt.Fprintf(&v.transcript, "kubectl: policy %s has BEHIND %d\n", p.Name, ptr.Deref(p.Status.Outdated, 0))
 	}
 	for _, name := range []string{"windlass_clusters", "windlass_fleet_clusters"} {
 		gauges := clitest.Gauges(v.t, v.env, name)

@@ -199,7 +199,7 @@ var viewFacts = map[string][]string{
 	"worker-not-ready":       {"a is broken. Action is required from 12:01 UTC, unless it recovers.", "no action is required yet", "!Action required Cluster"},
 	"check-between-machines": {"1 upgrading, 1 waiting", "machines upgraded to v1.33.5; check workloads fails", "1 broken, 1 behind"},
 	"two-broken":             {"clusters mgmt/shop/a, mgmt/shop/b have broken", "{broken} 2"},
-	"young-revision":         {"namespace fleet: 2 waiting", "Clusters that lack a patch 2 ", "Up to date 0", "Behind: 2 of 2", "OUTDATED 2", "{behind} 2"},
+	"young-revision":         {"namespace fleet: 2 waiting", "Clusters that lack a patch 2 ", "Up to date 0", "Behind: 2 of 2", "has BEHIND 2", "{behind} 2"},
 	"failed-in-staging":      {"!Next upgrade: v1.33.5", `!"release":"v1.33.5"`},
 	"patch-beside-minor":     {"!has not started", "!Open,false,v1.34.1", "Next upgrade: v1.33.5"},
 	"channel-moved":          {"Next upgrade: v1.33.6 at 21:36 UTC, by policy prod, not before 20:05 UTC", "!Next upgrade: v1.33.5"},
@@ -207,7 +207,7 @@ var viewFacts = map[string][]string{
 	"catch-up":               {"Gets v1.33.5 at 11:10 UTC", "Waits to catch up", "!not planned"},
 	"young-version":          {"Next upgrade: v1.33.5", `"release":"v1.33.5"`, "!v1.33.4 was first seen"},
 	"freezes":                {"b Exempt Frozen until Sun 17 Jan: product launch", "Freeze sale will stop 2 clusters from Wed 20 Jan until Sat 23 Jan", "!Freeze past"},
-	"one-frozen":             {"0 of 3 upgraded, 1 in progress CLUSTER", "1 upgrading, 2 exempt", "!{onSchedule} 2", "!Frozen: mgmt/shop/a: frozen", "!minutes ago. "},
+	"one-frozen":             {"0 of 3 upgraded, 1 in progress CLUSTER", "1 upgrading, 2 exempt", "{delayed} 2", "!Frozen: mgmt/shop/a: frozen", "!minutes ago. "},
 	"past-an-abort":          {"2 up to date", "!1 failed", "!{prod failed"},
 	"caught-up":              {"{prod succeeded catch-up} 1", "!{prod deferred"},
 }

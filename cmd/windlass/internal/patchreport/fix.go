@@ -174,13 +174,11 @@ func (b *builder) fixOf(c *cluster, fix Fix) FixedCluster {
 	return row
 }
 
-// Print writes the report as text, csv, excel, xlsx, json or yaml.
+// Print writes the report as text, csv, xlsx, json or yaml.
 func (r FixReport) Print(w io.Writer, output string) error {
 	switch output {
 	case "csv":
 		return sheet.Write(w, r.table(time.RFC3339))
-	case "excel":
-		return sheet.WriteForExcel(w, r.table(time.DateTime))
 	case "xlsx":
 		return sheet.WriteWorkbook(w, r.table(time.DateTime), map[string]sheet.Type{"fixedAt": sheet.Time})
 	}

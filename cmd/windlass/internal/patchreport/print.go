@@ -27,13 +27,11 @@ var templates = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("report.html").Funcs(template.FuncMap{"line": format.Line}).ParseFS(Assets, "*"))
 })
 
-// Print writes the report as text, csv, excel, xlsx, html, json or yaml. The HTML file has all rows, and loads nothing.
+// Print writes the report as text, csv, xlsx, html, json or yaml. The HTML file has all rows, and loads nothing.
 func (r Report) Print(w io.Writer, output string) error {
 	switch output {
 	case "csv":
 		return sheet.Write(w, r.table(time.RFC3339))
-	case "excel":
-		return sheet.WriteForExcel(w, r.table(time.DateTime))
 	case "xlsx":
 		types := map[string]sheet.Type{"behindSince": sheet.Time, "patchedAt": sheet.Time, "behindSeconds": sheet.Integer}
 		return sheet.WriteWorkbook(w, r.table(time.DateTime), types)

@@ -63,10 +63,9 @@ func TestTheReportRemembersAHoldAndHasTheFiguresOfAPastPeriod(t *testing.T) {
 		f.Run(3 * time.Hour)
 		f.publish(laterPatch)
 		f.Run(4 * time.Hour)
-		for _, output := range []string{"text", "json", "csv", "excel", "html"} {
+		for _, output := range []string{"text", "json", "csv", "html"} {
 			f.want("report --since 30d --objective 3h -o "+output, "Hold.*=Prüfung")
 		}
-		f.want("report --since 30d -o excel", "^\ufeffcluster,group,")
 		f.wantWorkbook("report --since 30d --objective 3h", "=Prüfung")
 		f.require(len(observe.ByName(virtual.List[*fleetv1.RolloutPolicy](f.Env))["production"].Status.Episodes) == 0, "the policy keeps what a record has")
 		diff := cmp.Diff(then, figures(" --until "+until))

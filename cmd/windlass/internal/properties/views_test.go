@@ -242,8 +242,8 @@ func (f *viewedFleet) checkViews() {
 			f.violates("disagreement", "%s is %v, and %v are behind", name, got[name], lacking)
 		}
 	}
-	if count := got["windlass_clusters_behind"]; int(count) != len(lacking) {
-		f.violates("disagreement", "windlass_clusters_behind is %v for %v", count, lacking)
+	if count := got["windlass_clusters_behind"]; int(count) != len(unpatched) {
+		f.violates("disagreement", "windlass_clusters_behind is %v for %v", count, unpatched)
 	}
 }
 

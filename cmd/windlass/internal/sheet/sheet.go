@@ -23,14 +23,6 @@ func Write(w io.Writer, rows [][]string) error {
 	return csv.NewWriter(w).WriteAll(rows)
 }
 
-// WriteForExcel starts with a byte order mark, without which Excel does not read UTF-8. Other programs take that for a part of the header.
-func WriteForExcel(w io.Writer, rows [][]string) error {
-	if _, err := io.WriteString(w, "\ufeff"); err != nil {
-		return err
-	}
-	return Write(w, rows)
-}
-
 // punctuation keeps the messages of Windlass readable in any encoding.
 var punctuation = strings.NewReplacer("–", "-", "…", "...", "→", "->")
 

@@ -140,7 +140,7 @@ func (j *viewJudge) judgeTotals(totals status.Totals) {
 	behind := totals[status.FigureBehind]
 	j.compare("windlass report", status.FigureBehind, report.Figures.Open, behind)
 	outdated := ptr.Deref(j.policy(staging).Status.Outdated, 0) + ptr.Deref(j.policy(production).Status.Outdated, 0)
-	j.compare("the column OUTDATED", status.FigureBehind, int(outdated), behind)
+	j.compare("the column BEHIND", status.FigureBehind, int(outdated), behind)
 
 	pages := j.dashboard.Text(j.t, "/") + j.dashboard.Text(j.t, "/fleet")
 	for label, figure := range map[string]status.Figure{

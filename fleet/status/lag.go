@@ -14,34 +14,14 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Schedule says whether the lag of a cluster is the ordinary wait for its turn.
-type Schedule string
-
-// The values of Schedule. It is empty for a cluster whose release is unknown or blocked.
-const (
-	// OnSchedule means that it is current, or only waits for minAge, staging, its wave or its window.
-	OnSchedule Schedule = "OnSchedule"
-	// Delayed means that it is behind for another reason, such as a Freeze, and not overdue yet.
-	Delayed Schedule = "Delayed"
-	// Overdue means that such a lag has reached the threshold of the required action PatchOverdue.
-	Overdue Schedule = "Overdue"
-)
-
-// Schedule reports whether the cluster is on schedule, delayed or overdue.
-func (c *Cluster) Schedule() Schedule {
-	switch {
-	case c.Release.State == Current, c.observed && c.Progress.Activity == Upgrading:
-		return OnSchedule
-	case !c.Release.IsBehind():
-		return ""
-	case c.waitsForItsTurn():
-		return OnSchedule
-	case c.hasLongLag():
-		return Overdue
-	}
-	return Delayed
+// isLate reports whether the cluster is behind for another reason than the wait for minAge, staging, its wave or its window. A Freeze is
+// such a reason.
+func (c *Cluster) isLate() bool {
+	isUpgrading := c.observed && c.Progress.Activity == Upgrading
+	return c.Release.IsBehind() && !isUpgrading && !c.waitsForItsTurn()
 }
 
+// hasLongLag reports whether the lag has reached the threshold of the required action PatchOverdue.
 func (c *Cluster) hasLongLag() bool {
 	limit := advice.OverdueAfter(c.fleet.State, nil)
 	for _, p := range c.Policies {
