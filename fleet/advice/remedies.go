@@ -14,7 +14,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -241,7 +240,7 @@ func unblock(s subject) []Step {
 	listed := cmp.Or(s.Catalog(s.namespace, s.catalogName()), &fleetv1.VersionCatalog{}).Spec.Versions
 	if i := slices.IndexFunc(listed, func(v fleetv1.ListedVersion) bool { return v.Version == s.version }); i >= 0 {
 		for _, v := range s.ownRollout().Spec.Target.Values {
-			if pair := v.Name + "=" + v.Value; !listed[i].Blocked && slices.Contains(ptr.Deref(listed[i].BlockedValues, nil), pair) {
+			if pair := v.Name + "=" + v.Value; !listed[i].Blocked && slices.Contains(listed[i].BlockedValues, pair) {
 				step.Flags = append(step.Flags, "--value", pair)
 			}
 		}

@@ -9,8 +9,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/utils/ptr"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -56,7 +54,7 @@ func isPublishedSince(c *fleetv1.VersionCatalog, v string, since time.Time) bool
 		return !value.Since.Time.Before(since) && value.Since.After(c.CreationTimestamp.Add(firstReadDelay))
 	}
 	return slices.ContainsFunc(c.Status.Versions, func(seen fleetv1.SeenVersion) bool {
-		return seen.Version == v && slices.ContainsFunc(ptr.Deref(seen.Values, nil), isNew)
+		return seen.Version == v && slices.ContainsFunc(seen.Values, isNew)
 	})
 }
 

@@ -53,7 +53,7 @@ func planChanged(before, after *fleetv1.Rollout) bool {
 	return b.Digest != a.Digest || b.Settings != a.Settings || (b.Plan == nil) != (a.Plan == nil) ||
 		!slices.Equal(b.RequestedBy, a.RequestedBy) ||
 		!slices.EqualFunc(b.Waves, a.Waves, func(x, y fleetv1.WaveStatus) bool {
-			return x.Name == y.Name && (x.Approvals == nil) == (y.Approvals == nil) && slices.Equal(x.RejectionList(), y.RejectionList())
+			return x.Name == y.Name && (x.Approvals == nil) == (y.Approvals == nil) && slices.Equal(x.Rejections, y.Rejections)
 		})
 }
 

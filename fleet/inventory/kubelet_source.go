@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -130,7 +131,7 @@ func AddSourceHistory(next, previous *fleetv1.WorkloadClusterStatus, upgrades []
 // changedOnlyVersion reports whether an upgrade has given the machines of a node group their current version without a new image.
 func changedOnlyVersion(cu *fleetv1.ClusterUpgrade, o fleetv1.OwnerStatus) bool {
 	t := cu.Spec.ClusterAPI
-	if t == nil || *t != (fleetv1.ClusterAPITarget{}) || cu.Spec.Repository != nil || cu.Status.Reason != policy.ReasonProven {
+	if t == nil || !equality.Semantic.DeepEqual(t, &fleetv1.ClusterAPITarget{}) || cu.Spec.Repository != nil || cu.Status.Reason != policy.ReasonProven {
 		return false
 	}
 	return len(o.ByKubelet) > 0 && slices.ContainsFunc(cu.Spec.Owners, func(p fleetv1.UpgradeOwner) bool {

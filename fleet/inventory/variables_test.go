@@ -35,7 +35,7 @@ func TestOnlyRegisteredVariablesAndImagesAreRecorded(t *testing.T) {
 }
 
 func TestAVariableWithTooManyOverridesIsOmittedAndRefused(t *testing.T) {
-	target := &fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{{Name: "ami", Value: "new-${pool}"}}}
+	target := &fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{{Name: "ami", Value: "new-${pool}"}}}
 	for overrides, want := range map[int]int{fleetv1.MaxVariables: fleetv1.MaxVariables, fleetv1.MaxVariables + 1: 0} {
 		w := member.World{Cluster: capi.Cluster{Class: "base"}}
 		for i := range overrides {

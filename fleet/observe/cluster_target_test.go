@@ -47,7 +47,7 @@ func TestVariablesDecideWhetherAClusterIsAtTheTarget(t *testing.T) {
 		mc := &fleetv1.ManagementCluster{Spec: fleetv1.ManagementClusterSpec{Variables: strings.Fields(c.registered)}}
 		in, err := observe.PlanInput(&fleetv1.RolloutPolicySpec{Clusters: fleetv1.ClusterSelection{All: new(true)}}, fleetv1.Target{
 			Version: "v1.33.4", Values: []fleetv1.ReleaseValue{{Name: "path", Value: "/vm/ubuntu"}},
-			ClusterAPI: &fleetv1.ClusterAPITarget{Variables: &variables{osVariable("", c.value)}, Templates: fleetv1.MachineTemplates{ControlPlane: c.template}},
+			ClusterAPI: &fleetv1.ClusterAPITarget{Variables: variables{osVariable("", c.value)}, Templates: fleetv1.MachineTemplates{ControlPlane: c.template}},
 		}, observe.Inventory{Members: map[string]*fleetv1.ManagementCluster{"mgmt": mc}, Clusters: []*fleetv1.WorkloadCluster{wc}})
 		if err != nil {
 			t.Fatal(err)

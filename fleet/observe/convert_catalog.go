@@ -31,7 +31,7 @@ func catalogOf(c *fleetv1.VersionCatalog) release.Catalog {
 	}
 	for _, v := range c.Spec.Versions {
 		converted.Listed = append(converted.Listed, release.Listed{
-			Version: v.Version, Blocked: v.Blocked, Accepted: v.Accepted, BlockedValues: value(v.BlockedValues),
+			Version: v.Version, Blocked: v.Blocked, Accepted: v.Accepted, BlockedValues: v.BlockedValues,
 		})
 	}
 	for i := range c.Status.Versions {
@@ -74,18 +74,18 @@ func hasOutdatedStatus(c *fleetv1.VersionCatalog) bool {
 
 func seenOf(v *fleetv1.SeenVersion) release.Seen {
 	s := release.Seen{Version: v.Version, FirstSeen: v.FirstSeen.Time, Published: v.Published, Offered: v.Offered, Withdrawn: v.Withdrawn}
-	if v.Values != nil {
+	if len(v.Values) > 0 {
 		s.ValuesSince = func() map[string]time.Time {
-			ages := make(map[string]time.Time, len(*v.Values))
-			for _, age := range *v.Values {
+			ages := make(map[string]time.Time, len(v.Values))
+			for _, age := range v.Values {
 				ages[age.Fingerprint] = age.Since.Time
 			}
 			return ages
 		}
 	}
-	if v.Revisions != nil {
+	if len(v.Revisions) > 0 {
 		s.Revisions = sync.OnceValue(func() (history []release.RevisionSet) {
-			for _, p := range *v.Revisions {
+			for _, p := range v.Revisions {
 				values := p.ReleaseValues()
 				revisions := revisionsOf(&fleetv1.SnapTarget{Revisions: fleetv1.RevisionsIn(values)})
 				history = append(history, release.RevisionSet{Revisions: revisions, Pairs: pairs(values), Since: p.Since.Time})

@@ -157,7 +157,7 @@ func artifactNamer(t fleetv1.Target) func(wc *fleetv1.WorkloadCluster, declared 
 		switch {
 		case wc == nil, len(all) == 0:
 			return t.Version
-		case declared && replacement.Images != nil:
+		case declared && len(replacement.Images) > 0:
 			own := replacement
 			own.Images = usedImages(t.ClusterAPI, wc)
 			used = own.ValueNames()
@@ -165,7 +165,7 @@ func artifactNamer(t fleetv1.Target) func(wc *fleetv1.WorkloadCluster, declared 
 			used = all
 		case wc.Status.ClusterClass != "":
 			used = withClass
-		case replacement.Images != nil:
+		case len(replacement.Images) > 0:
 			used = (&fleetv1.ClusterAPITarget{Images: usedImages(t.ClusterAPI, wc)}).ValueNames()
 		}
 		values := make(map[string]string, len(used))

@@ -41,7 +41,7 @@ func DeclaredTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (filled fleet
 		}
 	}
 	if len(unseen) > 0 {
-		expected.Values = &unseen
+		expected.Values = unseen
 	}
 	t.ClusterAPI, t.Values = expected, own
 	return t.ForCluster(wc.Labels)

@@ -71,7 +71,7 @@ func TestHealthIsNoReasonToNeedARelease(t *testing.T) {
 		"evidence of another version": {func(s *observe.Series, wc *fleetv1.WorkloadCluster) {
 			cu := of(wc)
 			cu.Spec.Owners = []fleetv1.UpgradeOwner{{Version: version}}
-			cu.Status.Owners = []fleetv1.OwnerProgress{{Evidence: &[]fleetv1.Evidence{{Contradiction: "a Node runs v1.33.4"}}}}
+			cu.Status.Owners = []fleetv1.OwnerProgress{{Evidence: []fleetv1.Evidence{{Contradiction: "a Node runs v1.33.4"}}}}
 			s.Inventory.Upgrades = append(s.Inventory.Upgrades, cu)
 		}, true},
 		"a hold": {func(s *observe.Series, wc *fleetv1.WorkloadCluster) {

@@ -84,7 +84,7 @@ func declaredSeries(class, committed string, t fleetv1.ClusterAPITarget) observe
 	p.Spec.Waves, p.Spec.Target = []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, fleetv1.Target{Version: "v1.33.4", ValuesFrom: "upstream", ClusterAPI: &t}
 	values := []fleetv1.ReleaseValue{{Name: "image", Value: "other", Clusters: selector("name", "b")}, {Name: "image", Value: "new"}, {Name: "chart", Value: "oci/c:2"}}
 	return observe.Series{
-		Policy: p, Catalog: &fleetv1.VersionCatalog{Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: "v1.33.4", Values: &values}}}},
+		Policy: p, Catalog: &fleetv1.VersionCatalog{Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: "v1.33.4", Values: values}}}},
 		Inventory: observe.Inventory{
 			Members: map[string]*fleetv1.ManagementCluster{"mgmt": mc}, Clusters: []*fleetv1.WorkloadCluster{wc},
 			Repositories: []*fleetv1.ClusterRepository{repositoryFor("a", "a")},
@@ -97,11 +97,11 @@ func TestCommittedValuesDecideWhetherADeclaredClusterIsAtTheTarget(t *testing.T)
 		Needs, Behind bool
 		Missing       []string
 	}
-	listed := func(names ...string) fleetv1.ClusterAPITarget { return fleetv1.ClusterAPITarget{Values: &names} }
+	listed := func(names ...string) fleetv1.ClusterAPITarget { return fleetv1.ClusterAPITarget{Values: names} }
 	template := func(name string) fleetv1.ClusterAPITarget {
 		return fleetv1.ClusterAPITarget{Templates: fleetv1.MachineTemplates{ControlPlane: name}}
 	}
-	variable := fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{osVariable("", "${values.image}")}}
+	variable := fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{osVariable("", "${values.image}")}}
 	outdated, waits := result{Needs: true, Behind: true}, result{Needs: true, Missing: []string{"absent"}}
 	for name, c := range map[string]struct {
 		class, committed string
@@ -141,7 +141,7 @@ func TestAListedValueChangesOnlyForItsDeclaredClusters(t *testing.T) {
 		entry, repositories int
 		want                bool
 	}{"its own": {1, 1, true}, "that of another cluster": {0, 1, false}, "a direct cluster": {1, 0, false}} {
-		s := declaredSeries("", "", fleetv1.ClusterAPITarget{Values: &[]string{"image"}})
+		s := declaredSeries("", "", fleetv1.ClusterAPITarget{Values: []string{"image"}})
 		last := s.Target("v1.33.4")
 		last.Values[c.entry].Value, s.Inventory.Repositories = "old", s.Inventory.Repositories[:c.repositories]
 		if got := s.ValuesChanged(last); got != c.want {
@@ -153,15 +153,15 @@ func TestAListedValueChangesOnlyForItsDeclaredClusters(t *testing.T) {
 func TestTheUpgradeOfADeclaredClusterHasOnlyExpectations(t *testing.T) {
 	repo := &fleetv1.UpgradeRepository{Name: "a", SyncTimeout: *lasting(15 * time.Minute), Values: map[string]string{"chart": "oci/c:2", "image": "new"}}
 	for class, want := range map[string]fleetv1.ClusterUpgradeSpec{
-		"": {Repository: repo, ClusterAPI: &fleetv1.ClusterAPITarget{Values: &[]string{"chart", "image"}}},
+		"": {Repository: repo, ClusterAPI: &fleetv1.ClusterAPITarget{Values: []string{"chart", "image"}}},
 		"base": {Repository: repo, ClusterAPI: &fleetv1.ClusterAPITarget{
-			ClusterClass: "next", Variables: &[]fleetv1.ClusterVariable{osVariable("", "new")}, Values: &[]string{"chart"},
+			ClusterClass: "next", Variables: []fleetv1.ClusterVariable{osVariable("", "new")}, Values: []string{"chart"},
 		}},
 		"in place": {},
 	} {
 		s := declaredSeries(class, "", fleetv1.ClusterAPITarget{
-			ClusterClass: "next", Templates: fleetv1.MachineTemplates{ControlPlane: "ubuntu"}, Values: &[]string{"chart"},
-			Variables: &[]fleetv1.ClusterVariable{osVariable("", "${values.image}")},
+			ClusterClass: "next", Templates: fleetv1.MachineTemplates{ControlPlane: "ubuntu"}, Values: []string{"chart"},
+			Variables: []fleetv1.ClusterVariable{osVariable("", "${values.image}")},
 		})
 		h := observe.Hub{Policy: s.Policy, Rollout: rollout()}
 		if h.Rollout.Spec.Target = s.Target("v1.33.4"); want.ClusterAPI == nil {

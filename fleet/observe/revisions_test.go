@@ -40,7 +40,7 @@ func TestRevisionHistory(t *testing.T) {
 				v.Revisions = seenversions.Revisions(&fleetv1.VersionCatalog{}, v, offered, time.Date(2027, 1, 1, r.hour, 0, 0, 0, time.UTC))
 			}
 			var got []string
-			for _, p := range *v.Revisions {
+			for _, p := range v.Revisions {
 				got = append(got, p.Values[0].Value+" "+p.Values[1].Value)
 			}
 			if diff := cmp.Diff(tc.want, got); diff != "" {

@@ -133,21 +133,18 @@ func targetWith(images []release.Image, wc *fleetv1.WorkloadCluster) *fleetv1.Cl
 }
 
 // variablesWith returns nil without a value. Those are by field and pool.
-func variablesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster) *[]fleetv1.ClusterVariable {
+func variablesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 	var variables []fleetv1.ClusterVariable
 	for _, v := range wc.Status.Variables {
 		if previous, found := values[[2]string{v.Field(), v.Pool}]; found {
 			variables = append(variables, fleetv1.ClusterVariable{VariableRef: v.VariableRef, Value: previous})
 		}
 	}
-	if len(variables) == 0 {
-		return nil
-	}
-	return &variables
+	return variables
 }
 
 // templateImagesWith is variablesWith for machine templates. One entry stands for all node groups, unless their images differ now.
-func templateImagesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster) *[]fleetv1.TemplateImage {
+func templateImagesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster) []fleetv1.TemplateImage {
 	var changes []nodeimage.Change
 	groups := nodeimage.Groups(wc.Spec.Cluster.Name, &wc.Status)
 	for _, g := range groups {
@@ -164,7 +161,7 @@ func templateImagesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster
 	if _, err := nodeimage.Changes(images, groups); err != nil {
 		images = templateImages(nodeimage.Recorded(changes, len(groups)+1))
 	}
-	return &images
+	return images
 }
 
 func templateImages(changes []fleetv1.VariableChange) (images []fleetv1.TemplateImage) {

@@ -31,7 +31,7 @@ func BenchmarkNextSteps5k(b *testing.B) {
 
 func nightlySeries(clusters int, minAge time.Duration) observe.Series {
 	const v, day = "v1.33.4", 24 * time.Hour
-	s := declaredSeries("base", "", fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{osVariable("", "${values.image}")}})
+	s := declaredSeries("base", "", fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{osVariable("", "${values.image}")}})
 	first, target := s.Inventory.Clusters[0], &s.Policy.Spec.Target
 	s.Inventory.Clusters, s.Inventory.Repositories = nil, nil
 	for i := range clusters {
@@ -42,7 +42,7 @@ func nightlySeries(clusters int, minAge time.Duration) observe.Series {
 	*target = fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "upstream", MinAge: &metav1.Duration{Duration: minAge}}, ClusterAPI: target.ClusterAPI}
 	s.Catalog.Spec.KeepValuesFor = &metav1.Duration{Duration: 60 * day}
 	for n := range 31 {
-		s.Catalog.Spec.Versions[0].Values = &[]fleetv1.ReleaseValue{
+		s.Catalog.Spec.Versions[0].Values = []fleetv1.ReleaseValue{
 			{Name: "image", Value: fmt.Sprint("ami-eu", n), Clusters: selector("region", "eu")},
 			{Name: "image", Value: fmt.Sprint("ami-us", n), Clusters: selector("region", "us")},
 		}

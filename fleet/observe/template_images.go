@@ -20,9 +20,9 @@ func imageGroups(t *fleetv1.ClusterAPITarget, wc *fleetv1.WorkloadCluster) []nod
 }
 
 // usedImages returns the entries of clusterAPI.images that apply to a cluster, or nil.
-func usedImages(t *fleetv1.ClusterAPITarget, wc *fleetv1.WorkloadCluster) *[]fleetv1.TemplateImage {
+func usedImages(t *fleetv1.ClusterAPITarget, wc *fleetv1.WorkloadCluster) []fleetv1.TemplateImage {
 	if used := nodeimage.Used(t.ImageList(), imageGroups(t, wc)); len(used) > 0 {
-		return &used
+		return used
 	}
 	// clusterctl move creates a paused Cluster before its pools. Until then, a hosted control plane only seems to need no image.
 	if pausedSince, _ := pause(wc); !pausedSince.IsZero() && len(wc.Status.Pools) == 0 {

@@ -44,7 +44,7 @@ func reportWave(s *fleetv1.RolloutStatus, w policy.Wave, state policy.WaveState,
 	setApprovals(shown, state)
 	shown.Rejections = nil
 	if n := min(len(state.Rejections), fleetv1.MaxApprovers); n > 0 {
-		shown.Rejections = new(state.Rejections[:n])
+		shown.Rejections = state.Rejections[:n]
 	}
 	shown.Soak = soakOf(state.SoakClock, state.SoakUntil)
 	setDeadline(shown, w, state, at)

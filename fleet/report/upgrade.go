@@ -262,7 +262,7 @@ func groupProgress(o cluster.Owner, last fleetv1.OwnerProgress, evidence []fleet
 		Joined: last.Joined || o.Replacement.Joined,
 	}
 	if len(evidence) > 0 {
-		p.Evidence = &evidence
+		p.Evidence = evidence
 	}
 	return p
 }

@@ -10,8 +10,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/utils/ptr"
-
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/evidence"
@@ -163,7 +161,7 @@ func (s *clusterSnapshot) requireAllMachines() {
 
 // earlierEvidence returns the stored results of the workload cluster, for as long as the hub may read it again.
 func (s *clusterSnapshot) earlierEvidence(g cluster.Owner) []fleetv1.Evidence {
-	return slices.DeleteFunc(slices.Clone(ptr.Deref(s.Progress(g).Evidence, nil)), func(e fleetv1.Evidence) bool {
+	return slices.DeleteFunc(slices.Clone(s.Progress(g).Evidence), func(e fleetv1.Evidence) bool {
 		return !evidence.FromWorkload(e) || !s.reach.WorkloadAccess
 	})
 }

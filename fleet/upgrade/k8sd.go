@@ -10,7 +10,6 @@ import (
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -83,7 +82,7 @@ func (s *clusterSnapshot) applyK8sd(w *evidence.Workload, unread string) (found 
 		if !s.reach.WorkloadAccess {
 			return nil, "k8sd's Upgrade was not checked (no workload access)"
 		}
-		found = slices.DeleteFunc(slices.Clone(ptr.Deref(s.Progress(o.Owners[0]).Evidence, nil)), func(e fleetv1.Evidence) bool {
+		found = slices.DeleteFunc(slices.Clone(s.Progress(o.Owners[0]).Evidence), func(e fleetv1.Evidence) bool {
 			return e.Source != evidence.K8sdUpgrade || e.Contradiction == ""
 		})
 		if len(found) > 0 || s.Object.Spec.Snap != nil || s.reach.CompleteK8sdUpgrades {

@@ -246,7 +246,7 @@ func (f *Fleet) publishAfterCancellation(ctx context.Context, name string) error
 	}
 	time.Sleep(2 * time.Second) // Stored times are whole seconds.
 	return f.publish(ctx, name, fleetv1.ListedVersion{
-		Version: clusterSpec(idle).Version(), Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: NewImage}},
+		Version: clusterSpec(idle).Version(), Values: []fleetv1.ReleaseValue{{Name: "image", Value: NewImage}},
 	})
 }
 
@@ -262,7 +262,7 @@ func (f *Fleet) publishOutsideStaging(ctx context.Context, name string) error {
 	if err := f.installNewImage(ctx, name); err != nil {
 		return err
 	}
-	return f.editCatalog(ctx, name, func(spec *fleetv1.VersionCatalogSpec) { (*spec.Versions[0].Values)[0].Value = "image-august" })
+	return f.editCatalog(ctx, name, func(spec *fleetv1.VersionCatalogSpec) { spec.Versions[0].Values[0].Value = "image-august" })
 }
 
 func (f *Fleet) unpause(ctx context.Context, name string) error {

@@ -37,7 +37,7 @@ func patchFleet(t *testing.T, edits ...func(*virtual.ManagementCluster, *virtual
 	}
 	f := newFixture(t, mc, eu, us)
 	f.publish()
-	images := &fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Value: "${values.image}"}}}
+	images := &fleetv1.ClusterAPITarget{Images: []fleetv1.TemplateImage{{Value: "${values.image}"}}}
 	f.apply(fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "upstream"}, ClusterAPI: images}, rollsBackPatches)
 	return f
 }

@@ -41,7 +41,7 @@ func copyFixture(t *testing.T, edits ...func(*virtual.Cluster)) *fixture {
 }
 
 func withImages(version, image string, more ...fleetv1.TemplateImage) fleetv1.Target {
-	return fleetv1.Target{Version: version, ClusterAPI: &fleetv1.ClusterAPITarget{Images: new(append(more, fleetv1.TemplateImage{Value: image}))}}
+	return fleetv1.Target{Version: version, ClusterAPI: &fleetv1.ClusterAPITarget{Images: append(more, fleetv1.TemplateImage{Value: image})}}
 }
 
 // built publishes an image with the kubelet of a version, and returns the target for both.

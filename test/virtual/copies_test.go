@@ -438,11 +438,11 @@ func TestAnAddedPoolKeepsItsImageIfTheOldestGroupHasAnotherEntry(t *testing.T) {
 	t.Parallel()
 	f := copyFixture(t, func(c *virtual.Cluster) { c.Kind = "KamajiControlPlane" })
 	target := f.built(newVersion, "new")
-	own := (*target.ClusterAPI.Images)[0]
+	own := target.ClusterAPI.Images[0]
 	own.Pool = "md"
 	own.Value = "new-gpu"
 	f.built(newVersion, own.Value)
-	*target.ClusterAPI.Images = append(*target.ClusterAPI.Images, own)
+	target.ClusterAPI.Images = append(target.ClusterAPI.Images, own)
 	f.Run(time.Minute)
 	f.addPoolWith("gpu")
 	f.Run(time.Hour)
@@ -462,7 +462,7 @@ func TestAHostedClusterInTheMiddleOfAMoveStillNeedsAnImage(t *testing.T) {
 	})
 	target := fleetv1.Target{
 		Version: virtual.InitialVersion, ValuesFrom: "upstream",
-		ClusterAPI: &fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Value: "${values.image}"}}},
+		ClusterAPI: &fleetv1.ClusterAPITarget{Images: []fleetv1.TemplateImage{{Value: "${values.image}"}}},
 	}
 	if _, err := f.Owner(mgmt, "eu").Move(mgmt, 5*time.Minute); err != nil {
 		t.Fatal(err)

@@ -89,9 +89,9 @@ func (f *routedFleet) followCatalog() fleetv1.Target {
 	case viaVariable:
 		imageFromValue(&spec)
 	case viaCopies:
-		spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Value: "${values.image}"}}}
+		spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Images: []fleetv1.TemplateImage{{Value: "${values.image}"}}}
 	case viaGit:
-		spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Values: &[]string{"image"}}
+		spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Values: []string{"image"}}
 	case viaSnap:
 		spec.Target.Channel = new("${minor}-classic/stable")
 		spec.Target.SnapsHeld = true

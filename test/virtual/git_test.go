@@ -58,7 +58,7 @@ Windlass-Upgrade: %s
 
 func TestEachShapeIsUpgradedThroughGit(t *testing.T) {
 	t.Parallel()
-	listed := fleetv1.ClusterAPITarget{Values: &[]string{"image"}}
+	listed := fleetv1.ClusterAPITarget{Values: []string{"image"}}
 	for name, tt := range map[string]struct {
 		cluster virtual.Cluster
 		target  fleetv1.ClusterAPITarget

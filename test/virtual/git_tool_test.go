@@ -113,10 +113,10 @@ func TestAValueThatImpliesTheVersionNeedsNoVersionMarker(t *testing.T) {
 	f := gitFixture{newFixture(t, virtual.ManagementCluster{}, c), newVersion}
 	f.CommitFile(virtual.FileOf("eu"), "release: "+virtual.ReleaseOf(virtual.InitialVersion)+" # windlass: ${values.release}\nimage: "+virtual.InitialImage+"\n")
 	listed := func(version string) fleetv1.ListedVersion {
-		return fleetv1.ListedVersion{Version: version, Values: &[]fleetv1.ReleaseValue{{Name: "release", Value: virtual.ReleaseOf(version)}}}
+		return fleetv1.ListedVersion{Version: version, Values: []fleetv1.ReleaseValue{{Name: "release", Value: virtual.ReleaseOf(version)}}}
 	}
 	f.Create(&fleetv1.VersionCatalog{Name: "vendor", Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{listed(newVersion)}}})
-	f.apply(fleetv1.Target{Version: newVersion, ValuesFrom: "vendor", ClusterAPI: &fleetv1.ClusterAPITarget{Values: &[]string{"release"}}}, noCanaries)
+	f.apply(fleetv1.Target{Version: newVersion, ValuesFrom: "vendor", ClusterAPI: &fleetv1.ClusterAPITarget{Values: []string{"release"}}}, noCanaries)
 	f.wantAfter(5*time.Minute, "CommitRefused .*values.yaml:1: .*list the value under the version that the cluster runs")
 	virtual.Edit(f.Env, "vendor", func(c *fleetv1.VersionCatalog) {
 		c.Spec.Versions = append(c.Spec.Versions, listed(virtual.InitialVersion))

@@ -192,8 +192,8 @@ func (h *history) usableRelease(p *fleetv1.RolloutPolicySpec, c clusterView) (ta
 		listed, _ := h.listing(p, version)
 		candidate := p.Target
 		candidate.Version = version
-		if listed.Values != nil {
-			candidate.Values = *listed.Values
+		if len(listed.Values) > 0 {
+			candidate.Values = listed.Values
 		}
 		if version == "" || h.lostBlocks[version] || isBlocked(listed, candidate.Values) || !mayReach(p.Target, current, version) {
 			continue

@@ -40,8 +40,8 @@ func (h *history) replacesNodesWithBlocked(u *seenUpgrade) bool {
 
 // blocksImage is isBlocked for an image whose name in the catalog is not known.
 func blocksImage(listed fleetv1.ListedVersion, image string) bool {
-	if listed.Blocked || listed.BlockedValues == nil {
+	if listed.Blocked || len(listed.BlockedValues) == 0 {
 		return listed.Blocked
 	}
-	return slices.ContainsFunc(*listed.BlockedValues, func(pair string) bool { return strings.HasSuffix(pair, "="+image) })
+	return slices.ContainsFunc(listed.BlockedValues, func(pair string) bool { return strings.HasSuffix(pair, "="+image) })
 }

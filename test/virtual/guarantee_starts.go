@@ -229,8 +229,8 @@ func (h *history) governingPolicies(u *seenUpgrade) []*fleetv1.RolloutPolicy {
 }
 
 func isBlocked(listed fleetv1.ListedVersion, values []fleetv1.ReleaseValue) bool {
-	return listed.Blocked || listed.BlockedValues != nil && slices.ContainsFunc(values, func(v fleetv1.ReleaseValue) bool {
-		return slices.Contains(*listed.BlockedValues, v.Name+"="+v.Value)
+	return listed.Blocked || slices.ContainsFunc(values, func(v fleetv1.ReleaseValue) bool {
+		return slices.Contains(listed.BlockedValues, v.Name+"="+v.Value)
 	})
 }
 

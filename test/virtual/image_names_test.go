@@ -56,7 +56,7 @@ func TestCopiesTakeAndRestoreNamesThatAreNotPlainOrHidden(t *testing.T) {
 	} {
 		f := copyFixture(t, func(c *virtual.Cluster) { c.Image = first })
 		f.setImages("bad")
-		f.apply(fromCatalog(fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Value: "${values.image}"}}}), rollsBack)
+		f.apply(fromCatalog(fleetv1.ClusterAPITarget{Images: []fleetv1.TemplateImage{{Value: "${values.image}"}}}), rollsBack)
 		f.awaitRollback(fleetv1.RolloutSucceeded)
 		f.wantFleet(2*time.Hour, 2, first)
 		f.wantUnguessable(first)
@@ -92,8 +92,8 @@ func TestOnlyAVariableThatAppliesNeedsAPlainName(t *testing.T) {
 	t.Parallel()
 	const image = "Linux (a)"
 	both := fromCatalog(fleetv1.ClusterAPITarget{
-		Images:    &[]fleetv1.TemplateImage{{Value: "${values.image}"}},
-		Variables: &[]fleetv1.ClusterVariable{{Name: "amiID", Value: "${values.image}"}},
+		Images:    []fleetv1.TemplateImage{{Value: "${values.image}"}},
+		Variables: []fleetv1.ClusterVariable{{Name: "amiID", Value: "${values.image}"}},
 	})
 	mc := virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: []string{vsphereKind}}
 	f := newFixture(t, mc, onVSphere("eu"))

@@ -17,7 +17,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-func hasImages(t fleetv1.Target) bool { return t.ClusterAPI != nil && t.ClusterAPI.Images != nil }
+func hasImages(t fleetv1.Target) bool { return t.ClusterAPI != nil && len(t.ClusterAPI.Images) > 0 }
 
 func (g *group) machineTemplate() machineTemplate {
 	return g.env.machineTemplate(g.cluster.server, g.template())
@@ -33,7 +33,7 @@ func (c clusterView) imagePatterns(g *group, t fleetv1.Target) map[string]string
 	generalFirst := func(a, b fleetv1.TemplateImage) int {
 		return cmp.Or(cmp.Compare(a.Pool, b.Pool), cmp.Compare(a.Kind, b.Kind))
 	}
-	for _, entry := range slices.SortedFunc(slices.Values(*t.ClusterAPI.Images), generalFirst) {
+	for _, entry := range slices.SortedFunc(slices.Values(t.ClusterAPI.Images), generalFirst) {
 		field := cmp.Or(entry.Field, template.image)
 		forPool := slices.Contains([]string{"", pool, g.object.GetName()}, entry.Pool)
 		if forPool && cmp.Or(entry.Kind, template.kind) == template.kind && template.value(field) != "" {

@@ -29,14 +29,16 @@ func (c clusterView) fill(pattern string, t fleetv1.Target) string {
 	return pattern
 }
 
-func hasVariables(t fleetv1.Target) bool { return t.ClusterAPI != nil && t.ClusterAPI.Variables != nil }
+func hasVariables(t fleetv1.Target) bool {
+	return t.ClusterAPI != nil && len(t.ClusterAPI.Variables) > 0
+}
 
 // patternFor returns the entry of a target for a variable, still with its references to values; empty if there is none.
 func patternFor(t fleetv1.Target, at variableAt) (pattern string) {
 	if !hasVariables(t) {
 		return ""
 	}
-	for _, v := range *t.ClusterAPI.Variables {
+	for _, v := range t.ClusterAPI.Variables {
 		if strings.TrimSuffix(v.Name+"."+v.Path, ".") == at.field && (v.Pool == at.pool || v.Pool == "" && pattern == "") {
 			pattern = v.Value
 		}

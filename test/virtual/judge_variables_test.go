@@ -22,7 +22,7 @@ func newImageForger(t *testing.T, c virtual.Cluster) (forger, fleetv1.Target) {
 	f, ro := newForger(t, c), &fleetv1.Rollout{}
 	ro.Name, ro.Spec.Target = "image", fleetv1.Target{
 		Version: virtual.InitialVersion, Values: []fleetv1.ReleaseValue{{Name: "image", Value: "ami-1"}},
-		ClusterAPI: &fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{{Name: "amiID", Value: "${values.image}"}}},
+		ClusterAPI: &fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{{Name: "amiID", Value: "${values.image}"}}},
 	}
 	ro.Spec.Policy.Name, ro.Spec.Policy.UID, ro.Spec.Number = "k8s", "uid", 1
 	f.Create(ro)

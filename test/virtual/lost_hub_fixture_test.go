@@ -94,7 +94,7 @@ func (f *fixture) acceptFailure() {
 
 func (f *fixture) blockImage(image string) {
 	virtual.Edit(f.Env, "upstream", func(c *fleetv1.VersionCatalog) {
-		c.Spec.Versions[len(c.Spec.Versions)-1].BlockedValues = &[]string{"image=" + image}
+		c.Spec.Versions[len(c.Spec.Versions)-1].BlockedValues = []string{"image=" + image}
 	})
 }
 
@@ -118,7 +118,7 @@ func copiedFleet(t *testing.T) *fixture {
 		f.PublishImage(image, virtual.Image{})
 	}
 	f.publish()
-	images := &fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Value: "${values.image}"}}}
+	images := &fleetv1.ClusterAPITarget{Images: []fleetv1.TemplateImage{{Value: "${values.image}"}}}
 	f.apply(fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "upstream"}, ClusterAPI: images}, rollsBack)
 	return f
 }

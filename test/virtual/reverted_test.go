@@ -251,7 +251,7 @@ func TestACanaryWhoseImageAnotherPolicyReplacesInItsSoakDoesNotPass(t *testing.T
 	other.Spec.Clusters = fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"special": "true"}}}
 	other.Spec.Target.Follow = nil
 	other.Spec.Target.Version = virtual.InitialVersion
-	(*other.Spec.Target.ClusterAPI.Variables)[0].Value = "special"
+	other.Spec.Target.ClusterAPI.Variables[0].Value = "special"
 	f.Owner(mgmt, "eu1").SetLabel("special", "true")
 	f.Run(time.Minute)
 	f.Create(other)

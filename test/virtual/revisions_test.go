@@ -188,7 +188,7 @@ func TestOnMovedContinueFollowsTheChannelUnlessItsReleaseIsBlocked(t *testing.T)
 			revisions: true, blocks: []fleetv1.ListedVersion{{Version: "v1.33.6", Blocked: true}}, want: "4000 4004", phase: fleetv1.RolloutPaused,
 		},
 		"a blocked revision": {
-			revisions: true, blocks: []fleetv1.ListedVersion{{Version: "v1.33.6", BlockedValues: &[]string{"revisionAmd64=4006"}}},
+			revisions: true, blocks: []fleetv1.ListedVersion{{Version: "v1.33.6", BlockedValues: []string{"revisionAmd64=4006"}}},
 			want: "4000 4004", phase: fleetv1.RolloutPaused,
 		},
 	} {
@@ -263,7 +263,7 @@ func TestARecalledRevisionIsNotInstalled(t *testing.T) {
 		policy.ReasonVersionWithdrawn: func(f revisionFleet, previous virtual.SnapRelease) { f.OfferSnap(channel, previous) },
 		policy.ReasonVersionBlocked: func(f revisionFleet, _ virtual.SnapRelease) {
 			virtual.Edit(f.Env, "snap", func(c *fleetv1.VersionCatalog) {
-				c.Spec.Versions = []fleetv1.ListedVersion{{Version: oldRelease, BlockedValues: &[]string{"revisionAmd64=4004"}}}
+				c.Spec.Versions = []fleetv1.ListedVersion{{Version: oldRelease, BlockedValues: []string{"revisionAmd64=4004"}}}
 			})
 		},
 	} {

@@ -305,7 +305,7 @@ func TestRollbackOfCopiedTemplates(t *testing.T) {
 	t.Parallel()
 	f := copyFixture(t)
 	f.setImages("bad")
-	images := &fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Value: "${values.image}"}}}
+	images := &fleetv1.ClusterAPITarget{Images: []fleetv1.TemplateImage{{Value: "${values.image}"}}}
 	f.apply(fleetv1.Target{Version: virtual.InitialVersion, ValuesFrom: "upstream", ClusterAPI: images}, rollsBack)
 	f.awaitRollback(fleetv1.RolloutSucceeded)
 	f.wantFleet(2*time.Hour, 2, firstImage)
@@ -320,7 +320,7 @@ func TestPoolsWithImagesOfTheirOwnReturnToACommonOne(t *testing.T) {
 	f.PublishImage("new-"+fleetv1.ControlPlanePool, virtual.Image{})
 	f.PublishImage("new-md", virtual.Image{})
 	f.setImages("new")
-	images := &fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Value: "${values.image}-${pool}"}}}
+	images := &fleetv1.ClusterAPITarget{Images: []fleetv1.TemplateImage{{Value: "${values.image}-${pool}"}}}
 	f.apply(fleetv1.Target{Version: virtual.InitialVersion, ValuesFrom: "upstream", ClusterAPI: images}, rollsBack)
 	f.awaitRollback(fleetv1.RolloutSucceeded)
 	f.wantFleet(time.Hour, 2, firstImage)

@@ -128,7 +128,7 @@ func (s *season) publish() {
 	if s.delivery == bySnap {
 		s.Releases["channel=1.33-classic/stable"] = b.version
 	} else {
-		listed.Values = new(s.buildImages(n))
+		listed.Values = s.buildImages(n)
 	}
 	s.list(listed)
 	if s.random != nil {
@@ -144,7 +144,7 @@ func (s *season) versionAt(t time.Time) string {
 }
 
 func (s *season) list(listed fleetv1.ListedVersion) {
-	s.announced = listed.Values == nil && s.delivery != bySnap
+	s.announced = len(listed.Values) == 0 && s.delivery != bySnap
 	virtual.Edit(s.Env, s.catalog, func(c *fleetv1.VersionCatalog) {
 		c.Spec.Versions = slices.DeleteFunc(c.Spec.Versions, func(l fleetv1.ListedVersion) bool { return l.Version == listed.Version })
 		c.Spec.Versions = append(c.Spec.Versions, listed)

@@ -46,12 +46,12 @@ func (f *fixture) setValues(version string, entries ...string) {
 	f.publish()
 	virtual.Edit(f.Env, "upstream", func(c *fleetv1.VersionCatalog) {
 		c.Spec.Versions = slices.DeleteFunc(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return v.Version == version })
-		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: version, Values: &values})
+		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: version, Values: values})
 	})
 }
 
 func imageFromValue(s *fleetv1.RolloutPolicySpec) {
-	s.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{{Name: "amiID", Value: "${values.image}"}}}
+	s.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{{Name: "amiID", Value: "${values.image}"}}}
 }
 
 // wantFleet lets time pass, and compares the number of Rollouts and the images of the nodes of each cluster.
@@ -323,7 +323,7 @@ func TestAReleaseWithoutValuesDoesNotDelayAnOlderOne(t *testing.T) {
 	f.Run(90 * time.Minute)
 	f.wantSteps(policyName, "> v1.33.4 VersionTooNew")
 	virtual.Edit(f.Env, "upstream", func(c *fleetv1.VersionCatalog) { // A value that the policy does not use has its own age.
-		c.Spec.Versions[2].Values = new(append(*c.Spec.Versions[2].Values, fleetv1.ReleaseValue{Name: "unused", Value: "x"}))
+		c.Spec.Versions[2].Values = append(c.Spec.Versions[2].Values, fleetv1.ReleaseValue{Name: "unused", Value: "x"})
 	})
 	f.Run(31 * time.Minute)
 	f.wantSteps(policyName, "v1.33.4 Progressing > v1.33.9 ValueMissing")
@@ -397,7 +397,7 @@ func TestInvalidVariablesStartNothing(t *testing.T) {
 		`^Invalid; .*values.image. requires a VersionCatalog`: func(s *fleetv1.RolloutPolicySpec) { s.Target.ValuesFrom = "" },
 		`^CatalogUnavailable; kubectl apply`:                  func(s *fleetv1.RolloutPolicySpec) { s.Target.ValuesFrom = "absent" },
 		`^Invalid; .*variables\[1\]: amiID is listed twice`: func(s *fleetv1.RolloutPolicySpec) {
-			s.Target.ClusterAPI.Variables = new(slices.Repeat(*s.Target.ClusterAPI.Variables, 2))
+			s.Target.ClusterAPI.Variables = slices.Repeat(s.Target.ClusterAPI.Variables, 2)
 		},
 	} {
 		for _, target := range []fleetv1.Target{{Version: newVersion, ValuesFrom: "upstream"}, {Versions: []string{newVersion}, ValuesFrom: "upstream"}} {

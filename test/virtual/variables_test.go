@@ -36,7 +36,7 @@ func nodeImageEntry(pool, value string) fleetv1.ClusterVariable {
 }
 
 func variableTarget(version, image string, pools ...fleetv1.ClusterVariable) fleetv1.Target {
-	return fleetv1.Target{Version: version, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: new(append(pools, nodeImageEntry("", image)))}}
+	return fleetv1.Target{Version: version, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: append(pools, nodeImageEntry("", image))}}
 }
 
 func withAndWithoutNewVersion(t *testing.T, run func(t *testing.T, version string)) {

@@ -37,7 +37,7 @@ func (p *Commands) Approve(ctx context.Context, decision fleetv1.Decision, rollo
 	if err != nil {
 		return mentionRollbacks(err, candidates[1:])
 	}
-	if decision == fleetv1.DecisionRejected && wave.Approvals == nil && len(wave.RejectionList()) == 0 {
+	if decision == fleetv1.DecisionRejected && wave.Approvals == nil && len(wave.Rejections) == 0 {
 		return fmt.Errorf("wave %s needs no approval, so a rejection would not stop it; use %s freeze --policy %s -n %s", wave.Name, p.Program,
 			ro.Spec.Policy.Name, p.Namespace)
 	}
@@ -303,7 +303,7 @@ func waveToApprove(ro *fleetv1.Rollout, name string) (*fleetv1.WaveStatus, error
 	for i := range ro.Status.Waves {
 		w := &ro.Status.Waves[i]
 		missing := w.Approvals != nil && w.Approvals.Given < w.Approvals.Needed && (w.CompletedAt == nil || catchingUp)
-		missing = missing || len(w.RejectionList()) > 0
+		missing = missing || len(w.Rejections) > 0
 		if w.Name == name || name == "" && missing {
 			return w, nil
 		}

@@ -94,7 +94,7 @@ func (r review) showRejections(wave *fleetv1.WaveStatus) {
 			continue
 		}
 		isSameChange := earlier.Spec.Target.Version == own.Spec.Target.Version && earlier.IsRollback() == own.IsRollback()
-		wasBlocking := slices.ContainsFunc(earlier.Status.Waves, func(w fleetv1.WaveStatus) bool { return slices.Contains(w.RejectionList(), a.Name) })
+		wasBlocking := slices.ContainsFunc(earlier.Status.Waves, func(w fleetv1.WaveStatus) bool { return slices.Contains(w.Rejections, a.Name) })
 		if isSameChange && wasBlocking && a.Spec.Wave == wave.Name {
 			r.commands.printf("Warning: %s rejected this wave in the earlier rollout %s: %s.", a.Spec.By, earlier.Name, format.Line(a.Spec.Reason))
 		}

@@ -69,7 +69,7 @@ func reviewLink(step advice.Step) string {
 
 func lacksApproval(w fleetv1.WaveStatus) bool {
 	hasTooFew := w.Approvals != nil && w.Approvals.Given < w.Approvals.Needed
-	return hasTooFew || len(w.RejectionList()) > 0
+	return hasTooFew || len(w.Rejections) > 0
 }
 
 // hasYetToStart reports whether an approval can still start an upgrade.

@@ -103,7 +103,7 @@ func (s *hubView) healthAfter(ro *fleetv1.Rollout, wave string) (int, truncatedL
 
 func (s *hubView) warningsFor(ro *fleetv1.Rollout, wave *fleetv1.WaveStatus) (all []string) {
 	for _, a := range s.Approvals {
-		if a.Namespace == ro.Namespace && slices.Contains(wave.RejectionList(), a.Name) {
+		if a.Namespace == ro.Namespace && slices.Contains(wave.Rejections, a.Name) {
 			all = append(all, a.Spec.By+" has rejected this wave: "+a.Spec.Reason)
 		}
 	}

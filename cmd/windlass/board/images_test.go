@@ -17,7 +17,7 @@ func TestAClusterWithAnImageThatNoPolicyInstallsIsNotUpToDate(t *testing.T) {
 	in.ClusterUpgrades[0].Spec.Start.Variables = []fleetv1.VariableChange{{VariableRef: ref, From: "ami-0", To: "ami-1"}}
 	in.Rollouts[0].Spec.Target.Values = []fleetv1.ReleaseValue{{Name: "image", Value: "ami-1"}}
 	listed := &fleetv1.VersionCatalog{ObjectMeta: named("images")}
-	listed.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.33.9", Values: &values}}
+	listed.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.33.9", Values: values}}
 	b, _ := newTest(t, in, append(others, listed)...)
 	for _, c := range [][2]string{
 		{"/clusters?patch=behind", "5 clusters"},

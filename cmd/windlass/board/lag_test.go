@@ -30,7 +30,7 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 	day := func(n int) metav1.Time { return metav1.NewTime(noon.AddDate(0, 0, n)) }
 	catalog := &fleetv1.VersionCatalog{ObjectMeta: named("images")}
 	catalog.Spec.Versions = []fleetv1.ListedVersion{
-		{Version: "v1.33.22", Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: "ami-2"}}}, {Version: "v1.33.20", Blocked: true},
+		{Version: "v1.33.22", Values: []fleetv1.ReleaseValue{{Name: "image", Value: "ami-2"}}}, {Version: "v1.33.20", Blocked: true},
 	}
 	catalog.Status.Versions = []fleetv1.SeenVersion{
 		{Version: "v1.33.22", FirstSeen: day(-1)}, {Version: "v1.33.21", FirstSeen: day(-5)}, {Version: "v1.33.20", FirstSeen: day(-9)}, {Version: "v1.33.9", FirstSeen: day(-20)},

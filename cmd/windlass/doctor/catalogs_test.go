@@ -63,7 +63,7 @@ func TestUnreadEndOfLifeDatesAreOnlyAWarning(t *testing.T) {
 func TestAnEntryThatMatchesNothingIsAWarning(t *testing.T) {
 	w := newFixture(t)
 	w.eu1.Status.ControlPlane = &fleetv1.OwnerStatus{Name: "cp"}
-	w.policy.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Pool: "gpu", Value: "a"}}}
+	w.policy.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Images: []fleetv1.TemplateImage{{Pool: "gpu", Value: "a"}}}
 	got := w.diagnose(t).Warnings
 	if !slices.ContainsFunc(got, func(text string) bool { return strings.Contains(text, "target.clusterAPI.images[0] has no effect") }) {
 		t.Errorf("the warnings are %q", got)

@@ -114,7 +114,7 @@ func exampleRelease(usage images.Usage, v string) fleetv1.ListedVersion {
 	}
 	release := fleetv1.ListedVersion{Version: v}
 	if len(byName) > 0 {
-		release.Values = new(slices.SortedFunc(maps.Values(byName), func(a, b fleetv1.ReleaseValue) int { return cmp.Compare(a.Name, b.Name) }))
+		release.Values = slices.SortedFunc(maps.Values(byName), func(a, b fleetv1.ReleaseValue) int { return cmp.Compare(a.Name, b.Name) })
 	}
 	return release
 }

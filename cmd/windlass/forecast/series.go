@@ -239,9 +239,9 @@ func publishValues(c *fleetv1.VersionCatalog, e simulate.Event) {
 		values = append(values, fleetv1.ReleaseValue{Name: name, Value: (*e.Values)[name]})
 	}
 	if i := slices.IndexFunc(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return v.Version == e.Version }); i >= 0 {
-		c.Spec.Versions[i].Values = &values
+		c.Spec.Versions[i].Values = values
 	} else {
-		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: e.Version, Values: &values})
+		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: e.Version, Values: values})
 	}
 }
 

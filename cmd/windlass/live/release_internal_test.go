@@ -27,7 +27,7 @@ func TestAWatchWaitsForTheNamedRelease(t *testing.T) {
 	publish := func(version, image string) {
 		e.AddImage("mgmt", image, virtual.Image{NeverBoots: image == "bad"})
 		virtual.Edit(e, "images", func(c *fleetv1.VersionCatalog) {
-			c.Spec.Versions = []fleetv1.ListedVersion{{Version: version, Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: image}}}}
+			c.Spec.Versions = []fleetv1.ListedVersion{{Version: version, Values: []fleetv1.ReleaseValue{{Name: "image", Value: image}}}}
 		})
 	}
 	want := func(release, pattern string) {

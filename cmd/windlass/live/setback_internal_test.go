@@ -151,7 +151,7 @@ func TestNoViewAwaitsAReleaseThatIsNotComing(t *testing.T) {
 		"it is blocked before its rollout": {
 			arrange: func(f imageFleet) {
 				f.addPolicy("prod", "minAge: 72h", "Manual", "eu")
-				virtual.Edit(f.Env, "k8s", func(c *fleetv1.VersionCatalog) { c.Spec.Versions[0].BlockedValues = &[]string{"image=new"} })
+				virtual.Edit(f.Env, "k8s", func(c *fleetv1.VersionCatalog) { c.Spec.Versions[0].BlockedValues = []string{"image=new"} })
 				f.Run(time.Minute)
 			},
 			want: outlook{Watch: "v1.33.4 is blocked", State: status.StateUpToDate, OnSchedule: true},

@@ -58,11 +58,11 @@ func (v ReleaseValue) Pair() string { return v.Name + "=" + v.Value }
 // BlockedValue returns the first of the values of a version that the catalog blocks, as NAME=VALUE; empty if there is none.
 func (c *VersionCatalog) BlockedValue(version string, values []ReleaseValue) string {
 	for _, listed := range c.Spec.Versions {
-		if listed.Version != version || listed.BlockedValues == nil {
+		if listed.Version != version {
 			continue
 		}
 		for _, v := range values {
-			if slices.Contains(*listed.BlockedValues, v.Pair()) {
+			if slices.Contains(listed.BlockedValues, v.Pair()) {
 				return v.Pair()
 			}
 		}

@@ -27,7 +27,7 @@ type ClusterAPITarget struct {
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:XValidation:rule=`self.value.matches('^[A-Za-z0-9/$]') && !self.value.contains(': ') && self.value.matches('^([-A-Za-z0-9._:/@+]| (- )?[A-Za-z0-9]|( | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')`,message="target.clusterAPI.variables[].value: must be a plain name, for example ami-0a1b2c3d",messageExpression=`'target.clusterAPI.variables[].value: "' + self.value + '" must be a plain name, for example ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}", because a variable may reach a shell'`
 	// +kubebuilder:validation:items:XValidation:rule=`self.name.matches('^[-A-Za-z0-9_]+$') && (!has(self.path) || self.path.matches('^[-A-Za-z0-9_]+([.][-A-Za-z0-9_]+){0,5}$'))`,message="target.clusterAPI.variables: name must be that of a variable, and path up to six keys inside it, for example {name: node, path: image.name}",messageExpression=`'target.clusterAPI.variables: name "' + self.name + '" must be that of a variable, and path' + (has(self.path) ? ' "' + self.path + '"' : '') + ' up to six keys inside it, for example {name: node, path: image.name}'`
-	Variables *[]ClusterVariable `json:"variables,omitempty"`
+	Variables []ClusterVariable `json:"variables,omitempty"`
 	// images are set together with the version in clusters without a ClusterClass. The hub copies the machine template of each node
 	// group, and changes only these fields. Its kind must be in spec.copyTemplates of the ManagementCluster. Default: unchanged.
 	// +optional
@@ -35,7 +35,7 @@ type ClusterAPITarget struct {
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:XValidation:rule=`self.value.matches('^[\\p{L}\\p{N}/(\\[_~%$]') && self.value.matches('^([-\\p{L}\\p{M}\\p{N}._:/@+()\\[\\]%~]| (- )?[\\p{L}\\p{N}/(\\[_~%]|( | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')`,message="target.clusterAPI.images[].value: must be a name of letters, digits, single spaces and -._:/@+()[]%~, for example ami-0a1b2c3d",messageExpression=`'target.clusterAPI.images[].value: "' + self.value + '" must be a name of letters, digits, single spaces and -._:/@+()[]%~, for example ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'`
-	Images *[]TemplateImage `json:"images,omitempty"`
+	Images []TemplateImage `json:"images,omitempty"`
 	// values names values of the release that markers in a ClusterRepository use, such as image, if no other field here refers to them.
 	// Default: none.
 	// +optional
@@ -44,15 +44,15 @@ type ClusterAPITarget struct {
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:MaxLength=32
 	// +kubebuilder:validation:items:Pattern=`^[A-Za-z][A-Za-z0-9]*$`
-	Values *[]string `json:"values,omitempty"`
+	Values []string `json:"values,omitempty"`
 }
 
 // MarkedValues returns the field values; nil for nil.
 func (t *ClusterAPITarget) MarkedValues() []string {
-	if t == nil || t.Values == nil {
+	if t == nil {
 		return nil
 	}
-	return *t.Values
+	return t.Values
 }
 
 // MachineTemplates names infrastructure machine templates in the cluster's namespace, of the same kind as its current ones.

@@ -407,7 +407,7 @@ func (u *ClusterUpgrade) LeftOut() bool { return u.Spec.Skip && u.Status.Phase =
 // Contradicted reports whether a source contradicts the target of a node group whose machines are upgraded.
 func (u *ClusterUpgrade) Contradicted() bool {
 	return slices.ContainsFunc(u.Status.Owners, func(o OwnerProgress) bool {
-		return o.Evidence != nil && slices.ContainsFunc(*o.Evidence, func(e Evidence) bool { return e.Contradiction != "" })
+		return slices.ContainsFunc(o.Evidence, func(e Evidence) bool { return e.Contradiction != "" })
 	})
 }
 

@@ -3,7 +3,10 @@
 
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+)
 
 // ClusterUpgradeStatus reports the progress of an upgrade. It is written by the upgrade controller.
 type ClusterUpgradeStatus struct {
@@ -239,7 +242,7 @@ type OwnerProgress struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
-	Evidence *[]Evidence `json:"evidence,omitempty"` // a slice would make this released type incomparable
+	Evidence []Evidence `json:"evidence,omitempty"`
 
 	// previousRelease is the release annotation that was removed from the node group.
 	// +optional
@@ -340,5 +343,6 @@ type MachineProgress struct {
 	EndedAt *metav1.Time `json:"endedAt,omitempty"`
 	// grant is deprecated: only a hub of storage format 1 writes it.
 	// +optional
-	Grant *MachineGrant `json:"grant,omitempty"`
+	// +kubebuilder:pruning:PreserveUnknownFields
+	Grant *runtime.RawExtension `json:"grant,omitempty"`
 }

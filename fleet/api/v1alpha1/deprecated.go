@@ -3,8 +3,6 @@
 
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 // EngineProvider means EngineHub with RefreshProvider.
 //
 // Deprecated: Use EngineHub.
@@ -69,46 +67,4 @@ func (s *ManagementClusterSpec) Deprecations() []string {
 		notes = append(notes, "spec.grant is deprecated and has no effect: the engine orders the machines")
 	}
 	return notes
-}
-
-// MachineGrant is the type of the deprecated field status.machines[].grant of a ClusterUpgrade.
-type MachineGrant struct {
-	// at is the time of the last upgrade request.
-	// +required
-	At metav1.Time `json:"at"`
-	// from is the kubelet version before the first attempt.
-	// +optional
-	// +kubebuilder:validation:MaxLength=64
-	From string `json:"from,omitempty"`
-	// seen reports that the request was observed on the machine.
-	// +optional
-	Seen bool `json:"seen,omitempty"`
-	// changeIDs of snapd that were seen since the first request, the last 8.
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:items:MaxLength=256
-	ChangeIDs []string `json:"changeIDs,omitempty"`
-	// attempts that started since the first request.
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	Attempts int32 `json:"attempts,omitempty"`
-	// put is the number of attempts that started since at.
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	Put int32 `json:"put,omitempty"`
-	// blindSince is when the request was removed while no change ID was visible.
-	// +optional
-	BlindSince *metav1.Time `json:"blindSince,omitempty"`
-	// failures since the first request.
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	Failures int32 `json:"failures,omitempty"`
-	// failedAt is when the request of at failed.
-	// +optional
-	FailedAt *metav1.Time `json:"failedAt,omitempty"`
-	// lastError is the last error that was reported.
-	// +optional
-	// +kubebuilder:validation:MaxLength=1024
-	LastError string `json:"lastError,omitempty"`
 }

@@ -33,10 +33,10 @@ type TemplateImage struct {
 
 // ImageList returns the images of a target, which may be nil.
 func (t *ClusterAPITarget) ImageList() []TemplateImage {
-	if t == nil || t.Images == nil {
+	if t == nil {
 		return nil
 	}
-	return *t.Images
+	return t.Images
 }
 
 // ChangesTemplates reports whether a target has a node image for clusters without a ClusterClass.

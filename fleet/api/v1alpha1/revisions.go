@@ -48,8 +48,8 @@ func (t Target) Snap() *SnapTarget {
 // RevisionsOf returns the current snap revisions of a version.
 func (c *VersionCatalog) RevisionsOf(version string) []ReleaseValue {
 	for _, v := range c.Status.Versions {
-		if v.Version == version && v.Revisions != nil && len(*v.Revisions) > 0 {
-			return (*v.Revisions)[len(*v.Revisions)-1].ReleaseValues()
+		if v.Version == version && len(v.Revisions) > 0 {
+			return v.Revisions[len(v.Revisions)-1].ReleaseValues()
 		}
 	}
 	return nil

@@ -11,14 +11,6 @@ import (
 
 // This file has what a Rollout records so that no edit gets past its approvals unnoticed.
 
-// RejectionList returns Rejections, which is a pointer so that a WaveStatus stays comparable.
-func (w *WaveStatus) RejectionList() []string {
-	if w.Rejections == nil {
-		return nil
-	}
-	return *w.Rejections
-}
-
 // KeepsRejection reports whether an Approval is a rejection that counts in spite of any edit. That is one which the Rollout has
 // recorded, or one of the stored plan for a wave that can be rejected, which its next status records.
 func (s *RolloutStatus) KeepsRejection(a *Approval) bool {
@@ -27,9 +19,9 @@ func (s *RolloutStatus) KeepsRejection(a *Approval) bool {
 		return false
 	}
 	if w := &s.Waves[i]; a.Spec.PlanDigest == s.Digest {
-		return w.Approvals != nil || len(w.RejectionList()) > 0
+		return w.Approvals != nil || len(w.Rejections) > 0
 	}
-	return slices.Contains(s.Waves[i].RejectionList(), a.Name)
+	return slices.Contains(s.Waves[i].Rejections, a.Name)
 }
 
 // ApprovalCount is the number of approvals that a wave needs, whatever its policy has now.

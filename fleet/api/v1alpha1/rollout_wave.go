@@ -71,7 +71,7 @@ type WaveStatus struct {
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=10
 	// +kubebuilder:validation:items:MaxLength=253
-	Rejections *[]string `json:"rejections,omitempty"`
+	Rejections []string `json:"rejections,omitempty"`
 	// soak is set once the wave's soak has started.
 	// +optional
 	Soak *WaveSoak `json:"soak,omitempty"`

@@ -125,8 +125,8 @@ func ValueFor(values []ReleaseValue, name string, cluster map[string]string) (va
 // ValuesOf returns the values that the catalog lists for a version.
 func (c *VersionCatalog) ValuesOf(version string) []ReleaseValue {
 	for _, v := range c.Spec.Versions {
-		if v.Version == version && v.Values != nil {
-			return *v.Values
+		if v.Version == version && len(v.Values) > 0 {
+			return v.Values
 		}
 	}
 	return nil

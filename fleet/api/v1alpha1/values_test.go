@@ -45,7 +45,7 @@ func TestAClusterGetsTheFirstValueThatMatchesIt(t *testing.T) {
 		"a template":          {[]fleetv1.ReleaseValue{inRegion("eu", "${pool}")}, "${values.image}-1.34 ${values.image} [image]"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			target := fleetv1.Target{ClusterAPI: &fleetv1.ClusterAPITarget{ClusterClass: "${values.image}-${minor}", Variables: new(variables("ami=${values.image}"))}}
+			target := fleetv1.Target{ClusterAPI: &fleetv1.ClusterAPITarget{ClusterClass: "${values.image}-${minor}", Variables: variables("ami=${values.image}")}}
 			target = target.ForVersion("v1.34.2").WithValues(c.values)
 			before := target.DeepCopy()
 			filled, missing := target.ForCluster(map[string]string{"region": "eu"})
@@ -83,7 +83,7 @@ func TestOverridesChangeWithTheirVariableOrAreRefused(t *testing.T) {
 		"a missing value":        {"ami=a", "ami=${values.image}", "", "not a plain name"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			changes, err := (&fleetv1.ClusterAPITarget{Variables: new(variables(c.wanted))}).VariableChanges(variables(c.current))
+			changes, err := (&fleetv1.ClusterAPITarget{Variables: variables(c.wanted)}).VariableChanges(variables(c.current))
 			var got []fleetv1.ClusterVariable
 			for _, change := range changes {
 				got = append(got, fleetv1.ClusterVariable{VariableRef: change.VariableRef, Value: change.To})

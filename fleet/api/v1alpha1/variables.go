@@ -75,10 +75,10 @@ type VariableChange struct {
 
 // VariableList returns the variables of a target, which may be nil.
 func (t *ClusterAPITarget) VariableList() []ClusterVariable {
-	if t == nil || t.Variables == nil {
+	if t == nil {
 		return nil
 	}
-	return *t.Variables
+	return t.Variables
 }
 
 // VariableChanges compares the variables of a cluster with a target whose version and values are filled in. The error explains why

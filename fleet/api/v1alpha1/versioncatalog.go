@@ -140,7 +140,7 @@ type ListedVersion struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
-	Values *[]ReleaseValue `json:"values,omitempty"`
+	Values []ReleaseValue `json:"values,omitempty"`
 
 	// blockedValues are current or replaced values, such as image=ami-0b7 or revisionAmd64=4200. No release with one of them starts,
 	// and its rollouts halt.
@@ -149,7 +149,7 @@ type ListedVersion struct {
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:MaxLength=320
 	// +kubebuilder:validation:items:Pattern=`^[A-Za-z][A-Za-z0-9]*=.+$`
-	BlockedValues *[]string `json:"blockedValues,omitempty"`
+	BlockedValues []string `json:"blockedValues,omitempty"`
 
 	// blockReason explains the latest block of the version or of its values. Reports show it.
 	// +optional
@@ -244,18 +244,18 @@ type SeenVersion struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
-	Values *[]SeenValue `json:"values,omitempty"`
+	Values []SeenValue `json:"values,omitempty"`
 
 	// history has its values over the last spec.keepValuesFor, the oldest first. The current ones come last.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
-	History *[]PublishedValues `json:"history,omitempty"`
+	History []PublishedValues `json:"history,omitempty"`
 	// revisions has its snap revisions, such as revisionAmd64=4200, the oldest first. The current ones come last.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
-	Revisions *[]PublishedValues `json:"revisions,omitempty"`
+	Revisions []PublishedValues `json:"revisions,omitempty"`
 }
 
 // Reasons of the condition Ready of a VersionCatalog.

@@ -159,7 +159,7 @@ func (s Scanner) implyVersion(wc *fleetv1.WorkloadCluster, markers []marker.Mark
 func (s Scanner) releases(wc *fleetv1.WorkloadCluster) (all []marker.Release) {
 	for _, catalog := range s.catalogs {
 		for _, listed := range catalog.Spec.Versions {
-			release, values := marker.Release{Version: listed.Version, Values: map[string]string{}}, ptr.Deref(listed.Values, nil)
+			release, values := marker.Release{Version: listed.Version, Values: map[string]string{}}, listed.Values
 			for _, v := range values {
 				if !imageName.MatchString(v.Name) {
 					release.Values[v.Name], _ = fleetv1.ValueFor(values, v.Name, wc.Labels)

@@ -25,7 +25,7 @@ func TestScannerFindsTheOwnerAndTheVersionOfFiles(t *testing.T) {
 	catalog := &fleetv1.VersionCatalog{}
 	for version, value := range map[string]string{"v1.33.4": "30.1.0", "v1.33.9": "30.2.0"} {
 		values := []fleetv1.ReleaseValue{{Name: "release", Value: value}, {Name: "image", Value: value}, {Name: "size", Value: "large"}}
-		catalog.Spec.Versions = append(catalog.Spec.Versions, fleetv1.ListedVersion{Version: version, Values: &values})
+		catalog.Spec.Versions = append(catalog.Spec.Versions, fleetv1.ListedVersion{Version: version, Values: values})
 	}
 	const version, other, none = "\nv: v1.33.4 # windlass: ${version}", "a.yaml:3: the marker is in a document of cluster ", "eu has no version marker"
 	for content, want := range map[string]string{

@@ -55,7 +55,7 @@ func TestAValueThatTheHubShowsAnywayCanStillBeCompared(t *testing.T) {
 		return fleetv1.ClusterUpgradeSpec{Variables: []fleetv1.VariableChange{c}}
 	}
 	sets := func(value string) fleetv1.ClusterUpgradeSpec {
-		return fleetv1.ClusterUpgradeSpec{ClusterAPI: &fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Value: value}}}}
+		return fleetv1.ClusterUpgradeSpec{ClusterAPI: &fleetv1.ClusterAPITarget{Images: []fleetv1.TemplateImage{{Value: value}}}}
 	}
 	for name, tc := range map[string]struct {
 		upgrade  fleetv1.ClusterUpgradeSpec

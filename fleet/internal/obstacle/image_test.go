@@ -16,7 +16,7 @@ func TestTheImageCheckCoversCommitsButNoRollback(t *testing.T) {
 	commits := func(from, to string) func(*Upgrade) {
 		return func(u *Upgrade) {
 			u.Declared = true
-			u.ClusterAPI.Values = &[]string{"image"}
+			u.ClusterAPI.Values = []string{"image"}
 			u.Committed = []fleetv1.VariableChange{{From: from, To: to}}
 		}
 	}

@@ -17,7 +17,7 @@ func hasImage(value string) func(*Upgrade) {
 }
 
 func getsImage(value string) func(*Upgrade) {
-	return func(u *Upgrade) { u.ClusterAPI.Images = &[]fleetv1.TemplateImage{{Value: value}} }
+	return func(u *Upgrade) { u.ClusterAPI.Images = []fleetv1.TemplateImage{{Value: value}} }
 }
 
 func hasSource(t fleetv1.KubeletSourceType) func(*Upgrade) {
@@ -36,7 +36,7 @@ func asksToWait(u *Upgrade) { u.ImageCheck = fleetv1.ImageCheckWait }
 func isInferredSource(u *Upgrade) { u.Groups[0].KubeletSource.Inferred = true }
 
 func setsInferredField(u *Upgrade) {
-	u.ClusterAPI.Images = &[]fleetv1.TemplateImage{{Field: "ami.name", Value: "node-v1.33.9"}}
+	u.ClusterAPI.Images = []fleetv1.TemplateImage{{Field: "ami.name", Value: "node-v1.33.9"}}
 }
 
 func isUnread(u *Upgrade) { u.Groups[0].KubeletSource.TemplateUnread = true }
@@ -53,7 +53,7 @@ func changesVariable(name string) func(*Upgrade) {
 	}
 	return func(u *Upgrade) {
 		u.Cluster.Variables = []fleetv1.ClusterVariable{variable("image", "ami-1"), variable("gpuImage", "ami-9")}
-		u.ClusterAPI.Variables = &[]fleetv1.ClusterVariable{variable(name, "ami-2")}
+		u.ClusterAPI.Variables = []fleetv1.ClusterVariable{variable(name, "ami-2")}
 	}
 }
 

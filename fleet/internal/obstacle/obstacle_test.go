@@ -60,7 +60,7 @@ func classUses(variables ...string) func(*Upgrade) {
 	return func(u *Upgrade) {
 		u.Cluster.ClusterClass = "base"
 		u.Cluster.Variables = []fleetv1.ClusterVariable{{Name: "image", Value: "old"}}
-		u.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{{Name: "image", Value: "new"}}}
+		u.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{{Name: "image", Value: "new"}}}
 		u.Groups[0].FlagsFromClass = &fleetv1.ClassInputs{Variables: variables}
 	}
 }

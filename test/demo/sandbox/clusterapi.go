@@ -71,7 +71,7 @@ func (s *Sandbox) startClusterAPI(ctx context.Context) (err error) {
 
 // PrepareImageStages creates the catalog images for the fleet of StartClusterAPI, and writes the stages.yaml that follows it.
 func (s *Sandbox) PrepareImageStages(ctx context.Context) error {
-	first := fleetv1.ListedVersion{Version: FirstVersion, Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: FirstImage}}}
+	first := fleetv1.ListedVersion{Version: FirstVersion, Values: []fleetv1.ReleaseValue{{Name: "image", Value: FirstImage}}}
 	return errors.Join(s.createCatalog(ctx, "images", first), s.writeStages(imageStages))
 }
 

@@ -14,7 +14,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -197,7 +196,7 @@ func published(ctx context.Context) (all []string) {
 	GinkgoHelper()
 	for _, v := range storedCatalog(ctx).Spec.Versions {
 		words := []string{v.Version}
-		for _, value := range ptr.Deref(v.Values, nil) {
+		for _, value := range v.Values {
 			words = append(words, value.Value)
 		}
 		all = append(all, strings.Join(words, " "))

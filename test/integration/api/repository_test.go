@@ -66,7 +66,7 @@ var _ = DescribeTable("a ClusterRepository", func(ctx SpecContext, change, refus
 
 var _ = It("keeps the values that a ClusterUpgrade commits immutable", func(ctx SpecContext) {
 	cu := upgrade("declared", "ro", "early")
-	cu.Spec.ClusterAPI = &fleetv1.ClusterAPITarget{Values: &[]string{"image"}}
+	cu.Spec.ClusterAPI = &fleetv1.ClusterAPITarget{Values: []string{"image"}}
 	cu.Spec.Repository = &fleetv1.UpgradeRepository{Name: "git", Values: map[string]string{"image": "ami-1"}}
 	create(ctx, cu)
 	cu.Spec.Intent = fleetv1.IntentRun

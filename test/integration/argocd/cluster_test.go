@@ -114,7 +114,7 @@ func (c *cluster) follow(ctx context.Context, release fleetv1.ListedVersion, fur
 	GinkgoHelper()
 	target := &fleetv1.ClusterAPITarget{}
 	if c.Image != "" {
-		target.Values = &[]string{"image"}
+		target.Values = []string{"image"}
 	}
 	meta := metav1.ObjectMeta{Namespace: env.HubNamespace, Name: c.Name}
 	Expect(hub.Hub.Create(ctx, &fleetv1.VersionCatalog{ObjectMeta: meta, Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{release}}})).To(Succeed())

@@ -57,7 +57,7 @@ func (c *cluster) rollBackAnImage(ctx context.Context) {
 	repair := c.breakSync(ctx)
 	Eventually(ctx, c.application).Should(HaveField("Operation.RetryCount", BeNumerically(">", 0)))
 	original, head := c.git.Read(file), c.git.Head()
-	c.follow(ctx, fleetv1.ListedVersion{Version: before, Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: "feb"}}})
+	c.follow(ctx, fleetv1.ListedVersion{Version: before, Values: []fleetv1.ReleaseValue{{Name: "image", Value: "feb"}}})
 	Eventually(ctx, c.upgrades).Should(ConsistOf(ContainSubstring(policy.ReasonSyncBlocked)))
 	Consistently(c.git.Head).Should(Equal(head))
 	Expect(windlass(ctx, "explain", c.Name, "--all")).To(ContainSubstring("Application"))

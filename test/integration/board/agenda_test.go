@@ -50,7 +50,7 @@ func newPatchedFleet(clusters int) patchedFleet {
 func (f patchedFleet) publish(v string) {
 	f.AddImage(member, "ami-"+v, virtual.Image{})
 	virtual.Edit(f.Env, "vendor", func(c *fleetv1.VersionCatalog) {
-		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: v, Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: "ami-" + v}}})
+		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: v, Values: []fleetv1.ReleaseValue{{Name: "image", Value: "ami-" + v}}})
 	})
 }
 

@@ -176,7 +176,7 @@ func (h imageHub) publish(ctx context.Context, build string, overrides ...fleetv
 	catalog := &fleetv1.VersionCatalog{ObjectMeta: inHub()}
 	Expect(controllerutil.CreateOrPatch(ctx, h.Hub, catalog, func() error {
 		values := []fleetv1.ReleaseValue{{Name: "image", Value: "base-" + build}, {Name: "gpuImage", Value: "gpu-" + build}}
-		catalog.Spec.Versions = []fleetv1.ListedVersion{{Version: version, Values: new(append(overrides, values...))}}
+		catalog.Spec.Versions = []fleetv1.ListedVersion{{Version: version, Values: append(overrides, values...)}}
 		return nil
 	})).Error().NotTo(HaveOccurred())
 }
@@ -188,7 +188,7 @@ func imagePolicy() *fleetv1.RolloutPolicy {
 		{Name: "node", Path: "image", Pool: "more", Value: "${values.gpuImage}"},
 	}
 	return lenient.Policy(&fleetv1.RolloutPolicy{ObjectMeta: inHub(), Spec: fleetv1.RolloutPolicySpec{
-		Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: inHub().Name}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: &variables}},
+		Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: inHub().Name}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: variables}},
 		Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
 		Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
 	}})

@@ -26,7 +26,7 @@ var _ = Describe("a cluster that an image has broken", Ordered, suite.Slow(), fu
 	controlPlane := group{broken, true}
 
 	release := func(version, image string) fleetv1.ListedVersion {
-		return fleetv1.ListedVersion{Version: version, Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: image}}}
+		return fleetv1.ListedVersion{Version: version, Values: []fleetv1.ReleaseValue{{Name: "image", Value: image}}}
 	}
 	publish := func(ctx context.Context, releases ...fleetv1.ListedVersion) {
 		GinkgoHelper()
@@ -49,7 +49,7 @@ var _ = Describe("a cluster that an image has broken", Ordered, suite.Slow(), fu
 		log := logMachines(broken)
 		publish(ctx, release(version, "base-broken"))
 		p := imagePolicy()
-		p.Spec.Target.ClusterAPI.Variables = new(p.Spec.Target.ClusterAPI.VariableList()[:1])
+		p.Spec.Target.ClusterAPI.Variables = p.Spec.Target.ClusterAPI.VariableList()[:1]
 		p.Spec.Recovery = fleetv1.RecoveryAutomatic
 		timeout := &metav1.Duration{Duration: time.Minute}
 		p.Spec.Upgrade = &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Expected: timeout, Timeout: timeout}}

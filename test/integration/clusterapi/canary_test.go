@@ -65,11 +65,11 @@ func canaries() []capistack.ClusterSpec {
 // These are the ways in which a policy sets the image. In-memory machines ignore theirs, so a copy also sets the delay of its Nodes.
 var (
 	byName = fleetv1.ClusterAPITarget{Templates: fleetv1.MachineTemplates{ControlPlane: "${values.image}", Workers: "${values.workerImage}"}}
-	byCopy = fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{
+	byCopy = fleetv1.ClusterAPITarget{Images: []fleetv1.TemplateImage{
 		{Value: "${values.image}"}, {Field: "backend.inMemory.node.provisioning.startupDuration", Value: "${values.startup}"},
 	}}
-	byCommit   = fleetv1.ClusterAPITarget{Values: &[]string{"image", "workerImage"}}
-	byVariable = fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{
+	byCommit   = fleetv1.ClusterAPITarget{Values: []string{"image", "workerImage"}}
+	byVariable = fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{
 		{Name: "node", Path: "image", Value: "${values.image}"},
 	}}
 )
@@ -79,7 +79,7 @@ var (
 func (c canary) follow(ctx context.Context, target fleetv1.ClusterAPITarget, rollback fleetv1.Rollback) {
 	GinkgoHelper()
 	name := string(c)
-	if target.Images == nil && target.Variables == nil {
+	if len(target.Images) == 0 && len(target.Variables) == 0 {
 		makeTemplate(ctx, name, "good", "0s")
 		makeTemplate(ctx, name, "no-instance", "24h")
 		makeTemplateWithoutNodes(ctx, c, "no-node")

@@ -73,7 +73,7 @@ func restoredPolicy(rollback fleetv1.Rollback) *fleetv1.RolloutPolicy {
 	return &fleetv1.RolloutPolicy{
 		Namespace: env.HubNamespace, Name: restored,
 		Spec: fleetv1.RolloutPolicySpec{
-			Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: restored}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{image}}},
+			Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: restored}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{image}}},
 			Clusters: fleetv1.ClusterSelection{Names: []string{path(restored)}}, AnyTime: new(true),
 			Canaries: fleetv1.Canaries{Names: []string{path(restored)}, SoakDuration: &metav1.Duration{}},
 			Upgrade:  &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Timeout: &metav1.Duration{Duration: time.Minute}}},

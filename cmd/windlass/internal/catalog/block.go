@@ -11,7 +11,6 @@ import (
 	"unicode/utf8"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
@@ -79,7 +78,7 @@ func (r Release) previousValue(c *fleetv1.VersionCatalog, current fleetv1.Releas
 	if i < 0 {
 		return fleetv1.ReleaseValue{}, false
 	}
-	for _, published := range slices.Backward(ptr.Deref(c.Status.Versions[i].History, nil)) {
+	for _, published := range slices.Backward(c.Status.Versions[i].History) {
 		for _, v := range published.ReleaseValues() {
 			if sameEntry(v, current) && c.BlockedValue(r.Version, []fleetv1.ReleaseValue{v}) == "" {
 				return v, true

@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -39,13 +38,13 @@ func (e Edit) apply(v *fleetv1.ListedVersion) (lines []string) {
 	addsBlock := e.Block && !v.Blocked
 	v.Blocked = v.Blocked || e.Block
 	for _, value := range e.values {
-		all, from := set(ptr.Deref(v.Values, nil), value)
-		v.Values = &all
+		all, from := set(v.Values, value)
+		v.Values = all
 		lines = append(lines, describe(value, from))
 	}
 	for _, pair := range e.blockedValues {
-		if blocked := ptr.Deref(v.BlockedValues, nil); !slices.Contains(blocked, pair) {
-			v.BlockedValues = new(append(blocked, pair))
+		if blocked := v.BlockedValues; !slices.Contains(blocked, pair) {
+			v.BlockedValues = append(blocked, pair)
 			addsBlock = true
 		}
 		lines = append(lines, pair+": blocked")

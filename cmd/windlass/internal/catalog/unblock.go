@@ -9,8 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/utils/ptr"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -27,7 +25,7 @@ func (e Edit) lift(v *fleetv1.ListedVersion) (lines []string) {
 	if len(e.unblockedValues) == 0 {
 		v.Blocked = false
 	}
-	blocked := ptr.Deref(v.BlockedValues, nil)
+	blocked := v.BlockedValues
 	for _, pair := range e.unblockedValues {
 		if slices.Contains(blocked, pair) {
 			lines = append(lines, pair+": unblocked")
@@ -38,11 +36,11 @@ func (e Edit) lift(v *fleetv1.ListedVersion) (lines []string) {
 	v.BlockedValues = nil
 	for _, pair := range blocked {
 		if !slices.Contains(e.unblockedValues, pair) {
-			v.BlockedValues = new(append(ptr.Deref(v.BlockedValues, nil), pair))
+			v.BlockedValues = append(v.BlockedValues, pair)
 			lines = append(lines, pair+": still blocked; lift that with --value")
 		}
 	}
-	if !v.Blocked && v.BlockedValues == nil {
+	if !v.Blocked && len(v.BlockedValues) == 0 {
 		v.BlockReason = ""
 	}
 	return lines

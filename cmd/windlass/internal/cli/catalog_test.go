@@ -15,7 +15,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -57,7 +56,7 @@ func (h catalogHub) entries(t *testing.T) string {
 		if v.Blocked {
 			words = append(words, "blocked")
 		}
-		for _, value := range ptr.Deref(v.Values, nil) {
+		for _, value := range v.Values {
 			words = append(words, strings.TrimSuffix(fmt.Sprintf("%s=%s[%s]", value.Name, value.Value, metav1.FormatLabelSelector(value.Clusters)), "[<none>]"))
 		}
 	}

@@ -98,7 +98,7 @@ func TestAFixedImageIsListedUntilThePolicyHasOne(t *testing.T) {
 	s.addPolicy("prod", replaceTarget, "clusters: {all: true}", oneWave)
 	s.expect(time.Hour, "NoSuccessYet: edit describe skip upgrade-now cancel")
 	virtual.Edit(s.env, "prod", func(p *fleetv1.RolloutPolicy) {
-		p.Spec.Target.ClusterAPI.Images = &[]fleetv1.TemplateImage{{Value: "node-b"}}
+		p.Spec.Target.ClusterAPI.Images = []fleetv1.TemplateImage{{Value: "node-b"}}
 	})
 	s.expect(time.Hour)
 }

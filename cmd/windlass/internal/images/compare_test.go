@@ -51,8 +51,8 @@ func TestCompare(t *testing.T) {
 			wc.Status.ClusterClass, wc.Status.Variables = "base", []fleetv1.ClusterVariable{ami("", "ami-2")}
 			wc.Status.ControlPlane = &fleetv1.OwnerStatus{Version: "v1.33.4", MachineTemplate: "cp-ami-1"}
 			p.Spec.Clusters.All, p.Spec.Target, catalog.Name = new(true), fleetv1.Target{Version: "v1.33.4", ValuesFrom: "images"}, "images"
-			p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{ami("", "${values.image}")}}
-			catalog.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.33.4", Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: "ami-2"}}}}
+			p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{ami("", "${values.image}")}}
+			catalog.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.33.4", Values: []fleetv1.ReleaseValue{{Name: "image", Value: "ami-2"}}}}
 			c.change(&wc.Status, &p.Spec.Target)
 			got := Compare(&files.Objects{
 				Clusters: []*fleetv1.WorkloadCluster{wc}, Members: []*fleetv1.ManagementCluster{{}},
@@ -83,7 +83,7 @@ func TestABlockedImageMakesNoClusterOld(t *testing.T) {
 			wc, p, catalog := &fleetv1.WorkloadCluster{}, &fleetv1.RolloutPolicy{}, &fleetv1.VersionCatalog{}
 			wc.Status = fleetv1.WorkloadClusterStatus{ClusterClass: "base", Variables: image(c.runs), ControlPlane: &fleetv1.OwnerStatus{Version: "v1.33.4"}}
 			p.Spec.Clusters.All = new(true)
-			p.Spec.Target = fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "images"}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: new(image("${values.image}"))}}
+			p.Spec.Target = fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "images"}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: image("${values.image}")}}
 			p.Name = "k8s"
 			catalog.Name = "images"
 			if !c.retained {
@@ -91,7 +91,7 @@ func TestABlockedImageMakesNoClusterOld(t *testing.T) {
 			}
 			for day, value := range []string{"ami-1", "ami-2"} {
 				catalog.Spec.Versions = []fleetv1.ListedVersion{
-					{Version: "v1.33.4", Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: value}}, BlockedValues: &[]string{"image=ami-2"}},
+					{Version: "v1.33.4", Values: []fleetv1.ReleaseValue{{Name: "image", Value: value}}, BlockedValues: []string{"image=ami-2"}},
 				}
 				catalog.Status.Versions = observe.WithListed(catalog, nil, time.Date(2026, 9, 1+day, 0, 0, 0, 0, time.UTC))
 			}

@@ -133,7 +133,7 @@ func takesValue(wc *fleetv1.WorkloadCluster, t fleetv1.Target, name string) bool
 // Unreached describes the entries of a catalog that are probably mistakes, since they apply to no cluster, omit staging or block
 // nothing. Past and future releases are not compared with the clusters.
 func Unreached(c *fleetv1.VersionCatalog, o *files.Objects) (warnings []string) {
-	withValues := filter(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return v.Values != nil || v.BlockedValues != nil })
+	withValues := filter(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return len(v.Values) > 0 || len(v.BlockedValues) > 0 })
 	if len(withValues) == 0 {
 		return nil
 	}
@@ -280,6 +280,6 @@ func listOnce(words []string) string {
 	return policy.JoinNames(slices.Compact(slices.Sorted(slices.Values(words))))
 }
 
-func filter[T comparable](all []T, keep func(T) bool) []T {
+func filter[T any](all []T, keep func(T) bool) []T {
 	return slices.DeleteFunc(slices.Clone(all), func(item T) bool { return !keep(item) })
 }

@@ -9,8 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/utils/ptr"
-
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -27,7 +25,7 @@ func KnownValues(c *fleetv1.VersionCatalog, v string) (pairs []string) {
 		if seen.Version != v {
 			continue
 		}
-		for _, published := range slices.Concat(ptr.Deref(seen.History, nil), ptr.Deref(seen.Revisions, nil)) {
+		for _, published := range slices.Concat(seen.History, seen.Revisions) {
 			known = append(known, published.ReleaseValues()...)
 		}
 	}
@@ -44,7 +42,7 @@ func (u Usage) unmatchedBlocks(listed fleetv1.ListedVersion, rollouts []*fleetv1
 		return nil
 	}
 	known := KnownValues(u.catalog, listed.Version)
-	for _, pair := range ptr.Deref(listed.BlockedValues, nil) {
+	for _, pair := range listed.BlockedValues {
 		hasPair := func(ro *fleetv1.Rollout) bool {
 			t := ro.Spec.Target
 			return t.Version == listed.Version && slices.ContainsFunc(t.Values, func(v fleetv1.ReleaseValue) bool { return v.Pair() == pair })

@@ -59,8 +59,8 @@ func (f *randomFleet) drawInfrastructure(c *virtual.Cluster) {
 // useCopies gives the machine templates the values of the variables.
 func useCopies(t *fleetv1.ClusterAPITarget) {
 	var images []fleetv1.TemplateImage
-	for _, v := range *t.Variables {
+	for _, v := range t.Variables {
 		images = append(images, fleetv1.TemplateImage{Pool: v.Pool, Value: v.Value})
 	}
-	t.Images = &images
+	t.Images = images
 }

@@ -96,7 +96,7 @@ func (c *forecastCase) serveReleases(releases []fleetv1.ListedVersion) string {
 func (c *forecastCase) release(minor int, image string) fleetv1.ListedVersion {
 	listed := fleetv1.ListedVersion{Version: c.version(minor, 0)}
 	if c.images {
-		listed.Values = &[]fleetv1.ReleaseValue{{Name: "image", Value: image}}
+		listed.Values = []fleetv1.ReleaseValue{{Name: "image", Value: image}}
 	}
 	return listed
 }

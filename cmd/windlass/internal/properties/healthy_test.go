@@ -126,7 +126,7 @@ func (f *healthyFleet) publishImage() {
 			image := fmt.Sprint(v, "-", f.builds)
 			f.PublishImage(image, virtual.Image{Kubelet: v})
 			c.Spec.Versions = append(slices.DeleteFunc(c.Spec.Versions, func(l fleetv1.ListedVersion) bool { return l.Version == v }),
-				fleetv1.ListedVersion{Version: v, Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: image}}})
+				fleetv1.ListedVersion{Version: v, Values: []fleetv1.ReleaseValue{{Name: "image", Value: image}}})
 		}
 	})
 }

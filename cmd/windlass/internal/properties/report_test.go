@@ -187,7 +187,7 @@ func TestKubectlAndTheReportFollowEachCluster(t *testing.T) {
 
 func fixTarget(s *fleetv1.RolloutPolicySpec) {
 	if s.Target.ClusterAPI != nil {
-		(*s.Target.ClusterAPI.Variables)[0].Value = "ami-" + urgentPatch
+		s.Target.ClusterAPI.Variables[0].Value = "ami-" + urgentPatch
 	} else {
 		s.Target = fleetv1.Target{Channel: new("1.33-classic/stable")}
 	}

@@ -170,7 +170,7 @@ func (f *stagedFleet) publishImage(v, name string, image virtual.Image) {
 	f.AddImage(mgmt, name, image)
 	virtual.Edit(f.Env, catalogName, func(c *fleetv1.VersionCatalog) {
 		c.Spec.Versions = append(slices.DeleteFunc(c.Spec.Versions, func(l fleetv1.ListedVersion) bool { return l.Version == v }),
-			fleetv1.ListedVersion{Version: v, Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: name}}})
+			fleetv1.ListedVersion{Version: v, Values: []fleetv1.ReleaseValue{{Name: "image", Value: name}}})
 	})
 }
 

@@ -241,7 +241,7 @@ func (f *trialFleet) drawRelease(minor string, qualities ...string) {
 
 func (f *trialFleet) publishRelease(minor string) {
 	r := f.releases[minor]
-	entry := fleetv1.ListedVersion{Version: fmt.Sprint(minor, ".", r.patch), Values: &[]fleetv1.ReleaseValue{
+	entry := fleetv1.ListedVersion{Version: fmt.Sprint(minor, ".", r.patch), Values: []fleetv1.ReleaseValue{
 		{Name: "image", Value: r.images["north"], Clusters: &metav1.LabelSelector{MatchLabels: map[string]string{"region": "north"}}},
 		{Name: "image", Value: r.images["south"]},
 	}}

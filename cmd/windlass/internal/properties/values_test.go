@@ -105,7 +105,7 @@ func (f *randomFleet) useVariable(t *fleetv1.Target) {
 	}
 	v.Name, v.Path, _ = strings.Cut(f.pipeline.field, ".")
 	all := []fleetv1.ClusterVariable{v}
-	t.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: &all}
+	t.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: all}
 	if !strings.Contains(v.Value, image) {
 		return
 	}
@@ -168,7 +168,7 @@ func (f *randomFleet) withImages(l fleetv1.ListedVersion) fleetv1.ListedVersion 
 		f.buildImages(l.Version)
 	}
 	history := f.pipeline.published[l.Version]
-	if l.Values = &history[len(history)-1]; len(*l.Values) == 0 {
+	if l.Values = history[len(history)-1]; len(l.Values) == 0 {
 		l.Values = nil
 	}
 	return l
@@ -181,8 +181,8 @@ func (f *randomFleet) catalogEntry(version string) (entry fleetv1.ListedVersion,
 			entry = c.Spec.Versions[i]
 		}
 	}
-	if entry.Values != nil {
-		values = *entry.Values
+	if len(entry.Values) > 0 {
+		values = entry.Values
 	}
 	return entry, values
 }

@@ -1704,61 +1704,8 @@ spec:
                     grant:
                       description: 'grant is deprecated: only a hub of storage format
                         1 writes it.'
-                      properties:
-                        at:
-                          description: at is the time of the last upgrade request.
-                          format: date-time
-                          type: string
-                        attempts:
-                          description: attempts that started since the first request.
-                          format: int32
-                          minimum: 0
-                          type: integer
-                        blindSince:
-                          description: blindSince is when the request was removed
-                            while no change ID was visible.
-                          format: date-time
-                          type: string
-                        changeIDs:
-                          description: changeIDs of snapd that were seen since the
-                            first request, the last 8.
-                          items:
-                            maxLength: 256
-                            type: string
-                          maxItems: 8
-                          type: array
-                          x-kubernetes-list-type: atomic
-                        failedAt:
-                          description: failedAt is when the request of at failed.
-                          format: date-time
-                          type: string
-                        failures:
-                          description: failures since the first request.
-                          format: int32
-                          minimum: 0
-                          type: integer
-                        from:
-                          description: from is the kubelet version before the first
-                            attempt.
-                          maxLength: 64
-                          type: string
-                        lastError:
-                          description: lastError is the last error that was reported.
-                          maxLength: 1024
-                          type: string
-                        put:
-                          description: put is the number of attempts that started
-                            since at.
-                          format: int32
-                          minimum: 0
-                          type: integer
-                        seen:
-                          description: seen reports that the request was observed
-                            on the machine.
-                          type: boolean
-                      required:
-                      - at
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     kubelet:
                       description: kubelet version that its node reports.
                       maxLength: 64

@@ -395,7 +395,8 @@ spec:
                 properties:
                   agentLacksBatches:
                     description: agentLacksBatches is true if windlass-engine is too
-                      old to wait for an AfterMachine check.
+                      old for this hub. No cluster is upgraded in place until you
+                      register again.
                     type: boolean
                   agentPresent:
                     description: 'agentPresent is true if windlass-engine is running,

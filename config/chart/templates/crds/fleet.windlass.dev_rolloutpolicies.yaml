@@ -41,7 +41,7 @@ spec:
     - jsonPath: .status.canaries
       name: Canaries
       type: integer
-    - jsonPath: .status.behind.count
+    - jsonPath: .status.outdated
       name: Behind
       type: integer
     - jsonPath: .spec.paused
@@ -50,9 +50,6 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
-    - jsonPath: .status.outdated
-      name: Outdated
-      type: integer
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -2496,7 +2493,7 @@ spec:
                 description: |-
                   outdated counts the selected clusters that lack the policy's target or a release of its catalog. Unlike behind, it includes
                   those that a rollout is going to upgrade. For a policy that follows patches, these are the clusters that windlass clusters
-                  shows as behind. At most a minute old.
+                  shows as behind. It is the column BEHIND. At most a minute old.
                 format: int32
                 minimum: 0
                 type: integer

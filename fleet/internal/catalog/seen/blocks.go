@@ -66,10 +66,7 @@ func listedBlocks(c *fleetv1.VersionCatalog) (all []fleetv1.RecordedBlock) {
 		if v.Blocked {
 			all = append(all, fleetv1.RecordedBlock{Version: v.Version, Reason: v.BlockReason})
 		}
-		if v.BlockedValues == nil {
-			continue
-		}
-		for _, pair := range *v.BlockedValues {
+		for _, pair := range v.BlockedValues {
 			all = append(all, fleetv1.RecordedBlock{Version: v.Version, Value: pair, Reason: v.BlockReason})
 		}
 	}

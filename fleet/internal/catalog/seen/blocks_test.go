@@ -34,7 +34,7 @@ func TestTheStatusKeepsThePeriodAndTheReasonOfEachBlock(t *testing.T) {
 			blocked, 1, blocks{{Version: v, Until: yesterday}}, blocks{{Version: v, Until: yesterday}, {Version: v, From: today, Reason: "new"}},
 		},
 		"the reason is about the second image": {
-			fleetv1.ListedVersion{Version: v, BlockedValues: &[]string{"image=a", "image=b"}, BlockReason: "new"},
+			fleetv1.ListedVersion{Version: v, BlockedValues: []string{"image=a", "image=b"}, BlockReason: "new"},
 			1,
 			blocks{{Version: v, Value: "image=a", From: yesterday}},
 			blocks{{Version: v, Value: "image=a", From: yesterday}, {Version: v, Value: "image=b", From: today, Reason: "new"}},

@@ -18,8 +18,8 @@ const (
 )
 
 // Revisions returns SeenVersion.Revisions with the revisions that are offered now. Other architectures keep their last one.
-func Revisions(c *fleetv1.VersionCatalog, v fleetv1.SeenVersion, offered []fleetv1.ReleaseValue, now time.Time) *[]fleetv1.PublishedValues {
-	history := slices.Clone(list(v.Revisions))
+func Revisions(c *fleetv1.VersionCatalog, v fleetv1.SeenVersion, offered []fleetv1.ReleaseValue, now time.Time) []fleetv1.PublishedValues {
+	history := slices.Clone(v.Revisions)
 	last := len(history) - 1
 	var current []fleetv1.ReleaseValue
 	for _, r := range fleetv1.RevisionsIn(slices.Concat(offered, valuesAt(history, last))) {

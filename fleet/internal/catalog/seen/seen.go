@@ -12,7 +12,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -67,32 +66,29 @@ func withOffer(v fleetv1.SeenVersion, published []string, now time.Time) fleetv1
 }
 
 // valueAges returns the ages of the current values of a version. Those that the status of the catalog lacks start now.
-func valueAges(c *fleetv1.VersionCatalog, v string, now time.Time) *[]fleetv1.SeenValue {
+func valueAges(c *fleetv1.VersionCatalog, v string, now time.Time) []fleetv1.SeenValue {
 	var ages []fleetv1.SeenValue
 	for _, fingerprint := range fleetv1.Fingerprints(c.ValuesOf(v)) {
-		age, old := fleetv1.SeenValue{Fingerprint: fingerprint, Since: *fleetv1.WholeSeconds(now)}, list(stored(c, v).Values)
+		age, old := fleetv1.SeenValue{Fingerprint: fingerprint, Since: *fleetv1.WholeSeconds(now)}, stored(c, v).Values
 		if i := slices.IndexFunc(old, func(seen fleetv1.SeenValue) bool { return seen.Fingerprint == fingerprint }); i >= 0 {
 			age = old[i]
 		}
 		ages = append(ages, age)
 	}
-	if len(ages) == 0 {
-		return nil
-	}
-	return &ages
+	return ages
 }
 
 // valueHistory returns SeenVersion.History, including current values that the status of the catalog lacks. It is nil if
 // spec.keepValuesFor is 0s.
-func valueHistory(c *fleetv1.VersionCatalog, v string, now time.Time) *[]fleetv1.PublishedValues {
+func valueHistory(c *fleetv1.VersionCatalog, v string, now time.Time) []fleetv1.PublishedValues {
 	current := c.ValuesOf(v)
 	if c.Spec.Retention() == 0 || len(current) == 0 {
 		return nil
 	}
-	all := slices.Clone(list(stored(c, v).History))
+	all := slices.Clone(stored(c, v).History)
 	if len(all) == 0 {
 		since := time.Time{}
-		for _, age := range list(valueAges(c, v, now)) {
+		for _, age := range valueAges(c, v, now) {
 			since = policy.Later(since, age.Since.Time)
 		}
 		all = append(all, published(current, since))
@@ -101,7 +97,7 @@ func valueHistory(c *fleetv1.VersionCatalog, v string, now time.Time) *[]fleetv1
 }
 
 // withCurrent makes a history end with the current values, and drops those that have expired or were recalled.
-func withCurrent(all []fleetv1.PublishedValues, current []fleetv1.ReleaseValue, keep time.Duration, now time.Time) *[]fleetv1.PublishedValues {
+func withCurrent(all []fleetv1.PublishedValues, current []fleetv1.ReleaseValue, keep time.Duration, now time.Time) []fleetv1.PublishedValues {
 	switch last := len(all) - 1; {
 	case last < 0:
 		all = append(all, published(current, now))
@@ -122,7 +118,7 @@ func withCurrent(all []fleetv1.PublishedValues, current []fleetv1.ReleaseValue, 
 	for _, i := range release.Retained(publications, keep, now) {
 		kept = append(kept, all[i])
 	}
-	return &kept
+	return kept
 }
 
 func published(values []fleetv1.ReleaseValue, since time.Time) fleetv1.PublishedValues {
@@ -136,16 +132,16 @@ func published(values []fleetv1.ReleaseValue, since time.Time) fleetv1.Published
 // History returns the publications of the values of a version, the oldest first. It ends with the current ones, even if the status
 // lacks them. Values expire only when the catalog is reconciled, so that all readers agree without a clock.
 func History(c *fleetv1.VersionCatalog, v string) []fleetv1.PublishedValues {
-	history := list(stored(c, v).History)
+	history := stored(c, v).History
 	if len(history) == 0 {
 		return nil
 	}
-	return list(valueHistory(c, v, history[len(history)-1].Since.Time))
+	return valueHistory(c, v, history[len(history)-1].Since.Time)
 }
 
 // RevisionHistory is History for the snap revisions of a version.
 func RevisionHistory(c *fleetv1.VersionCatalog, v string) []fleetv1.PublishedValues {
-	return list(stored(c, v).Revisions)
+	return stored(c, v).Revisions
 }
 
 // stored returns the zero value for a version that the status lacks.
@@ -154,8 +150,4 @@ func stored(c *fleetv1.VersionCatalog, v string) fleetv1.SeenVersion {
 		return c.Status.Versions[i]
 	}
 	return fleetv1.SeenVersion{}
-}
-
-func list[T fleetv1.PublishedValues | fleetv1.SeenValue](optional *[]T) []T {
-	return ptr.Deref(optional, nil)
 }

@@ -21,7 +21,7 @@ func TestEditsLeaveNoOldImageAndStartNoMachinePool(t *testing.T) {
 		return []fleetv1.ClusterVariable{{Name: "image", Value: value}}
 	}
 	type target = fleetv1.ClusterAPITarget
-	values := target{Values: &[]string{"image"}}
+	values := target{Values: []string{"image"}}
 	for name, tc := range map[string]struct {
 		lines, class, pool string
 		target             target
@@ -29,9 +29,9 @@ func TestEditsLeaveNoOldImageAndStartNoMachinePool(t *testing.T) {
 	}{
 		"a marked value":    {lines: image, target: values, want: "v1.33.9 ami-2"},
 		"an unmarked value": {target: values, want: "c.yaml: no marker uses a value of the release, so the cluster would keep its node image"},
-		"a marked variable": {lines: image, class: "a", target: target{Variables: new(variable("ami-2"))}, want: "v1.33.9 ami-2"},
+		"a marked variable": {lines: image, class: "a", target: target{Variables: variable("ami-2")}, want: "v1.33.9 ami-2"},
 		"an unmarked variable that contains the version": {
-			class: "a", target: target{Variables: new(variable("os-v1.33.9"))}, want: "c.yaml: no marker changes variable image from ami-1 to os-v1.33.9",
+			class: "a", target: target{Variables: variable("os-v1.33.9")}, want: "c.yaml: no marker changes variable image from ami-1 to os-v1.33.9",
 		},
 		"an unmarked class":          {class: "a", target: target{ClusterClass: "b"}, want: "c.yaml: no marker changes the ClusterClass from a to b"},
 		"a MachinePool with a class": {class: "a", pool: "MachinePool", want: "v1.33.9"},

@@ -97,7 +97,7 @@ func revertedVariable(u method.Upgrade) (fleetv1.ClusterVariable, bool) {
 		wanted := slices.DeleteFunc(slices.Clone(target.VariableList()), func(v fleetv1.ClusterVariable) bool { return v.Field() != field })
 		current, _ := u.State.Variable(field)
 		for i, v := range current {
-			if changes, err := (&fleetv1.ClusterAPITarget{Variables: &wanted}).VariableChanges(current[i : i+1]); err != nil || len(changes) > 0 {
+			if changes, err := (&fleetv1.ClusterAPITarget{Variables: wanted}).VariableChanges(current[i : i+1]); err != nil || len(changes) > 0 {
 				return v, true
 			}
 		}
