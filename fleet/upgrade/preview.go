@@ -4,8 +4,6 @@
 package upgrade
 
 import (
-	"context"
-
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
@@ -38,12 +36,6 @@ func Credentials(secret *corev1.Secret, url string) (map[string][]byte, error) {
 
 // ReadCheckout is Branch.Read for a local directory.
 func ReadCheckout(dir, path string) ([]File, error) { return git.ReadCheckout(dir, path) }
-
-// CheckPush finds credentials of a fetched Branch that may only read, without a push.
-func CheckPush(ctx context.Context, b Branch) error { return git.CheckPush(ctx, b) }
-
-// CheckPushBranch finds a branch in the repository of a fetched Branch that prevents all proposals below a pushBranch.
-func CheckPushBranch(b Branch, pushBranch string) error { return git.CheckPrefix(b, pushBranch) }
 
 // NewScanner takes all clusters and catalogs of a namespace.
 func NewScanner(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) Scanner {

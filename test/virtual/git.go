@@ -186,7 +186,7 @@ func (b *branch) Fetch(_ context.Context, secret map[string][]byte) (string, err
 	return b.fetched.head().Hash, nil
 }
 
-// CheckPush implements upgrade.CheckPush.
+// CheckPush implements git.Branch.
 func (b *branch) CheckPush(context.Context) error {
 	if b.process.env.Git.ReadOnly {
 		return &upgrade.RefusedError{Message: "the credentials are read-only"}

@@ -172,3 +172,11 @@ func (e *Env) clusterOf(c upgrade.Commit) key {
 	e.t.Fatalf("a commit must change the file of one cluster, but it has %q", c.Files)
 	return key{}
 }
+
+// CheckPrefix implements git.Branch. A branch with the name of the prefix prevents those below it.
+func (b *branch) CheckPrefix(prefix string) error {
+	if _, exists := b.fetched.branches[prefix]; exists {
+		return &upgrade.RefusedError{Message: "the branch " + prefix + " prevents all branches below it"}
+	}
+	return nil
+}

@@ -49,6 +49,8 @@ func (s server) Fetch(ctx context.Context, _ map[string][]byte) (string, error) 
 	return "head", ctx.Err()
 }
 
+func (server) CheckPush(context.Context) error { return nil }
+
 func (server) Read(path string) ([]git.File, error) {
 	return []git.File{{Path: path, Data: []byte("version: v1.33.4 # windlass: ${version}\n")}}, nil
 }

@@ -114,7 +114,7 @@ func (r *repository) fetch(ctx context.Context) {
 		r.fetched = r.failed(r.noteLimit(err))
 		return
 	}
-	if err := r.noteLimit(git.CheckPush(ctx, r.branch)); err != nil {
+	if err := r.noteLimit(r.branch.CheckPush(ctx)); err != nil {
 		r.fetched.ReadOnly = r.failed(err).Problem
 	}
 }

@@ -34,22 +34,11 @@ type Branch interface {
 	Propose(ctx context.Context, branch, tip string, c Commit) (hash string, err error)
 	// Delete removes a branch that has this tip, and otherwise returns ErrMoved. It succeeds if the branch does not exist.
 	Delete(ctx context.Context, branch, tip string) error
-}
 
-// CheckPush finds credentials of a fetched branch that may only read, without a push. Servers apply branch protection only to a real push.
-func CheckPush(ctx context.Context, b Branch) error {
-	if checker, can := b.(interface{ CheckPush(context.Context) error }); can { // The released interface cannot get another method.
-		return checker.CheckPush(ctx)
-	}
-	return nil
-}
-
-// CheckPrefix finds a branch in the last Fetch that prevents all proposals below a prefix.
-func CheckPrefix(b Branch, prefix string) error {
-	if checker, can := b.(interface{ CheckPrefix(string) error }); can {
-		return checker.CheckPrefix(prefix)
-	}
-	return nil
+	// CheckPush finds credentials of a fetched branch that may only read, without a push. Servers apply branch protection only to a real push.
+	CheckPush(ctx context.Context) error
+	// CheckPrefix finds a branch in the last Fetch that prevents all proposals below a prefix.
+	CheckPrefix(prefix string) error
 }
 
 // File is a regular file, with its path from the root of the repository.

@@ -158,7 +158,7 @@ func TestNamesOfProposals(t *testing.T) {
 			f := newFixture(t, "https")
 			f.Git("branch", tc.existing, "main")
 			f.fetch()
-			wantResult(t, tc.wantPrefix, CheckPrefix(f.branch, prefix))
+			wantResult(t, tc.wantPrefix, f.branch.CheckPrefix(prefix))
 			wantResult(t, tc.want, f.tryPropose(tc.branch, tc.tip))
 			equal(t, tc.want == "ok", f.Pushes() > 0)
 		})

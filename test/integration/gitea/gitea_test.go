@@ -46,7 +46,7 @@ var _ = Describe("Gitea", Ordered, func() {
 		branch := upgrade.OpenBranch(writer.URL, "main", gitserver.Rules())
 		push := func(as gitserver.Endpoint) (string, error) {
 			Expect(branch.Fetch(ctx, as.Secret)).NotTo(BeEmpty())
-			Expect(upgrade.CheckPush(ctx, branch)).To(Succeed())
+			Expect(branch.CheckPush(ctx)).To(Succeed())
 			return branch.Push(ctx, upgrade.Commit{
 				Files: []upgrade.File{{Path: "README.md", Data: []byte("new")}}, Message: "Upgrade\n\nWindlass-Upgrade: 1", Name: gitea.Account, Email: gitea.Email, Time: time.Now(),
 			})
@@ -58,7 +58,7 @@ var _ = Describe("Gitea", Ordered, func() {
 
 		By("using a read-only credential")
 		base := must(branch.Fetch(ctx, reader.Secret))
-		Expect(upgrade.CheckPush(ctx, branch)).To(beRefused("can fetch, but not push: .*(403|not authorized to write)"))
+		Expect(branch.CheckPush(ctx)).To(beRefused("can fetch, but not push: .*(403|not authorized to write)"))
 
 		By("pushing to the protected branch")
 		Expect(push(signer)).Error().To(beRefused("Not allowed to push to protected branch"))
@@ -88,7 +88,7 @@ var _ = Describe("Gitea", Ordered, func() {
 			return upgrade.Commit{Files: []upgrade.File{{Path: "values.yaml", Data: []byte(content)}}, Message: "Upgrade", Email: gitea.Email, Time: time.Now()}
 		}
 		base := must(branch.Fetch(ctx, hub.Secret))
-		Expect(upgrade.CheckPush(ctx, branch)).To(Succeed())
+		Expect(branch.CheckPush(ctx)).To(Succeed())
 		Expect(branch.Push(ctx, change("new"))).Error().To(beRefused("Not allowed to push to protected branch"))
 
 		By("proposing below an existing branch")

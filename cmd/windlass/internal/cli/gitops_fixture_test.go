@@ -88,12 +88,6 @@ func (b countedBranch) Fetch(ctx context.Context, secret map[string][]byte) (str
 	return b.Branch.Fetch(ctx, secret)
 }
 
-func (b countedBranch) CheckPush(ctx context.Context) error { return upgrade.CheckPush(ctx, b.Branch) }
-
-func (b countedBranch) CheckPrefix(prefix string) error {
-	return upgrade.CheckPushBranch(b.Branch, prefix)
-}
-
 func (s *gitSession) use(to gitserver.Endpoint) {
 	s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.URL = to.URL })
 	virtual.Edit(s.env, virtual.RepositoryName, func(secret *corev1.Secret) {

@@ -118,10 +118,10 @@ func (r *Reader) fetch(ctx context.Context, from source) Content {
 	branch := r.Open(from.url, from.branch)
 	head, err := branch.Fetch(ctx, credentials)
 	if err == nil {
-		err = upgrade.CheckPush(ctx, branch)
+		err = branch.CheckPush(ctx)
 	}
 	if err == nil && from.pushBranch != "" {
-		err = upgrade.CheckPushBranch(branch, from.pushBranch)
+		err = branch.CheckPrefix(from.pushBranch)
 	}
 	if _, refused := errors.AsType[*upgrade.RefusedError](err); refused {
 		return Content{Refused: err.Error()}
