@@ -53,6 +53,7 @@ linters:
             - $gostd
             - github.com/windlass-dev/windlass/policy
             - github.com/Masterminds/semver/v3
+            - github.com/agnivade/levenshtein
         protocol:
           files: ["${config-path}/engine/protocol/*.go", "!$test"]
           list-mode: strict

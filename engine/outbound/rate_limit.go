@@ -4,6 +4,7 @@
 package outbound
 
 import (
+	"errors"
 	"math"
 	"net/http"
 	"regexp"
@@ -34,7 +35,8 @@ func isExhausted(h http.Header) bool { return h.Get("X-Ratelimit-Remaining") == 
 func RetryAfter(h http.Header) time.Duration {
 	var wait time.Duration
 	atLeast := func(d time.Duration) { wait = max(wait, d, time.Second) }
-	if seconds, err := strconv.ParseUint(h.Get("Retry-After"), 10, 32); err == nil {
+	// For a number that is too large, ParseUint returns the maximum.
+	if seconds, err := strconv.ParseUint(h.Get("Retry-After"), 10, 32); !errors.Is(err, strconv.ErrSyntax) {
 		atLeast(time.Duration(seconds) * time.Second)
 	}
 	now, err := http.ParseTime(h.Get("Date"))

@@ -33,8 +33,8 @@ type origin struct {
 	clock  clock.PassiveClock
 }
 
-// kindWatch keeps the objects of a kind in one namespace up to date. A client-go Reflector would do the same with one more goroutine for
-// each kind of each management cluster, for a resync that is not needed here.
+// kindWatch keeps the objects of a kind in one namespace up to date. A client-go Reflector only logs a watch that breaks, and lists again,
+// so the ManagementCluster could not report a proxy that ends every watch.
 type kindWatch struct {
 	*kindCache
 	origin

@@ -147,6 +147,7 @@ func TestTemporaryErrorsAreRetried(t *testing.T) {
 				if strings.Contains(body, "second") {
 					close(next)
 				} else if requests.Add(1) <= int64(c.times) {
+					w.Header().Set("Date", noon.Format(http.TimeFormat))
 					w.Header().Set("Retry-After", c.retryAfter)
 					w.WriteHeader(c.status)
 				}

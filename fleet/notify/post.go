@@ -11,12 +11,13 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/windlass-dev/windlass/engine/outbound"
 )
 
 const (
@@ -133,16 +134,7 @@ func (r *Recorder) post(ctx context.Context, address, body string, backoff time.
 	case res.StatusCode/100 == 2:
 		return 0, nil
 	case res.StatusCode/100 == 5, res.StatusCode == http.StatusTooManyRequests:
-		retry = min(max(backoff, r.retryAfter(res.Header.Get("Retry-After"))), maxRetry)
+		retry = min(max(backoff, outbound.RetryAfter(res.Header)), maxRetry)
 	}
 	return retry, fmt.Errorf("%s returned %s", req.URL.Host, res.Status)
-}
-
-// retryAfter parses a Retry-After header as seconds or a date. It returns 0 for any other value.
-func (r *Recorder) retryAfter(header string) time.Duration {
-	if at, err := http.ParseTime(header); err == nil {
-		return at.Sub(r.clock.Now())
-	}
-	seconds, _ := strconv.ParseInt(header, 10, 32)
-	return time.Duration(seconds) * time.Second
 }

@@ -45,6 +45,7 @@ func rules() []rule {
 		apimachineryJSON = "sigs.k8s.io/json"
 
 		goGit        = "github.com/go-git/go-git/v5"
+		levenshtein  = "github.com/agnivade/levenshtein"
 		multicluster = "sigs.k8s.io/multicluster-runtime"
 		semver       = "github.com/Masterminds/semver/v3"
 	)
@@ -56,9 +57,9 @@ func rules() []rule {
 	}
 	clients := []string{"k8s.io/client-go", "sigs.k8s.io/controller-runtime", multicluster}
 	return []rule{
-		{tree: "policy", only: []string{semver}},
-		{tree: "policy/window", only: ours("policy/text")},
-		{tree: "policy/text", only: []string{}},
+		{tree: "policy", only: []string{semver, levenshtein}},
+		{tree: "policy/window", only: append(ours("policy/text"), levenshtein)},
+		{tree: "policy/text", only: []string{levenshtein}},
 		{tree: "policy/version", never: ours("policy"), but: ours("policy/version")},
 		{tree: "engine/protocol", only: []string{}},
 		{tree: "engine/capi", only: append(ours("engine/protocol", "policy/version"), apimachinery, semver)},

@@ -13,7 +13,8 @@ import (
 
 var errSyntax = errors.New("it is not a duration such as 90m, 36h, 14d or 2d12h")
 
-// Parse accepts what time.ParseDuration does, and a number of days before it. A day has 24 hours.
+// Parse accepts what time.ParseDuration does, and a number of days before it. A day has 24 hours. The model.Duration of
+// Prometheus would refuse 1.5h, which the flags of kubectl and of every other controller accept.
 func Parse(text string) (time.Duration, error) {
 	count, rest, hasDays := strings.Cut(text, "d")
 	if !hasDays {

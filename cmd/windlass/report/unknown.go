@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/agnivade/levenshtein"
+
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -34,7 +36,7 @@ func (e *UnknownPolicyError) Error() string {
 	switch {
 	case len(names) == 0:
 		return problem + "; " + elsewhere
-	case text.Distance(e.Policy, names[0]) <= max(2, len(e.Policy)/3):
+	case levenshtein.ComputeDistance(e.Policy, names[0]) <= max(2, len(e.Policy)/3):
 		return fmt.Sprintf("%s; did you mean %q? Available: %s", problem, names[0], text.Abbreviate(names, namesShown))
 	}
 	return fmt.Sprintf("%s; available: %s", problem, text.Abbreviate(names, namesShown))
@@ -43,7 +45,7 @@ func (e *UnknownPolicyError) Error() string {
 func (e *UnknownPolicyError) closest() []string {
 	names := slices.Compact(slices.Sorted(slices.Values(e.Known)))
 	slices.SortStableFunc(names, func(a, b string) int {
-		return cmp.Compare(text.Distance(e.Policy, a), text.Distance(e.Policy, b))
+		return cmp.Compare(levenshtein.ComputeDistance(e.Policy, a), levenshtein.ComputeDistance(e.Policy, b))
 	})
 	return names
 }

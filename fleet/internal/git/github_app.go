@@ -36,7 +36,8 @@ type appResponse struct {
 	Message string `json:"message"`
 }
 
-// app calls GitHub's REST API as an App.
+// app calls GitHub's REST API as an App. ghinstallation would read a response of any size from the server that a tenant's Secret
+// names, and accepts no client ID as githubAppID.
 type app struct {
 	client       *http.Client
 	baseURL, jwt string

@@ -18,6 +18,7 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // Limits of the input of one command (docs/reference/cli.md).
@@ -145,15 +146,13 @@ func (r *Reader) Bytes(name string) ([]byte, error) {
 
 var byteOrderMark = []byte("\ufeff")
 
-// ToUTF8 decodes UTF-16 that has a byte order mark, and removes the marks, including those of concatenated files.
+// ToUTF8 decodes UTF-16 that has a byte order mark, and removes the marks, including those of concatenated files. It checks each line
+// itself, since neither encoding.UTF8Validator nor a parser would name the line and the cause.
 func ToUTF8(data []byte) ([]byte, error) {
-	if bytes.HasPrefix(data, []byte{0xff, 0xfe}) || bytes.HasPrefix(data, []byte{0xfe, 0xff}) {
-		var err error
-		if data, err = unicode.UTF16(unicode.LittleEndian, unicode.ExpectBOM).NewDecoder().Bytes(data); err != nil {
-			return nil, err
-		}
+	data, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), data)
+	if err != nil {
+		return nil, err
 	}
-	data = bytes.TrimPrefix(data, byteOrderMark)
 	if inner := append([]byte("\n"), byteOrderMark...); bytes.Contains(data, inner) {
 		data = bytes.ReplaceAll(data, inner, []byte("\n"))
 	}

@@ -60,7 +60,8 @@ func (r *Reader) readFile(name string, visit func(Document) error) bool {
 	return !f.empty || r.record(fmt.Errorf("%s: the file is empty; it must contain objects as kubectl get -o yaml prints them", name))
 }
 
-// documents splits a file at its YAML separators, and between consecutive JSON values.
+// documents splits a file at its YAML separators, and between consecutive JSON values. The YAMLReader of apimachinery does
+// not report where a document starts, so errors would have the line of the document instead of the file.
 func documents(data []byte) iter.Seq2[part, error] {
 	return func(yield func(part, error) bool) {
 		start, startLine, offset, number := 0, 1, 0, 0

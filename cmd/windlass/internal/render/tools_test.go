@@ -119,6 +119,17 @@ func TestVariablesAreSubstituted(t *testing.T) {
 	}
 }
 
+func TestAVariableOfAMissingInputStaysAsItsName(t *testing.T) {
+	in := inputs{Variables: map[string]string{"V": "v1.33.4"}, Missing: []string{"Secret settings"}}
+	for text, want := range map[string]string{
+		"${V}-${NS}": "v1.33.4-${NS}", "${NS:2}": "${NS}", "${NS,,}": "${NS}", "${NS:=${V}}": "${NS}", "$${NS:2}": "${NS:2}",
+	} {
+		if got, err := in.substitute(text); got != want || err != nil {
+			t.Errorf("%s gives %q, %v; want %q", text, got, err, want)
+		}
+	}
+}
+
 func TestRenamedObjectsArePairedWithTheMostSimilarOnes(t *testing.T) {
 	c := open(t, files{"all.yaml": pool("a-1", "small") + "---\n" + pool("b-1", "large") + "---\n" + pool("gone", "tiny")})
 	source := Source{Path: "all.yaml"}

@@ -102,11 +102,10 @@ func Ignored(files []git.File) (all []string) {
 // encodingProblem returns why the markers of a file cannot be read line by line, or an empty string.
 func encodingProblem(f git.File) string {
 	switch narrow := bytes.ReplaceAll(f.Data, []byte{0}, nil); {
-	case bytes.Contains(f.Data, []byte("#\x00")) && len(narrow) < len(f.Data)*3/4 && !named.Match(f.Data) && named.Match(narrow):
-		return "is encoded as UTF-16 or UTF-32; save it as UTF-8"
 	case len(narrow) < len(f.Data):
-		if yamlName.MatchString(path.Base(f.Path)) && named.Match(narrow) {
-			return "has NUL bytes; save it as UTF-8 text"
+		// Each ASCII character of UTF-16 has a NUL byte. A marker that needs no narrowing may be in an archive.
+		if named.Match(narrow) && (yamlName.MatchString(path.Base(f.Path)) || !named.Match(f.Data)) {
+			return "is not UTF-8 text; save it as UTF-8"
 		}
 	case hasLoneCR(f.Data) && afterCR.Match(f.Data):
 		return "has CR line endings; save it with LF or CRLF"
