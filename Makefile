@@ -18,6 +18,7 @@ TOOLS := $(BIN)/tools
 CONTROLLER_GEN := $(TOOLS)/controller-gen
 GOLANGCI_LINT := $(TOOLS)/golangci-lint
 DEADCODE := $(TOOLS)/deadcode
+GOTESTSUM := $(TOOLS)/gotestsum
 GOVULNCHECK := $(TOOLS)/govulncheck
 CYCLONEDX_GOMOD := $(TOOLS)/cyclonedx-gomod
 AXE := $(TOOLS)/axe.min.js
@@ -82,6 +83,13 @@ RAPID_SEED ?= 20261130
 # On Linux, timers may then fire up to 3 ms late, which saves dozens of mostly idle programs a tenth of their CPU time.
 # It applies to the commands on the same line.
 BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || true
+# Prints a line for each package, and at the end the output of failures. The events stay in bin/<target>.json. make lint runs go vet.
+CPUS = $(shell getconf _NPROCESSORS_ONLN)
+GO_TEST = $(GOTESTSUM) --format-hide-empty-pkg --hide-summary=skipped --jsonfile $(BIN)/$@.json --post-run-command 'go run ./test/skips' \
+	-- -vet=off -p $$(($(CPUS) + 1))
+# Each suite spends about half of its time waiting, so four run at once. Dozens of Go programs that each schedule for all CPUs would
+# waste a tenth of them on waking threads.
+GO_TEST_SUITES = GOMAXPROCS=$$(($(CPUS) < 8 ? 1 : $(CPUS) / 4)) $(GO_TEST) -p 4
 # In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
 SHORT := $(SHORT_SUITES) ./cmd/windlass/internal/cli ./test/virtual ./policy/simulate
@@ -90,6 +98,7 @@ LONG := $(addprefix ./test/integration/,tasks provider hub capi clusterapi upgra
 ONLY_SLOW := $(addprefix ./test/integration/,argocd scale tasks clusterapi/extension clusterapi/minor)
 SLOW_SUITES = $(sort $(dir $(shell grep -rlF 'suite.Slow()' ./test/integration))) $(ONLY_SLOW)
 .PHONY: test test-long test-scenarios test-suites test-slow-suites test-sweeps
+unit test test-scenarios test-suites test-slow-suites test-oldest-api: $(GOTESTSUM)
 test test-scenarios test-suites test-slow-suites test-sweeps: export RAPID_SEED := $(RAPID_SEED)
 test test-scenarios test-suites test-slow-suites test-sweeps test-oldest test-oldest-api test-ui: export GOGC := 400
 test-suites test-slow-suites test-ui: export WINDLASS_BUILT := true
@@ -104,7 +113,7 @@ test: export KUBERNETES_VERSION ?= any
 WITHOUT_SCENARIOS :=
 TESTED = $(shell go list $(SHORT); go list ./... | grep -v -e /test/integration/ -e '/test/env$$' -e '/properties$$')
 test: apiservers clusterapi ## Run the unit tests, the API suite, one real rollout of each method, and the scenarios in test/sample/scenario.go.
-	@$(BATCH_TIMERS); go run ./test/summary -timeout 40m $(filter-out $(if $(WITHOUT_SCENARIOS),$(SCENARIOS)),$(TESTED))
+	@$(BATCH_TIMERS); $(GO_TEST) -timeout 40m $(filter-out $(if $(WITHOUT_SCENARIOS),$(SCENARIOS)),$(TESTED))
 
 # One after the other, because the suites depend on real time and the scenarios would starve them.
 test-long: ## Run test-scenarios, test-suites and test-slow-suites.
@@ -117,13 +126,13 @@ SCENARIOS = $(shell go list -test -f '{{.ImportPath}} {{join .Deps " "}} ' ./...
 # ONLY limits them to some names, such as 'TestAShortYear|TestLocalDrains'.
 ONLY := .*
 test-scenarios: ## Run all scenarios and property tests in virtual time, each with a sample of its variants.
-	@go run ./test/summary -timeout 50m ./test/virtual ./cmd/windlass/internal/properties ./cmd/windlass/internal/year ./cmd/windlass/internal/cli $(SCENARIOS) -run '^($(ONLY))$$'
+	@$(GO_TEST) -timeout 50m ./test/virtual ./cmd/windlass/internal/properties ./cmd/windlass/internal/year ./cmd/windlass/internal/cli $(SCENARIOS) -run '^($(ONLY))$$'
 
 test-suites: build binaries ## Run the integration suites that make test omits, without their slow specs.
-	@$(BATCH_TIMERS); go run ./test/summary -timeout 55m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES) $(ONLY_SLOW))")
+	@$(BATCH_TIMERS); $(GO_TEST_SUITES) -timeout 55m $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES) $(ONLY_SLOW))")
 
 test-slow-suites: build binaries argocd ## Run the suites that make test-suites omits or shortens, with all their specs.
-	@$(BATCH_TIMERS); go run ./test/summary -timeout 80m -suites $(SLOW_SUITES)
+	@$(BATCH_TIMERS); $(GO_TEST_SUITES) -timeout 80m $(SLOW_SUITES)
 
 # Packages whose tests leave variants to test-sweeps. The property tests run separately, with another seed.
 SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / && !/\/properties$$/ {print $$NF}')
@@ -144,7 +153,7 @@ test-oldest: $(OLDEST) ## Run the API suite, with all admission policies, and th
 
 # An old API server crashes if it compiles an admission policy while another thread evaluates one (kubernetes/kubernetes#135757).
 test-oldest-api: controller-manager
-	@GOMAXPROCS=1 go run ./test/summary -timeout 25m ./test/integration/api
+	@GOMAXPROCS=1 $(GO_TEST) -timeout 25m ./test/integration/api
 
 test-oldest-readme: build controller-manager
 	@go test -vet=off -count=1 -timeout 25m ./test/integration/install -ginkgo.fail-on-empty -ginkgo.focus='The README leads'
@@ -165,7 +174,7 @@ UNIT = $(shell go list -test -f '{{.ImportPath}} {{join .Deps " "}} ' ./... | aw
 .PHONY: unit
 unit: export RAPID_SEED := $(RAPID_SEED)
 unit: ## Run the tests that need neither an API server nor a virtual fleet.
-	@go run ./test/summary -timeout 10m $(UNIT)
+	@$(GO_TEST) -timeout 10m $(UNIT)
 
 # Unlike go run, exec lets the program get each signal and stop its servers.
 .PHONY: sandbox sandbox-clusterapi demo demo-clusterapi demo-programs
@@ -331,6 +340,9 @@ $(GOLANGCI_LINT): cmd/tools/external/go.mod cmd/tools/external/go.sum
 
 $(DEADCODE): cmd/tools/external/go.mod cmd/tools/external/go.sum
 	go build -C cmd/tools/external -o $@ golang.org/x/tools/cmd/deadcode
+
+$(GOTESTSUM): cmd/tools/external/go.mod cmd/tools/external/go.sum
+	@go build -C cmd/tools/external -o $@ gotest.tools/gotestsum
 
 $(GOVULNCHECK): cmd/tools/external/go.mod cmd/tools/external/go.sum
 	go build -C cmd/tools/external -o $@ golang.org/x/vuln/cmd/govulncheck

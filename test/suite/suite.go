@@ -24,7 +24,7 @@ func Slow() ginkgo.Labels { return ginkgo.Label(slowLabel) }
 // RunsSlowSpecs reports whether a running suite includes the specs with the label Slow, and so needs their fixtures.
 func RunsSlowSpecs() bool { return Slow().MatchesLabelFilter(ginkgo.GinkgoLabelFilter()) }
 
-// Run runs the specs of a package. For test/summary, it then prints the duration of each, or that it has omitted it.
+// Run runs the specs of a package. It then prints the duration of each, or for test/skips that it has omitted it.
 func Run(t *testing.T, description string) {
 	t.Helper()
 	config, _ := ginkgo.GinkgoConfiguration()
