@@ -18,6 +18,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/board"
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/test/tour/inventory"
 )
@@ -110,7 +111,11 @@ func serveBoard(out io.Writer) error {
 		return err
 	}
 	const port = 8765
-	return s.Serve(ctx, out, time.Now(), port)
+	recording, zone, err := s.Record(out, time.Now())
+	if err != nil {
+		return err
+	}
+	return board.ServeSimulation(ctx, board.Options{Port: port, Out: out, Zone: zone}, recording)
 }
 
 // printFile prints a file without its license header.

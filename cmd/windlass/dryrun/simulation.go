@@ -5,14 +5,12 @@ package dryrun
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/board"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/gantt"
@@ -83,25 +81,23 @@ func (s Simulation) Run(out io.Writer, now time.Time) error {
 	return s.report(out, r, o)
 }
 
-// Serve calls Run, and then shows the simulation in the dashboard until the context ends. Port 0 means any free one.
-func (s Simulation) Serve(ctx context.Context, out io.Writer, now time.Time, port int) error {
+// Record calls Run, and returns the simulation for the dashboard, with the time zone in which to show it.
+func (s Simulation) Record(out io.Writer, now time.Time) (*replay.Replay, *time.Location, error) {
 	_, zone, err := s.parse(now)
 	switch {
 	case err != nil:
-		return err
+		return nil, nil, err
 	case s.MustSucceed:
-		return errors.New("--board and --must-succeed are mutually exclusive")
+		return nil, nil, errors.New("--board and --must-succeed are mutually exclusive")
 	case cmp.Or(s.Output, "text") != "text":
-		return fmt.Errorf("--board and --output %s are mutually exclusive", s.Output)
+		return nil, nil, fmt.Errorf("--board and --output %s are mutually exclusive", s.Output)
 	}
 	s.recording = &replay.Replay{}
 	if err := s.Run(out, now); err != nil {
-		return err
+		return nil, nil, err
 	}
-	if _, err := fmt.Fprintln(out); err != nil {
-		return err
-	}
-	return board.ServeSimulation(ctx, board.Options{Port: port, Out: out, Zone: zone}, s.recording)
+	_, err = fmt.Fprintln(out)
+	return s.recording, zone, err
 }
 
 func (s Simulation) report(out io.Writer, r request, o forecast.SeriesSummary) error {

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/upgrade"
 	"github.com/windlass-dev/windlass/test/clitest"
@@ -126,7 +126,7 @@ func writeInventory(t *testing.T, e *virtual.Env, path string) {
 		objects.Clusters = append(objects.Clusters, wc.DeepCopy())
 		objects.Clusters[i].SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
 	}
-	if err := errors.Join(inventory.Print(&out, "yaml", objects), os.WriteFile(path, out.Bytes(), 0o600)); err != nil {
+	if err := errors.Join(report.PrintInventory(&out, "yaml", objects), os.WriteFile(path, out.Bytes(), 0o600)); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/config"
 )
 
@@ -49,7 +50,7 @@ func inventoryCommand(o *options) *cobra.Command {
 			if len(objects.Members) == 0 {
 				return err
 			}
-			return errors.Join(inventory.Print(c.OutOrStdout(), output, objects), err)
+			return errors.Join(report.PrintInventory(c.OutOrStdout(), output, objects), err)
 		},
 	}
 	flags := command.Flags()

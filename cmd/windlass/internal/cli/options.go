@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
+	xterm "golang.org/x/term"
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	authenticationv1 "k8s.io/api/authentication/v1"
@@ -123,7 +123,7 @@ func terminal(out io.Writer) (io.Writer, bool) {
 		out = escaped.Writer
 	}
 	file, is := out.(*os.File)
-	return out, is && term.IsTerminal(int(file.Fd()))
+	return out, is && xterm.IsTerminal(int(file.Fd()))
 }
 
 // completePolicies returns policy names for shell completion.

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/windlass-dev/windlass/cmd/internal/days"
+	"github.com/windlass-dev/windlass/cmd/windlass/board"
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 )
 
@@ -32,7 +33,11 @@ func simulateCommand(now func() time.Time) *cobra.Command {
 		RunE: func(c *cobra.Command, _ []string) error {
 			attach(c, &s.Common)
 			if serve {
-				return s.Serve(c.Context(), c.OutOrStdout(), now(), port)
+				recording, zone, err := s.Record(c.OutOrStdout(), now())
+				if err != nil {
+					return err
+				}
+				return board.ServeSimulation(c.Context(), board.Options{Port: port, Out: c.OutOrStdout(), Zone: zone}, recording)
 			}
 			if c.Flags().Changed("port") {
 				return errors.New("--port requires --board")

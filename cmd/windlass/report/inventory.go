@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package inventory
+package report
 
 import (
 	"cmp"
@@ -23,20 +23,20 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Print writes an inventory as a table, or as the List that plan and simulate read.
-func Print(out io.Writer, output string, objects *files.Objects) error {
+// PrintInventory writes an inventory as a table, or as the List that plan and simulate read.
+func PrintInventory(out io.Writer, output string, objects *files.Objects) error {
 	list := struct {
 		APIVersion string          `json:"apiVersion"`
 		Kind       string          `json:"kind"`
 		Items      []client.Object `json:"items"`
 	}{APIVersion: "v1", Kind: "List", Items: memory.Append(memory.Append(nil, objects.Members), objects.Clusters)}
 	return format.Print(out, output, list, func(out io.Writer) error {
-		_, err := io.WriteString(out, table(objects))
+		_, err := io.WriteString(out, inventoryTable(objects))
 		return err
 	})
 }
 
-func table(objects *files.Objects) string {
+func inventoryTable(objects *files.Objects) string {
 	var rows []format.Row
 	var details strings.Builder
 	machines, hosts := 0, observe.NewHosts(observe.ByName(objects.Members))
