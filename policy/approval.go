@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/policy/internal/artifactname"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -82,7 +81,7 @@ func (s *rolloutSnapshot) valuesNote(w *wave) string {
 	var names []string
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
-		if c.Wave == w.index && artifactname.Parse(c.Artifact).Values != "" && !slices.Contains(names, c.Artifact) {
+		if c.Wave == w.index && ParseArtifact(c.Artifact).Values != "" && !slices.Contains(names, c.Artifact) {
 			names = append(names, c.Artifact)
 		}
 	}

@@ -7,8 +7,6 @@ import (
 	"cmp"
 	"slices"
 	"time"
-
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // The release v1.35.6 has the image ami-eu for Europe and ami-us for the US, and the canary is in Europe. Its success says nothing about
@@ -80,7 +78,7 @@ type artifacts struct {
 func (as *artifacts) of(c *Cluster) *artifact { return as.find(c.Artifact, c.Lookup) }
 
 func (as *artifacts) find(name, lookup string) *artifact {
-	return lists.First(as.byName[name], func(a *artifact) bool { return a.Lookup == lookup })
+	return First(as.byName[name], func(a *artifact) bool { return a.Lookup == lookup })
 }
 
 func (as *artifacts) anyPassed() bool { return slices.ContainsFunc(as.all, (*artifact).passed) }
@@ -112,7 +110,7 @@ func (as *artifacts) add(c *Cluster, stored ArtifactState) *artifact {
 
 // storedFor returns the stored evidence about the artifact and the lookup of a cluster.
 func (f *Fleet) storedFor(c *Cluster) ArtifactState {
-	return storedState(lists.Filter(f.Artifacts, func(s ArtifactState) bool { return s.Lookup == c.Lookup }), c.Artifact)
+	return storedState(Filter(f.Artifacts, func(s ArtifactState) bool { return s.Lookup == c.Lookup }), c.Artifact)
 }
 
 // storedState returns the zero value for an unknown artifact.

@@ -5,8 +5,6 @@ package policy
 
 import (
 	"time"
-
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // decisionTime holds the time of a decision and tracks when the decision must be recomputed.
@@ -24,7 +22,7 @@ func (m *decisionTime) pollNextMinute() {
 
 // recheckAt records times at which the decision may change without an event. It ignores times that are not in the future.
 func (m *decisionTime) recheckAt(instants ...time.Time) {
-	m.recheck = Earlier(m.recheck, lists.NextAfter(m.now, instants...))
+	m.recheck = Earlier(m.recheck, NextAfter(m.now, instants...))
 }
 
 // Clock is a stopwatch that can be stored in a status.

@@ -12,7 +12,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/method"
 )
 
 func TestConcurrencyLimitsGateStarts(t *testing.T) {
@@ -210,15 +209,15 @@ func onARM(version string) func(*policy.Fleet) {
 	return func(f *policy.Fleet) { f.Clusters[1].Versions = map[string]string{"arm64": version} }
 }
 
-func replacing(f *policy.Fleet) { f.Method = method.Replace }
+func replacing(f *policy.Fleet) { f.Method = policy.Replace }
 
 func TestAResumeAcceptsVersionsOnlyIfTheTargetCanMove(t *testing.T) {
 	for name, tc := range map[string]struct {
-		method method.Name
+		method policy.Method
 		want   map[string]string
 	}{
-		"a channel":         {method.InPlace, map[string]string{"amd64": "v1.33.9", "arm64": "v1.33.9"}},
-		"a written version": {method.Replace, map[string]string{"amd64": "v1.33.9"}},
+		"a channel":         {policy.InPlace, map[string]string{"amd64": "v1.33.9", "arm64": "v1.33.9"}},
+		"a written version": {policy.Replace, map[string]string{"amd64": "v1.33.9"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := fleet(1, 2)

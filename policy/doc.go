@@ -11,4 +11,6 @@
 // gates.go lists the conditions for starting a cluster, and phase.go the rules that determine the phase of a rollout, both
 // in order of precedence. Each rule is implemented in the file named after its subject, such as approval.go, freeze.go,
 // soak.go or trial.go.
+//
+// Start with Decide, and the table of gates in gates.go. Each reason is declared once, in reasons.go.
 package policy

@@ -6,8 +6,6 @@ package policy
 import (
 	"slices"
 	"time"
-
-	"github.com/windlass-dev/windlass/policy/internal/gate"
 )
 
 // Condition is one condition for the start of a cluster.
@@ -44,7 +42,7 @@ func Explain(f Fleet, id string, now time.Time) []Condition {
 		all = append(all, s.currentWaveConditions(i, status)...)
 	default:
 		all = append(all, s.laterWaveConditions(i)...)
-		own = own.without(gate.Wave) // They describe the current wave.
+		own = own.without(ScopeWave) // They describe the current wave.
 	}
 	all = append(all, own.conditions(s, c)...)
 	if inCurrentWave && !early {

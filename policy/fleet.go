@@ -6,7 +6,6 @@ package policy
 import (
 	"time"
 
-	"github.com/windlass-dev/windlass/policy/method"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -18,7 +17,7 @@ type Fleet struct {
 	// nil, health is always current.
 	HealthAsOf map[string]time.Time
 	// Method is the upgrade method.
-	Method method.Name
+	Method Method
 	// Committed means that the plan is stored. No cluster starts before that (invariant "Fixed membership").
 	Committed bool
 	// PlanReason and PlanMessage are set if planning is blocked (see plan.Error).

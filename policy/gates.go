@@ -3,15 +3,13 @@
 
 package policy
 
-import "github.com/windlass-dev/windlass/policy/internal/gate"
-
 // eu-2 has no calendar, and its wave lacks an approval. Decide must not start it, Explain lists both causes, and the later waves must not
 // wait for a cluster that may never have a window. All of that follows from the rows of this table: the first closed gate is why a cluster
 // waits, and a reason with the trait ReleasesSlot defers it. start.go evaluates the rows, and each rule is in the file of its subject.
 
 // startGate is a gate with its rule.
 type startGate struct {
-	gate.Gate
+	Gate
 
 	// applies reports whether the gate can close for any cluster of a rollout. Nil means always. Explain omits a gate that does not apply.
 	applies func(*rolloutSnapshot) bool
@@ -22,8 +20,8 @@ type startGate struct {
 }
 
 // Gates describes the conditions under which a rollout starts a cluster, in the order in which Decide evaluates them.
-func Gates() []gate.Gate {
-	all := make([]gate.Gate, 0, len(startGates))
+func Gates() []Gate {
+	all := make([]Gate, 0, len(startGates))
 	for _, g := range startGates {
 		all = append(all, g.Gate)
 	}
@@ -33,164 +31,164 @@ func Gates() []gate.Gate {
 // startGates has the most important reason first.
 var startGates = []*startGate{
 	{ // Limits cannot be counted otherwise.
-		Name: "all planned clusters are known", Scope: gate.Rollout, Reasons: []string{ReasonPlanIncomplete},
+		Name: "all planned clusters are known", Scope: ScopeRollout, Reasons: []string{ReasonPlanIncomplete},
 		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.incomplete },
 	},
 	{ // invariant "Isolated outages"
-		Name: "the hub reaches its management clusters", Scope: gate.Rollout, Reasons: []string{ReasonHubIsolated},
+		Name: "the hub reaches its management clusters", Scope: ScopeRollout, Reasons: []string{ReasonHubIsolated},
 		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.isolated },
 	},
 	{ // invariant "Isolated outages"
-		Name: "clusters in progress are reachable", Scope: gate.Rollout, Reasons: []string{ReasonMaxUnknown},
+		Name: "clusters in progress are reachable", Scope: ScopeRollout, Reasons: []string{ReasonMaxUnknown},
 		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.slots.tooManyUnknown() },
 	},
 	{ // It also closes once catch-up has expired.
-		Name: "no soak or deferred canary blocks its wave", Scope: gate.Turn, BypassedBy: gate.UpgradeNow,
+		Name: "no soak or deferred canary blocks its wave", Scope: ScopeTurn, BypassedBy: BypassUpgradeNow,
 		Reasons: []string{ReasonSoaking, ReasonSoakStopped, ReasonSoakWaitsForCheck, ReasonCanaryDeferred, ReasonCatchingUp},
 		wait:    func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.delayed() },
 	},
 	{
-		Name: "no Freeze stops all clusters", Scope: gate.Turn, BypassedBy: gate.Freeze, Reasons: []string{ReasonFrozen},
+		Name: "no Freeze stops all clusters", Scope: ScopeTurn, BypassedBy: BypassFreeze, Reasons: []string{ReasonFrozen},
 		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.schedules.allFrozen() },
 	},
 	{
-		Name: "no expedited release takes over", Scope: gate.Wave, Reasons: []string{ReasonYieldsToExpedited},
+		Name: "no expedited release takes over", Scope: ScopeWave, Reasons: []string{ReasonYieldsToExpedited},
 		applies:            func(s *rolloutSnapshot) bool { return s.Expedite.YieldTo != "" },
 		wait:               func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.Expedite.yielding() },
 		needsFullDecisions: true,
 	},
 	{
-		Name: "its release has the expedited fixes", Scope: gate.Wave, Reasons: []string{ReasonFixNotNamed, ReasonYieldsToExpedited},
+		Name: "its release has the expedited fixes", Scope: ScopeWave, Reasons: []string{ReasonFixNotNamed, ReasonYieldsToExpedited},
 		applies:            func(s *rolloutSnapshot) bool { return s.LacksFix != nil },
 		wait:               func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.LacksFix },
 		needsFullDecisions: true,
 	},
 	{ // It also applies to UpgradeNow, retries and catch-up.
-		Name: "its wave is approved", Scope: gate.Group, Reasons: []string{ReasonAwaitingApproval, ReasonApprovalRejected},
+		Name: "its wave is approved", Scope: ScopeGroup, Reasons: []string{ReasonAwaitingApproval, ReasonApprovalRejected},
 		wait: (*rolloutSnapshot).unapproved,
 	},
 	{
-		Name: "its patch policy is not paused", Scope: gate.Group, Reasons: []string{ReasonPatchPolicyPaused},
+		Name: "its patch policy is not paused", Scope: ScopeGroup, Reasons: []string{ReasonPatchPolicyPaused},
 		applies: func(s *rolloutSnapshot) bool { return s.stages.applies },
 		wait:    func(_ *rolloutSnapshot, c *Cluster) *Waiting { return stagePaused(c) },
 	},
 	{
-		Name: "no minor upgrade of another policy is unfinished", Scope: gate.Cluster, Reasons: []string{ReasonMinorUpgradeUnfinished},
+		Name: "no minor upgrade of another policy is unfinished", Scope: ScopeCluster, Reasons: []string{ReasonMinorUpgradeUnfinished},
 		applies: func(s *rolloutSnapshot) bool { return s.stages.applies },
 		wait:    func(_ *rolloutSnapshot, c *Cluster) *Waiting { return unfinishedMinorUpgrade(c) },
 	},
 	{
-		Name: "its release has passed in staging", Scope: gate.Group, Reasons: []string{ReasonWaitingForTrial, ReasonNotPassedInStaging},
+		Name: "its release has passed in staging", Scope: ScopeGroup, Reasons: []string{ReasonWaitingForTrial, ReasonNotPassedInStaging},
 		applies: func(s *rolloutSnapshot) bool { return s.stages.applies },
 		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.stages.unpassed(c) },
 	},
 	{
-		Name: "no check fails in a cluster that has its release", Scope: gate.Group, BypassedBy: gate.Checks,
+		Name: "no check fails in a cluster that has its release", Scope: ScopeGroup, BypassedBy: BypassChecks,
 		Reasons:            []string{ReasonWaitingForCheck},
 		applies:            func(s *rolloutSnapshot) bool { return len(s.failingChecks) > 0 },
 		wait:               (*rolloutSnapshot).awaitsFailingCheck,
 		needsFullDecisions: true,
 	},
 	{
-		Name: "its release has passed a canary, or it goes first", Scope: gate.Group, Reasons: []string{ReasonWaitingForTrial},
+		Name: "its release has passed a canary, or it goes first", Scope: ScopeGroup, Reasons: []string{ReasonWaitingForTrial},
 		applies: func(s *rolloutSnapshot) bool { return s.hasTrials || s.Recovers },
 		wait:    (*rolloutSnapshot).untried,
 	},
 	{ // invariant "Every stop counts"
-		Name: "no Freeze stops the cluster", Scope: gate.Cluster, BypassedBy: gate.Freeze, Reasons: []string{ReasonFrozen},
+		Name: "no Freeze stops the cluster", Scope: ScopeCluster, BypassedBy: BypassFreeze, Reasons: []string{ReasonFrozen},
 		wait: func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.schedules.frozen(c) },
 	},
 	{
-		Name: "its wave has a free slot", Scope: gate.Wave, Reasons: []string{ReasonMaxConcurrency},
+		Name: "its wave has a free slot", Scope: ScopeWave, Reasons: []string{ReasonMaxConcurrency},
 		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.slots.waveFull() },
 	},
 	{ // invariant "Failure budget"
-		Name: "the failure budget allows one more", Scope: gate.Wave, Reasons: []string{ReasonBudgetReserved},
+		Name: "the failure budget allows one more", Scope: ScopeWave, Reasons: []string{ReasonBudgetReserved},
 		wait: func(s *rolloutSnapshot, _ *Cluster) *Waiting { return s.slots.budgetReserved() },
 	},
 	{ // invariant "Intent before effect"
-		Name: "an earlier start is cleaned up", Scope: gate.Cluster, Reasons: []string{ReasonReleasingSlot},
+		Name: "an earlier start is cleaned up", Scope: ScopeCluster, Reasons: []string{ReasonReleasingSlot},
 		wait: func(_ *rolloutSnapshot, c *Cluster) *Waiting { return releasingSlot(c) },
 	},
 	{
-		Name: "its management cluster is reachable", Scope: gate.Cluster, FoundByUpgrade: true,
+		Name: "its management cluster is reachable", Scope: ScopeCluster, FoundByUpgrade: true,
 		Reasons: []string{ReasonMemberUnreachable},
 		wait:    (*rolloutSnapshot).unreachable,
 	},
 	{
-		Name: "its management cluster allows upgrades", Scope: gate.Cluster, FoundByUpgrade: true,
+		Name: "its management cluster allows upgrades", Scope: ScopeCluster, FoundByUpgrade: true,
 		Reasons: []string{ReasonAccessReadOnly},
 		wait:    (*rolloutSnapshot).readOnly,
 	},
 	{ // It has the reasons of the gates in package cluster.
-		Name: "the cluster is ready for an upgrade", Scope: gate.Cluster, FoundByUpgrade: true,
+		Name: "the cluster is ready for an upgrade", Scope: ScopeCluster, FoundByUpgrade: true,
 		wait: (*rolloutSnapshot).blocked,
 	},
 	{
-		Name: "no minor upgrade of it awaits a merge", Scope: gate.Cluster, Reasons: []string{ReasonClaimedByOther},
+		Name: "no minor upgrade of it awaits a merge", Scope: ScopeCluster, Reasons: []string{ReasonClaimedByOther},
 		applies: (*rolloutSnapshot).awaitsProposals,
 		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.awaitedProposal(c.Others.Proposal) },
 	},
 	{
-		Name: "no rollout of higher priority needs it", Scope: gate.Cluster, Reasons: []string{ReasonHigherPriorityRollout},
+		Name: "no rollout of higher priority needs it", Scope: ScopeCluster, Reasons: []string{ReasonHigherPriorityRollout},
 		wait: (*rolloutSnapshot).higherPriorityRollout,
 	},
 	{ // invariant "Stop between machines"
-		Name: "it would finish before the next Freeze", Scope: gate.Cluster, BypassedBy: gate.Freeze,
+		Name: "it would finish before the next Freeze", Scope: ScopeCluster, BypassedBy: BypassFreeze,
 		Reasons: []string{ReasonWouldNotFinishBeforeFreeze},
 		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.schedules.unfinishedBeforeFreeze(c) },
 	},
 	{
-		Name: "it has a calendar", Scope: gate.Group, BypassedBy: gate.Calendar, Reasons: []string{ReasonNoCalendar},
+		Name: "it has a calendar", Scope: ScopeGroup, BypassedBy: BypassCalendar, Reasons: []string{ReasonNoCalendar},
 		applies: (*rolloutSnapshot).lacksCalendar,
 		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.schedules.noCalendar(c) },
 	},
 	{ // invariant "Windows before each start"
-		Name: "its calendars are open for long enough", Scope: gate.Group, BypassedBy: gate.Calendar,
+		Name: "its calendars are open for long enough", Scope: ScopeGroup, BypassedBy: BypassCalendar,
 		Reasons: []string{ReasonWindowClosed, ReasonNotEnoughTimeLeft, ReasonWindowTooShort, ReasonWorkersTooLate, ReasonCalendarInvalid},
 		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.schedules.closed(c) },
 	},
 	{ // It counts the clusters of all policies.
-		Name: "its management cluster has a free slot", Scope: gate.Group, Reasons: []string{ReasonMaxConcurrency},
+		Name: "its management cluster has a free slot", Scope: ScopeGroup, Reasons: []string{ReasonMaxConcurrency},
 		wait: func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.slots.memberFull(c) },
 	},
 	{ // It counts the clusters of all rollouts.
-		Name: "the limits of the policy have a free slot", Scope: gate.Group, Reasons: []string{ReasonMaxConcurrency},
+		Name: "the limits of the policy have a free slot", Scope: ScopeGroup, Reasons: []string{ReasonMaxConcurrency},
 		wait: func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.slots.groupFull(c) },
 	},
 	{
-		Name: "it does not soak for another rollout", Scope: gate.Cluster, BypassedBy: gate.UpgradeNow,
+		Name: "it does not soak for another rollout", Scope: ScopeCluster, BypassedBy: BypassUpgradeNow,
 		Reasons: []string{ReasonWaitingForSoak},
 		applies: func(s *rolloutSnapshot) bool { return s.stages.applies },
 		wait:    (*rolloutSnapshot).soaksElsewhere,
 	},
 	{
-		Name: "its snap channel still has the release", Scope: gate.Group,
+		Name: "its snap channel still has the release", Scope: ScopeGroup,
 		Reasons: []string{ReasonChannelMoved, ReasonVersionNotConfirmed},
 		applies: func(s *rolloutSnapshot) bool { return s.hasMoved || !s.ChannelKnownUntil.IsZero() },
 		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.schedules.channelWait(c) },
 	},
 	{
-		Name: "no broken cluster with the same label takes its slot", Scope: gate.Group, BypassedBy: gate.UpgradeNow,
+		Name: "no broken cluster with the same label takes its slot", Scope: ScopeGroup, BypassedBy: BypassUpgradeNow,
 		Reasons:            []string{ReasonPartnerBroken, ReasonMaxConcurrency},
 		applies:            (*rolloutSnapshot).hasBrokenPartners,
 		wait:               func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.slots.brokenPartners(c, s.now) },
 		needsFullDecisions: true,
 	},
 	{
-		Name: "no cluster that manages it, or that it manages, is in progress", Scope: gate.Cluster,
+		Name: "no cluster that manages it, or that it manages, is in progress", Scope: ScopeCluster,
 		Reasons: []string{ReasonMaxConcurrency},
 		applies: (*rolloutSnapshot).hasHosts,
 		wait:    func(s *rolloutSnapshot, c *Cluster) *Waiting { return s.slots.hostConflict(c) },
 	},
 	{
-		Name: "the checks before its wave have passed", Scope: gate.Wave, BypassedBy: gate.Checks,
+		Name: "the checks before its wave have passed", Scope: ScopeWave, BypassedBy: BypassChecks,
 		Reasons: []string{ReasonWaitingForCheck},
 		applies: func(s *rolloutSnapshot) bool { return len(s.WaveChecks) > 0 },
 		wait:    (*rolloutSnapshot).uncheckedWave,
 	},
 	{
-		Name: "if it goes first, the checks before the canaries have passed", Scope: gate.Cluster, BypassedBy: gate.Checks,
+		Name: "if it goes first, the checks before the canaries have passed", Scope: ScopeCluster, BypassedBy: BypassChecks,
 		Reasons: []string{ReasonWaitingForCheck},
 		applies: func(s *rolloutSnapshot) bool { return len(s.Trials.Checks) > 0 },
 		wait:    (*rolloutSnapshot).uncheckedTrial,

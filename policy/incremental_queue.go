@@ -7,8 +7,6 @@ import (
 	"cmp"
 	"slices"
 	"time"
-
-	"github.com/windlass-dev/windlass/policy/internal/gate"
 )
 
 // startQueue is the equivalent of rolloutSnapshot.start for an Incremental. It groups the pending clusters of the current wave
@@ -20,7 +18,7 @@ type startQueue struct {
 	// pending clusters await their start. The due ones must be evaluated, and the eligible ones have passed the early gates.
 	pending, due, eligible indexSet
 	groups                 []waitGroup
-	// individual clusters have a wait with the scope gate.Cluster.
+	// individual clusters have a wait with the scope ScopeCluster.
 	individual      indexSet
 	individualWaits map[int]*Waiting
 	// lines hold the clusters that wait for a slot, in plan order. freed are those that may have one now.
@@ -42,9 +40,9 @@ type waitGroup struct {
 
 func newStartQueue(s *rolloutSnapshot) *startQueue {
 	size, own := len(s.Clusters), s.gates().own
-	firstOfWave := slices.IndexFunc(own, func(g *startGate) bool { return g.Scope == gate.Wave })
+	firstOfWave := slices.IndexFunc(own, func(g *startGate) bool { return g.Scope == ScopeWave })
 	q := &startQueue{
-		s: s, early: own[:firstOfWave], withinWave: own.without(gate.Wave),
+		s: s, early: own[:firstOfWave], withinWave: own.without(ScopeWave),
 		pending: newIndexSet(size), individual: newIndexSet(size), individualWaits: map[int]*Waiting{},
 		lines: map[slotKey][]int{}, inLine: newIndexSet(size), timed: timedWaits{polled: newIndexSet(size)},
 	}
@@ -92,7 +90,7 @@ func (q *startQueue) forget(i int) {
 }
 
 // remember records the wait of a cluster.
-func (q *startQueue) remember(i int, why *Waiting, scope gate.Scope) {
+func (q *startQueue) remember(i int, why *Waiting, scope GateScope) {
 	c := &q.s.Clusters[i]
 	k := slices.IndexFunc(q.groups, func(g waitGroup) bool { return g.reason == why.Reason && g.until.Equal(why.Until) })
 	if k < 0 {
@@ -104,7 +102,7 @@ func (q *startQueue) remember(i int, why *Waiting, scope gate.Scope) {
 	q.due.set(i, false)
 	q.eligible.set(i, early == nil)
 	switch {
-	case scope == gate.Cluster:
+	case scope == ScopeCluster:
 		q.individual.set(i, true)
 		q.individualWaits[i] = why
 		q.due.set(i, why.Reason == ReasonMaxConcurrency) // Other clusters end a hostConflict.
@@ -155,7 +153,7 @@ func (q *startQueue) start(starts map[int]bool) *Waiting {
 	for q.stoppedAt = q.next(0); q.stoppedAt != noIndex; q.stoppedAt = q.next(q.stoppedAt + 1) {
 		i := q.stoppedAt
 		why, scope := s.gates().own.firstWait(s, &s.Clusters[i])
-		if scope == gate.Wave {
+		if scope == ScopeWave {
 			return why
 		}
 		if q.forget(i); why != nil {

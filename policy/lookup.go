@@ -6,8 +6,6 @@ package policy
 import (
 	"slices"
 	"strings"
-
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // The canary is on AWS, and the other clusters are on Azure. All install the artifact v1.35.6, but each provider looks up an image of its
@@ -20,7 +18,7 @@ const lookupSeparator = " and "
 
 // JoinLookups returns Cluster.Lookup for the lookups of a cluster's node groups. A node group without one has an empty string.
 func JoinLookups(lookups []string) string {
-	return strings.Join(lists.Distinct(lists.Filter(lookups, func(lookup string) bool { return lookup != "" })), lookupSeparator)
+	return strings.Join(Distinct(Filter(lookups, func(lookup string) bool { return lookup != "" })), lookupSeparator)
 }
 
 // WithLookup names an artifact together with a lookup, which may be empty.
@@ -35,7 +33,7 @@ func WithLookup(artifact, lookup string) string {
 func (as *artifacts) shareResults() {
 	for _, a := range as.all {
 		lookups := as.byName[a.Name]
-		failed := lists.First(lookups, func(other *artifact) bool { return other.failure != nil })
+		failed := First(lookups, func(other *artifact) bool { return other.failure != nil })
 		switch {
 		case a.failure != nil:
 		case failed != nil: // Its own evidence stays, since a retry can undo that failure.
@@ -45,7 +43,7 @@ func (as *artifacts) shareResults() {
 			a.first = nil
 			a.soakWait = nil
 		case a.Evidence == EvidenceUntested && a.first == nil:
-			if passed := lists.First(lookups, a.isCoveredBy); passed != nil {
+			if passed := First(lookups, a.isCoveredBy); passed != nil {
 				a.record(EvidencePassed, passed.Cluster)
 			}
 		}
@@ -58,5 +56,5 @@ func (a *artifact) isCoveredBy(other *artifact) bool {
 		return false
 	}
 	tried := strings.Split(other.Lookup, lookupSeparator)
-	return a.Lookup == "" || lists.Every(strings.Split(a.Lookup, lookupSeparator), func(lookup string) bool { return slices.Contains(tried, lookup) })
+	return a.Lookup == "" || Every(strings.Split(a.Lookup, lookupSeparator), func(lookup string) bool { return slices.Contains(tried, lookup) })
 }

@@ -7,8 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"time"
-
-	"github.com/windlass-dev/windlass/policy/internal/gate"
 )
 
 // us-3 is in the last wave, and a user requests UpgradeNow for it. Waiting for that wave could take days, but starting the cluster
@@ -89,7 +87,7 @@ func (s *rolloutSnapshot) outsideWaveConditions(c *Cluster) []Condition {
 	if w := s.wave(); w.Canary && !s.isCanary(c) {
 		canaries = wait(ReasonWaitingForWave, "the canaries are upgraded first")
 	}
-	return append(s.gates().shared.without(gate.Turn).conditions(s, nil), Condition{"the canaries have succeeded", canaries})
+	return append(s.gates().shared.without(ScopeTurn).conditions(s, nil), Condition{"the canaries have succeeded", canaries})
 }
 
 // retrying returns the state of a halted rollout while clusters are retried. Once they have finished it returns nil, and the

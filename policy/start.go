@@ -5,8 +5,6 @@ package policy
 
 import (
 	"slices"
-
-	"github.com/windlass-dev/windlass/policy/internal/gate"
 )
 
 // start selects the clusters of the current wave that start now, in plan order, until no slot is free. It adds
@@ -30,9 +28,9 @@ func (s *rolloutSnapshot) start(starts map[int]bool, waits map[int]*Waiting) *Wa
 		case why == nil:
 			starts[i] = true
 			s.startCluster(c)
-		case scope == gate.Wave:
+		case scope == ScopeWave:
 			return why
-		case scope == gate.Cluster:
+		case scope == ScopeCluster:
 			waits[i] = why
 			sum.add(why.withCluster(c.Path), 1)
 		default:
@@ -59,7 +57,7 @@ func (s *rolloutSnapshot) gates() *applicableGates {
 	for _, g := range startGates {
 		switch {
 		case g.applies != nil && !g.applies(s):
-		case g.Scope == gate.Rollout, g.Scope == gate.Turn:
+		case g.Scope == ScopeRollout, g.Scope == ScopeTurn:
 			all.shared = append(all.shared, g)
 		case !g.FoundByUpgrade && slices.ContainsFunc(g.Reasons, defers):
 			all.deferring = append(all.deferring, g)
@@ -92,13 +90,13 @@ func (all *applicableGates) deferral(s *rolloutSnapshot, c *Cluster) *Waiting {
 type gateList []*startGate
 
 // firstWait returns the wait and the scope of the first closed gate. The wait is nil if all are open.
-func (l gateList) firstWait(s *rolloutSnapshot, c *Cluster) (*Waiting, gate.Scope) {
+func (l gateList) firstWait(s *rolloutSnapshot, c *Cluster) (*Waiting, GateScope) {
 	for _, g := range l {
 		if why := g.wait(s, c); why != nil {
 			return why, g.Scope
 		}
 	}
-	return nil, gate.Cluster
+	return nil, ScopeCluster
 }
 
 // conditions evaluates all gates, also those after a closed one.
@@ -111,7 +109,7 @@ func (l gateList) conditions(s *rolloutSnapshot, c *Cluster) []Condition {
 }
 
 // without returns the gates of the other scopes.
-func (l gateList) without(scope gate.Scope) gateList {
+func (l gateList) without(scope GateScope) gateList {
 	return slices.DeleteFunc(slices.Clone(l), func(g *startGate) bool { return g.Scope == scope })
 }
 

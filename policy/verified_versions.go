@@ -6,7 +6,6 @@ package policy
 import (
 	"maps"
 
-	"github.com/windlass-dev/windlass/policy/internal/artifactname"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -74,7 +73,7 @@ func (f *Fleet) wasAhead(c *Cluster) bool {
 	if c.Changed || c.ByRevision || f.Method.Traits().WritesVersion || f.endedBeforeResume(c) {
 		return false
 	}
-	named := artifactname.Parse(c.Artifact).Version
+	named := ParseArtifact(c.Artifact).Version
 	if _, err := version.Parse(named); err != nil || version.OnlyMinor(named) {
 		return false
 	}
@@ -88,7 +87,7 @@ func (f *Fleet) wasAhead(c *Cluster) bool {
 
 // endedOnNamedVersion reports whether a cluster has reached the very patch that the target names.
 func (c *Cluster) endedOnNamedVersion() bool {
-	named := artifactname.Parse(c.Artifact).Version
+	named := ParseArtifact(c.Artifact).Version
 	for _, kubelet := range c.Versions {
 		if !version.Same(kubelet, named) {
 			return false

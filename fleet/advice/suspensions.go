@@ -9,7 +9,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
-	releases "github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // A broken staging cluster suspends a release in production too. That is one problem, and staging either reports it or recovers from it.
@@ -23,7 +23,7 @@ func (s subject) awaitsRetryInStaging() bool {
 	}
 	found := false
 	for _, suspension := range after.Status.Suspensions {
-		if releases.SuspensionState(suspension.State) != releases.Suspended {
+		if release.SuspensionState(suspension.State) != release.Suspended {
 			continue
 		}
 		retried := func(cu *fleetv1.ClusterUpgrade) bool {
@@ -45,7 +45,7 @@ func (s subject) isUndoneInStaging(version string) bool {
 		return false
 	}
 	for _, suspension := range slices.Backward(after.Status.Suspensions) {
-		if own, values := releases.SplitArtifact(suspension.Artifact); own == version && values != "" {
+		if own, values := release.SplitArtifact(suspension.Artifact); own == version && values != "" {
 			return slices.ContainsFunc(s.UpgradesOf(s.namespace, suspension.Cluster), func(cu *fleetv1.ClusterUpgrade) bool {
 				return cu.Spec.Artifact == suspension.Artifact && cu.Spec.RolledBackBy != ""
 			})
@@ -66,7 +66,7 @@ func (a advisor) isRetried(cu *fleetv1.ClusterUpgrade) bool {
 	}
 	soaks := ro.Status.EndedAt == nil && ro.Status.ArtifactOf(cu).Evidence == fleetv1.ArtifactUntested
 	// The suspension ends only when the checks that observe the cluster have passed.
-	return soaks || a.now.Sub(fleetv1.Instant(cu.Status.EndedAt)) < releases.SuspendAfter
+	return soaks || a.now.Sub(fleetv1.Instant(cu.Status.EndedAt)) < release.SuspendAfter
 }
 
 // skipUndone lets a rollout continue without the clusters in which another policy has rolled back its artifact.

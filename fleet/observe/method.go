@@ -9,15 +9,19 @@ import (
 	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy/method"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
 // Method returns the upgrade method of a target or of a ClusterUpgrade, from its field clusterAPI.
-func Method(clusterAPI *fleetv1.ClusterAPITarget) method.Name { return method.Of(clusterAPI != nil) }
+func Method(clusterAPI *fleetv1.ClusterAPITarget) policy.Method {
+	return policy.MethodOf(clusterAPI != nil)
+}
 
 // Traits returns the traits of the method of a ClusterUpgrade.
-func Traits(cu *fleetv1.ClusterUpgrade) method.Traits { return Method(cu.Spec.ClusterAPI).Traits() }
+func Traits(cu *fleetv1.ClusterUpgrade) policy.MethodTraits {
+	return Method(cu.Spec.ClusterAPI).Traits()
+}
 
 // GitOpsWarning returns the warning that a GitOps tool or an operator owns the version of a cluster.
 func GitOpsWarning(wc *fleetv1.WorkloadCluster) string {
@@ -88,5 +92,5 @@ func Target(t fleetv1.Target) plan.Target {
 
 // MeasuredDurations returns the field of a status with the durations that were measured for the method of an upgrade.
 func MeasuredDurations(s *fleetv1.WorkloadClusterStatus, cu *fleetv1.ClusterUpgrade) *[]fleetv1.RoleDuration {
-	return [...]*[]fleetv1.RoleDuration{method.InPlace: &s.Durations, method.Replace: &s.Replacements}[Method(cu.Spec.ClusterAPI)]
+	return [...]*[]fleetv1.RoleDuration{policy.InPlace: &s.Durations, policy.Replace: &s.Replacements}[Method(cu.Spec.ClusterAPI)]
 }

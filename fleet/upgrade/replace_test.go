@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	"github.com/windlass-dev/windlass/policy/method"
 )
 
 // A node group is in progress from the moment the version is in the field that Cluster API reads, until it has the
@@ -88,7 +88,7 @@ func TestReplacementIsInProgressUntilAllMachinesAreNew(t *testing.T) {
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s\n%+v", diff, o)
 			}
-			if s.Observation.Method != method.Replace || s.Observation.AllowSingleControlPlane != true || o.Role != cluster.ControlPlane {
+			if s.Observation.Method != policy.Replace || s.Observation.AllowSingleControlPlane != true || o.Role != cluster.ControlPlane {
 				t.Errorf("%+v", s.Observation)
 			}
 		})

@@ -12,7 +12,6 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	"github.com/windlass-dev/windlass/policy/method"
 )
 
 // FuzzNext decodes a possibly invalid observation. The step must have a phase and a reason, may write only with access and
@@ -80,7 +79,7 @@ func fromBytes(data []byte) cluster.Observation {
 		}[next(3)]},
 		NotAfter: instant(), StartedAt: instant(), ProvenSince: instant(), StartBefore: instant(), Health: verdict(),
 	}
-	o.ProviderAbsent, o.EngineAbsent, o.Method, o.Together = !likely(), !likely(), method.Of(!likely()), yes()
+	o.ProviderAbsent, o.EngineAbsent, o.Method, o.Together = !likely(), !likely(), policy.MethodOf(!likely()), yes()
 	o.Deferral.OwnerRequest = cluster.OwnerRequest{Hold: !likely(), Problem: []string{"", "", "", "odd"}[next(4)], DeferUntil: instant()}
 	o.Deferral.Since, o.Deferral.Max, o.WaveOpen = instant(), time.Duration(next(3))*time.Hour, yes()
 	o.BeforeStart = []cluster.BeforeStart{"", cluster.BeforeStartWait, cluster.BeforeStartFail}[next(3)]

@@ -5,7 +5,6 @@ package cluster
 
 import (
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/gate"
 )
 
 // The Cluster eu-2 is paused. A rollout cannot see that, because it reads only the hub. The upgrade of eu-2 therefore evaluates this table
@@ -14,15 +13,15 @@ import (
 
 // blocker is a gate with its rule. Its scope is always one cluster.
 type blocker struct {
-	gate.Gate
+	policy.Gate
 
 	// wait returns the zero value if the gate is open.
 	wait func(*clusterSnapshot) policy.Waiting
 }
 
 // Gates describes the conditions that the upgrade of a cluster checks before it starts, in the order in which Next evaluates them.
-func Gates() []gate.Gate {
-	all := make([]gate.Gate, 0, len(blockers))
+func Gates() []policy.Gate {
+	all := make([]policy.Gate, 0, len(blockers))
 	for _, b := range blockers {
 		b.FoundByUpgrade = true
 		all = append(all, b.Gate)
@@ -47,7 +46,7 @@ var blockers = []blocker{
 		wait: (*clusterSnapshot).deletedOrPaused,
 	},
 	{
-		Name: "its owner has not deferred it", BypassedBy: gate.Deferral, Reasons: []string{policy.ReasonDeferredByOwner},
+		Name: "its owner has not deferred it", BypassedBy: policy.BypassDeferral, Reasons: []string{policy.ReasonDeferredByOwner},
 		wait: func(s *clusterSnapshot) policy.Waiting { return s.Deferral.wait(s.now, s.WaveOpen) },
 	},
 	{
@@ -79,7 +78,7 @@ var blockers = []blocker{
 		wait: (*clusterSnapshot).versionSkew,
 	},
 	{
-		Name: "its upgrade is not known to fail", BypassedBy: gate.Obstacles, Reasons: []string{policy.ReasonKnownObstacle},
+		Name: "its upgrade is not known to fail", BypassedBy: policy.BypassObstacles, Reasons: []string{policy.ReasonKnownObstacle},
 		wait: (*clusterSnapshot).knownObstacle,
 	},
 	{
@@ -93,7 +92,7 @@ var blockers = []blocker{
 		wait: func(s *clusterSnapshot) policy.Waiting { return s.rules().methodBlocker(s) },
 	},
 	{
-		Name: "it is healthy", BypassedBy: gate.Health, Reasons: []string{policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown},
+		Name: "it is healthy", BypassedBy: policy.BypassHealth, Reasons: []string{policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown},
 		wait: (*clusterSnapshot).notHealthy,
 	},
 	{
@@ -109,11 +108,11 @@ var blockers = []blocker{
 		wait: (*clusterSnapshot).retryBackoff,
 	},
 	{
-		Name: "the hub may run its checks", BypassedBy: gate.Checks, Reasons: []string{policy.ReasonAccessReadOnly},
+		Name: "the hub may run its checks", BypassedBy: policy.BypassChecks, Reasons: []string{policy.ReasonAccessReadOnly},
 		wait: (*clusterSnapshot).deniedCheck,
 	},
 	{
-		Name: "the checks before its upgrade have passed", BypassedBy: gate.Checks, Reasons: []string{policy.ReasonCheckBlocked},
+		Name: "the checks before its upgrade have passed", BypassedBy: policy.BypassChecks, Reasons: []string{policy.ReasonCheckBlocked},
 		wait: (*clusterSnapshot).stillBlockedByCheck,
 	},
 }

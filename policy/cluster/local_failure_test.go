@@ -11,7 +11,6 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	"github.com/windlass-dev/windlass/policy/method"
 )
 
 func TestAFailureIsLocalByWhatHasHappened(t *testing.T) {
@@ -24,10 +23,10 @@ func TestAFailureIsLocalByWhatHasHappened(t *testing.T) {
 	timedOut, upgraded := worked(5*time.Hour, noon), finished("cp")
 	unverified := machine("cp", 0, func(m *cluster.Machine) { m.Proven.Status = cluster.False })
 	deleting := func(o *cluster.Observation) {
-		o.Method, o.Deletion = method.Replace, cluster.Deletion{Message: "volumes", Since: noon}
+		o.Method, o.Deletion = policy.Replace, cluster.Deletion{Message: "volumes", Since: noon}
 	}
 	reverted := func(o *cluster.Observation) {
-		o.Method, o.Replacement.Reverted = method.Replace, "MachineDeployment/pool-a"
+		o.Method, o.Replacement.Reverted = policy.Replace, "MachineDeployment/pool-a"
 	}
 	pods := func(s cluster.Status) edit { return func(o *cluster.Observation) { o.NewPods.Status = s } }
 	second := func(o *cluster.Observation) { o.Recovery.OtherPodsUnread = true }

@@ -5,7 +5,6 @@ package cluster
 
 import (
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/method"
 )
 
 // methodRules are the decisions that depend on the upgrade method.
@@ -54,7 +53,7 @@ type methodRules interface {
 }
 
 func (o *Observation) rules() methodRules {
-	if o.Method == method.Replace {
+	if o.Method == policy.Replace {
 		return replacement{}
 	}
 	return inPlace{}

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/method"
 )
 
 // Observation is the state of a workload cluster, as read from its ClusterUpgrade and its management cluster.
@@ -81,7 +80,7 @@ type Observation struct {
 	// Access means that the hub has write access. If it is false while Reachable is true, ReachMessage gives the cause.
 	Access bool
 	// Method is the upgrade method.
-	Method method.Name
+	Method policy.Method
 	// Brief omits policy.PartialUpgradeWarning from messages.
 	Brief bool
 	// Replacement is set where Cluster API replaces the machines.

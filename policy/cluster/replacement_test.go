@@ -9,11 +9,10 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	"github.com/windlass-dev/windlass/policy/method"
 )
 
 func replaced(o *cluster.Observation) {
-	o.Method, o.StartBefore, o.ProviderOrders = method.Replace, time.Time{}, nil
+	o.Method, o.StartBefore, o.ProviderOrders = policy.Replace, time.Time{}, nil
 }
 
 func refused(o *cluster.Observation) {

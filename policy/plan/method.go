@@ -3,7 +3,7 @@
 
 package plan
 
-import "github.com/windlass-dev/windlass/policy/method"
+import "github.com/windlass-dev/windlass/policy"
 
 // Traits returns the traits of the target's upgrade method.
-func (t Target) Traits() method.Traits { return method.Of(t.Replaces).Traits() }
+func (t Target) Traits() policy.MethodTraits { return policy.MethodOf(t.Replaces).Traits() }

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -118,7 +118,7 @@ func (back way) undoneIn(g NodeGroup) []Details {
 func (back way) previous(g NodeGroup, details []Details) GroupHistory {
 	previous := GroupHistory{ID: g.id(), Version: g.Version}
 	for i, d := range details {
-		recorded, found := lists.Last(d.Groups, func(h GroupHistory) bool { return h.ID == g.id() })
+		recorded, found := policy.Last(d.Groups, func(h GroupHistory) bool { return h.ID == g.id() })
 		if !found {
 			continue
 		}

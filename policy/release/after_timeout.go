@@ -10,9 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/artifactname"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -95,7 +92,7 @@ func advance(c policy.Clock, runs bool, now time.Time) policy.Clock {
 
 // currentClock returns the stored clock of a step without the time in which no hub has run, or a new one.
 func (s *State) currentClock(minor int, now time.Time) AfterClock {
-	stored := lists.First(s.Status.Steps, func(step StepStatus) bool { return step.Minor == minor }).AfterClock
+	stored := policy.First(s.Status.Steps, func(step StepStatus) bool { return step.Minor == minor }).AfterClock
 	if stored.StartedAt.IsZero() || s.lastRestart(minor).After(stored.StartedAt) {
 		return AfterClock{StartedAt: now.Truncate(time.Second)}
 	}
@@ -115,7 +112,7 @@ func (s *State) lastRestart(minor int) time.Time {
 		}
 	}
 	for _, x := range staging.Status.Suspensions {
-		if MinorNumber(artifactname.Parse(x.Artifact).Version) == minor {
+		if MinorNumber(policy.ParseArtifact(x.Artifact).Version) == minor {
 			last = policy.Later(last, x.Since)
 		}
 	}
@@ -143,7 +140,7 @@ func (s *State) waitingReleases(step *Step) (all []waitingRelease) {
 			continue
 		}
 		t := s.targetOf(r)
-		if r.Restored || !r.Verified.IsZero() || len(s.findings(finding.Overtake, t)) > 0 || !s.inputFor(t).HasWork() {
+		if r.Restored || !r.Verified.IsZero() || len(s.findings(UseOvertake, t)) > 0 || !s.inputFor(t).HasWork() {
 			break
 		}
 		all = append(all, waitingRelease{r, policy.Later(r.FirstSeen, r.ValuesSince)})
@@ -169,7 +166,7 @@ func (s *State) continueUnverified(step *Step) {
 	for _, u := range step.Unfinished {
 		for i := range u.Releases {
 			t := s.targetOf(&u.Releases[i])
-			if r := s.rolloutOf(t); r != nil && len(s.findings(finding.Overtake, t)) == 0 {
+			if r := s.rolloutOf(t); r != nil && len(s.findings(UseOvertake, t)) == 0 {
 				u.Releases[i].TimeoutAt = r.CreatedAt
 			}
 		}
@@ -178,7 +175,7 @@ func (s *State) continueUnverified(step *Step) {
 
 // rolloutOf returns a rollout of a release, or nil.
 func (s *State) rolloutOf(t Target) *Record {
-	return lists.First(s.Rollouts, func(r *Record) bool { return !r.isRollback() && r.Target.Name() == t.Name() })
+	return policy.First(s.Rollouts, func(r *Record) bool { return !r.isRollback() && r.Target.Name() == t.Name() })
 }
 
 // targetOf returns a release with its retained values, or with the current ones if it names none.
@@ -248,7 +245,7 @@ func (s *State) whyResultIsDue(minor int) string {
 func (s *State) nextFreezeChange(now time.Time) (next time.Time) {
 	for i := range s.Stages {
 		for _, f := range s.Stages[i].Freezes {
-			next = lists.NextAfter(now, next, f.From, f.Until)
+			next = policy.NextAfter(now, next, f.From, f.Until)
 		}
 	}
 	return next

@@ -6,7 +6,7 @@ package release
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -23,7 +23,7 @@ func (c *Catalog) olderOffers(v Seen) []Seen {
 	if !c.FromStore || !v.Published || v.Withdrawn {
 		return nil
 	}
-	return lists.Filter(c.Seen, func(other Seen) bool {
+	return policy.Filter(c.Seen, func(other Seen) bool {
 		return other.Offered && SameMinor(other.Version, v.Version) && version.CompareReleases(other.Version, v.Version) < 0
 	})
 }
@@ -60,5 +60,5 @@ func (c *Catalog) awaitedArchitectures(v Seen) (late []string) {
 	if len(used) == 0 || slices.Contains(used, Unreported) {
 		return late
 	}
-	return lists.Filter(late, func(architecture string) bool { return slices.Contains(used, architecture) })
+	return policy.Filter(late, func(architecture string) bool { return slices.Contains(used, architecture) })
 }

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -44,7 +43,7 @@ func (o *Outlook) lacksOnlyAbandoned(w *Workload, r *Record) bool {
 	if !o.Abandons(w, r) {
 		return false
 	}
-	earlier := lists.First(o.rollouts, func(earlier *Record) bool { return r.Supersedes(earlier) && !o.Abandons(w, earlier) })
+	earlier := policy.First(o.rollouts, func(earlier *Record) bool { return r.Supersedes(earlier) && !o.Abandons(w, earlier) })
 	return earlier == nil || o.state.standing(w, earlier.Target) != Lacks
 }
 
@@ -53,8 +52,8 @@ func (o *Outlook) lacksOnlyAbandoned(w *Workload, r *Record) bool {
 // (invariant "Fixed membership").
 func (s *State) Behind(r *Record) ([]string, error) {
 	timelines := timelinesOf(s, s.upgradesOf(r))
-	left := lists.Filter(s.withVerifiedPools(s.Fleet.Selected(), r.Version), func(w *Workload) bool {
-		u := lists.First(timelines[w.ID].upgrades, func(u *Upgrade) bool { return u.ClusterUID == w.UID })
+	left := policy.Filter(s.withVerifiedPools(s.Fleet.Selected(), r.Version), func(w *Workload) bool {
+		u := policy.First(timelines[w.ID].upgrades, func(u *Upgrade) bool { return u.ClusterUID == w.UID })
 		return !r.willUpgrade(w, u) && s.isBehind(w, u, r.Target) && !w.requestsNewerThan(r.Target)
 	})
 	in, err := s.StepInput(r, left, nil)
@@ -189,7 +188,7 @@ func omitContested(candidates []plan.Candidate, timelines map[string]timeline, r
 // failedBefore returns the clusters that failed, were skipped or were declined in the rollout before a catch-up, and those that it had
 // already excluded for this reason.
 func (s *State) failedBefore(r *Record) map[string]bool {
-	last := lists.First(s.releases(), r.Supersedes)
+	last := policy.First(s.releases(), r.Supersedes)
 	if last == nil {
 		return nil
 	}

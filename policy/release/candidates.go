@@ -10,8 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -54,11 +52,11 @@ func (s *State) withoutValues(r plan.Release, target Target, last Rollout) []pla
 	switch order := version.CompareReleases(r.Version, last.Version); {
 	case last.Version == "", order == 0:
 	case order < 0 && !s.Settings.MaxVersions.allow(last.Version):
-		r.NewValues = s.findings(finding.Start, target, finding.Ledger).Allows(finding.Start, r.Version, "")
+		r.NewValues = s.findings(UseStart, target, FromLedger).Allows(UseStart, r.Version, "")
 	case order < 0:
 		at, abandoned := s.abandonedAt(last)
 		r.NewValues = abandoned && !at.IsZero() && r.FirstSeen.After(at)
-	case !r.Blocked && !s.findings(finding.Start, target, finding.Ledger).Allows(finding.Start, r.Version, ""):
+	case !r.Blocked && !s.findings(UseStart, target, FromLedger).Allows(UseStart, r.Version, ""):
 		return nil
 	}
 	return []plan.Release{s.withVerification(r, target)}
@@ -101,7 +99,7 @@ func (s *State) abandonedAt(last Rollout) (at time.Time, abandoned bool) {
 	if s.Catalog.Excludes(last.Version) || !s.Catalog.has(last.Version) || s.isAborted(r) {
 		return r.CreatedAt, true
 	}
-	cancelled := len(r.Artifacts) > 0 && lists.Every(r.Artifacts, func(a policy.ArtifactState) bool { return a.Cancelled })
+	cancelled := len(r.Artifacts) > 0 && policy.Every(r.Artifacts, func(a policy.ArtifactState) bool { return a.Cancelled })
 	return last.EndedAt, !last.Running && cancelled
 }
 
@@ -151,7 +149,7 @@ func (s *State) withEachValues(base plan.Release, current Target, in plan.Input,
 func (s *State) withVerification(r plan.Release, t Target) plan.Release {
 	r.Restored = r.Restored || s.Accepted(t)
 	r.ExpeditedUntil = s.expeditedUntil(t)
-	r.Suspended = s.linkedSuspension(finding.Start, t)
+	r.Suspended = s.linkedSuspension(UseStart, t)
 	if s.Policy.OnlyMinorUpgrade && r.Suspended.Reason == "" {
 		r.Suspended = MinorPolicy{s}.whyNotYet(t)
 	}
@@ -160,7 +158,7 @@ func (s *State) withVerification(r plan.Release, t Target) plan.Release {
 	}
 	r.Verified = find(s.After.Verified, t).At
 	if !r.Verified.IsZero() {
-		r.Suspended = s.suspension(finding.Start, t)
+		r.Suspended = s.suspension(UseStart, t)
 	}
 	if v := find(s.After.Unverified, t); v.Caveat != "" {
 		r.Overridden = fmt.Sprintf("%s. To check it again, run windlass restart %s -n %s", v.Caveat, v.Rollout, s.Policy.Namespace)

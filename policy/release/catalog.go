@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // A user blocks v1.35.6, and later points the policy to another catalog that lists it. If only the current catalog counted, that edit
@@ -98,7 +97,7 @@ func (c *Catalog) accepts(v string) bool {
 
 // blockedValue returns the first of some values of a version that is blocked, or an empty string.
 func (c *Catalog) blockedValue(v string, pairs []string) string {
-	return lists.First(pairs, func(pair string) bool {
+	return policy.First(pairs, func(pair string) bool {
 		return slices.ContainsFunc(c.Listed, func(l Listed) bool { return l.Version == v && slices.Contains(l.BlockedValues, pair) })
 	})
 }
@@ -173,7 +172,7 @@ func (c *Catalog) isMissing() bool {
 
 // seen returns the zero value for a version that the catalog does not have.
 func (c *Catalog) seen(v string) Seen {
-	return lists.First(c.Seen, func(s Seen) bool { return s.Version == v })
+	return policy.First(c.Seen, func(s Seen) bool { return s.Version == v })
 }
 
 func (c *Catalog) revisions(v string) []RevisionSet {
@@ -197,7 +196,7 @@ func (c *Catalog) isInstallable(v Seen) bool {
 
 // ofMinor returns the versions of a minor version, the newest first.
 func (c *Catalog) ofMinor(minor int) []Seen {
-	return lists.Filter(c.Seen, func(v Seen) bool { return MinorNumber(v.Version) == minor })
+	return policy.Filter(c.Seen, func(v Seen) bool { return MinorNumber(v.Version) == minor })
 }
 
 // valuesSince returns when the current values of a target last changed. Those that the hub has not recorded start now.

@@ -6,7 +6,7 @@ package release
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -16,7 +16,7 @@ import (
 
 // versionOf returns the version that is assigned to a node group, or an empty string.
 func (a Assignment) versionOf(g NodeGroup) string {
-	return lists.First(a.Groups, func(want AssignedGroup) bool { return want.Kind == g.Kind && want.Name == g.Name }).Version
+	return policy.First(a.Groups, func(want AssignedGroup) bool { return want.Kind == g.Kind && want.Name == g.Name }).Version
 }
 
 // IsOvertakenIn reports whether a control plane has got a newer version than those that the upgrade has reached. A channel may have
@@ -36,7 +36,7 @@ func (a Assignment) IsOvertakenIn(controlPlane NodeGroup, reached []string) bool
 		current = append(current, controlPlane.Version)
 	}
 	return slices.ContainsFunc(current, func(v string) bool {
-		return lists.Every(known, func(earlier string) bool { return version.Newer(v, earlier) })
+		return policy.Every(known, func(earlier string) bool { return version.Newer(v, earlier) })
 	})
 }
 
@@ -49,5 +49,5 @@ func (a Assignment) IsUndoneIn(g NodeGroup) bool {
 	isOlder := func(kubelet string) bool { return version.Downgrades(target, kubelet) }
 	revisions := a.Revisions.compare(target, []NodeGroup{g})
 	hasOlderRevision := revisions.older > 0 && revisions.current == 0
-	return hasOlderRevision || lists.Every(g.Kubelets, isOlder)
+	return hasOlderRevision || policy.Every(g.Kubelets, isOlder)
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -38,7 +37,7 @@ func WhyByChannel(t Target, w *Workload) string {
 		return "a bootstrap configuration could not be read"
 	case controlPlane.Snap == nil || !controlPlane.Snap.NodesRead:
 		return "no revisions were read from the Nodes, which requires workload access and a recent snap"
-	case t.Version != "" && !lists.Every(withoutUnreported(controlPlane.Kubelets), keepsMinor):
+	case t.Version != "" && !policy.Every(withoutUnreported(controlPlane.Kubelets), keepsMinor):
 		return "the minor version changes"
 	case t.Version != "" && t.Plan.MinorUpgrade && version.LaterMinor(t.Version, OldestKubelet(w.Groups)):
 		return "the minor version of its workers changes"

@@ -7,8 +7,6 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/artifactname"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
 )
 
 // A cluster with a ClusterClass breaks with the image of v1.35.6. Cluster API refuses an earlier version for it, so there is no rollback.
@@ -36,7 +34,7 @@ func (s *State) correctionFor(u *Upgrade, w *Workload) (c correction, found bool
 	})
 	sameRevisions := !u.WritesVersion && c.target.has(u.Artifact) // The artifact also changes if an architecture loses its last machine.
 	offered := s.whyNotOffered(c.target).Reason == ""             // A catalog that was not read has no findings.
-	return c, offered && !had && !sameRevisions && s.findings(finding.CorrectWith, c.target).Allows(finding.CorrectWith, c.artifact, u.Path)
+	return c, offered && !had && !sameRevisions && s.findings(UseCorrectWith, c.target).Allows(UseCorrectWith, c.artifact, u.Path)
 }
 
 // dueCorrection returns the correction that the policy installs now, or nil.
@@ -92,7 +90,7 @@ func (r *Record) hasRepaired() bool { return r.Phase == policy.PhaseSucceeded &&
 // rollout still verifies them, or a policy with only such a cluster would never verify the release.
 func (s *State) corrected(t Target) (paths []string) {
 	for _, x := range s.Status.Incidents {
-		awaitsCorrection := x.State == IncidentSuspended && artifactname.Parse(x.Artifact).Version == t.Version && !t.has(x.Artifact)
+		awaitsCorrection := x.State == IncidentSuspended && policy.ParseArtifact(x.Artifact).Version == t.Version && !t.has(x.Artifact)
 		if s.Settings.RollsBackPatches && awaitsCorrection {
 			paths = append(paths, x.Cluster)
 		}

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -58,11 +58,11 @@ func CurrencyOf(running string, snap bool, catalogs []*Catalog, abandoned []stri
 }
 
 func relatedCatalogs(all []*Catalog, related func(Seen) bool, snap bool) []*Catalog {
-	all = lists.Filter(all, func(c *Catalog) bool { return slices.ContainsFunc(c.Seen, related) })
-	if ofSnap := lists.Filter(all, func(c *Catalog) bool { return c.FromStore }); snap && len(ofSnap) > 0 {
+	all = policy.Filter(all, func(c *Catalog) bool { return slices.ContainsFunc(c.Seen, related) })
+	if ofSnap := policy.Filter(all, func(c *Catalog) bool { return c.FromStore }); snap && len(ofSnap) > 0 {
 		return ofSnap
 	}
-	return lists.Filter(all, func(c *Catalog) bool { return !c.FromStore })
+	return policy.Filter(all, func(c *Catalog) bool { return !c.FromStore })
 }
 
 func patchNumber(text string) (patch int) {
@@ -73,7 +73,7 @@ func patchNumber(text string) (patch int) {
 
 // NewestRevisions returns the newest snap revisions of a version that are neither blocked nor withdrawn, or nil.
 func (c *Catalog) NewestRevisions(v string) Revisions {
-	newest, _ := lists.Last(c.revisions(v), func(set RevisionSet) bool { return !c.Excludes(v, set.Pairs...) })
+	newest, _ := policy.Last(c.revisions(v), func(set RevisionSet) bool { return !c.Excludes(v, set.Pairs...) })
 	return newest.Revisions
 }
 

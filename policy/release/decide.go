@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -143,7 +142,7 @@ func (s *State) proposed(p *Proposal) *NewRollout {
 	case Finish:
 		next.Record.Finishes = true
 		next.Succession = &Succession{
-			Supersedes: p.Previous, First: lists.Distinct(s.clustersToFinish()[p.Version]),
+			Supersedes: p.Previous, First: policy.Distinct(s.clustersToFinish()[p.Version]),
 			Reason: "Cluster API accepts no newer version for a cluster that has not finished " + p.Version,
 		}
 	case Resume:
@@ -175,10 +174,10 @@ func (s *State) Succession(r *Record) *Succession {
 
 // pathsIn returns the sorted paths of some clusters of a rollout.
 func (s *State) pathsIn(r *Record, matches func(*Upgrade) bool) (paths []string) {
-	for _, u := range lists.Filter(s.upgradesOf(r), matches) {
+	for _, u := range policy.Filter(s.upgradesOf(r), matches) {
 		paths = append(paths, u.Path)
 	}
-	return lists.Distinct(paths)
+	return policy.Distinct(paths)
 }
 
 // leavesUnfinished reports whether a cluster has failed, is partially upgraded, or has not finished its trial.

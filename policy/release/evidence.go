@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -53,14 +52,14 @@ type Report struct {
 
 // Find returns the worst entry among the lookups of an artifact.
 func (l Ledger) Find(target, artifact string) Entry {
-	all := lists.Filter(l, func(e Entry) bool { return e.Target == target && e.Artifact == artifact })
-	unfinished := lists.First(all, func(e Entry) bool { return !e.Cleared() })
-	return cmp.Or(lists.First(all, Entry.Stopped), unfinished, cmp.Or(all...), Entry{Target: target, Artifact: artifact, Evidence: policy.EvidenceUntested})
+	all := policy.Filter(l, func(e Entry) bool { return e.Target == target && e.Artifact == artifact })
+	unfinished := policy.First(all, func(e Entry) bool { return !e.Cleared() })
+	return cmp.Or(policy.First(all, Entry.Stopped), unfinished, cmp.Or(all...), Entry{Target: target, Artifact: artifact, Evidence: policy.EvidenceUntested})
 }
 
 // FindLookup returns the entry for one lookup of an artifact.
 func (l Ledger) FindLookup(target, artifact, lookup string) Entry {
-	known := lists.First(l, func(e Entry) bool { return e.Target == target && e.Artifact == artifact && e.Lookup == lookup })
+	known := policy.First(l, func(e Entry) bool { return e.Target == target && e.Artifact == artifact && e.Lookup == lookup })
 	return cmp.Or(known, Entry{Target: target, Artifact: artifact, Lookup: lookup, Evidence: policy.EvidenceUntested})
 }
 

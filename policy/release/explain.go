@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -80,7 +79,7 @@ func waitsToQualify(o Outcome) bool {
 // installedByOthers returns the newest release of a step if its clusters have that without a rollout, as after the minor upgrade of
 // another policy. A wait for minAge or for staging then delays nothing, and the latter would never end.
 func (s *step) installedByOthers(o Outcome) (newest string, found bool) {
-	unblocked := lists.Filter(s.Releases, func(r plan.Release) bool { return !r.Blocked })
+	unblocked := policy.Filter(s.Releases, func(r plan.Release) bool { return !r.Blocked })
 	if !waitsToQualify(o) || s.Last.Name != "" || s.TakesMinorUpgrades || len(unblocked) == 0 {
 		return "", false
 	}

@@ -7,8 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/windlass-dev/windlass/policy/internal/artifactname"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -31,9 +30,9 @@ func (f Failure) Dismissal() string {
 }
 
 // Pairs returns the values of the artifact as NAME=VALUE.
-func (f Failure) Pairs() []string { return artifactname.Parse(f.Artifact).Pairs() }
+func (f Failure) Pairs() []string { return policy.ParseArtifact(f.Artifact).Pairs() }
 
-func (f Failure) version() string { return artifactname.Parse(f.Artifact).Version }
+func (f Failure) version() string { return policy.ParseArtifact(f.Artifact).Version }
 
 // FailuresIn returns the stored failures of a cluster with what the policy has found since. The last result of each artifact counts.
 // One of a version that the cluster has left is dropped.
@@ -45,7 +44,7 @@ func (s *State) FailuresIn(w *Workload, stored []Failure) []Failure {
 			continue
 		}
 		same := func(f Failure) bool { return f.Artifact == u.Artifact }
-		switch x, found := lists.Last(s.Status.Incidents, func(x Incident) bool { return x.Upgrade == u.Name }); {
+		switch x, found := policy.Last(s.Status.Incidents, func(x Incident) bool { return x.Upgrade == u.Name }); {
 		case found && x.blames(u):
 			all = append(slices.DeleteFunc(all, same), Failure{Cluster: w.Path, Artifact: u.Artifact, BrokeAt: x.BrokeAt})
 		case found && x.clears(u):

@@ -9,17 +9,14 @@ import (
 	"sync"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/artifactname"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // This file turns all that is stored against an artifact into findings. The table of package finding says what follows from them.
 // They are collected for each question, since callers change the fields of a State.
 
 // findings returns the facts that can stop a use of a release. If sources are named, it reads only these.
-func (s *State) findings(use finding.Use, t Target, only ...finding.Source) finding.List {
-	return finding.Collect(use, func(source finding.Source) finding.List {
+func (s *State) findings(use Use, t Target, only ...FindingSource) Findings {
+	return CollectFindings(use, func(source FindingSource) Findings {
 		if len(only) > 0 && !slices.Contains(only, source) {
 			return nil
 		}
@@ -28,16 +25,16 @@ func (s *State) findings(use finding.Use, t Target, only ...finding.Source) find
 }
 
 // allows reports whether no finding stops a use of an artifact in a cluster.
-func (s *State) allows(use finding.Use, artifact, cluster string) bool {
+func (s *State) allows(use Use, artifact, cluster string) bool {
 	return s.findings(use, releaseOf(artifact)).Allows(use, artifact, cluster)
 }
 
 // MayKeep is false for an artifact that broken clusters give up without a verdict of their own.
-func (s *State) MayKeep(artifact string) bool { return s.allows(finding.Keep, artifact, "") }
+func (s *State) MayKeep(artifact string) bool { return s.allows(UseKeep, artifact, "") }
 
 // Objection returns why a user should not install an artifact in a cluster, such as "is blocked". It is empty if nothing is known.
 func (s *State) Objection(artifact, cluster string) string {
-	if f, found := s.findings(finding.Recommend, releaseOf(artifact)).Stops(finding.Recommend, artifact, cluster); found {
+	if f, found := s.findings(UseRecommend, releaseOf(artifact)).Stops(UseRecommend, artifact, cluster); found {
 		return f.Predicate()
 	}
 	return ""
@@ -45,57 +42,57 @@ func (s *State) Objection(artifact, cluster string) string {
 
 // releaseOf returns a release that has only one artifact, and no Resolver.
 func releaseOf(artifact string) Target {
-	name := artifactname.Parse(artifact)
+	name := policy.ParseArtifact(artifact)
 	return Target{Version: name.Version, Pairs: name.Pairs()}
 }
 
 // collector reads the findings against one release.
 type collector struct {
 	state   *State
-	use     finding.Use
+	use     Use
 	release Target
-	found   finding.List
+	found   Findings
 }
 
-func (c *collector) add(state finding.State, artifact, cluster, rollout string) {
+func (c *collector) add(state FindingState, artifact, cluster, rollout string) {
 	if c.release.has(artifact) {
-		c.found = append(c.found, finding.Finding{State: state, Artifact: artifactname.Parse(artifact), Cluster: cluster, Rollout: rollout})
+		c.found = append(c.found, Finding{State: state, Artifact: policy.ParseArtifact(artifact), Cluster: cluster, Rollout: rollout})
 	}
 }
 
-func (c *collector) read(source finding.Source) finding.List { //nolint:cyclop // It has a case for each source.
+func (c *collector) read(source FindingSource) Findings { //nolint:cyclop // It has a case for each source.
 	s, staging := c.state, c.state.After
 	if staging == nil || s.Accepted(c.release) {
 		staging = &Status{}
 	}
 	switch source {
-	case finding.Catalog:
+	case FromCatalog:
 		c.readCatalog()
-	case finding.Witness:
+	case FromWitness:
 		c.readWitnesses(&s.Status)
-	case finding.StagingWitness:
+	case FromStagingWitness:
 		c.readWitnesses(staging)
-	case finding.Ledger:
-		c.readLedger(lists.Filter(s.Evidence(), func(e Entry) bool { return c.release.Resolver == nil || e.Target == c.release.Resolver.ID() }))
-	case finding.StagingLedger:
+	case FromLedger:
+		c.readLedger(policy.Filter(s.Evidence(), func(e Entry) bool { return c.release.Resolver == nil || e.Target == c.release.Resolver.ID() }))
+	case FromStagingLedger:
 		c.readLedger(staging.Evidence)
-	case finding.Rollout:
+	case FromRollout:
 		c.readLastRollouts()
-	case finding.Correction:
-		for _, r := range lists.Filter(s.Rollouts, func(r *Record) bool { return r.isCorrection() && c.release.has(r.Undoes.To) }) {
+	case FromCorrection:
+		for _, r := range policy.Filter(s.Rollouts, func(r *Record) bool { return r.isCorrection() && c.release.has(r.Undoes.To) }) {
 			c.readCorrection(r)
 		}
-	case finding.Cluster:
+	case FromCluster:
 		c.readClusters(s.Fleet.Upgrades())
-	case finding.OtherWitness:
-		c.readClusters(lists.Filter(s.Fleet.Upgrades(), c.isOtherWitness))
-	case finding.Owner:
+	case FromOtherWitness:
+		c.readClusters(policy.Filter(s.Fleet.Upgrades(), c.isOtherWitness))
+	case FromOwner:
 		for _, w := range s.Fleet.Selected() {
-			c.add(finding.RolledBack, w.LeftAlone, w.Path, "")
+			c.add(FoundRolledBack, w.LeftAlone, w.Path, "")
 		}
-	case finding.LinkedPolicy:
+	case FromLinkedPolicy:
 		c.readLinked()
-	case finding.EarlierPolicy:
+	case FromEarlierPolicy:
 		for i := range s.Stages {
 			c.readStage(&s.Stages[i])
 		}
@@ -108,28 +105,28 @@ func (c *collector) readCatalog() {
 	blocked := s.Catalog.Block(t.Version, t.Pairs...) != ""
 	withdrawn := s.follows() && s.Catalog.withdrawal(t.Version) != "" // A version that the policy names does not depend on the source.
 	if s.rolloutOf(t) != nil {                                        // Once a release has started, it also counts that the catalog or the channel has lost it.
-		if c.use != finding.CountAsBehind { // A cluster still lacks the fixes of a release whose channel has a blocked one by now.
+		if c.use != UseCountAsBehind { // A cluster still lacks the fixes of a release whose channel has a blocked one by now.
 			blocked = s.Block(t) != ""
 		}
 		withdrawn = s.whyNotOffered(t).Reason == policy.ReasonVersionWithdrawn
 	}
 	if blocked {
-		c.add(finding.Blocked, t.Version, "", "")
+		c.add(FoundBlocked, t.Version, "", "")
 	} else if withdrawn {
-		c.add(finding.Withdrawn, t.Version, "", "")
+		c.add(FoundWithdrawn, t.Version, "", "")
 	}
 	if !s.Settings.MaxVersions.allow(t.Version) {
-		c.add(finding.AboveMax, t.Version, "", "")
+		c.add(FoundAboveMax, t.Version, "", "")
 	}
 }
 
-var stateOfSuspension = map[SuspensionState]finding.State{OnTrial: finding.Undecided, Suspended: finding.Suspended, Failed: finding.Failed}
+var stateOfSuspension = map[SuspensionState]FindingState{OnTrial: FoundUndecided, Suspended: FoundSuspended, Failed: FoundFailed}
 
 func (c *collector) readWitnesses(status *Status) {
 	for _, x := range status.otherSuspensions() {
 		state := stateOfSuspension[x.State]
 		if x.State == Failed { // Without an incident, no cluster has broken.
-			state = finding.Cancelled
+			state = FoundCancelled
 		}
 		c.add(state, x.Artifact, x.Cluster, "")
 	}
@@ -159,22 +156,22 @@ func (c *collector) readLinked() {
 			continue
 		}
 		for _, f := range w.Failures {
-			c.add(finding.Failed, f.Artifact, f.Cluster, "")
+			c.add(FoundFailed, f.Artifact, f.Cluster, "")
 		}
 	}
 }
 
 // passOf returns the entry in which a linked policy has passed an artifact with a lookup, or the zero value.
 func (l Link) passOf(artifact, lookup string) Entry {
-	return lists.First(l.Status.Evidence, func(e Entry) bool { return e.Artifact == artifact && e.Lookup == lookup && e.Cleared() })
+	return policy.First(l.Status.Evidence, func(e Entry) bool { return e.Artifact == artifact && e.Lookup == lookup && e.Cleared() })
 }
 
 func (c *collector) readLedger(l Ledger) {
 	for _, e := range l {
 		if e.Evidence == policy.EvidenceFailed {
-			c.add(finding.Failed, e.Artifact, e.Cluster, "")
+			c.add(FoundFailed, e.Artifact, e.Cluster, "")
 		} else if e.Cancelled {
-			c.add(finding.Cancelled, e.Artifact, e.Cluster, "")
+			c.add(FoundCancelled, e.Artifact, e.Cluster, "")
 		}
 	}
 }
@@ -197,15 +194,15 @@ func (c *collector) readLastRollouts() {
 
 func (c *collector) readResult(r *Record, a policy.ArtifactState) {
 	if a.Evidence == policy.EvidenceFailed {
-		c.add(finding.Failed, a.Name, a.Cluster, r.Name)
+		c.add(FoundFailed, a.Name, a.Cluster, r.Name)
 	}
 	if a.Cancelled || r.Phase == policy.PhaseCancelled {
-		c.add(finding.Cancelled, a.Name, a.Cluster, r.Name)
+		c.add(FoundCancelled, a.Name, a.Cluster, r.Name)
 	}
 	stopped := r.Phase == policy.PhaseHalted || !r.Running
 	isUndone := func(u *Upgrade) bool { return u.RolledBackBy != "" && u.Artifact == a.Name && u.Lookup == a.Lookup }
 	if stopped && a.Evidence != policy.EvidencePassed && slices.ContainsFunc(c.state.upgradesOf(r), isUndone) {
-		c.add(finding.RolledBack, a.Name, a.Cluster, r.Name)
+		c.add(FoundRolledBack, a.Name, a.Cluster, r.Name)
 	}
 }
 
@@ -217,7 +214,7 @@ func (c *collector) readCorrection(r *Record) {
 		hasPassed := func(other *Record) bool { return other.hasPassedFor(u) }
 		endedUnverified := u.succeeded() && r.Phase == policy.PhaseSuperseded // Its end hides that a Soak check has failed.
 		failsAsBefore := u.Machine != "" && u.Machine == undone.Machine && u.Reason == undone.Reason
-		c.add(finding.Repair{
+		c.add(Repair{
 			MayBlameArtifact: u.MayBlameArtifact(), PassedElsewhere: slices.ContainsFunc(s.releases(), hasPassed),
 			FailsChecks:        s.hasFailedItsChecks(r) || endedUnverified,
 			FailedChecksBefore: x.Cause == CauseCheck,
@@ -242,11 +239,11 @@ func (c *collector) readClusters(upgrades []*Upgrade) {
 			continue
 		}
 		if r := cmp.Or(s.rollout(u.Rollout), &Record{}); u.failed() && !r.isRollback() {
-			attempt := finding.Attempt{MayBlameArtifact: u.MayBlameArtifact(), PassedElsewhere: r.hasPassedFor(u)}
+			attempt := Attempt{MayBlameArtifact: u.MayBlameArtifact(), PassedElsewhere: r.hasPassedFor(u)}
 			c.add(attempt.State(), u.Artifact, u.Path, u.Rollout)
 		}
 		if c.staysUndone(u) {
-			c.add(finding.RolledBack, u.Artifact, u.Path, u.Rollout)
+			c.add(FoundRolledBack, u.Artifact, u.Path, u.Rollout)
 		}
 	}
 }
@@ -280,6 +277,6 @@ func (c *collector) readStage(stage *Stage) {
 		return step.Phase == policy.PhaseCancelled && step.Version == t.Version && t.CoveredBy(step.Values)
 	}
 	if doubted || len(c.found) > 0 || slices.ContainsFunc(stage.Status.Steps, cancelled) {
-		c.add(finding.Suspended, t.Version, "", "")
+		c.add(FoundSuspended, t.Version, "", "")
 	}
 }

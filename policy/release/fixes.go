@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -64,8 +63,8 @@ func (m MinorPolicy) LacksFix(t Target) policy.Waiting {
 		all = append(all, l.Status.Fixes...)
 	}
 	all = LastFixes(all)
-	patch := lists.First(all, func(f Fix) bool { return MinorNumber(f.Release) == m.minor()-1 })
-	named := lists.First(all, func(f Fix) bool { return MinorNumber(f.Release) == m.minor() })
+	patch := policy.First(all, func(f Fix) bool { return MinorNumber(f.Release) == m.minor()-1 })
+	named := policy.First(all, func(f Fix) bool { return MinorNumber(f.Release) == m.minor() })
 	isMuchLater := m.State.Catalog.seen(t.Version).FirstSeen.After(patch.At.Add(fixReachesAllAfter))
 	switch {
 	case patch.At.After(named.At) && !isMuchLater:

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -19,11 +19,11 @@ import (
 // ChangesOnlyPatch reports whether node groups run the minor version of a target, and lack its patch.
 func ChangesOnlyPatch(groups []NodeGroup, t plan.Target) bool {
 	running := Versions(groups, t)
-	if !lists.Every(running, func(v string) bool { return version.Fits(v, version.MinorOf(t.Version)) }) {
+	if !policy.Every(running, func(v string) bool { return version.Fits(v, version.MinorOf(t.Version)) }) {
 		return false
 	}
 	otherSpec := slices.ContainsFunc(groups, func(g NodeGroup) bool { return !version.SpecFits(g.Version, t.Version) })
-	return otherSpec || !lists.Every(running, func(v string) bool { return version.Fits(v, t.Version) })
+	return otherSpec || !policy.Every(running, func(v string) bool { return version.Fits(v, t.Version) })
 }
 
 // WithoutChosenPatches replaces the later patches that a provider has chosen with the wanted one, so that they are no downgrade.

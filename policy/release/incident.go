@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // A verdict on a release follows the evidence. This file has the record of one broken cluster. witness.go finds what a cluster shows,
@@ -228,12 +227,12 @@ func (x Incident) waiting(where string) policy.Waiting {
 
 // incidentOf returns the stored incident of the current attempt of an upgrade.
 func (s *State) incidentOf(u *Upgrade) (Incident, bool) {
-	return lists.Last(s.Status.Incidents, func(x Incident) bool { return x.isOf(u) })
+	return policy.Last(s.Status.Incidents, func(x Incident) bool { return x.isOf(u) })
 }
 
 // incidentWith returns the last one of a cluster with an artifact.
 func incidentWith(all []Incident, cluster, artifact string) (Incident, bool) {
-	return lists.Last(all, func(x Incident) bool { return x.Cluster == cluster && x.Artifact == artifact })
+	return policy.Last(all, func(x Incident) bool { return x.Cluster == cluster && x.Artifact == artifact })
 }
 
 // IsNoWitness reports whether a cluster that tried an artifact would show little about it, so that others go first.

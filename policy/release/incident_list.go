@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // A shared database fails, and with it a check in 300 upgraded clusters. The status has room for MaxIncidents, so dropping the oldest
@@ -71,7 +71,7 @@ func (o *observer) bounded(all []Incident) []Incident {
 func (o *observer) recheck(all []Incident) (next time.Time) {
 	for _, x := range all {
 		if x.IsOpen() && !x.DueAt.IsZero() && !x.isDue() {
-			next = lists.NextAfter(o.now, next, x.DueAt, x.suspendsAt(), x.ObservedAt.Add(heartbeat))
+			next = policy.NextAfter(o.now, next, x.DueAt, x.suspendsAt(), x.ObservedAt.Add(heartbeat))
 		}
 	}
 	return next

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/artifactname"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -115,7 +114,7 @@ func (in LagInput) compare() (lag Lag, blocked []time.Time) {
 
 // upgradedSince is false if the values of the cluster are merely no longer known.
 func (l Lag) upgradedSince(previous Lag) bool {
-	return l.Has != previous.Has && l.Has != artifactname.Parse(previous.Has).Version
+	return l.Has != previous.Has && l.Has != policy.ParseArtifact(previous.Has).Version
 }
 
 func (l Lag) wanting(artifact string) Lag {

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -74,7 +73,7 @@ func (w *Workload) keeps(f Failure) bool {
 		return slices.ContainsFunc(images, func(image Image) bool { return hasValue(image.Value, pair) })
 	}
 	hasVersion := w.hasVersion(f.version()) || slices.Contains(w.controlPlane().Kubelets, f.version())
-	return hasVersion && lists.Every(f.Pairs(), isInstalled)
+	return hasVersion && policy.Every(f.Pairs(), isInstalled)
 }
 
 // hasValue reports whether an image is the value of NAME=VALUE, possibly after a prefix that the policy adds.
@@ -96,7 +95,7 @@ func (s *State) MayReturnTo(w *Workload, v string, images []string) bool {
 	hasAny := func(pair string) bool {
 		return slices.ContainsFunc(images, func(image string) bool { return hasValue(image, pair) })
 	}
-	hasFailed := func(f Failure) bool { return len(f.Pairs()) > 0 && lists.Every(f.Pairs(), hasAny) }
+	hasFailed := func(f Failure) bool { return len(f.Pairs()) > 0 && policy.Every(f.Pairs(), hasAny) }
 	blocks := func(l Listed) bool { return l.Version == v && slices.ContainsFunc(l.BlockedValues, hasAny) }
 	return w.hasVersion(v) && !slices.ContainsFunc(w.Failures, hasFailed) && !slices.ContainsFunc(s.Catalog.Listed, blocks)
 }
@@ -115,7 +114,7 @@ func (s *State) InheritedFailures(v string) []Failure {
 // inheritedWith returns the inherited failures of the artifacts that a target would install in the same clusters.
 func (s *State) inheritedWith(t Target) (all []Failure) {
 	for _, w := range s.Fleet.Selected() {
-		all = append(all, lists.Filter(s.inherited(w), func(f Failure) bool { return f.Artifact == t.artifact(w) })...)
+		all = append(all, policy.Filter(s.inherited(w), func(f Failure) bool { return f.Artifact == t.artifact(w) })...)
 	}
 	slices.SortFunc(all, func(a, b Failure) int { return strings.Compare(a.Cluster, b.Cluster) })
 	return all
@@ -132,7 +131,7 @@ func (s *State) clustersToResume(t Target) (paths []string) {
 			paths = append(paths, w.Path)
 		}
 	}
-	return lists.Distinct(paths)
+	return policy.Distinct(paths)
 }
 
 // isFirst reports whether the policy has no other rollout of a minor version. r may be nil.

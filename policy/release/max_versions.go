@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -38,7 +37,7 @@ func (limits MaxVersions) allow(v string) bool { return limits.Exceeded(v).Reaso
 // If onlyNewest is true, it has what one channel installs on each architecture, so that no release can start without the others.
 func (limits MaxVersions) split(published []plan.Release, onlyNewest bool) (allowed []plan.Release, waiting Offer) {
 	isAbove := func(r plan.Release) bool { return !limits.allow(r.Version) }
-	if newest := lists.First(published, func(r plan.Release) bool { return isAbove(r) && !r.Blocked }); newest.Version != "" {
+	if newest := policy.First(published, func(r plan.Release) bool { return isAbove(r) && !r.Blocked }); newest.Version != "" {
 		waiting = Offer{Version: newest.Version, Waiting: limits.Exceeded(newest.Version)}
 	}
 	if onlyNewest && slices.ContainsFunc(published, isAbove) {

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -118,13 +117,13 @@ func (s *State) minors(clusters []Cluster) (all []int) {
 			all = append(all, MinorNumber(r.Version))
 		}
 	}
-	return lists.Distinct(all)
+	return policy.Distinct(all)
 }
 
 // lastOfStep returns the last of some rollouts for a minor version, or nil.
 func lastOfStep(rollouts []*Record, minor int) *Record {
-	ofStep := lists.Filter(rollouts, func(r *Record) bool { return r.Step && MinorNumber(r.Version) == minor })
-	return lists.Greatest(ofStep, (*Record).Supersedes)
+	ofStep := policy.Filter(rollouts, func(r *Record) bool { return r.Step && MinorNumber(r.Version) == minor })
+	return policy.Greatest(ofStep, (*Record).Supersedes)
 }
 
 // NewestFirst orders versions for lists.

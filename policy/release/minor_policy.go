@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -34,13 +33,13 @@ func (m MinorPolicy) minor() int { return MinorNumber(m.State.Settings.UpTo) }
 
 // stageOf returns the patch policy of a cluster, or the zero value.
 func (m MinorPolicy) stageOf(cluster string) Link {
-	return lists.First(m.State.Links, func(l Link) bool { return l.Patches(cluster) })
+	return policy.First(m.State.Links, func(l Link) bool { return l.Patches(cluster) })
 }
 
 // Remaining returns the clusters that are one minor version below, are unfinished, or have not finished their long soak.
 func (m MinorPolicy) Remaining() []*Workload {
 	unfinished, timelines := UnfinishedMinors(m.State), m.State.timelines()
-	return lists.Filter(m.State.Fleet.Selected(), func(w *Workload) bool {
+	return policy.Filter(m.State.Fleet.Selected(), func(w *Workload) bool {
 		switch MinorNumber(w.StepMinor()) {
 		case m.minor() - 1:
 			return true
@@ -55,7 +54,7 @@ func (m MinorPolicy) Remaining() []*Workload {
 // mayGet returns the remaining clusters. For a release without an expedited fix, those are only the ones that must finish it, if any must.
 func (m MinorPolicy) mayGet(t Target) []*Workload {
 	remaining := m.Remaining()
-	stuck := lists.Filter(remaining, func(w *Workload) bool { return mustFinish(w, t.Version) })
+	stuck := policy.Filter(remaining, func(w *Workload) bool { return mustFinish(w, t.Version) })
 	if len(stuck) > 0 && m.LacksFix(t).Reason == policy.ReasonYieldsToExpedited {
 		return stuck
 	}
@@ -74,7 +73,7 @@ func (m MinorPolicy) limit(in *plan.Input, r *Record) {
 	for _, w := range m.mayGet(r.Target) {
 		remaining[w.ID] = !r.Behind && !r.Planned || m.lacksMinor(w, unfinished[w.ID])
 	}
-	upgraded := lists.Filter(in.Candidates, func(c plan.Candidate) bool { return !remaining[c.ID] })
+	upgraded := policy.Filter(in.Candidates, func(c plan.Candidate) bool { return !remaining[c.ID] })
 	left := slices.DeleteFunc(slices.Clone(in.Candidates), func(c plan.Candidate) bool { return !remaining[c.ID] })
 	if len(left) == 0 && !r.draft && !r.Planned { // A rollout that exists needs a plan, with which it ends.
 		for i := range in.Candidates {

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -49,7 +48,7 @@ func minorHistoryOf(w *Workload, all timeline) minorHistory {
 	changes := all.changes(w.UID)
 	record := w.MinorUpgrade
 	if record.Version == "" { // An earlier release has started the upgrade, or a client has removed the annotation.
-		started := lists.First(changes, func(u *Upgrade) bool { return u.RaisesMinor })
+		started := policy.First(changes, func(u *Upgrade) bool { return u.RaisesMinor })
 		if started == nil {
 			return h
 		}
@@ -62,7 +61,7 @@ func minorHistoryOf(w *Workload, all timeline) minorHistory {
 		return h
 	}
 	continues := func(u *Upgrade) bool { return u.AllowsMinor && SameMinor(u.Version, record.Version) && !u.succeeded() }
-	for _, u := range slices.Backward(lists.Filter(changes, continues)) {
+	for _, u := range slices.Backward(policy.Filter(changes, continues)) {
 		record.Version = u.Version
 		record.Policy = u.Policy
 		record.CheckFailed = record.CheckFailed || u.Reason == policy.ReasonCheckFailed || !u.FinalAt.IsZero()
@@ -80,11 +79,11 @@ func (h minorHistory) isUntouched() bool {
 }
 
 func (h minorHistory) isFinishedByHand() bool {
-	upgraded := lists.Every(h.cluster.Groups, func(g NodeGroup) bool {
+	upgraded := policy.Every(h.cluster.Groups, func(g NodeGroup) bool {
 		if g.Versionless {
 			return h.hasMinor(g.Version)
 		}
-		return lists.Every(g.Kubelets, h.hasMinor)
+		return policy.Every(g.Kubelets, h.hasMinor)
 	})
 	return upgraded && h.cluster.Ready && !h.record.CheckFailed
 }

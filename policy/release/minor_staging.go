@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -59,7 +58,7 @@ func (m MinorPolicy) hasPassedTrial() bool {
 // awaitsPatch returns a working staging cluster that owes its soak, and that its patch policy brings to a release first; nil if there is none.
 func (m MinorPolicy) awaitsPatch(t Target) *Workload {
 	unfinished := UnfinishedMinors(m.State)
-	return lists.First(m.Remaining(), func(w *Workload) bool {
+	return policy.First(m.Remaining(), func(w *Workload) bool {
 		stage := m.stageOf(w.ID)
 		isPatched := slices.ContainsFunc(stage.Status.Steps, func(step StepStatus) bool {
 			return step.Version == t.Version && step.Phase == policy.PhaseProgressing
@@ -117,7 +116,7 @@ func (m MinorPolicy) patchesTo(stage string, t Target) bool {
 }
 
 func (m MinorPolicy) link(name string) Link {
-	return lists.First(m.State.Links, func(l Link) bool { return l.Status.Name == name })
+	return policy.First(m.State.Links, func(l Link) bool { return l.Status.Name == name })
 }
 
 // HasPassedIn reports whether a release has passed in a cluster of a patch policy, under either policy, or a user has accepted it.
@@ -127,7 +126,7 @@ func (m MinorPolicy) HasPassedIn(stage string, t Target) bool {
 	if s.Accepted(t) || asPatch || isAmong(s.Status.Verified, t) {
 		return true
 	}
-	passes := lists.Filter(s.Evidence(), func(e Entry) bool { return e.Evidence == policy.EvidencePassed && t.has(e.Artifact) })
+	passes := policy.Filter(s.Evidence(), func(e Entry) bool { return e.Evidence == policy.EvidencePassed && t.has(e.Artifact) })
 	if len(passes) == 0 {
 		return false
 	}

@@ -6,7 +6,7 @@ package release
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -52,7 +52,7 @@ func (r *Record) isNeededBy(w *Workload, c *plan.Candidate, groups []NodeGroup, 
 
 // differsInSource reports whether a machine with the version of the target is known to have it from another build or snap source.
 func (t Target) differsInSource(g NodeGroup) bool {
-	hasBuild := lists.Every(withoutUnreported(g.Kubelets), func(kubelet string) bool { return version.KubeletFits(kubelet, t.Version) })
+	hasBuild := policy.Every(withoutUnreported(g.Kubelets), func(kubelet string) bool { return version.KubeletFits(kubelet, t.Version) })
 	otherSnap := t.installsSnap() && !t.runsSnap(g) && slices.ContainsFunc(withoutUnreported(g.Refreshes), t.NeedsRefreshAfter)
 	return !hasBuild || otherSnap
 }

@@ -10,8 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -34,7 +32,7 @@ func (s *State) inChannel(minor int) []Seen {
 		return nil
 	}
 	all := c.ofMinor(minor)
-	if offered := lists.Filter(all, func(v Seen) bool { return v.Offered }); c.FromStore && len(offered) > 0 {
+	if offered := policy.Filter(all, func(v Seen) bool { return v.Offered }); c.FromStore && len(offered) > 0 {
 		return offered
 	}
 	for _, e := range c.Inherited { // Omitting a release from a catalog does not remove it from the channel.
@@ -71,7 +69,7 @@ func (s *State) ofOwnDistribution(all []plan.Release) []plan.Release {
 	if !slices.ContainsFunc(all, func(r plan.Release) bool { return strings.ContainsAny(r.Version, "+-") }) {
 		return all
 	}
-	own := lists.Filter(all, func(r plan.Release) bool { return s.Fleet.Accepts(r.Version) })
+	own := policy.Filter(all, func(r plan.Release) bool { return s.Fleet.Accepts(r.Version) })
 	if len(own) == 0 {
 		return all
 	}
@@ -124,7 +122,7 @@ func (s *State) Hold(r *Record) *policy.Waiting {
 		hold = cmp.Or(s.Settings.MaxVersions.Exceeded(r.Version), hold)
 	}
 	if hold.Reason == "" && !r.isRollback() {
-		hold = cmp.Or(s.suspension(finding.Continue, r.Target), s.ownSuspension(r), s.undoneByOthers(r))
+		hold = cmp.Or(s.suspension(UseContinue, r.Target), s.ownSuspension(r), s.undoneByOthers(r))
 	}
 	if hold.Reason == "" {
 		return nil

@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // A policy with clusters on v1.34 and v1.35 has a step for each minor version, and both may have a release at once. rules.go decides each
@@ -19,7 +18,7 @@ import (
 func (p *Policy) choose(steps []*step) (chosen *Proposal) {
 	var turn *step // If the steps are sequential, the others wait for this one.
 	if p.Sequential {
-		turn = lists.First(steps, (*step).blocksOthers)
+		turn = policy.First(steps, (*step).blocksOthers)
 	}
 	for _, s := range p.inStartOrder(steps) {
 		if p.Sequential && s.isWithheld() {
@@ -118,7 +117,7 @@ func (s *step) patchesMeanwhile(steps []*step) bool {
 
 // cancelledBelow returns a cancelled step whose clusters this one would receive, or nil.
 func (s *step) cancelledBelow(steps []*step) *step {
-	return lists.First(steps, func(lower *step) bool {
+	return policy.First(steps, func(lower *step) bool {
 		return s.TakesMinorUpgrades && lower.Minor < s.Minor && lower.needed && lower.Last.Phase == policy.PhaseCancelled
 	})
 }

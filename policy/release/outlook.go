@@ -6,8 +6,7 @@ package release
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/policy/internal/finding"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // v1.35.6 has failed in the canary, so all other clusters stay on v1.35.5. Reporting them as behind would ask users to install a release
@@ -22,24 +21,24 @@ type Outlook struct {
 	timelines map[string]timeline
 	// releases are by version, and findings by Target.Name.
 	releases map[string][]Target
-	findings map[string]finding.List
+	findings map[string]Findings
 }
 
 // Outlook says which releases the clusters of the policy can be behind.
 func (s *State) Outlook() *Outlook {
-	return &Outlook{state: s, rollouts: s.releases(), timelines: s.timelines(), releases: map[string][]Target{}, findings: map[string]finding.List{}}
+	return &Outlook{state: s, rollouts: s.releases(), timelines: s.timelines(), releases: map[string][]Target{}, findings: map[string]Findings{}}
 }
 
 // Newest returns the newest release of a version that is not abandoned for all clusters alike.
 func (o *Outlook) Newest(v string) (Target, bool) {
-	newest := lists.First(o.releasesOf(v), func(t Target) bool { return o.against(t).Allows(finding.CountAsBehind, "", "") })
+	newest := policy.First(o.releasesOf(v), func(t Target) bool { return o.against(t).Allows(UseCountAsBehind, "", "") })
 	return newest, newest.Resolver != nil
 }
 
 // Wanted returns the release with which a cluster that runs a version is compared: the newest that it has, or that is not abandoned.
 func (o *Outlook) Wanted(w *Workload, v string) (Target, bool) {
 	has := func(t Target) bool { return t.Resolver.Installed(w) && t.HasRevisions(w.Groups) }
-	wanted := lists.First(o.releasesOf(v), func(t Target) bool { return !o.isAbandoned(w, t) || has(t) })
+	wanted := policy.First(o.releasesOf(v), func(t Target) bool { return !o.isAbandoned(w, t) || has(t) })
 	return wanted, wanted.Resolver != nil
 }
 
@@ -65,7 +64,7 @@ func (o *Outlook) releasesOf(v string) []Target {
 		// The ledger of staging no longer has the failures of replaced values, so any that it has not verified may have failed.
 		unverified := s.After != nil && !s.Accepted(e.Target) && !isAmong(s.After.Verified, e.Target)
 		if unverified && s.rolloutOf(e.Target) == nil && e.Target.Name() != all[0].Name() {
-			o.findings[e.Target.Name()] = finding.List{{Source: finding.StagingLedger, State: finding.Failed}}
+			o.findings[e.Target.Name()] = Findings{{Source: FromStagingLedger, State: FoundFailed}}
 		}
 	}
 	for _, r := range o.rollouts {
@@ -79,13 +78,13 @@ func (o *Outlook) releasesOf(v string) []Target {
 }
 
 // against returns the findings against a release. Those of staging do not count once the policy has verified it in its own clusters.
-func (o *Outlook) against(t Target) finding.List {
+func (o *Outlook) against(t Target) Findings {
 	if _, known := o.findings[t.Name()]; !known {
 		s := *o.state
 		if isAmong(s.Status.Verified, t) {
 			s.After = nil
 		}
-		o.findings[t.Name()] = s.findings(finding.CountAsBehind, t)
+		o.findings[t.Name()] = s.findings(UseCountAsBehind, t)
 	}
 	return o.findings[t.Name()]
 }
@@ -98,7 +97,7 @@ func (o *Outlook) isAbandoned(w *Workload, t Target) bool {
 	}
 	artifact, last := t.artifact(w), o.timelines[w.ID].lastArtifact()
 	isStuck := last != nil && last.Artifact == artifact && !last.succeeded() && last.RolledBackBy == ""
-	return !isStuck && !found.Allows(finding.CountAsBehind, artifact, w.Path)
+	return !isStuck && !found.Allows(UseCountAsBehind, artifact, w.Path)
 }
 
 // Names returns each Target.Name of a version, the current one first. It is empty if the policy does not have the version.

@@ -10,8 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -109,7 +107,7 @@ func (t Target) isVerifiedIn(w *Workload, c *plan.Candidate, order policy.Order)
 
 // kubeletsByArchitecture returns nil unless all machines have one version.
 func kubeletsByArchitecture(c *plan.Candidate) map[string]string {
-	versions := lists.Distinct(slices.Concat(c.ControlPlaneVersions, c.WorkerVersions))
+	versions := policy.Distinct(slices.Concat(c.ControlPlaneVersions, c.WorkerVersions))
 	if len(versions) != 1 {
 		return nil
 	}
@@ -217,16 +215,16 @@ func (s *State) runs(c *plan.Candidate, want string) bool {
 		isNew := s.Settings.InstallsSnap && version.LaterMinor(want, v)
 		return isNew || fits(v)
 	}
-	workersFit := s.Settings.Order == policy.ControlPlaneOnly || lists.Every(c.WorkerVersions, workerFits)
-	return workersFit && lists.Every(c.ControlPlaneVersions, fits)
+	workersFit := s.Settings.Order == policy.ControlPlaneOnly || policy.Every(c.WorkerVersions, workerFits)
+	return workersFit && policy.Every(c.ControlPlaneVersions, fits)
 }
 
 // applyFindings omits the clusters in which their artifact may not start, and lets unfinished trials continue. A user's restart or
 // edit of the target tries such an artifact again. The rollout itself reports what stops its whole release.
 func (s *State) applyFindings(in *plan.Input, r *Record) {
-	var found finding.List
+	var found Findings
 	if r.isAutomatic() {
-		found = s.findings(finding.Start, r.Target, finding.Ledger, finding.Cluster, finding.OtherWitness, finding.Owner)
+		found = s.findings(UseStart, r.Target, FromLedger, FromCluster, FromOtherWitness, FromOwner)
 	}
 	s.omitInherited(in, r)
 	id := r.Target.Resolver.ID()
@@ -238,9 +236,9 @@ func (s *State) applyFindings(in *plan.Input, r *Record) {
 		c := &in.Candidates[i]
 		artifact := r.Target.artifact(s.Fleet.Workload(c.ID))
 		isOwnTrial := func(e Entry) bool { return e.Artifact == artifact && e.Cluster == c.Path }
-		switch f, stops := found.Stops(finding.Start, artifact, c.Path); {
-		case stops && f.Source != finding.Ledger && c.AtTarget: // Its owner has installed it again.
-		case stops && f.Source == finding.Owner:
+		switch f, stops := found.Stops(UseStart, artifact, c.Path); {
+		case stops && f.Source != FromLedger && c.AtTarget: // Its owner has installed it again.
+		case stops && f.Source == FromOwner:
 			c.Refusal = refusal(policy.ReasonFailedBefore, "another client has undone its upgrade to %s; a restart includes it", artifact)
 		case stops:
 			c.AtTarget = false

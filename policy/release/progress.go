@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -110,11 +108,11 @@ func (s *State) withState(row *artifactRow, e Entry) Progress { //nolint:cyclop 
 	progress := row.Progress
 	progress.State = string(e.Evidence)
 	progress.TriedIn = e.Cluster
-	suspension := lists.First(s.Status.Suspensions, func(x Suspension) bool { return x.Artifact == row.Artifact })
+	suspension := policy.First(s.Status.Suspensions, func(x Suspension) bool { return x.Artifact == row.Artifact })
 	undecided := s.MayKeep(row.Artifact) && slices.ContainsFunc(s.Status.Incidents, func(x Incident) bool {
 		return x.Artifact == row.Artifact && x.Witness && x.IsOpen() && x.Explains()
 	})
-	elsewhere := s.suspension(finding.Start, row.publication.target)
+	elsewhere := s.suspension(UseStart, row.publication.target)
 	switch {
 	case row.publication.Blocked:
 		progress.State = "Blocked"
@@ -131,8 +129,8 @@ func (s *State) withState(row *artifactRow, e Entry) Progress { //nolint:cyclop 
 	case e.Evidence == policy.EvidenceUntested && e.Cluster != "":
 		progress.State = string(OnTrial)
 	case e.Evidence == policy.EvidenceUntested: // A policy without canaries has no trials, so its evidence lacks the failures.
-		for _, f := range s.findings(finding.Recommend, row.publication.target, finding.Cluster) {
-			if f.State != finding.RolledBack && f.Artifact.String() == row.Artifact && s.rollout(f.Rollout) != nil {
+		for _, f := range s.findings(UseRecommend, row.publication.target, FromCluster) {
+			if f.State != FoundRolledBack && f.Artifact.String() == row.Artifact && s.rollout(f.Rollout) != nil {
 				progress.State = string(policy.EvidenceFailed)
 				progress.TriedIn = min(f.Cluster, cmp.Or(progress.TriedIn, f.Cluster))
 			}

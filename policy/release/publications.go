@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -61,7 +60,7 @@ func (s *State) publications(minor int, now time.Time) []publication {
 		if MinorNumber(r.Version) != minor || slices.ContainsFunc(listed, same) {
 			continue
 		}
-		recalled := len(s.findings(finding.CountAsBehind, r.Target, finding.Catalog)) > 0
+		recalled := len(s.findings(UseCountAsBehind, r.Target, FromCatalog)) > 0
 		published := Published{Version: r.Version, VersionSince: r.CreatedAt, Since: r.CreatedAt, Blocked: recalled}
 		all = append(all, publication{Published: published, target: r.Target, rollout: r, isFixedTarget: i == 0 && !s.follows()})
 	}

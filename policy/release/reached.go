@@ -6,7 +6,7 @@ package release
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -50,9 +50,9 @@ func (a Assignment) isReachedIn(g NodeGroup, want AssignedGroup) bool {
 	if a.Revisions.Unverified(want.Version, []NodeGroup{g}) > 0 {
 		return false
 	}
-	refreshed := lists.Every(g.Refreshes, func(last string) bool { return last == want.Source })
+	refreshed := policy.Every(g.Refreshes, func(last string) bool { return last == want.Source })
 	conclusive := refreshed || a.Revisions != nil || a.versionIsConclusive(want.Version)
-	return lists.Every(g.Kubelets, func(kubelet string) bool {
+	return policy.Every(g.Kubelets, func(kubelet string) bool {
 		atTarget := conclusive && version.KubeletFits(kubelet, want.Version)
 		return atTarget || version.LaterMinor(kubelet, want.Version)
 	})

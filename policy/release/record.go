@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // Record is a Rollout with all that later decisions need to know about it.
@@ -112,14 +111,14 @@ func (r *Record) wasCancelled() bool {
 // artifact returns the worst evidence among the lookups of an artifact, or the zero value.
 func (r *Record) artifact(name string) policy.ArtifactState {
 	with := func(evidence policy.Evidence) policy.ArtifactState {
-		return lists.First(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == name && a.Evidence == evidence })
+		return policy.First(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == name && a.Evidence == evidence })
 	}
 	return cmp.Or(with(policy.EvidenceFailed), with(policy.EvidenceUntested), with(policy.EvidencePassed))
 }
 
 // artifactOf returns the evidence about the artifact and the lookup of an upgrade, or the zero value.
 func (r *Record) artifactOf(u *Upgrade) policy.ArtifactState {
-	return lists.First(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == u.Artifact && a.Lookup == u.Lookup })
+	return policy.First(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == u.Artifact && a.Lookup == u.Lookup })
 }
 
 // hasPassedFor reports whether the artifact of an upgrade has passed with its lookup.

@@ -8,8 +8,6 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -65,7 +63,7 @@ func (s *State) lapseOf(r *Record) (l Lapse) { //nolint:cyclop // Each case has 
 		return x.hasLapsed()
 	}
 	l.HasFailures = slices.ContainsFunc(s.failuresOf(r), hasLapsed)
-	staysHalted := r.Phase == policy.PhaseHalted && !lists.Every(s.failuresOf(r), hasLapsed)
+	staysHalted := r.Phase == policy.PhaseHalted && !policy.Every(s.failuresOf(r), hasLapsed)
 	continuesByItself := r.Running && !l.HasFailures && !l.InSoak && !lacksCluster
 	if staysHalted || continuesByItself {
 		return Lapse{}
@@ -75,8 +73,8 @@ func (s *State) lapseOf(r *Record) (l Lapse) { //nolint:cyclop // Each case has 
 
 // lossOfCanary is lapseOf for a rollout that needs another canary.
 func (s *State) lossOfCanary(r *Record) Lapse {
-	for _, f := range s.findings(finding.Continue, r.Target, finding.Correction) {
-		if f.State == finding.Undecided && s.needsOtherCanary(r, f) && s.IsNoWitness(f.Cluster, "") && s.mayBeRepeated(r) {
+	for _, f := range s.findings(UseContinue, r.Target, FromCorrection) {
+		if f.State == FoundUndecided && s.needsOtherCanary(r, f) && s.IsNoWitness(f.Cluster, "") && s.mayBeRepeated(r) {
 			return Lapse{Reason: "a correction has not repaired the canary " + f.Cluster, HasFailures: true}
 		}
 	}
@@ -116,7 +114,7 @@ func (s *State) mayBeRepeated(r *Record) bool {
 	case r.Phase == policy.PhaseHalted && !isHaltByFailure(r.StoppedBy):
 		return false
 	}
-	stopped := cmp.Or(s.Block(r.Target), s.whyNotOffered(r.Target).Reason, s.suspension(finding.Start, r.Target).Reason)
+	stopped := cmp.Or(s.Block(r.Target), s.whyNotOffered(r.Target).Reason, s.suspension(UseStart, r.Target).Reason)
 	return stopped == "" && !s.ValuesRecalled(r.Target)
 }
 

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -56,14 +55,14 @@ func (r Restoration) String() string {
 			values = append(values, g.Template)
 		}
 	}
-	images := policy.JoinNames(lists.Distinct(values))
+	images := policy.JoinNames(policy.Distinct(values))
 	switch {
 	case len(groups) == 0:
 		return images
 	case images != "":
 		images = " with " + images
 	}
-	return policy.JoinNames(lists.Distinct(versions)) + images + " in " + policy.JoinNames(groups)
+	return policy.JoinNames(policy.Distinct(versions)) + images + " in " + policy.JoinNames(groups)
 }
 
 // restoration returns what a cluster had when it last worked, given its upgrades with the last one first, or else why it cannot return
@@ -129,13 +128,13 @@ func (u *Upgrade) changesVersion() bool {
 	if len(u.From) == 0 || u.Version == "" {
 		return true
 	}
-	return !lists.Every(u.From, func(kubelet string) bool { return version.KubeletFits(kubelet, u.Version) })
+	return !policy.Every(u.From, func(kubelet string) bool { return version.KubeletFits(kubelet, u.Version) })
 }
 
 // wasPlannedWithout reports whether an earlier upgrade has installed a version that the plan of this one has not seen.
 func (u *Upgrade) wasPlannedWithout(earlier *Upgrade) bool {
 	isOlder := func(kubelet string) bool { return version.Newer(earlier.Version, kubelet) }
-	return earlier.succeeded() && earlier.EndedAt.After(u.CreatedAt) && lists.Every(u.From, isOlder)
+	return earlier.succeeded() && earlier.EndedAt.After(u.CreatedAt) && policy.Every(u.From, isOlder)
 }
 
 // foundItsVersion reports whether the last upgrades of a cluster, from first on, have only the version that an earlier one had verified.

@@ -8,8 +8,6 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/artifactname"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -43,7 +41,7 @@ func (r *Record) isHaltedByBlock() bool {
 
 // AgainstReturn returns the block that halts the rollback of a cluster, or that would refuse a request for one.
 func (s Blocks) AgainstReturn(path string) ReturnBlock {
-	w := lists.First(s.Fleet.Selected(), func(w *Workload) bool { return w.Path == path })
+	w := policy.First(s.Fleet.Selected(), func(w *Workload) bool { return w.Path == path })
 	if w == nil {
 		return ReturnBlock{}
 	}
@@ -82,7 +80,7 @@ func (s Blocks) ofRestoration(to Restoration, history []*Upgrade, w *Workload) R
 	for _, g := range w.Groups {
 		previous := GroupRestoration{Version: undone[0].Version}
 		if len(to.Groups) > 0 {
-			previous = lists.First(to.Groups, func(other GroupRestoration) bool { return other.Kind == g.Kind && other.Name == g.Name })
+			previous = policy.First(to.Groups, func(other GroupRestoration) bool { return other.Kind == g.Kind && other.Name == g.Name })
 		}
 		if previous.Version == "" || !previous.replacesNodesOf(g, undone) {
 			continue
@@ -124,10 +122,10 @@ func (r Restoration) imagesIn(g NodeGroup) (values []string) {
 func (s Blocks) ofImages(w *Workload, v string, images []string) ReturnBlock {
 	c := &s.Catalog
 	if why := c.Block(v); why != "" {
-		entry := lists.First(c.Listed, func(l Listed) bool { return l.Blocked && matches(l.Version, v) })
+		entry := policy.First(c.Listed, func(l Listed) bool { return l.Blocked && matches(l.Version, v) })
 		return ReturnBlock{Message: why, Version: entry.Version}
 	}
-	for _, pair := range lists.First(c.Listed, func(l Listed) bool { return l.Version == v }).BlockedValues {
+	for _, pair := range policy.First(c.Listed, func(l Listed) bool { return l.Version == v }).BlockedValues {
 		if slices.ContainsFunc(images, func(image string) bool { return s.isMadeFrom(w, image, pair) }) {
 			return ReturnBlock{Message: c.Block(v, pair), Version: v, Value: pair}
 		}
@@ -142,7 +140,7 @@ func (s Blocks) isMadeFrom(w *Workload, image, pair string) bool {
 		return false
 	}
 	for _, u := range s.timeline(w.ID).upgrades {
-		pairs := artifactname.Parse(u.Artifact).Pairs()
+		pairs := policy.ParseArtifact(u.Artifact).Pairs()
 		if len(pairs) > 0 && !s.rollout(u.Rollout).isRollback() && slices.Contains(u.Details().Installed, image) {
 			return slices.Contains(pairs, pair)
 		}

@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // A rollback is a rollout for one cluster, whose target has the previous values. It runs beside the rollout that has failed, so that
@@ -48,7 +47,7 @@ func (s *State) DueRollbacks() (all []Rollback) {
 
 // upgrade returns nil for an unknown name.
 func (s *State) upgrade(name string) *Upgrade {
-	return lists.First(s.Fleet.Upgrades(), func(u *Upgrade) bool { return u.Name == name })
+	return policy.First(s.Fleet.Upgrades(), func(u *Upgrade) bool { return u.Name == name })
 }
 
 // rollbackOf returns the newest one for the current suspension of an incident, or nil.
@@ -64,8 +63,8 @@ func (s *State) lastRollbackOf(u *Upgrade) *Record {
 }
 
 func (s *State) newestRollback(matches func(*Undo) bool) *Record {
-	rollbacks := lists.Filter(s.Rollouts, func(r *Record) bool { return r.isRollback() && matches(r.Undoes) })
-	return lists.Greatest(rollbacks, (*Record).follows)
+	rollbacks := policy.Filter(s.Rollouts, func(r *Record) bool { return r.isRollback() && matches(r.Undoes) })
+	return policy.Greatest(rollbacks, (*Record).follows)
 }
 
 // follows reports whether a rollback was created after another one of the same upgrade.

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // A rollback waits for Saturday's window, and its cluster recovers on Thursday. Running it would replace the machines of a working
@@ -25,7 +24,7 @@ func (s *State) RollbackIsObsolete(r *Record) bool {
 	switch own := s.upgradesOf(r); {
 	case undone == nil:
 		return true
-	case len(own) > 0 && lists.Every(own, (*Upgrade).succeeded): // It has done its work, whatever has followed.
+	case len(own) > 0 && policy.Every(own, (*Upgrade).succeeded): // It has done its work, whatever has followed.
 		return false
 	}
 	w, history := s.Fleet.Workload(undone.Cluster), s.timeline(undone.Cluster)

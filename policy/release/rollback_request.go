@@ -8,13 +8,12 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // RequestedRollback returns the repair of a cluster that a user requests, or else why there is none. It needs neither a fault nor
 // a setting of the policy.
 func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
-	w := lists.First(s.Fleet.Selected(), func(w *Workload) bool { return w.Path == path })
+	w := policy.First(s.Fleet.Selected(), func(w *Workload) bool { return w.Path == path })
 	if w == nil {
 		return nil, fmt.Sprintf("policy %s does not select %s", s.Status.Name, path)
 	}
@@ -66,6 +65,6 @@ func (s Blocks) otherWayBack(u *Upgrade, block ReturnBlock) string {
 
 // withoutReturns returns the changes of a cluster from an index on, preceded by the corrections that have followed that one.
 func withoutReturns(history []*Upgrade, last int, rollout func(name string) *Record) []*Upgrade {
-	corrections := lists.Filter(history[:last], func(u *Upgrade) bool { return rollout(u.Rollout).isCorrection() })
+	corrections := policy.Filter(history[:last], func(u *Upgrade) bool { return rollout(u.Rollout).isCorrection() })
 	return slices.Concat(corrections, history[last:])
 }

@@ -8,8 +8,6 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -25,8 +23,8 @@ func (o *Outlook) SetbackInStaging(v string) policy.Waiting {
 	if s.After == nil || s.Accepted(t) {
 		return policy.Waiting{}
 	}
-	found := s.findings(finding.CountAsBehind, t, finding.StagingWitness, finding.StagingLedger)
-	if f, hasFailed := lists.Last(found, func(f finding.Finding) bool { return f.State == finding.Failed }); hasFailed {
+	found := s.findings(UseCountAsBehind, t, FromStagingWitness, FromStagingLedger)
+	if f, hasFailed := policy.Last(found, func(f Finding) bool { return f.State == FoundFailed }); hasFailed {
 		return refusal(policy.ReasonReleaseFailed, "%s %s of policy %s", f.Artifact, f.Predicate(), s.After.Name)
 	}
 	isCancelled := func(step StepStatus) bool {
@@ -35,7 +33,7 @@ func (o *Outlook) SetbackInStaging(v string) policy.Waiting {
 	if slices.ContainsFunc(s.After.Steps, isCancelled) {
 		return refusal(policy.ReasonStepCancelled, "the rollout of %s in policy %s was cancelled", v, s.After.Name)
 	}
-	if why := s.suspension(finding.Start, t); why.Reason == policy.ReasonVersionSuspended {
+	if why := s.suspension(UseStart, t); why.Reason == policy.ReasonVersionSuspended {
 		return why
 	}
 	return policy.Waiting{}
@@ -55,7 +53,7 @@ func (o *Outlook) WhyAbandoned(v string) string {
 		if !SameMinor(kubelet, v) || version.Newer(kubelet, v) || s.standing(w, t) == Has {
 			continue
 		}
-		if f, stops := found.Stops(finding.CountAsBehind, t.artifact(w), w.Path); stops {
+		if f, stops := found.Stops(UseCountAsBehind, t.artifact(w), w.Path); stops {
 			return f.Artifact.String() + " " + f.Predicate()
 		}
 	}
@@ -66,7 +64,7 @@ func (o *Outlook) WhyAbandoned(v string) string {
 // or none yet.
 func (o *Outlook) WhyExcluded(v string) (why string) {
 	s := o.state
-	for _, r := range lists.Filter(s.published(MinorNumber(v)), func(r plan.Release) bool { return version.CompareReleases(r.Version, v) >= 0 }) {
+	for _, r := range policy.Filter(s.published(MinorNumber(v)), func(r plan.Release) bool { return version.CompareReleases(r.Version, v) >= 0 }) {
 		why = cmp.Or(s.Catalog.Block(r.Version, s.Target(r.Version).Pairs...), s.Catalog.withdrawal(r.Version),
 			s.Settings.MaxVersions.Exceeded(r.Version).Message)
 		if why == "" {

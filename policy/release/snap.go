@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -32,7 +32,7 @@ func (want Revisions) compare(wantVersion string, groups []NodeGroup) (c revisio
 		return c
 	}
 	for _, g := range groups {
-		if lists.Every(g.Kubelets, func(kubelet string) bool { return version.Newer(kubelet, wantVersion) }) {
+		if policy.Every(g.Kubelets, func(kubelet string) bool { return version.Newer(kubelet, wantVersion) }) {
 			continue // It runs a later release.
 		}
 		if g.Snap == nil {
@@ -91,7 +91,7 @@ func (t Target) identifiedByVersion() bool { return t.Channel != "" && !version.
 // runsSnap reports whether the machines of a node group are known to run the target, provided that their kubelets fit it.
 func (t Target) runsSnap(g NodeGroup) bool {
 	if t.Revision != "" && g.Snap != nil && len(g.Snap.Revisions) > 0 {
-		return lists.Every(g.Snap.Revisions, func(r RevisionCount) bool { return r.Revision == t.Revision })
+		return policy.Every(g.Snap.Revisions, func(r RevisionCount) bool { return r.Revision == t.Revision })
 	}
 	return !slices.ContainsFunc(g.Refreshes, t.NeedsRefreshAfter)
 }
@@ -119,11 +119,11 @@ func (t Target) lacksSnap(groups []NodeGroup) bool {
 		switch {
 		case t.runsSnap(g):
 			return false
-		case first < 0, !lists.Every(withoutUnreported(g.Refreshes), func(last string) bool { return last == t.Plan.Text }):
+		case first < 0, !policy.Every(withoutUnreported(g.Refreshes), func(last string) bool { return last == t.Plan.Text }):
 			return true
 		case t.Channel != "":
 			installed := OldestKubelet(groups[first : first+1])
-			return !lists.Every(g.Kubelets, func(kubelet string) bool { return version.Fits(kubelet, installed) })
+			return !policy.Every(g.Kubelets, func(kubelet string) bool { return version.Fits(kubelet, installed) })
 		}
 		return g.Snap == nil || g.Snap.Installs != t.Plan.Text
 	})
@@ -134,7 +134,7 @@ func (t Target) carried(groups []NodeGroup) version.Carried {
 	some, all := false, true
 	for _, g := range groups {
 		some = some || slices.Contains(g.Refreshes, t.Plan.Text) || t.joinedAhead(g)
-		all = all && lists.Every(g.Refreshes, func(last string) bool { return last == t.Plan.Text })
+		all = all && policy.Every(g.Refreshes, func(last string) bool { return last == t.Plan.Text })
 	}
 	switch {
 	case !some:

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // Staging verifies a release on Tuesday, and one of its clusters breaks on Thursday. Production must not install that release on
@@ -67,7 +66,7 @@ func (s *State) ReviewStaging(now time.Time) Staging {
 	}
 	result.Suspensions = result.Suspensions[max(0, len(result.Suspensions)-MaxSuspensions):]
 	result.Sampled = map[string]bool{}
-	result.Observed = lists.Filter(s.Fleet.Upgrades(), o.isObserved)
+	result.Observed = policy.Filter(s.Fleet.Upgrades(), o.isObserved)
 	for _, u := range result.Observed {
 		x, found := o.incidentOf(u)
 		hasClock := found && !x.IsOnlyReported()
@@ -115,7 +114,7 @@ func (s *Status) otherSuspensions() []Suspension {
 
 // incidentBehind returns the incident with which a cluster suspends an artifact.
 func (s *Status) incidentBehind(cluster, artifact string) (Incident, bool) {
-	return lists.Last(s.Incidents, func(x Incident) bool { return x.suspends() && x.Cluster == cluster && x.Artifact == artifact })
+	return policy.Last(s.Incidents, func(x Incident) bool { return x.suspends() && x.Cluster == cluster && x.Artifact == artifact })
 }
 
 // reviewOtherSuspensions returns the suspensions for cancellations and late trials. One that an earlier release has stored for a broken cluster

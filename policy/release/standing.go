@@ -6,7 +6,7 @@ package release
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -59,14 +59,14 @@ func (t Target) RaisesMinorOf(kubelets []string) bool {
 
 func (t Target) lacksVersion(g NodeGroup) bool {
 	kubelets := withoutUnreported(g.Kubelets)
-	if !lists.Every(kubelets, t.IsMetBy) {
+	if !policy.Every(kubelets, t.IsMetBy) {
 		return true
 	}
 	if !t.writesVersion() {
 		return false
 	}
 	// A release channel of the provider may have upgraded a hosted control plane.
-	ahead := g.Hosted && lists.Every(kubelets, func(kubelet string) bool { return version.Newer(kubelet, t.Version) })
+	ahead := g.Hosted && policy.Every(kubelets, func(kubelet string) bool { return version.Newer(kubelet, t.Version) })
 	hasSpec := ahead || version.SpecFits(g.Version, t.Version)
 	return g.Versionless || !hasSpec
 }
@@ -79,7 +79,7 @@ func (t Target) isChanging(g NodeGroup) bool {
 // isConfirmed is false with refreshedAfter, since the inventory does not record when a machine was refreshed.
 func (t Target) isConfirmed(groups []NodeGroup) bool {
 	for _, g := range groups {
-		hasBuild := lists.Every(g.Kubelets, func(kubelet string) bool { return version.KubeletFits(kubelet, t.Version) })
+		hasBuild := policy.Every(g.Kubelets, func(kubelet string) bool { return version.KubeletFits(kubelet, t.Version) })
 		hasSnap := !t.installsSnap() || t.runsSnap(g)
 		if !hasBuild || !hasSnap {
 			return false

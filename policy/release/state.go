@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // State is everything that the decisions about one RolloutPolicy depend on.
@@ -137,7 +136,7 @@ func (s *State) follows() bool { return s.Policy.Following != nil }
 
 // rollout returns the Rollout of the policy with a name, or nil.
 func (s *State) rollout(name string) *Record {
-	return lists.First(s.Rollouts, func(r *Record) bool { return r.Name == name })
+	return policy.First(s.Rollouts, func(r *Record) bool { return r.Name == name })
 }
 
 // releases returns the Rollouts that are no rollbacks, the newest first.
@@ -149,7 +148,7 @@ func (s *State) releases() []*Record {
 
 // upgradesOf returns the upgrades of a rollout.
 func (s *State) upgradesOf(r *Record) []*Upgrade {
-	return lists.Filter(s.Fleet.Upgrades(), func(u *Upgrade) bool { return u.RolloutUID == r.UID })
+	return policy.Filter(s.Fleet.Upgrades(), func(u *Upgrade) bool { return u.RolloutUID == r.UID })
 }
 
 // workloadOf returns the cluster of an upgrade, or nil if that was deleted, even if another one has its name now.

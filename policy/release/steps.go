@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // A user deletes the running Rollout of v1.35.6. If the steps were derived from the Rollouts alone, the policy would see a release
@@ -34,7 +33,7 @@ func (s *State) lastOfMinor(minor int) StepStatus {
 
 // deletedOfMinor finds a rollout that only the status of the policy still has. One that was deleted before its end counts as cancelled.
 func (s *State) deletedOfMinor(minor int) (StepStatus, bool) {
-	stored, found := lists.Last(s.Status.Steps, func(stored StepStatus) bool { return stored.Minor == minor })
+	stored, found := policy.Last(s.Status.Steps, func(stored StepStatus) bool { return stored.Minor == minor })
 	deleted := found && stored.Rollout != "" && s.rollout(stored.Rollout) == nil
 	wanted := s.follows() || slices.Contains(s.Settings.Versions, stored.Version)
 	if !(Rollout{Phase: stored.Phase}).completed() {
@@ -94,7 +93,7 @@ func (s *State) comparedWithCatalog(r *Record) Rollout {
 
 // namedVersion returns the entry of target.versions for a minor version.
 func (s *State) namedVersion(minor int) Offer {
-	v := lists.First(s.Settings.Versions, func(v string) bool { return MinorNumber(v) == minor })
+	v := policy.First(s.Settings.Versions, func(v string) bool { return MinorNumber(v) == minor })
 	if waiting := s.WhyWithheld(v); waiting.Reason != "" && s.Needs(v) {
 		return Offer{Version: v, Waiting: waiting}
 	}

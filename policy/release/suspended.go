@@ -8,8 +8,6 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // Production is halfway through v1.35.6 when a staging cluster breaks with it. The release is verified already, so nothing else would
@@ -17,8 +15,8 @@ import (
 // the policy in follow.after, from one that patchedBy links, or from the policy's own witnesses.
 
 // suspension returns why the policy in follow.after or a linked one stops a use of a release. The reason is empty if it does not.
-func (s *State) suspension(use finding.Use, t Target) policy.Waiting {
-	for _, f := range s.findings(use, t, finding.StagingWitness) {
+func (s *State) suspension(use Use, t Target) policy.Waiting {
+	for _, f := range s.findings(use, t, FromStagingWitness) {
 		artifact := f.Artifact.String()
 		x, hasIncident := s.After.incidentBehind(f.Cluster, artifact)
 		protectsLateClusters := hasIncident && x.Cause != CauseFinal && s.isLacking(t, artifact)
@@ -29,15 +27,15 @@ func (s *State) suspension(use finding.Use, t Target) policy.Waiting {
 		case hasIncident:
 			return x.waiting(x.Cluster + " of policy " + s.After.Name)
 		default:
-			return lists.First(s.After.Suspensions, Installation{Artifact: artifact, Cluster: f.Cluster}.causes).Waiting(s.After.Name)
+			return policy.First(s.After.Suspensions, Installation{Artifact: artifact, Cluster: f.Cluster}.causes).Waiting(s.After.Name)
 		}
 	}
 	return s.linkedSuspension(use, t)
 }
 
 // linkedSuspension returns why a fault in a minor upgrade stops the same release as a patch, or the reverse.
-func (s *State) linkedSuspension(use finding.Use, t Target) policy.Waiting {
-	f, stops := s.findings(use, t, finding.LinkedPolicy).Stops(use, "", "")
+func (s *State) linkedSuspension(use Use, t Target) policy.Waiting {
+	f, stops := s.findings(use, t, FromLinkedPolicy).Stops(use, "", "")
 	if !stops {
 		for _, l := range s.Links {
 			if why := l.retryWait(s, t); why.Reason != "" {
@@ -99,16 +97,16 @@ func (s *State) isLacking(t Target, artifact string) bool {
 
 // ownSuspension is suspension for the clusters of a rollout's own policy.
 func (s *State) ownSuspension(r *Record) (hold policy.Waiting) {
-	for _, f := range s.findings(finding.Continue, r.Target, finding.Witness, finding.Correction) {
+	for _, f := range s.findings(UseContinue, r.Target, FromWitness, FromCorrection) {
 		switch x, found := s.Status.incidentBehind(f.Cluster, f.Artifact.String()); {
 		case hold.Reason == policy.ReasonVersionSuspended: // It says more than the wait for a trial.
-		case f.Source == finding.Correction && f.State == finding.Undecided:
+		case f.Source == FromCorrection && f.State == FoundUndecided:
 			if s.needsOtherCanary(r, f) {
 				hold = refusal(policy.ReasonVersionSuspended, "%s has not repaired the canary %s, so another cluster tries it", f.Artifact, f.Cluster)
 			}
-		case f.Source == finding.Correction && !r.Restart:
+		case f.Source == FromCorrection && !r.Restart:
 			hold = refusal(policy.ReasonVersionSuspended, "%s has failed as the correction of %s, in rollout %s", f.Artifact, f.Cluster, f.Rollout)
-		case f.Source == finding.Witness && found && s.pauses(x, r):
+		case f.Source == FromWitness && found && s.pauses(x, r):
 			hold = x.waiting(x.Cluster)
 		}
 	}
@@ -117,7 +115,7 @@ func (s *State) ownSuspension(r *Record) (hold policy.Waiting) {
 
 // needsOtherCanary reports whether a rollout was planned with a canary that a correction has not repaired. Compared with its present
 // state, that would pass any artifact.
-func (s *State) needsOtherCanary(r *Record, correction finding.Finding) bool {
+func (s *State) needsOtherCanary(r *Record, correction Finding) bool {
 	x, found := s.incidentOf(s.upgrade(s.rollout(correction.Rollout).Undoes.Upgrade))
 	awaitsResult := found && x.IsOpen() && x.Result == ""
 	staysBroken := x.OwnFault || awaitsResult
@@ -130,10 +128,10 @@ func (s *State) undoneByOthers(r *Record) policy.Waiting {
 	if !s.OthersRollBack || !r.isAutomatic() {
 		return policy.Waiting{}
 	}
-	found := s.findings(finding.Continue, r.Target, finding.Cluster)
+	found := s.findings(UseContinue, r.Target, FromCluster)
 	for _, u := range s.upgradesOf(r) {
 		mayStart := !u.Phase.Ended() && u.Ineligible == "" && !u.Skip && u.Retries == 0
-		if f, stops := found.Stops(finding.Continue, u.Artifact, u.Path); stops && mayStart && s.rollout(f.Rollout) == nil {
+		if f, stops := found.Stops(UseContinue, u.Artifact, u.Path); stops && mayStart && s.rollout(f.Rollout) == nil {
 			return refusal(policy.ReasonVersionSuspended, "%s %s after rollout %s of another policy", u.Artifact, f.Predicate(), f.Rollout)
 		}
 	}

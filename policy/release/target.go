@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -69,7 +69,7 @@ func (t Target) Name() string { return strings.TrimSuffix(t.Version+"@"+t.Finger
 // CoveredBy reports whether a Fingerprint includes all values of the target.
 func (t Target) CoveredBy(fingerprint string) bool {
 	others := strings.Split(fingerprint, ",")
-	return lists.Every(t.fingerprints(), func(own string) bool { return slices.Contains(others, own) })
+	return policy.Every(t.fingerprints(), func(own string) bool { return slices.Contains(others, own) })
 }
 
 func (t Target) fingerprints() []string {

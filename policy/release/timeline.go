@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // eu-1 has three ClusterUpgrades: one has succeeded in March, one has failed in April, and one is planned for Saturday. Which is the last
@@ -40,7 +38,7 @@ func (s *State) timeline(cluster string) timeline {
 }
 
 func (t timeline) where(keep func(*Upgrade) bool) timeline {
-	return timeline{t.state, lists.Filter(t.upgrades, keep)}
+	return timeline{t.state, policy.Filter(t.upgrades, keep)}
 }
 
 // lastBy returns the upgrade with the latest time, or nil if each time is zero.
@@ -158,7 +156,7 @@ func (s *State) sinceWorking(changes []*Upgrade) []*Upgrade {
 		// The name of an artifact omits templates, so the failure of later ones says nothing about these.
 		next := undone[len(undone)-1]
 		hadOtherTemplates := next.Artifact == u.Artifact && next.Details().namesTemplates()
-		hasWorked := hadOtherTemplates || s.allows(finding.ReturnTo, u.Artifact, u.Path)
+		hasWorked := hadOtherTemplates || s.allows(UseReturnTo, u.Artifact, u.Path)
 		switch r := s.rollout(u.Rollout); {
 		case u.hasSoakedIn(r) && hasWorked:
 			return undone

@@ -8,8 +8,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -47,7 +45,7 @@ func (s *State) versionToFinish(w *Workload) string {
 	}
 	target := r.Target.Resolver.Current()
 	started := u.Repair || u.Written
-	if started && s.Catalog.has(v) && s.findings(finding.Finish, target).Allows(finding.Finish, target.artifact(w), w.Path) {
+	if started && s.Catalog.has(v) && s.findings(UseFinish, target).Allows(UseFinish, target.artifact(w), w.Path) {
 		return v
 	}
 	return ""
@@ -111,7 +109,7 @@ func (s *State) finishFirst(in *plan.Input, r *Record) {
 // stoppedBeforeFinishing returns the clusters that have failed or were skipped with the target of a rollout, if that is repeated only
 // because a version was finished in between.
 func (s *State) stoppedBeforeFinishing(r *Record) map[string]bool {
-	earlier := lists.Filter(s.Rollouts, func(other *Record) bool { return other.Number < r.Number })
+	earlier := policy.Filter(s.Rollouts, func(other *Record) bool { return other.Number < r.Number })
 	if last := lastOfStep(earlier, MinorNumber(r.Version)); last == nil || !last.Finishes || r.Restart {
 		return nil
 	}

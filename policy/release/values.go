@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -25,7 +24,7 @@ func (s *State) retained(t Target) (all []Edition) {
 	if !s.Catalog.Exists || !s.follows() {
 		return nil
 	}
-	all = lists.Filter(t.Resolver.History(), func(e Edition) bool { return !e.ReplacedAt.IsZero() })
+	all = policy.Filter(t.Resolver.History(), func(e Edition) bool { return !e.ReplacedAt.IsZero() })
 	slices.Reverse(all)
 	return all
 }
@@ -77,7 +76,7 @@ func (t Target) wasTriedIn(newestFirst []*Record) bool {
 	if !t.RevisionsByDefault || t.Revisions == nil {
 		return false
 	}
-	r := lists.First(newestFirst, func(r *Record) bool { return r.Version == t.Version })
+	r := policy.First(newestFirst, func(r *Record) bool { return r.Version == t.Version })
 	if r == nil || r.Target.Revisions != nil || r.completed() {
 		return false
 	}

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // The canary fails a check after its upgrade, and is rolled back. That is an experiment. If the check passes again, the artifact was the
@@ -79,7 +78,7 @@ func (o *observer) hasAttemptLeft(x Incident, u *Upgrade) bool {
 // another policy do not count: the artifact may break only this one's clusters. Nor do those with another lookup, which have another image.
 func (o *observer) otherWitnesses(x Incident) []*Upgrade {
 	broken := o.upgrade(x.Upgrade)
-	return lists.Filter(o.running(x.Artifact), func(u *Upgrade) bool {
+	return policy.Filter(o.running(x.Artifact), func(u *Upgrade) bool {
 		if broken != nil && broken.Lookup != "" && u.Lookup != broken.Lookup {
 			return false
 		}
@@ -91,7 +90,7 @@ func (o *observer) otherWitnesses(x Incident) []*Upgrade {
 
 // running returns the upgrades of the clusters that run an artifact.
 func (o *observer) running(artifact string) []*Upgrade {
-	return lists.Filter(slices.Collect(maps.Values(o.last)), func(u *Upgrade) bool { return u.Artifact == artifact && u.succeeded() && u.RolledBackBy == "" })
+	return policy.Filter(slices.Collect(maps.Values(o.last)), func(u *Upgrade) bool { return u.Artifact == artifact && u.succeeded() && u.RolledBackBy == "" })
 }
 
 // vouches reports whether a witness has soaked with an artifact and is well. It must have run that for longer than the cluster

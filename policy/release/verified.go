@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -31,7 +30,7 @@ type Verification struct {
 
 // find returns the first entry that has the version of a target together with all its values, or the zero value.
 func find(all []Verification, t Target) Verification {
-	return lists.First(all, func(v Verification) bool { return v.Version == t.Version && t.CoveredBy(v.Values) })
+	return policy.First(all, func(v Verification) bool { return v.Version == t.Version && t.CoveredBy(v.Values) })
 }
 
 func isAmong(all []Verification, t Target) bool { return find(all, t).Version != "" }
@@ -201,7 +200,7 @@ func (s *State) hasOnlyLocalFailures(r *Record) bool {
 		return false
 	}
 	upgrades := s.upgradesOf(r)
-	return len(upgrades) > 0 && lists.Every(upgrades, func(u *Upgrade) bool { return policy.IsLocalFailure(u.Reason) })
+	return len(upgrades) > 0 && policy.Every(upgrades, func(u *Upgrade) bool { return policy.IsLocalFailure(u.Reason) })
 }
 
 // hasPassedArtifact reports whether any cluster of the policy gets an artifact from a target that has passed.

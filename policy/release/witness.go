@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // A Deployment fails two days after an upgrade. In the canary, that is evidence against the release. In one of 300 production clusters,
@@ -58,7 +57,7 @@ func (o *observer) isWitness(u *Upgrade) bool {
 
 // isObserved reports whether the read-only checks and the health of an upgraded cluster count now.
 func (o *observer) isObserved(u *Upgrade) bool { //nolint:cyclop // The cases are easier to follow in one place.
-	x, found := lists.Last(o.Status.Incidents, func(x Incident) bool { return x.Upgrade == u.Name })
+	x, found := policy.Last(o.Status.Incidents, func(x Incident) bool { return x.Upgrade == u.Name })
 	switch {
 	case found && x.OwnFault:
 		return true
@@ -218,7 +217,7 @@ func (w *Workload) wasRevertedAfter(u *Upgrade) bool {
 
 // lacksOneMachine reports whether all machines but one are ready, including others of its node group.
 func (w *Workload) lacksOneMachine() bool {
-	unready := lists.Filter(w.Groups, func(g NodeGroup) bool { return g.Unready })
+	unready := policy.Filter(w.Groups, func(g NodeGroup) bool { return g.Unready })
 	return len(unready) == 1 && unready[0].Ready > 0 && unready[0].Ready == unready[0].Replicas-1
 }
 

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -128,7 +127,7 @@ func (w *Workload) Included(order policy.Order) []NodeGroup {
 
 // controlPlane returns the zero value if the cluster has none.
 func (w *Workload) controlPlane() NodeGroup {
-	return lists.First(w.Groups, func(g NodeGroup) bool { return g.ControlPlane })
+	return policy.First(w.Groups, func(g NodeGroup) bool { return g.ControlPlane })
 }
 
 // hasVersion reports whether the spec of its control plane has a version.
@@ -139,14 +138,14 @@ func (w *Workload) hasVersion(v string) bool { return version.SpecFits(w.control
 // upgrades have made that obsolete.
 func Versions(groups []NodeGroup, t plan.Target) (all []string) {
 	for _, g := range groups {
-		known := lists.Filter(g.Kubelets, isVersion)
+		known := policy.Filter(g.Kubelets, isVersion)
 		needsSpec := t.Traits().WritesVersion || len(known) == 0
 		if len(known) < len(g.Kubelets) && needsSpec && isVersion(g.Version) {
 			known = append(known, g.Version)
 		}
 		all = append(all, known...)
 	}
-	return lists.Distinct(all)
+	return policy.Distinct(all)
 }
 
 // IsPastMinorOf reports whether all machines of a cluster run a later minor version than v.

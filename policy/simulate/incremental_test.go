@@ -13,7 +13,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/method"
 	"github.com/windlass-dev/windlass/policy/simulate"
 	"github.com/windlass-dev/windlass/policy/window"
 )
@@ -237,7 +236,7 @@ func variedScenario(seed uint64) simulate.Input {
 		limit := time.Duration(19*60+rng.IntN(240)) * time.Minute // about the gap between two nightly windows
 		s.each(func(c *policy.Cluster) { c.Work[0].WorkersWithin = limit })
 	case 1:
-		f.Method = method.Replace
+		f.Method = policy.Replace
 		limit := time.Duration(1+rng.IntN(23)) * time.Hour
 		s.each(func(c *policy.Cluster) { c.Work[0].Machines, c.Work[0].Whole, c.Work[0].WorkersWithin = 1, true, limit })
 	case 2:

@@ -9,7 +9,6 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	"github.com/windlass-dev/windlass/policy/method"
 )
 
 // machineModel simulates the part of a management cluster that upgrades machines.
@@ -25,7 +24,7 @@ type machineModel interface {
 }
 
 func (r *rollout) model() machineModel {
-	return [...]machineModel{method.InPlace: engine{}, method.Replace: clusterAPI{}}[r.fleet.Method]
+	return [...]machineModel{policy.InPlace: engine{}, policy.Replace: clusterAPI{}}[r.fleet.Method]
 }
 
 // engine upgrades machines in place while it has the hub's permission, and gives up on a machine after some attempts.

@@ -10,7 +10,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/method"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -32,17 +31,17 @@ func TestEachMethodIsSimulatedByItsOwnRules(t *testing.T) {
 		return []simulate.Event{{At: at(from), Kind: simulate.Frozen, Name: "stop", Until: at("02 08:00")}}
 	}
 	for name, c := range map[string]struct {
-		method method.Name
+		method policy.Method
 		events []simulate.Event
 		want   outcome
 	}{
-		"the engine stops without the hub":           {method.InPlace, down, outcome{policy.Succeeded, policy.ReasonProven, "23:00"}},
-		"Cluster API continues without the hub":      {method.Replace, down, outcome{policy.Succeeded, policy.ReasonProven, "01:00"}},
-		"a freeze stops the engine in control plane": {method.InPlace, freeze("01 20:05"), outcome{policy.Succeeded, policy.ReasonProven, "20:20"}},
-		"Cluster API finishes the control plane":     {method.Replace, freeze("01 20:05"), outcome{policy.Succeeded, policy.ReasonProven, "21:00"}},
-		"a freeze holds a pool":                      {method.Replace, freeze("01 21:05"), outcome{policy.Succeeded, policy.ReasonProven, "21:20"}},
-		"the engine gives up on a machine":           {method.InPlace, fails, outcome{policy.Failed, policy.ReasonMachineQuarantined, "21:20"}},
-		"a replacement times out":                    {method.Replace, fails, outcome{policy.Failed, policy.ReasonProgressDeadlineExceeded, "21:20"}},
+		"the engine stops without the hub":           {policy.InPlace, down, outcome{policy.Succeeded, policy.ReasonProven, "23:00"}},
+		"Cluster API continues without the hub":      {policy.Replace, down, outcome{policy.Succeeded, policy.ReasonProven, "01:00"}},
+		"a freeze stops the engine in control plane": {policy.InPlace, freeze("01 20:05"), outcome{policy.Succeeded, policy.ReasonProven, "20:20"}},
+		"Cluster API finishes the control plane":     {policy.Replace, freeze("01 20:05"), outcome{policy.Succeeded, policy.ReasonProven, "21:00"}},
+		"a freeze holds a pool":                      {policy.Replace, freeze("01 21:05"), outcome{policy.Succeeded, policy.ReasonProven, "21:20"}},
+		"the engine gives up on a machine":           {policy.InPlace, fails, outcome{policy.Failed, policy.ReasonMachineQuarantined, "21:20"}},
+		"a replacement times out":                    {policy.Replace, fails, outcome{policy.Failed, policy.ReasonProgressDeadlineExceeded, "21:20"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScenario().wave(policy.Wave{Name: "all", MaxConcurrency: 1}, path).catchUp().events(c.events...)

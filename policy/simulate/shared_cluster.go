@@ -9,7 +9,6 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	"github.com/windlass-dev/windlass/policy/internal/gate"
 )
 
 // sharedCluster is the state of a cluster that does not depend on the rollout.
@@ -72,7 +71,7 @@ func endsByGate(c policy.Cluster) bool {
 	if c.Until.IsZero() || !defers(c.Reason) {
 		return false
 	}
-	return slices.ContainsFunc(policy.Gates(), func(g gate.Gate) bool { return !g.FoundByUpgrade && slices.Contains(g.Reasons, c.Reason) })
+	return slices.ContainsFunc(policy.Gates(), func(g policy.Gate) bool { return !g.FoundByUpgrade && slices.Contains(g.Reasons, c.Reason) })
 }
 
 func reportedWait(c policy.Cluster) policy.Waiting {

@@ -20,9 +20,9 @@ var privileges = map[string]struct {
 }{
 	"builds a Series": {buildsSeries, "call observe.Namespace.Series", []string{"fleet/observe/series.go"}},
 	"parses the name of an artifact": {
-		parsesArtifact, "call artifactname.Parse or release.SplitArtifact", []string{"policy/internal/artifactname/name.go"},
+		parsesArtifact, "call artifactname.Parse or release.SplitArtifact", []string{"policy/artifact_name_name.go"},
 	},
-	"reads stored verdicts": {reads("Suspensions", "Evidence", "FailedArtifacts"), "add a use to the table in policy/internal/finding", []string{
+	"reads stored verdicts": {reads("Suspensions", "Evidence", "FailedArtifacts"), "add a use to the table in policy/release", []string{
 		"cmd/windlass/forecast/omissions.go",
 		"fleet/advice/lost_hub.go",
 		"fleet/advice/suspensions.go",

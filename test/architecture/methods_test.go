@@ -20,7 +20,7 @@ import (
 // registries are the files and directories that may ask which upgrade method is used. All other code calls the method or reads its
 // traits.
 var registries = []string{
-	"fleet/api/", "fleet/internal/method/registry/", "fleet/observe/method.go", "policy/method/", "policy/cluster/method.go",
+	"fleet/api/", "fleet/internal/method/registry/", "fleet/observe/method.go", "policy/method.go", "policy/cluster/method.go",
 	"policy/plan/method.go", "policy/simulate/method.go", "test/",
 	"cmd/windlass/register/", // its fields of these names are about credentials and permissions
 }
@@ -36,7 +36,7 @@ func TestOnlyRegistriesAskForTheUpgradeMethod(t *testing.T) {
 			return skipped(file)
 		case !allowed && strings.HasSuffix(file, ".go") && !strings.HasSuffix(file, "_test.go"):
 			for _, question := range methodQuestions(t, file, nil) {
-				t.Errorf("%s asks for the upgrade method with %s; use method.Traits or the method's interface", name, question)
+				t.Errorf("%s asks for the upgrade method with %s; use policy.MethodTraits or the method's interface", name, question)
 			}
 		}
 		return nil
@@ -50,11 +50,11 @@ func TestQuestionsForTheMethodAreFound(t *testing.T) {
 	const source = `package p
 	func f() {
 		_, _ = cu.Spec.ClusterAPI != nil, nil == target.ClusterAPI
-		_, _ = name == method.Replace, method.Of(true)
+		_, _ = name == policy.Replace, policy.MethodOf(true)
 		if t.Replaces {}
 		_, _, _ = mc.Spec.ClusterAPI && true, plan.Target{Replaces: true}, strings.Replace
 	}`
-	want := []string{"ClusterAPI", "ClusterAPI", "Replace", "Of", "Replaces"}
+	want := []string{"ClusterAPI", "ClusterAPI", "Replace", "MethodOf", "Replaces"}
 	if diff := cmp.Diff(want, methodQuestions(t, "p.go", []byte(source))); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -80,7 +80,7 @@ func methodQuestions(t *testing.T, file string, source []byte) (found []string) 
 				found = append(found, "ClusterAPI")
 			}
 		case *ast.SelectorExpr:
-			ofMethod := lastName(n.X) == "method" && slices.Contains([]string{"InPlace", "Replace", "Of"}, n.Sel.Name)
+			ofMethod := lastName(n.X) == "policy" && slices.Contains([]string{"InPlace", "Replace", "MethodOf"}, n.Sel.Name)
 			if ofMethod || n.Sel.Name == "Replaces" {
 				found = append(found, n.Sel.Name)
 			}

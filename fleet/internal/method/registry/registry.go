@@ -10,12 +10,12 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/method/inplace"
 	"github.com/windlass-dev/windlass/fleet/internal/method/replace"
 	"github.com/windlass-dev/windlass/fleet/observe"
-	names "github.com/windlass-dev/windlass/policy/method"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // All returns all methods, indexed by their names.
 func All() []method.Method {
-	return []method.Method{names.InPlace: inplace.Method{}, names.Replace: replace.Method{}}
+	return []method.Method{policy.InPlace: inplace.Method{}, policy.Replace: replace.Method{}}
 }
 
 // For returns the method of an upgrade.

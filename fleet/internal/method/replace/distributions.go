@@ -11,7 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	releases "github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -22,7 +22,7 @@ func stuckRebuild(state *workload.ClusterState) cluster.Blocker {
 		return cluster.Blocker{}
 	}
 	for _, g := range state.Owners {
-		if !g.ControlPlane && releases.ChangesOnlyBuild(g.Version, c.TopologyVersion) {
+		if !g.ControlPlane && release.ChangesOnlyBuild(g.Version, c.TopologyVersion) {
 			return cluster.Blocker{
 				Cause: fmt.Sprintf("Cluster API cannot order the builds %s and %s, so it neither upgrades nor scales the workers", g.Version, c.TopologyVersion),
 				Advice: fmt.Sprintf(`Write the version into each pool, starting with: kubectl --context=… patch %s -n %s --type=merge `+

@@ -9,7 +9,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	releases "github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // A control plane machine without a Node can be an etcd voter: on Talos, etcd does not depend on the kubelet.
@@ -30,7 +30,7 @@ func keepsQuorum(g group) bool {
 			healthy++
 		}
 	}
-	if healthy >= releases.MinOldMachines || !mayBeMember {
+	if healthy >= release.MinOldMachines || !mayBeMember {
 		return true
 	}
 	return healthy > 0 && reportsNoOtherMember(g)
@@ -74,7 +74,7 @@ func observeObstruction(g group, r *cluster.Replacement) {
 		r.Blocker = cluster.Blocker{
 			Machine: name, ActionRequired: true,
 			Cause: fmt.Sprintf("outdated machine %s has no Node and blocks %s, which has fewer than %d healthy machines, so etcd may need it "+
-				"for its quorum", name, g.ID(), releases.MinOldMachines),
+				"for its quorum", name, g.ID(), release.MinOldMachines),
 			Advice: "To continue, " + deletionStep(g, name),
 		}
 	}

@@ -88,7 +88,7 @@ func (Method) Prepare(ctx context.Context, u method.Upgrade, step cluster.Step) 
 		return u.Writer.DisownPools(ctx, u.State.Cluster)
 	}
 	if g, found := u.State.Group(step.Owner); found && step.Action == cluster.RefillPool {
-		return release(ctx, u, g)
+		return releaseHold(ctx, u, g)
 	}
 	i := slices.IndexFunc(u.State.Machines, func(m capi.Machine) bool { return slices.Contains(step.Machines, m.Name) })
 	if step.Action != cluster.DeleteMachine || i < 0 {
@@ -104,7 +104,7 @@ func (Method) Start(ctx context.Context, u method.Upgrade, of workload.NodeGroup
 		return drive.ErrStale
 	}
 	if r := g.observed.Replacement; r.Spec != cluster.SpecOutdated && (r.Marked || g.observed.Ours) && g.observed.Held {
-		return release(ctx, u, of)
+		return releaseHold(ctx, u, of)
 	}
 	if u.Repository != nil { // It continues a rollout that an earlier commit has started.
 		return u.Writer.MarkCluster(ctx, u.State.Cluster, nil)
@@ -130,14 +130,14 @@ func (Method) Stop(ctx context.Context, u method.Upgrade, g workload.NodeGroup) 
 // Finish removes one obsolete hold, or one of the annotations that mark the upgrade's writes.
 func (Method) Finish(ctx context.Context, u method.Upgrade, step cluster.Step) error {
 	if g, found := u.State.Group(step.Owner); found { // The upgrade continues, and needs its other annotations.
-		return release(ctx, u, g)
+		return releaseHold(ctx, u, g)
 	}
 	if u.Observation.Replacement.ObsoleteRecord { // first, because removing a deferral makes the topology stale
 		return u.Writer.ForgetVariables(ctx, u.State.Cluster)
 	}
 	for _, o := range u.Observation.Owners {
 		if g, found := u.State.Group(o.ID()); found && holdMustGo(u, o) {
-			return release(ctx, u, g)
+			return releaseHold(ctx, u, g)
 		}
 	}
 	if c := u.State.Cluster; c.Annotations[workload.PendingCommitKey] != "" && marks(u, c.Meta) && !keepsAnnouncement(u) {
@@ -171,7 +171,7 @@ func (Method) Cleanup(ctx context.Context, u method.Upgrade, _ time.Time) (time.
 		return method.RetryDelay, err
 	}
 	if i := slices.IndexFunc(state.Owners, state.HoldIsObsolete); i >= 0 {
-		return method.RetryDelay, release(ctx, u, state.Owners[i])
+		return method.RetryDelay, releaseHold(ctx, u, state.Owners[i])
 	}
 	if u.Writer.Unclaimed && state.MayDisownPools() { // otherwise that follows the release of the claim
 		return method.RetryDelay, u.Writer.DisownPools(ctx, state.Cluster)
@@ -212,8 +212,8 @@ func unmark(ctx context.Context, u method.Upgrade) (bool, error) {
 	return false, nil
 }
 
-// release removes one hold from a pool. A pause outlasts a deferral, or the pool would continue with its previous spec.
-func release(ctx context.Context, u method.Upgrade, g workload.NodeGroup) error {
+// releaseHold removes one hold from a pool. A pause outlasts a deferral, or the pool would continue with its previous spec.
+func releaseHold(ctx context.Context, u method.Upgrade, g workload.NodeGroup) error {
 	if hold := u.State.HoldOn(g); hold.Paused && (!hold.Deferred || g.Deleting || u.State.Cluster.Deleting) || hold.Released {
 		return u.Writer.SetPaused(ctx, u.State.Cluster, writable(g), false)
 	}

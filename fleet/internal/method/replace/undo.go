@@ -10,7 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	releases "github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -62,7 +62,7 @@ func (g group) checkAbort() undoCheck {
 	switch {
 	case !keepsQuorum(g):
 		return undoCheck{refusal: fmt.Sprintf("%s has fewer than %d healthy machines, and its stuck one may be an etcd "+
-			"member. Publish a correction, or see docs/on-call.md#go-back-by-hand", g.ID(), releases.MinOldMachines)}
+			"member. Publish a correction, or see docs/on-call.md#go-back-by-hand", g.ID(), release.MinOldMachines)}
 	case !slices.ContainsFunc(g.machines, isStuck):
 		return undoCheck{wait: fmt.Sprintf("waiting for %s to create its next machine, without which kubeadm-config would keep %s", g.ID(), g.Version)}
 	}

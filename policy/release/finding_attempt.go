@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package finding
+package release
 
 // Attempt is an upgrade that has failed in a cluster.
 type Attempt struct {
@@ -12,16 +12,16 @@ type Attempt struct {
 }
 
 // State classifies the attempt as a finding. It is empty if the attempt says nothing against the artifact.
-func (a Attempt) State() State {
+func (a Attempt) State() FindingState {
 	switch {
 	case a.MayBlameArtifact && a.PassedElsewhere:
-		return Undecided
+		return FoundUndecided
 	case a.MayBlameArtifact:
-		return Failed
+		return FoundFailed
 	case a.PassedElsewhere:
 		return ""
 	}
-	return Cancelled
+	return FoundCancelled
 }
 
 // Repair is the upgrade of a correction.
@@ -36,12 +36,12 @@ type Repair struct {
 }
 
 // State is like Attempt.State. A repair only repairs: one that leaves its cluster as it was neither passes nor fails.
-func (r Repair) State() State {
+func (r Repair) State() FindingState {
 	switch {
 	case r.PassedElsewhere, r.FailsChecks && r.HasRecovered, !r.FailsChecks && !r.MayBlameArtifact:
 		return ""
 	case !r.InWitness, r.InstalledNothing, r.FailsChecks && r.FailedChecksBefore:
-		return Undecided
+		return FoundUndecided
 	}
-	return Failed
+	return FoundFailed
 }

@@ -1,14 +1,15 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package lists has the searches that package slices lacks.
-package lists
+package policy
 
 import (
 	"cmp"
 	"slices"
 	"time"
 )
+
+// This file has the searches that package slices lacks.
 
 // First returns the first item that matches, or the zero value.
 func First[T any](list []T, matches func(T) bool) (found T) {

@@ -1,23 +1,24 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package method describes the ways to upgrade a cluster. Planning, decisions, the simulator and the CLI read a method's traits and
-// never its name.
-package method
+package policy
 
-// Name identifies a method. The zero value is InPlace.
-type Name uint8
+// This file describes the ways to upgrade a cluster. Planning, decisions, the simulator and the CLI read a method's traits and never
+// its name.
+
+// Method identifies a method. The zero value is InPlace.
+type Method uint8
 
 // These are the upgrade methods.
 const (
 	// InPlace refreshes the Kubernetes snap on each machine.
-	InPlace Name = iota
+	InPlace Method = iota
 	// Replace has Cluster API replace each machine.
 	Replace
 )
 
-// Traits are the properties of a method that other packages depend on.
-type Traits struct {
+// MethodTraits are the properties of a method that other packages depend on.
+type MethodTraits struct {
 	// NeedsPermission means that machines start only within a permission that the hub renews. Otherwise the upgrade continues until
 	// the hub stops it, even while the hub is down.
 	NeedsPermission bool
@@ -38,15 +39,15 @@ type Traits struct {
 }
 
 // Traits returns the traits of a method.
-func (n Name) Traits() Traits {
-	return [...]Traits{
+func (n Method) Traits() MethodTraits {
+	return [...]MethodTraits{
 		InPlace: {NeedsPermission: true, InstallsSnap: true, KeepsArchitecture: true},
 		Replace: {WritesVersion: true, AlwaysDrains: true, Surges: true, AtomicControlPlane: true, SupportsClusterClass: true},
 	}[n]
 }
 
-// Of converts the boolean with which released types select a method.
-func Of(replacesMachines bool) Name {
+// MethodOf converts the boolean with which released types select a method.
+func MethodOf(replacesMachines bool) Method {
 	if replacesMachines {
 		return Replace
 	}
