@@ -88,7 +88,7 @@ linters:
               desc: "fleet and engine meet in engine/protocol and engine/capi, as two programs would"
             - pkg: github.com/windlass-dev/windlass/engine/orchestrate
               desc: "fleet and engine meet in engine/protocol and engine/capi, as two programs would"
-            - pkg: github.com/windlass-dev/windlass/engine/lock
+            - pkg: github.com/windlass-dev/windlass/engine/safety
               desc: "fleet and engine meet in engine/protocol and engine/capi, as two programs would"
             - pkg: github.com/windlass-dev/windlass/engine/k8sd
               desc: "fleet and engine meet in engine/protocol and engine/capi, as two programs would"

@@ -14,9 +14,8 @@ import (
 	ctrlcontroller "sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/windlass-dev/windlass/engine/fairqueue"
 	"github.com/windlass-dev/windlass/engine/member"
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 )
 
 const (
@@ -56,14 +55,14 @@ func newController[R comparable](name string, opts Options) *controller[R] {
 		workqueue.NewTypedItemExponentialFailureRateLimiter[request[R]](minRetryDelay, maxRetryDelay),
 		workqueue.TypedRateLimitingQueueConfig[request[R]]{Name: name})
 	// A site gets no more workers than it leaves free, so a site whose calls hang does not delay the others.
-	fair := fairqueue.New(queue, func(r request[R]) string { return r.site }, func(own, all int) bool { return own < 2*opts.Workers-all })
+	fair := process.NewQueue(queue, func(r request[R]) string { return r.site }, func(own, all int) bool { return own < 2*opts.Workers-all })
 	return &controller[R]{name: name, opts: opts, sites: map[string]*siteReconciler[R]{}, queue: fair}
 }
 
 // run runs the workers until ctx is canceled, and waits for them to finish.
 func (c *controller[R]) run(ctx context.Context) error {
 	workers, err := ctrlcontroller.NewTypedUnmanaged(c.name, ctrlcontroller.TypedOptions[request[R]]{
-		Reconciler:              watchdog.Track[request[R]](c.name, c),
+		Reconciler:              process.Track[request[R]](c.name, c),
 		MaxConcurrentReconciles: 2 * c.opts.Workers,
 		SkipNameValidation:      new(true), // Host may be called again
 		NewQueue: func(string, workqueue.TypedRateLimiter[request[R]]) workqueue.TypedRateLimitingInterface[request[R]] {

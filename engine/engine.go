@@ -23,7 +23,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/drain"
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/machine"
 	"github.com/windlass-dev/windlass/engine/orchestrate"
@@ -126,7 +125,7 @@ func (o Options) forSite(s Site) Options {
 	}
 	if o.Drain == nil {
 		o.Drain = func(r client.Reader, mayWrite func() error) Drainer {
-			return drain.New(drain.Options{Reader: r, MayWrite: mayWrite, Outbound: o.Outbound})
+			return machine.NewDrainClient(machine.DrainOptions{Reader: r, MayWrite: mayWrite, Outbound: o.Outbound})
 		}
 	}
 	return o

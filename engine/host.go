@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/lease"
+	"github.com/windlass-dev/windlass/engine/process"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
@@ -44,7 +44,7 @@ func Host(ctx context.Context, cl cluster.Cluster, opts Options) error {
 	if err != nil {
 		return fmt.Errorf("preparing the lease: %w", err)
 	}
-	held := lease.NewLock(&resourcelock.LeaseLock{
+	held := process.NewLeaseLock(&resourcelock.LeaseLock{
 		LeaseMeta: metav1.ObjectMeta{Namespace: opts.LeaseNamespace, Name: LeaseName}, Client: leases,
 		Labels: map[string]string{protocol.FormatLabel: protocol.Format, protocol.BatchesLabel: "true"},
 		// Each call needs its own identity, even on the same host.

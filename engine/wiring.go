@@ -8,16 +8,14 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/windlass-dev/windlass/engine/canonical"
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/internal/canonical"
-	"github.com/windlass-dev/windlass/engine/internal/quorum"
 	"github.com/windlass-dev/windlass/engine/k8sd"
-	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/machine"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/orchestrate"
 	"github.com/windlass-dev/windlass/engine/protocol"
-	"github.com/windlass-dev/windlass/engine/provider"
+	"github.com/windlass-dev/windlass/engine/safety"
 )
 
 // Controller is a reconciler with the watches that trigger it.
@@ -45,7 +43,7 @@ func NewControllers(s Site, opts Options) Controllers {
 		Kinds: s.Kinds, Clock: opts.Clock, SnapFolders: opts.SnapFolders,
 	}
 	drainer := opts.Drain(m.Live, opts.MayWrite)
-	heartbeats := &quorum.Heartbeats{}
+	heartbeats := &safety.Heartbeats{}
 	machines := &machine.Reconciler{
 		Member: m, Pace: &machine.Pace{Jitter: opts.Jitter}, Spread: machine.Spread, Drainer: drainer, Hub: opts.Hub, MayStart: s.MayStart,
 		Heartbeats: heartbeats, MayReadWorkloads: s.MayReadWorkloads,
@@ -53,7 +51,7 @@ func NewControllers(s Site, opts Options) Controllers {
 	groups := &orchestrate.Reconciler{Member: m, Hub: opts.Hub, Heartbeats: heartbeats}
 	c := Controllers{Machines: machines, NodeGroups: groups, Close: func() {}}
 	if s.Provider {
-		machines.Refresher = provider.Refresher{Member: m}
+		machines.Refresher = canonical.Refresher{Member: m}
 		return c
 	}
 	nodes := opts.K8sd(m.Live)
@@ -64,7 +62,7 @@ func NewControllers(s Site, opts Options) Controllers {
 	machines.Member = m
 	machines.Refresher = gatedRefresher{nodes, opts.MayWrite}
 	groups.Member = m
-	groups.Lock = &lock.Lock{Member: m}
+	groups.Lock = &safety.Lock{Member: m}
 	machines.Lock = groups.Lock
 	groups.Nodes = drainer
 	if opts.Hub == "" {

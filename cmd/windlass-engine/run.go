@@ -21,7 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/internal/incluster"
 	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 )
 
 // run hosts the engine until ctx is done. The manager provides the cache, health probes and metrics. The engine runs its own
@@ -33,7 +33,7 @@ func run(ctx context.Context, o options) error {
 	}
 	incluster.BypassProxy(cfg)
 	cfg.QPS, cfg.Burst = o.qps, o.burst
-	cfg.Wrap(watchdog.Timeouts(10 * time.Second))
+	cfg.Wrap(process.Timeouts(10 * time.Second))
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
 		Scheme:                 clientgoscheme.Scheme,
 		Cache:                  cache.Options{DefaultTransform: capi.Trim},
@@ -43,7 +43,7 @@ func run(ctx context.Context, o options) error {
 	if err != nil {
 		return fmt.Errorf("preparing the connection: %w", err)
 	}
-	dog := &watchdog.Watchdog{Limit: 5 * time.Minute, Clock: clock.RealClock{}}
+	dog := &process.Watchdog{Limit: 5 * time.Minute, Clock: clock.RealClock{}}
 	if err := errors.Join(mgr.AddHealthzCheck("healthz", dog.Check), mgr.AddReadyzCheck("readyz", healthz.Ping)); err != nil {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	"github.com/windlass-dev/windlass/fleet/metrics"
 )
 
@@ -51,7 +51,7 @@ func (t leaderTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 type liveLock struct {
 	resourcelock.Interface
 
-	dog *watchdog.Watchdog
+	dog *process.Watchdog
 }
 
 // Update renews the Lease.

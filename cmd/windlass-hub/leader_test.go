@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/engine/lease"
+	"github.com/windlass-dev/windlass/engine/process"
 	"github.com/windlass-dev/windlass/fleet/metrics"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
@@ -83,6 +83,6 @@ func TestAFormerLeaderServesTheMetricsOfAStandbyReplica(t *testing.T) {
 		if diff := cmp.Diff(want, got); diff != "" || err != nil {
 			t.Errorf("error %v; metrics (-want +got):\n%s", err, diff)
 		}
-		lost = lease.ErrNotRenewed
+		lost = process.ErrNotRenewed
 	}
 }

@@ -32,8 +32,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/internal/incluster"
 	"github.com/windlass-dev/windlass/engine"
-	"github.com/windlass-dev/windlass/engine/lease"
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/approval"
 	"github.com/windlass-dev/windlass/fleet/controllers"
@@ -62,8 +61,8 @@ func run(ctx context.Context, o options) error {
 	}
 	incluster.BypassProxy(cfg)
 	cfg.QPS = -1 // the hub writes few objects at a time, and relies on API Priority and Fairness
-	cfg.Wrap(watchdog.Timeouts(requestTimeout))
-	dog := &watchdog.Watchdog{Limit: stuckAfter, Clock: clock.RealClock{}}
+	cfg.Wrap(process.Timeouts(requestTimeout))
+	dog := &process.Watchdog{Limit: stuckAfter, Clock: clock.RealClock{}}
 	lock, err := leaderLease(cfg, o, dog)
 	if err != nil {
 		return err
@@ -96,7 +95,7 @@ func run(ctx context.Context, o options) error {
 }
 
 // setup registers all controllers and runnables of the hub with the manager.
-func setup(ctx context.Context, mgr mcmanager.Manager, members *member.Provider, lock *lease.Lock, mayWrite func() error, o options) error {
+func setup(ctx context.Context, mgr mcmanager.Manager, members *member.Provider, lock *process.LeaseLock, mayWrite func() error, o options) error {
 	local, now := mgr.GetLocalManager(), clock.RealClock{}
 	hub, live := objects.CachedClient{Client: local.GetClient(), Cache: local.GetCache()}, local.GetAPIReader()
 	messages := notify.New(local.GetEventRecorder("windlass-hub"), live, o.outbound.Dial)
@@ -128,7 +127,7 @@ func setup(ctx context.Context, mgr mcmanager.Manager, members *member.Provider,
 }
 
 // leaderLease returns the lock of the leader election, which is checked before each write to a management cluster.
-func leaderLease(cfg *rest.Config, o options, dog *watchdog.Watchdog) (*lease.Lock, error) {
+func leaderLease(cfg *rest.Config, o options, dog *process.Watchdog) (*process.LeaseLock, error) {
 	leases, err := coordinationclient.NewForConfig(cfg)
 	if err != nil {
 		return nil, err
@@ -141,10 +140,10 @@ func leaderLease(cfg *rest.Config, o options, dog *watchdog.Watchdog) (*lease.Lo
 		LeaseMeta: ctrl.ObjectMeta{Namespace: o.leaseNamespace, Name: leaseName}, Client: leases,
 		LockConfig: resourcelock.ResourceLockConfig{Identity: host + "_" + string(uuid.NewUUID())},
 	}
-	return lease.NewLock(liveLock{lock, dog}, o.renewDeadline, clock.RealClock{}), nil
+	return process.NewLeaseLock(liveLock{lock, dog}, o.renewDeadline, clock.RealClock{}), nil
 }
 
-func managerOptions(o options, lock *lease.Lock, mayWrite func() error) mcmanager.Options {
+func managerOptions(o options, lock *process.LeaseLock, mayWrite func() error) mcmanager.Options {
 	scheme := runtime.NewScheme()
 	utilruntime.Must(clientgoscheme.AddToScheme(scheme))
 	utilruntime.Must(fleetv1.AddToScheme(scheme))

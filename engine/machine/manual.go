@@ -7,10 +7,9 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/internal/notice"
-	"github.com/windlass-dev/windlass/engine/internal/quorum"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/engine/safety"
 )
 
 // explainWait returns the event for a request that a user has set on the Machine itself, if that does not start. A node group or the
@@ -22,22 +21,22 @@ func explainWait(m capi.Machine, o Observation, step Step, now time.Time) []memb
 	switch step.Reason { //nolint:exhaustive // the others follow an attempt, which has its own events
 	case VersionRefused:
 		if m.Annotations[protocol.AdoptedKey] == "" {
-			return []member.Event{notice.Failed(o.refusal)}
+			return []member.Event{member.FailedNotice(o.refusal)}
 		}
 	case Paused:
-		return []member.Event{notice.Waiting(notice.Paused)}
+		return []member.Event{member.WaitingNotice(member.PausedNotice)}
 	case NoNode, NoVersion:
-		return []member.Event{notice.Waiting("the machine has no Node with a kubelet version yet")}
+		return []member.Event{member.WaitingNotice("the machine has no Node with a kubelet version yet")}
 	case NotPermitted:
-		return []member.Event{notice.Waiting("the annotation " + protocol.StartBeforeKey + " of the cluster has expired or is invalid")}
+		return []member.Event{member.WaitingNotice("the annotation " + protocol.StartBeforeKey + " of the cluster has expired or is invalid")}
 	case PeersUnavailable:
 		why := o.peers.wait(now)
-		if why.Reason == quorum.Unhealthy || why.Reason == quorum.Missing {
-			return []member.Event{notice.WaitingForRepair(why.Message)}
+		if why.Reason == safety.Unhealthy || why.Reason == safety.Missing {
+			return []member.Event{member.RepairNotice(why.Message)}
 		}
-		return []member.Event{notice.Waiting(why.Message)}
+		return []member.Event{member.WaitingNotice(why.Message)}
 	case ForeignUpgrade:
-		return []member.Event{notice.Waiting("other controllers are upgrading the machine")}
+		return []member.Event{member.WaitingNotice("other controllers are upgrading the machine")}
 	}
 	return nil
 }

@@ -1,9 +1,6 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package machine upgrades one machine in place: it requests one refresh, waits until it ends, and retries a limited
-// number of times. It never sends a refresh while another may be running: each attempt is recorded on the Machine before
-// it is sent, and if the response is lost, the node's version decides (docs/reference/in-place-upgrades.md).
 package machine
 
 import (

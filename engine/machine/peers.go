@@ -13,10 +13,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/internal/quorum"
-	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/engine/safety"
 )
 
 // Minutes or days may pass between the selection of a control plane machine and its attempt: a backoff, a drain, or a closed window.
@@ -38,7 +37,7 @@ type peerState struct {
 	cluster capi.Cluster
 	peers   []capi.Machine
 	// byMachines is what the Machines show.
-	byMachines quorum.Wait
+	byMachines safety.Wait
 	// orchestrated means that the control plane has a supported kind, whose orchestrator releases the lock and removes skip-remediation.
 	orchestrated bool
 	// unprotected means that the Machine lacks skip-remediation.
@@ -46,11 +45,11 @@ type peerState struct {
 
 	// mustRead means that the lock and the Leases have yet to be read in this reconcile. samples is nil if the Leases may not be read.
 	mustRead bool
-	byLock   quorum.Wait
-	samples  *quorum.Samples
+	byLock   safety.Wait
+	samples  *safety.Samples
 }
 
-func (p peerState) wait(now time.Time) quorum.Wait {
+func (p peerState) wait(now time.Time) safety.Wait {
 	switch {
 	case p.byMachines.Reason != "":
 		return p.byMachines
@@ -59,7 +58,7 @@ func (p peerState) wait(now time.Time) quorum.Wait {
 	case p.samples != nil:
 		return p.samples.Check(p.peers, now)
 	}
-	return quorum.Wait{}
+	return safety.Wait{}
 }
 
 // await returns a step unless the control plane can do without the machine now.
@@ -70,7 +69,7 @@ func (p peerState) await(now time.Time) (Step, bool) {
 	switch p.wait(now).Reason { //nolint:exhaustive // the others take longer
 	case "":
 		return Step{}, false
-	case quorum.Unconfirmed:
+	case safety.Unconfirmed:
 		return waitUntil(PeersUnconfirmed, now.Add(leaseInterval)), true
 	}
 	return waitUntil(PeersUnavailable, now.Add(peerInterval)), true
@@ -100,8 +99,8 @@ func (r peerCheck) observe(
 	_, protected := m.Annotations[capi.SkipRemediationAnnotation]
 	p.unprotected = !protected
 	p.cluster = c
-	p.peers = quorum.Peers(m, machines)
-	p.byMachines = quorum.Check(m, p.peers, replicas)
+	p.peers = safety.Peers(m, machines)
+	p.byMachines = safety.CheckQuorum(m, p.peers, replicas)
 	return p, nil
 }
 
@@ -123,7 +122,7 @@ func (r peerCheck) read(ctx context.Context, m capi.Machine, o Observation) peer
 	started := r.now()
 	renewals, err := reader.LeaseRenewals(ctx, clusterOf(m), nodes)
 	logFailure(ctx, "the Leases of the control plane nodes are unknown", err)
-	p.samples = new(r.Heartbeats.Update(clusterOf(m), started, func(s quorum.Samples) quorum.Samples { return s.With(renewals, err, started) }))
+	p.samples = new(r.Heartbeats.Update(clusterOf(m), started, func(s safety.Samples) safety.Samples { return s.With(renewals, err, started) }))
 	return p
 }
 
@@ -134,20 +133,20 @@ func (r peerCheck) mayReadLeases(o Observation) bool {
 	return !delegates || o.Plan.Drain != nil || hasAccess
 }
 
-func (r peerCheck) checkLock(ctx context.Context, m capi.Machine, p peerState) quorum.Wait {
+func (r peerCheck) checkLock(ctx context.Context, m capi.Machine, p peerState) safety.Wait {
 	if r.Lock == nil || !p.orchestrated {
-		return quorum.Wait{}
+		return safety.Wait{}
 	}
 	holder, err := r.Lock.Holder(ctx, p.cluster)
 	switch {
-	case errors.Is(err, lock.ErrMalformed): // Acquire repairs it.
+	case errors.Is(err, safety.ErrMalformedLock): // Acquire repairs it.
 	case err != nil:
-		return quorum.Wait{Reason: quorum.Locked, Message: err.Error()}
+		return safety.Wait{Reason: safety.Locked, Message: err.Error()}
 	case holder != nil && !holder.Gone && holder.Key() != m.Key():
-		return quorum.Wait{Reason: quorum.Locked, Message: fmt.Sprintf("machine %s holds the lock of the control plane. If no upgrade "+
+		return safety.Wait{Reason: safety.Locked, Message: fmt.Sprintf("machine %s holds the lock of the control plane. If no upgrade "+
 			"is requested for it, delete the ConfigMap %s", holder.Name, protocol.LockName(m.Cluster))}
 	}
-	return quorum.Wait{}
+	return safety.Wait{}
 }
 
 // takeTurn keeps the other machines of a control plane from starting, until the returned function is called. By then the record of the
@@ -173,6 +172,6 @@ func (r peerCheck) takeTurn(ctx context.Context, m capi.Machine, p peerState) (e
 // noteRestart makes the next machine wait for a renewal from after this refresh.
 func (r peerCheck) noteRestart(m capi.Machine, p peerState) {
 	if p.samples != nil {
-		r.Heartbeats.Update(clusterOf(m), r.now(), func(s quorum.Samples) quorum.Samples { return s.WithRestart(m.NodeName) })
+		r.Heartbeats.Update(clusterOf(m), r.now(), func(s safety.Samples) safety.Samples { return s.WithRestart(m.NodeName) })
 	}
 }

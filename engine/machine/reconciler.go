@@ -16,14 +16,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/internal/guard"
-	"github.com/windlass-dev/windlass/engine/internal/notice"
-	"github.com/windlass-dev/windlass/engine/internal/permission"
-	"github.com/windlass-dev/windlass/engine/internal/quorum"
 	"github.com/windlass-dev/windlass/engine/k8sd"
-	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/engine/safety"
 )
 
 const (
@@ -75,13 +71,13 @@ type Reconciler struct {
 	// MayStart is an optional check that must pass before each refresh or drain.
 	MayStart func(cluster types.NamespacedName) bool
 	// Lock is held for each attempt on a control plane machine. It is nil if the providers refresh the machines.
-	Lock *lock.Lock
+	Lock *safety.Lock
 	// Heartbeats keeps what the Leases of nodes have shown. If it is nil, only their conditions show that they are alive.
-	Heartbeats *quorum.Heartbeats
+	Heartbeats *safety.Heartbeats
 	// MayReadWorkloads allows those reads if the providers refresh the machines. It is optional.
 	MayReadWorkloads func() bool
 
-	notices notice.Log
+	notices member.NoticeLog
 	// turns has a key for each cluster in which a control plane machine is starting.
 	turns sync.Map
 }
@@ -189,14 +185,14 @@ func (r *Reconciler) observeCluster(ctx context.Context, from client.Reader, m c
 		return o, err
 	}
 	o.Paused = o.Paused || !found || member.Suspended(c, m.Meta) // a missing cluster counts as paused
-	o.StartBefore, o.StartBeforeErr = permission.StartBefore(c, m.Meta)
+	o.StartBefore, o.StartBeforeErr = safety.StartBefore(c, m.Meta)
 	o.Refreshes = r.Pace.refreshes(m, c)
 	if o.Withdrawn, err = r.withdrawn(ctx, from, m, c); err != nil {
 		return o, err
 	}
 	want := capi.Want{Target: o.sentTarget(), Version: o.Plan.ExpectedVersion}
 	isDue := o.Marks.HasTo && !o.Marks.InFlight(o.Attempt)
-	mayBeFirst := want.Target != "" && guard.Untested(want, nil)
+	mayBeFirst := want.Target != "" && safety.Untested(want, nil)
 	if !isDue && !mayBeFirst {
 		return o, nil
 	}
@@ -204,11 +200,11 @@ func (r *Reconciler) observeCluster(ctx context.Context, from client.Reader, m c
 	if err != nil {
 		return o, err
 	}
-	o.untested = guard.Untested(want, machines)
+	o.untested = safety.Untested(want, machines)
 	if !isDue {
 		return o, nil
 	}
-	o.refusal = guard.Check(m, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, machines).Message
+	o.refusal = safety.CheckVersions(m, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, machines).Message
 	o.VersionRefused = o.refusal != ""
 	o.peers, err = peerCheck{r}.observe(ctx, from, m, c, machines, o.peers)
 	return o, err

@@ -8,10 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/engine/internal/guard"
-	"github.com/windlass-dev/windlass/engine/internal/notice"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/engine/safety"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -30,7 +29,7 @@ func (o Observation) machinesBehind() (warnings []member.Event) {
 	}
 	for _, m := range o.Machines {
 		if o.isBehind(m) {
-			warning := member.Warning(notice.ReasonMachineBehind, o.behindNote(m))
+			warning := member.Warning(member.ReasonMachineBehind, o.behindNote(m))
 			warning.Machine = m.Name
 			warnings = append(warnings, warning)
 		}
@@ -43,7 +42,7 @@ func (o Observation) isBehind(m Machine) bool {
 	if m.Deleting || m.Busy || m.KubeletVersion == "" || m.WasRefreshed() {
 		return false
 	}
-	ofChannel, _ := guard.ExpectedVersion(o.Marks.Release, "") // Nothing can contradict the channel.
+	ofChannel, _ := safety.ExpectedVersion(o.Marks.Release, "") // Nothing can contradict the channel.
 	return version.LaterMinor(ofChannel, m.KubeletVersion) || slices.ContainsFunc(o.Machines, func(other Machine) bool {
 		return protocol.ReadInstalled(other.Annotations).Target == o.Marks.Release && version.Newer(other.KubeletVersion, m.KubeletVersion)
 	})

@@ -21,9 +21,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/orchestrate"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/engine/safety"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
@@ -139,7 +139,7 @@ func (w *fixture) orchestrator(cache client.Reader) *orchestrate.Reconciler {
 	if cache != nil {
 		m.Cache = cache
 	}
-	r := &orchestrate.Reconciler{Member: m, Lock: &lock.Lock{Member: m}, Nodes: w.nodes, Hub: w.hub}
+	r := &orchestrate.Reconciler{Member: m, Lock: &safety.Lock{Member: m}, Nodes: w.nodes, Hub: w.hub}
 	if w.noLock {
 		r.Lock = nil
 	}

@@ -8,9 +8,8 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/internal/guard"
-	"github.com/windlass-dev/windlass/engine/internal/quorum"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/engine/safety"
 )
 
 // nodeCheckInterval is the time between two checks of nodes, which are not watched.
@@ -134,7 +133,7 @@ func notReady(o Observation, _ time.Time) (Step, bool) {
 		return wait(ControlPlaneInFlight, "control plane machine %s is being upgraded", o.ControlPlaneBusy), true
 	case o.ControlPlaneAsked != "": // workers must never be newer than the control plane
 		return wait(ControlPlaneInFlight, "control plane %s has a pending upgrade, which runs first", o.ControlPlaneAsked), true
-	case !o.Subject.Serial, o.Plan.AllowSingleControlPlane, quorum.Holds(n):
+	case !o.Subject.Serial, o.Plan.AllowSingleControlPlane, safety.QuorumHolds(n):
 		return Step{}, false
 	}
 	if step, refused := o.refusesAllVersions(); refused { // accepting an outage would not help
@@ -170,8 +169,8 @@ func awaitsPeers(o Observation, now time.Time) (Step, bool) {
 		return Step{}, false
 	}
 	m := o.Machines[i]
-	peers := quorum.Peers(m.Machine, o.ClusterMachines)
-	if why := quorum.Check(m.Machine, peers, o.Subject.Replicas); why.Reason != "" {
+	peers := safety.Peers(m.Machine, o.ClusterMachines)
+	if why := safety.CheckQuorum(m.Machine, peers, o.Subject.Replicas); why.Reason != "" {
 		return wait(Reason(why.Reason), "%s", why.Message), true
 	}
 	if !o.lockAllows(m) {
@@ -183,7 +182,7 @@ func awaitsPeers(o Observation, now time.Time) (Step, bool) {
 		return Step{}, false
 	}
 	step, _ := o.waitForBusy()
-	if why := o.samples.Check(peers, now); why.Reason != "" && why.Reason != quorum.Unconfirmed {
+	if why := o.samples.Check(peers, now); why.Reason != "" && why.Reason != safety.Unconfirmed {
 		step = wait(Reason(why.Reason), "%s", why.Message)
 	}
 	step.Recheck = now.Add(nodeCheckInterval) // No watch shows what the Leases have shown by then.
@@ -192,7 +191,7 @@ func awaitsPeers(o Observation, now time.Time) (Step, bool) {
 
 // checkVersions returns a wait if the version guard refuses the refresh of a machine.
 func (o Observation) checkVersions(m Machine) (Step, bool) {
-	refusal := guard.Check(m.Machine, capi.Want{Target: o.targetFor(m), Version: o.Plan.ExpectedVersion}, o.ClusterMachines)
+	refusal := safety.CheckVersions(m.Machine, capi.Want{Target: o.targetFor(m), Version: o.Plan.ExpectedVersion}, o.ClusterMachines)
 	if refusal.Reason == "" {
 		return Step{}, false
 	}
@@ -201,13 +200,13 @@ func (o Observation) checkVersions(m Machine) (Step, bool) {
 
 // downgraded precedes the waits for health, which a downgrade may be the cause of.
 func downgraded(o Observation, _ time.Time) (Step, bool) {
-	refusal := guard.Downgraded(capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, o.ClusterMachines)
+	refusal := safety.Downgraded(capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, o.ClusterMachines)
 	return wait(WouldDowngrade, "%s", refusal.Message), refusal.Reason != ""
 }
 
 // awaitsFirstMachine lets only one machine of a cluster try a target of unknown version, whatever the concurrency of its node groups.
 func awaitsFirstMachine(o Observation, now time.Time) (Step, bool) {
-	if !guard.Untested(capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, o.ClusterMachines) {
+	if !safety.Untested(capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, o.ClusterMachines) {
 		return Step{}, false
 	}
 	for _, m := range o.ClusterMachines {

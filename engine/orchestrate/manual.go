@@ -9,10 +9,9 @@ import (
 	"maps"
 	"time"
 
-	"github.com/windlass-dev/windlass/engine/internal/guard"
-	"github.com/windlass-dev/windlass/engine/internal/notice"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/engine/safety"
 )
 
 // A hub reads the machines itself, and reports on its own requests. A user who annotates a node group has only its status and its
@@ -29,7 +28,7 @@ func (o *Observation) readPlan(hub string) {
 		o.Plan.Hub = hub // the same engine handles the node group and its machines
 	}
 	if o.manual && o.PlanErr == nil {
-		o.Plan.ExpectedVersion, o.PlanErr = guard.ExpectedVersion(o.Marks.To, o.Plan.ExpectedVersion)
+		o.Plan.ExpectedVersion, o.PlanErr = safety.ExpectedVersion(o.Marks.To, o.Plan.ExpectedVersion)
 	}
 }
 
@@ -86,7 +85,7 @@ func (o Observation) attemptPatch() member.Patch {
 // lastFailedMachine returns the machine with the latest failure among those that wait for a retry.
 func (o Observation) lastFailedMachine() (last Machine, found bool) {
 	for _, m := range o.Machines {
-		awaitsRetry := m.Marked() && m.Marks.HasTo && !m.Deleting && notice.AwaitsRetry(m.Attempt, m.Marks.To)
+		awaitsRetry := m.Marked() && m.Marks.HasTo && !m.Deleting && member.RetryNotice(m.Attempt, m.Marks.To)
 		if awaitsRetry && m.Attempt.FailedAt.After(last.Attempt.FailedAt) {
 			last = m
 			found = true
@@ -100,16 +99,16 @@ func (o Observation) eventsOf(waits Step, p member.Patch) (events []member.Event
 	hasNewReason := p[protocol.WaitingKey] != nil
 	switch {
 	case hasNewReason && waits.Reason == MachineQuarantined:
-		return []member.Event{notice.Failed(waits.Message + ". That was the last attempt; to start again, remove the request and set it again")}
+		return []member.Event{member.FailedNotice(waits.Message + ". That was the last attempt; to start again, remove the request and set it again")}
 	case hasNewReason && isFailure(waits.Reason):
-		return []member.Event{notice.Failed(waits.Message)}
+		return []member.Event{member.FailedNotice(waits.Message)}
 	case hasNewReason && waits.Reason == MachineUnhealthy:
-		events = append(events, notice.WaitingForRepair(waits.Message))
+		events = append(events, member.RepairNotice(waits.Message))
 	case hasNewReason:
-		events = append(events, notice.Waiting(waits.Message))
+		events = append(events, member.WaitingNotice(waits.Message))
 	}
 	if m, found := o.lastFailedMachine(); found && p[onOwner.LastFailed] != nil {
-		failed := notice.Failed(fmt.Sprintf("machine %s: %s. It is retried", m.Name, cmp.Or(m.Attempt.LastError, "no error was reported")))
+		failed := member.FailedNotice(fmt.Sprintf("machine %s: %s. It is retried", m.Name, cmp.Or(m.Attempt.LastError, "no error was reported")))
 		failed.Machine = m.Name
 		events = append(events, failed)
 	}
@@ -122,7 +121,7 @@ func (o Observation) unwrittenEvents() []member.Event {
 	case !o.manual, o.Subject.Deleting:
 		return nil
 	case o.Marks.HasTo && o.Paused:
-		return []member.Event{notice.Waiting(notice.Paused)}
+		return []member.Event{member.WaitingNotice(member.PausedNotice)}
 	}
 	return o.machinesBehind()
 }

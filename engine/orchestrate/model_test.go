@@ -11,10 +11,10 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/orchestrate"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/engine/safety"
 )
 
 // model is a node group and its machines as plain values. Steps are applied to it without a client.
@@ -22,7 +22,7 @@ type model struct {
 	owner    orchestrate.Owner
 	subject  orchestrate.Subject
 	machines []capi.Machine
-	holder   *lock.Holder
+	holder   *safety.LockHolder
 	rest     orchestrate.Observation // the other fields of the observation
 }
 
@@ -73,7 +73,7 @@ func (m *model) carryOut(s orchestrate.Step) bool {
 	switch s.Action {
 	case orchestrate.Begin:
 		if m.subject.Serial && m.holder == nil {
-			m.holder, changed = &lock.Holder{Name: s.Machine}, true
+			m.holder, changed = &safety.LockHolder{Name: s.Machine}, true
 		}
 		machine(s.Patch)
 		changed = apply(m.subject.Annotations, s.OwnerPatch) || changed
@@ -149,7 +149,7 @@ func anyModel(t *rapid.T) *model {
 		}
 	}
 	if m.subject.Serial && len(m.machines) > 0 && seldom("locked") {
-		m.holder = &lock.Holder{Name: rapid.SampledFrom(m.machines).Draw(t, "holder").Name, Gone: rapid.Bool().Draw(t, "gone")}
+		m.holder = &safety.LockHolder{Name: rapid.SampledFrom(m.machines).Draw(t, "holder").Name, Gone: rapid.Bool().Draw(t, "gone")}
 	}
 	return m
 }

@@ -8,9 +8,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/engine/safety"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -232,7 +232,7 @@ func replicas(n *int32) string {
 // mayRelease reports whether a holder does not need the lock any more: its machine does not exist, or is not busy and its
 // upgrade is over. A holder without a UID comes from the providers, which take the lock just before they annotate the
 // machine.
-func (o Observation) mayRelease(h lock.Holder) bool {
+func (o Observation) mayRelease(h safety.LockHolder) bool {
 	if h.Gone {
 		return true
 	}

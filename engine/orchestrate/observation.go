@@ -12,10 +12,9 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/internal/quorum"
-	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/engine/safety"
 )
 
 // onOwner and onMachine are the annotation keys on node groups and on machines.
@@ -52,7 +51,7 @@ type Observation struct {
 	StartBefore    time.Time
 	StartBeforeErr error
 	// Holder is the holder of the cluster's lock. It is nil if the lock is free, or if the node group does not need it.
-	Holder *lock.Holder
+	Holder *safety.LockHolder
 	// NodesErr means that the workload cluster could not be read.
 	NodesErr error
 	// NodeWithoutProxy is the node of a worker on which k8sd cannot be reached.
@@ -61,7 +60,7 @@ type Observation struct {
 	// manual means that no hub has written the request or its plan. claimed means that a hub is upgrading the cluster.
 	manual, claimed bool
 	// samples is what the Leases of the control plane nodes have shown. It is nil if they are never read.
-	samples *quorum.Samples
+	samples *safety.Samples
 	k8sd    openUpgrade
 }
 
@@ -142,7 +141,7 @@ const (
 	// MachineInFlight means that the maximum number of machines is being upgraded.
 	MachineInFlight Reason = "MachineInFlight"
 	// AskedByHand is like MachineInFlight, but the upgrade of one of the machines was not requested by this node group.
-	AskedByHand = Reason(quorum.OtherTurn)
+	AskedByHand = Reason(safety.OtherTurn)
 	// ForeignUpgrade is like MachineInFlight, but other controllers upgrade one of the machines.
 	ForeignUpgrade Reason = "ForeignUpgrade"
 	// RolloutRunning means that the node group is replacing its machines.
@@ -159,17 +158,17 @@ const (
 	// ProxyMissing means that a worker has no k8sd-proxy pod.
 	ProxyMissing Reason = "ProxyMissing"
 	// NodesUnknown means that the nodes or their Leases cannot be read.
-	NodesUnknown = Reason(quorum.Unreadable)
+	NodesUnknown = Reason(safety.Unreadable)
 	// NoQuorum means that a control plane of two machines has no quorum while one is upgraded, and the plan does not allow that.
-	NoQuorum = Reason(quorum.NoQuorum)
+	NoQuorum = Reason(safety.NoQuorum)
 	// MachineDeleting means that a control plane machine is being deleted.
 	MachineDeleting Reason = "MachineDeleting"
 	// MachineNotProven means that an upgraded machine is not healthy yet, or does not have the expected version yet.
 	MachineNotProven Reason = "MachineNotProven"
 	// MachineUnhealthy means that a machine is unhealthy and cannot start. In a control plane it also stops all others.
-	MachineUnhealthy = Reason(quorum.Unhealthy)
+	MachineUnhealthy = Reason(safety.Unhealthy)
 	// MachinesMissing means that the node group has fewer machines than it should.
-	MachinesMissing = Reason(quorum.Missing)
+	MachinesMissing = Reason(safety.Missing)
 	// NotReady means that not all replicas of the control plane are ready.
 	NotReady Reason = "NotReady"
 	// SingleControlPlane means that the plan does not allow a control plane of one machine to be upgraded.
@@ -179,7 +178,7 @@ const (
 	// NotPermitted means that the hub's start permission is missing or has expired.
 	NotPermitted Reason = "NotPermitted"
 	// Locked means that another machine holds the cluster's lock.
-	Locked = Reason(quorum.Locked)
+	Locked = Reason(safety.Locked)
 )
 
 // Step is the next operation for a node group.
@@ -193,7 +192,7 @@ type Step struct {
 	// Machine is the name of the machine of Begin and WriteMachine.
 	Machine string
 	// Holder is set for Unlock.
-	Holder lock.Holder
+	Holder safety.LockHolder
 	// Patch applies to the machine for Begin and WriteMachine, and to the node group for WriteOwner. OwnerPatch applies to the
 	// node group for Begin.
 	Patch, OwnerPatch member.Patch

@@ -17,14 +17,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/windlass-dev/windlass/engine/canonical"
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/internal/canonical"
-	"github.com/windlass-dev/windlass/engine/internal/notice"
-	"github.com/windlass-dev/windlass/engine/internal/permission"
-	"github.com/windlass-dev/windlass/engine/internal/quorum"
-	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/engine/safety"
 )
 
 // maxUnlocks limits the locks that one reconcile releases. Locks are not watched, so it decides again after each
@@ -44,16 +41,16 @@ func (r Request) String() string { return r.Kind + " " + r.NamespacedName.String
 type Reconciler struct {
 	Member member.Member
 	// Lock excludes other controllers from the control plane. It is nil if no other controller orchestrates upgrades there.
-	Lock *lock.Lock
+	Lock *safety.Lock
 	// Nodes connects to the workload clusters. It is optional.
 	Nodes Nodes
 	// Hub is the ID of the hub in which this engine runs, or empty in an agent. Node groups of other engines are ignored (see
 	// protocol.Plan).
 	Hub string
 	// Heartbeats has the Leases that the machine reconciler has read, so that a node group can report on them. It is optional.
-	Heartbeats *quorum.Heartbeats
+	Heartbeats *safety.Heartbeats
 
-	notices notice.Log
+	notices member.NoticeLog
 }
 
 // Reconcile reads one node group, decides the next step and carries it out.
@@ -116,7 +113,7 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 	}
 	s.readPlan(r.Hub)
 	s.claimed = canonical.IsClaimed(c)
-	s.StartBefore, s.StartBeforeErr = permission.StartBefore(c, subject.Meta)
+	s.StartBefore, s.StartBeforeErr = safety.StartBefore(c, subject.Meta)
 	machines, err := r.Member.Machines(ctx, from, key)
 	if err != nil {
 		return observedGroup{}, false, err
@@ -202,9 +199,9 @@ func readWaiting(s Subject) protocol.Waiting {
 }
 
 // holder reads the lock. A lock that cannot be read has no holder here: Acquire repairs it or returns an error.
-func (r *Reconciler) holder(ctx context.Context, c capi.Cluster) (*lock.Holder, error) {
+func (r *Reconciler) holder(ctx context.Context, c capi.Cluster) (*safety.LockHolder, error) {
 	holder, err := r.Lock.Holder(ctx, c)
-	if errors.Is(err, lock.ErrMalformed) {
+	if errors.Is(err, safety.ErrMalformedLock) {
 		log.FromContext(ctx).Info("the lock cannot be read", "error", err.Error())
 		return nil, nil
 	}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/internal/notice"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
@@ -214,9 +213,9 @@ func (o Observation) finish() Step {
 	case o.Plan.Only != "": // Other machines may lack the release.
 		step.Patch[onOwner.Release] = nil
 	case o.manual && !hasStarted:
-		step.Events = []member.Event{notice.Skipped(o.Marks.To, o.Subject.Name), o.k8sd.addTo(notice.Done())}
+		step.Events = []member.Event{member.SkippedNotice(o.Marks.To, o.Subject.Name), o.k8sd.addTo(member.DoneNotice())}
 	default:
-		step.Events = []member.Event{o.k8sd.addTo(notice.Done())}
+		step.Events = []member.Event{o.k8sd.addTo(member.DoneNotice())}
 	}
 	return step
 }

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
@@ -44,7 +44,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		Watches(&fleetv1.RolloutPolicy{}, all, specChanged).
 		Watches(&admissionv1.ValidatingAdmissionPolicy{}, all).
 		Watches(&admissionv1.ValidatingAdmissionPolicyBinding{}, all).
-		Complete(watchdog.Track("approval", r))
+		Complete(process.Track("approval", r))
 }
 
 // planChanged reports whether a Rollout has another plan than before, or other requesters, rejections or waves that need approvals.

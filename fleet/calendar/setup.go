@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
@@ -25,7 +25,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		For(&fleetv1.MaintenanceCalendar{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&fleetv1.WorkloadCluster{}, calendars, builder.WithPredicates(objects.Changed(clusterZoneChanged))).
 		Watches(&fleetv1.ManagementCluster{}, calendars, builder.WithPredicates(objects.Changed(memberZoneChanged))).
-		Complete(watchdog.Track("calendar", r))
+		Complete(process.Track("calendar", r))
 }
 
 func clusterZoneChanged(before, after *fleetv1.WorkloadCluster) bool {

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -28,7 +28,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		Watches(&fleetv1.WorkloadCluster{}, freezes, builder.WithPredicates(predicate.LabelChangedPredicate{})).
 		Watches(&fleetv1.Rollout{}, freezes, builder.WithPredicates(objects.Changed(clustersChanged))).
 		Watches(&fleetv1.ClusterUpgrade{}, freezes, builder.WithPredicates(stoppedChanged())).
-		Complete(watchdog.Track("freeze", r))
+		Complete(process.Track("freeze", r))
 }
 
 // clustersChanged reports whether a Rollout has other clusters than before, or has ended.

@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -145,7 +145,7 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 
 // newCluster returns the clients of a management cluster, and creates its cache without starting it.
 func (p *Provider) newCluster(e *entry, cfg *rest.Config, requests *http.Client, mapper meta.RESTMapper, namespaces []string) (cluster.Cluster, error) {
-	stream, err := newWatchClient(cfg, &http.Client{Transport: watchdog.Timeouts(p.opts.RequestTimeout)(requests.Transport)})
+	stream, err := newWatchClient(cfg, &http.Client{Transport: process.Timeouts(p.opts.RequestTimeout)(requests.Transport)})
 	if err != nil {
 		return nil, err
 	}

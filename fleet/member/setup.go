@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
@@ -28,5 +28,5 @@ func (r *Reconciler) Setup(ctx context.Context, mgr ctrl.Manager) error {
 	}
 	return objects.NewController(mgr, "managementcluster", "member", maxMembers).
 		For(&fleetv1.ManagementCluster{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Complete(watchdog.Track("managementcluster", r))
+		Complete(process.Track("managementcluster", r))
 }

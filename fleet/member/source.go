@@ -26,8 +26,7 @@ import (
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/fairqueue"
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/clusterlog"
 )
@@ -100,7 +99,7 @@ func NewController(
 	named := logger.WithValues("controller", name)
 	retry := workqueue.NewTypedItemExponentialFailureRateLimiter[mcreconcile.Request](firstRetry, lastRetry)
 	c, err := controller.NewTypedUnmanaged(name, controller.TypedOptions[mcreconcile.Request]{
-		Reconciler:              watchdog.Track(name, r),
+		Reconciler:              process.Track(name, r),
 		MaxConcurrentReconciles: workers,
 		RecoverPanic:            new(true),
 		Logger:                  logger,
@@ -108,7 +107,7 @@ func NewController(
 			queue := workqueue.NewTypedRateLimitingQueueWithConfig(retry, workqueue.TypedRateLimitingQueueConfig[mcreconcile.Request]{Name: name})
 			// Once half of the workers are busy, each management cluster is limited to one worker, so that none
 			// starves.
-			return fairqueue.New(queue, func(r mcreconcile.Request) string { return string(r.ClusterName) },
+			return process.NewQueue(queue, func(r mcreconcile.Request) string { return string(r.ClusterName) },
 				func(own, all int) bool { return own < share && all < workers/2 })
 		},
 		LogConstructor: func(req *mcreconcile.Request) logr.Logger {

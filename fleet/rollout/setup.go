@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
 	"github.com/windlass-dev/windlass/fleet/member"
@@ -35,7 +35,7 @@ func (r *PolicyReconciler) Setup(mgr ctrl.Manager) error {
 		Watches(&fleetv1.VersionCatalog{}, handler.EnqueueRequestsFromMapFunc(r.followers)).
 		Watches(&fleetv1.RolloutPolicy{}, handler.EnqueueRequestsFromMapFunc(r.followers)).
 		WatchesRawSource(source.Kind(mgr.GetCache(), &fleetv1.CheckRun{}, handler.TypedEnqueueRequestsFromMapFunc(policyOfRun), runs.Changed())).
-		Complete(watchdog.Track("rolloutpolicy", r))
+		Complete(process.Track("rolloutpolicy", r))
 }
 
 // policyOfRun returns the policy for which a run observes a cluster, once that has a result.
@@ -68,7 +68,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		Watches(&fleetv1.WorkloadCluster{}, open,
 			builder.WithPredicates(objects.Changed(observe.AffectsRollout))).
 		Watches(&fleetv1.ClusterUpgrade{}, handler.EnqueueRequestsFromMapFunc(r.inputs().rolloutsOfUpgrade)).
-		Complete(watchdog.Track("rollout", r))
+		Complete(process.Track("rollout", r))
 }
 
 // shownOnPolicy passes only the Rollout changes that affect the policy status, because each reconcile of a policy scans

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/commit"
 	"github.com/windlass-dev/windlass/fleet/objects"
@@ -47,7 +47,7 @@ func (b Branches) setup(mgr manager.Manager) error {
 	return objects.NewController(mgr, "branch", "repository", 1).
 		For(&fleetv1.ClusterRepository{}).
 		Watches(&fleetv1.ClusterUpgrade{}, handler.EnqueueRequestsFromMapFunc(repositoryOf)).
-		Complete(watchdog.Track("branch", b))
+		Complete(process.Track("branch", b))
 }
 
 // Reconcile requests a sweep of the repository if a proposal has changed, or if one is due.

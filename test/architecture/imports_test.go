@@ -80,7 +80,7 @@ func rules() []rule {
 		// The transports of go-git, which its root package imports, bypass engine/outbound and read ~/.ssh.
 		{tree: "cmd", never: []string{goGit + "/plumbing/transport", "golang.org/x/crypto/ssh/agent"}},
 		{tree: "cmd", never: []string{goGit}, but: []string{goGit + "/plumbing", goGit + "/storage/memory"}},
-		{tree: "fleet", never: ours("engine", "test", "cmd"), but: ours("engine/protocol", "engine/capi", "engine/outbound", "engine/fairqueue", "engine/watchdog")},
+		{tree: "fleet", never: ours("engine", "test", "cmd"), but: ours("engine/protocol", "engine/capi", "engine/outbound", "engine/process", "engine/process")},
 		{tree: "cmd", never: ours("test")},
 		// The hub renders nothing.
 		{tree: "cmd/windlass-hub", never: append(ours("cmd/windlass/internal/render"), "sigs.k8s.io/kustomize", "helm.sh/helm")},
@@ -147,7 +147,7 @@ func TestLeaksAreFound(t *testing.T) {
 		"an exception within what is forbidden": {
 			rule:   rule{tree: "fleet", never: []string{engine}, but: []string{engine + "/protocol"}},
 			direct: map[string][]string{fleet: {engine + "/protocol", engine + "/lock"}},
-			want:   []string{"fleet must not reach engine/lock: fleet → engine/lock"},
+			want:   []string{"fleet must not reach engine/safety: fleet → engine/safety"},
 		},
 		"a list of all that may be reached": {
 			rule:   rule{tree: "policy", only: []string{"example.com/cron"}},

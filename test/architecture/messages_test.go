@@ -37,7 +37,7 @@ var messageReaders = map[string]string{
 	"engine/capi.snapCommands":                    "bootstrap commands are shell code",
 	"fleet/drive.relevantWarning":                 "admission warnings are plain text",
 	"fleet/internal/check.holds":                  "CEL reports a missing key only as text",
-	"engine/drain.neverEvicted":                   "removes kubectl's advice to force a drain",
+	"engine/machine.neverEvicted":                 "removes kubectl's advice to force a drain",
 	"fleet/internal/git.call":                     "removes a token from an error",
 	"engine/k8sd.maskToken":                       "removes a token from an error",
 	"fleet/member.stableText":                     "removes the ephemeral port from a network error",

@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
 
 	"github.com/windlass-dev/windlass/engine"
-	"github.com/windlass-dev/windlass/engine/drain"
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/machine"
 	"github.com/windlass-dev/windlass/test/env"
@@ -32,7 +31,7 @@ func (s *Stack) HostEngine(ctx context.Context, cl cluster.Cluster, logger logr.
 			return k8sd.Refresher{Client: k8sd.New(k8sd.Options{Reader: s.Secrets(live), Clock: clock.RealClock{}, Outbound: local})}
 		},
 		Drain: func(live client.Reader, mayWrite func() error) engine.Drainer {
-			return drain.New(drain.Options{Reader: s.Secrets(live), MayWrite: mayWrite, Outbound: local})
+			return machine.NewDrainClient(machine.DrainOptions{Reader: s.Secrets(live), MayWrite: mayWrite, Outbound: local})
 		},
 		Logger: logger, Outbound: local,
 	})

@@ -23,7 +23,6 @@ import (
 
 	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/drain"
 	"github.com/windlass-dev/windlass/engine/machine"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	"github.com/windlass-dev/windlass/test/fakeapi"
@@ -54,7 +53,7 @@ func (c *cluster) expectRefreshOnlyBesideLiveKubelets() {
 		Clock: clock.RealClock{}, SnapFolders: protocol.SnapFolders{"/snaps"},
 		K8sd: func(client.Reader) machine.Refresher { return k8sd },
 		Drain: func(client.Reader, func() error) engine.Drainer {
-			return drain.New(drain.Options{Connect: func(context.Context, types.NamespacedName) (kubernetes.Interface, error) { return c.client, nil }})
+			return machine.NewDrainClient(machine.DrainOptions{Connect: func(context.Context, types.NamespacedName) (kubernetes.Interface, error) { return c.client, nil }})
 		},
 	})
 	refreshes := func() (int32, error) {

@@ -160,11 +160,11 @@ var mutants = []mutant{
 	},
 	{
 		name: "control-plane-health", guarantee: 6, pkg: scenarios, test: "TestNodesAndResults/control-plane-health",
-		file: "engine/internal/quorum/quorum.go", old: "!verdict.Good()", new: "false",
+		file: "engine/safety/quorum.go", old: "!verdict.Good()", new: "false",
 	},
 	{
 		name: "control-plane-lease", guarantee: 6, pkg: scenarios, test: "TestNodesAndResults/control-plane-lease",
-		file: "engine/internal/quorum/leases.go", old: "now.Sub(l.aliveAfter) <= validFor", new: "validFor >= 0",
+		file: "engine/safety/quorum_leases.go", old: "now.Sub(l.aliveAfter) <= validFor", new: "validFor >= 0",
 	},
 	{
 		name: "verification", guarantee: 7, pkg: scenarios, test: "TestNodesAndResults/verification",

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
@@ -49,5 +49,5 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 	} {
 		b = b.Watches(kind, later)
 	}
-	return b.Complete(watchdog.Track("announcement", r))
+	return b.Complete(process.Track("announcement", r))
 }

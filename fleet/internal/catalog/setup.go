@@ -14,8 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/windlass-dev/windlass/engine/fairqueue"
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
@@ -33,13 +32,13 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		}).
 		For(&fleetv1.VersionCatalog{}).
 		Watches(&fleetv1.RolloutPolicy{}, handler.EnqueueRequestsFromMapFunc(awaitedCatalog)).
-		Complete(watchdog.Track(name, r))
+		Complete(process.Track(name, r))
 }
 
 // newQueue keeps the hanging sources of one namespace from delaying the catalogs of another.
 func newQueue(name string, retry workqueue.TypedRateLimiter[reconcile.Request]) workqueue.TypedRateLimitingInterface[reconcile.Request] {
 	queue := workqueue.NewTypedRateLimitingQueueWithConfig(retry, workqueue.TypedRateLimitingQueueConfig[reconcile.Request]{Name: name})
-	return fairqueue.New(queue, func(r reconcile.Request) string { return r.Namespace }, func(own, all int) bool { return own < share && all < workers/2 })
+	return process.NewQueue(queue, func(r reconcile.Request) string { return r.Namespace }, func(own, all int) bool { return own < share && all < workers/2 })
 }
 
 func awaitedCatalog(_ context.Context, o client.Object) []reconcile.Request {

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/windlass-dev/windlass/engine/fairqueue"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
 )
@@ -31,8 +31,8 @@ func (r *Reconciler) controllerOptions() controller.Options {
 		NewQueue: func(name string, retry workqueue.TypedRateLimiter[reconcile.Request]) queue {
 			plain := workqueue.NewTypedRateLimitingQueueWithConfig(retry, workqueue.TypedRateLimitingQueueConfig[reconcile.Request]{Name: name})
 			// In this order, a run that waits for its target reserves no worker of its namespace.
-			byNamespace := fairqueue.New(plain, func(req reconcile.Request) string { return req.Namespace }, admitNamespace)
-			return fairqueue.New(byNamespace, func(req reconcile.Request) string { return req.Namespace + "/" + r.targetOf(req) },
+			byNamespace := process.NewQueue(plain, func(req reconcile.Request) string { return req.Namespace }, admitNamespace)
+			return process.NewQueue(byNamespace, func(req reconcile.Request) string { return req.Namespace + "/" + r.targetOf(req) },
 				func(own, _ int) bool { return own < perTarget })
 		},
 	}

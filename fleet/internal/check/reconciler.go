@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
 	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
@@ -78,7 +78,7 @@ type Reconciler struct {
 
 // Setup adds the controllers of Checks and CheckRuns to the hub's manager.
 func (r *Reconciler) Setup(mgr ctrl.Manager) error {
-	if err := objects.NewController(mgr, "check", "check", 1).For(&fleetv1.Check{}).Complete(watchdog.Track("check", reconcile.Func(r.reportValidity))); err != nil {
+	if err := objects.NewController(mgr, "check", "check", 1).For(&fleetv1.Check{}).Complete(process.Track("check", reconcile.Func(r.reportValidity))); err != nil {
 		return err
 	}
 	changed := objects.Changed(func(before, after *fleetv1.Rollout) bool {
@@ -106,7 +106,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		For(&fleetv1.CheckRun{}).
 		Watches(&fleetv1.Rollout{}, ofRollout, builder.WithPredicates(changed)).
 		Watches(&fleetv1.RolloutPolicy{}, ofPolicy, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Complete(watchdog.Track("checkrun", r))
+		Complete(process.Track("checkrun", r))
 }
 
 // Reconcile evaluates a run if that is due, and deletes it once nothing needs it.

@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
+	"github.com/windlass-dev/windlass/engine/safety"
 	"github.com/windlass-dev/windlass/test/build"
 )
 
@@ -28,7 +28,7 @@ const acquirers = 200
 var _ = Describe("A lock that two engines share", func() {
 	It("is taken by one of 200 machines that want it at once, and by no more", func(ctx SpecContext) {
 		cluster, machines := createContenders(ctx)
-		replicas := [2]lock.Lock{replica(), replica()}
+		replicas := [2]safety.Lock{replica(), replica()}
 		held := make([]bool, acquirers)
 		together(func(i int) error {
 			return retryOnConflict(func() (err error) {
@@ -48,11 +48,11 @@ var _ = Describe("A lock that two engines share", func() {
 })
 
 // replica is the lock of one engine, with a connection of its own.
-func replica() lock.Lock {
+func replica() safety.Lock {
 	GinkgoHelper()
 	c, err := client.New(testEnv.member.Config, client.Options{Scheme: testEnv.member.Client.Scheme()})
 	Expect(err).NotTo(HaveOccurred())
-	return lock.Lock{Member: member.Member{
+	return safety.Lock{Member: member.Member{
 		Cache: c, Live: c, Writer: c, Kinds: testEnv.kinds, Clock: clock.RealClock{},
 	}}
 }
@@ -97,8 +97,8 @@ func retryOnConflict(do func() error) error {
 	}
 }
 
-func holderOf(m capi.Machine) lock.Holder {
-	return lock.Holder{Namespace: m.Namespace, Name: m.Name, UID: m.UID}
+func holderOf(m capi.Machine) safety.LockHolder {
+	return safety.LockHolder{Namespace: m.Namespace, Name: m.Name, UID: m.UID}
 }
 
 func count(held []bool) int {

@@ -23,7 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/config"
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/lock"
+	"github.com/windlass-dev/windlass/engine/safety"
 	"github.com/windlass-dev/windlass/fleet/drive"
 )
 
@@ -160,7 +160,7 @@ func (c Cleaner) cleanKind(ctx context.Context, gvk schema.GroupVersionKind, nam
 
 // deleteLock deletes a ConfigMap if it is a control plane lock that the engine has taken.
 func (c Cleaner) deleteLock(ctx context.Context, o *unstructured.Unstructured) (leftovers, error) {
-	if _, ours := o.GetAnnotations()[lock.MachineKey]; !ours {
+	if _, ours := o.GetAnnotations()[safety.LockMachineKey]; !ours {
 		return leftovers{}, nil
 	}
 	return leftovers{names: []string{"lock"}}, c.Client.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID())})

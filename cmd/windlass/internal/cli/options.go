@@ -30,7 +30,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/config"
-	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/objects"
@@ -66,7 +66,7 @@ func (o *options) hub() (client.WithWatch, string, error) {
 	}
 	config.Wrap(hubstate.RecordServerTime)
 	if config.Timeout == 0 { // no --request-timeout
-		config.Wrap(watchdog.Timeouts(30 * time.Second))
+		config.Wrap(process.Timeouts(30 * time.Second))
 	}
 	hub, err := o.Connect(config)
 	if err != nil {
