@@ -242,8 +242,8 @@ fuzz: ## Look for calendars, fleets, files and Git packs that break a test, FUZZ
 	$(FUZZ) '^FuzzWindow$$' ./policy/window/
 	$(FUZZ) '^FuzzDecide$$' ./policy/
 	$(FUZZ) '^FuzzRead$$' ./cmd/windlass/files/
-	$(FUZZ) '^FuzzPack$$' ./fleet/internal/git/
-	$(FUZZ) '^FuzzMarkers$$' ./fleet/internal/git/marker/
+	$(FUZZ) '^FuzzPack$$' ./fleet/remote/git/
+	$(FUZZ) '^FuzzMarkers$$' ./fleet/remote/commit/
 
 # A failure prints the seed to repeat it with: make test test-scenarios RAPID_SEED=<seed>.
 SEARCHCHECKS := 3000

@@ -10,7 +10,7 @@ import (
 	"github.com/go-logr/logr"
 	"k8s.io/utils/clock"
 
-	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 // upToDateTimeout limits how long the engine waits for the hub's writes to a management cluster, so that one rollout that cannot

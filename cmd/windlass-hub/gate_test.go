@@ -9,7 +9,7 @@ import (
 
 	clocktesting "k8s.io/utils/clock/testing"
 
-	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 func TestEngineWaitsForTheHubAfterEachConnectionAndOutage(t *testing.T) {

@@ -16,9 +16,9 @@ import (
 
 	"github.com/windlass-dev/windlass/engine"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/member"
-	"github.com/windlass-dev/windlass/fleet/rollout"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 // engineWorkers is high because workers mostly wait for management clusters and nodes.

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/process"
-	"github.com/windlass-dev/windlass/fleet/metrics"
+	"github.com/windlass-dev/windlass/fleet/view/metrics"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 

@@ -33,13 +33,13 @@ import (
 	"github.com/windlass-dev/windlass/cmd/internal/incluster"
 	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/process"
+	"github.com/windlass-dev/windlass/fleet"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/approval"
-	"github.com/windlass-dev/windlass/fleet/controllers"
-	"github.com/windlass-dev/windlass/fleet/member"
-	"github.com/windlass-dev/windlass/fleet/metrics"
-	"github.com/windlass-dev/windlass/fleet/notify"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/controller/approval"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/view/metrics"
+	"github.com/windlass-dev/windlass/fleet/view/notify"
 )
 
 // leaseName is the hub's leader Lease.
@@ -97,18 +97,18 @@ func run(ctx context.Context, o options) error {
 // setup registers all controllers and runnables of the hub with the manager.
 func setup(ctx context.Context, mgr mcmanager.Manager, members *member.Provider, lock *process.LeaseLock, mayWrite func() error, o options) error {
 	local, now := mgr.GetLocalManager(), clock.RealClock{}
-	hub, live := objects.CachedClient{Client: local.GetClient(), Cache: local.GetCache()}, local.GetAPIReader()
+	hub, live := kube.CachedClient{Client: local.GetClient(), Cache: local.GetCache()}, local.GetAPIReader()
 	messages := notify.New(local.GetEventRecorder("windlass-hub"), live, o.outbound.Dial)
 	messages.Outbound = &o.outbound
 	messages.Hub = hub
-	set, err := controllers.New(controllers.Options{
+	set, err := fleet.New(fleet.Options{
 		Clock: now, Hub: hub, Live: live, Server: local.GetConfig().Host, Members: members, Health: members, Events: messages, MayWrite: mayWrite,
 		HubID: o.hubID, HubNamespace: o.leaseNamespace, KeepRecords: o.keepRecords, Outbound: o.outbound, SnapFolders: o.snapFolders,
 	})
 	if err != nil {
 		return err
 	}
-	return objects.Join(
+	return kube.Join(
 		crmetrics.Registry.Register(leaderMetrics{lock.MayWrite, append(messages.Metrics(), &metrics.Collector{Hub: hub, Elected: mgr.Elected()})}),
 		local.Add(messages),
 		(&member.Reconciler{

@@ -27,7 +27,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// This file, with its neighbors, drains a node of a workload cluster before its machine is refreshed. Each call is short: it cordons
+// This file drains a node of a workload cluster before its machine is refreshed. Each call is short: it cordons
 // the node if needed, requests the eviction of its pods once, and returns the pods that remain. The package keeps no state; an
 // annotation on the Node records who cordoned it.
 

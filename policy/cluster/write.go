@@ -8,7 +8,7 @@ import "slices"
 // WriteState is the progress of one write of the hub: an upgrade request, a change of a spec, a commit or a hold.
 type WriteState string
 
-// These are the states of a write. Package fleet/internal/writestate shows the transitions.
+// These are the states of a write. Package fleet/model/stored shows the transitions.
 const (
 	// WriteDue means that nothing was sent that has had an effect, or can still have one.
 	WriteDue WriteState = "Due"

@@ -42,7 +42,7 @@
 //     broken cluster through one sequence, and the controller stores that in status.incidents before it creates a Rollout.
 //     status.suspensions is derived from them, and production reads both. They name an artifact, because retained releases share
 //     images. Plans are fixed and a halt lasts, so a release whose failure has lapsed continues in another Rollout.
-//   - Plans without artifacts, which earlier releases have committed, get them from observe.Migrate. The hub stores that result once,
+//   - Plans without artifacts, which earlier releases have committed, get them from model.Migrate. The hub stores that result once,
 //     and forecasts compute it in memory.
 //
 // Whether an artifact is bad is decided by one table, in finding_table.go. The package uses no client and reads no clock.

@@ -70,13 +70,13 @@ func rules() []rule {
 			never: append(ours("fleet", "policy", "test", "cmd"), multicluster), but: ours("policy/version", "policy/text"),
 		},
 		{tree: "fleet/api", only: []string{apimachinery, apimachineryJSON}},
-		{tree: "fleet/report", never: append(ours("fleet/internal/git"), clients...)},
-		{tree: "fleet/observe", never: ours("fleet/report", "fleet/internal/git")},
+		{tree: "fleet/model/outcome", never: append(ours("fleet/remote/git"), clients...)},
+		{tree: "fleet/model", never: ours("fleet/model/outcome", "fleet/remote/git")},
 		// The rollout controller decides stops, which no Git server may delay.
-		{tree: "fleet/rollout", never: ours("fleet/internal/git")},
+		{tree: "fleet/controller/rollout", never: ours("fleet/remote/git")},
 		// No decision reads the status of clusters.
-		{tree: "fleet/controllers", never: ours("fleet/status")},
-		{tree: "fleet/internal/git", never: append(ours("fleet"), "os/exec"), but: ours("fleet/internal/git")},
+		{tree: "fleet", never: ours("fleet/view/status")},
+		{tree: "fleet/remote/git", never: append(ours("fleet"), "os/exec"), but: ours("fleet/remote/git")},
 		// The transports of go-git, which its root package imports, bypass engine/outbound and read ~/.ssh.
 		{tree: "cmd", never: []string{goGit + "/plumbing/transport", "golang.org/x/crypto/ssh/agent"}},
 		{tree: "cmd", never: []string{goGit}, but: []string{goGit + "/plumbing", goGit + "/storage/memory"}},
@@ -105,7 +105,7 @@ func TestImportsPointInward(t *testing.T) {
 }
 
 func TestOnlyTheRegistryImportsAnUpgradeMethod(t *testing.T) {
-	const methods = module + "/fleet/internal/method/"
+	const methods = module + "/fleet/controller/upgrade/method/"
 	for pkg, imports := range importsByPackage(t) {
 		for _, imported := range imports {
 			if strings.HasPrefix(imported, methods) && !slices.Contains([]string{pkg, imported}, methods+"registry") {
@@ -136,8 +136,8 @@ func TestLeaksAreFound(t *testing.T) {
 			rule:   rule{tree: "policy", never: []string{fleet}},
 			direct: map[string][]string{policy: {window}, window: {fleet + "/drive"}},
 			want: []string{
-				"policy must not reach fleet/drive: policy → policy/window → fleet/drive",
-				"policy/window must not reach fleet/drive: policy/window → fleet/drive",
+				"policy must not reach fleet/remote/drive: policy → policy/window → fleet/remote/drive",
+				"policy/window must not reach fleet/remote/drive: policy/window → fleet/remote/drive",
 			},
 		},
 		"a name that only begins like a forbidden one": {

@@ -18,7 +18,7 @@ import (
 )
 
 // remedyTable lists reasons with their remedies, which the package policy cannot import.
-const remedyTable = "fleet/advice/table.go"
+const remedyTable = "fleet/view/advice/table.go"
 
 // gateTables list the reasons of each gate, for the code that would otherwise need a list of its own.
 var gateTables = []string{"policy/gates.go", "policy/cluster/gates.go"}

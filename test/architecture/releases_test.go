@@ -17,7 +17,7 @@ import (
 )
 
 // converters are the packages that leave each comparison of versions and revisions to policy/release.
-var converters = []string{"fleet/observe", "fleet/rollout"}
+var converters = []string{"fleet/model", "fleet/controller/rollout"}
 
 func TestConvertersCompareNoVersions(t *testing.T) {
 	for _, pkg := range converters {

@@ -15,10 +15,10 @@ import (
 // views are the packages that print the status of clusters.
 var views = []string{
 	"cmd/windlass/board", "cmd/windlass/internal/cli", "cmd/windlass/internal/patchreport", "cmd/windlass/live", "cmd/windlass/report", "cmd/windlass/why",
-	"fleet/metrics",
+	"fleet/view/metrics",
 }
 
-// sourcesOfStatus are the names from which fleet/status derives its facts. Each lists the views that use it for another fact.
+// sourcesOfStatus are the names from which fleet/view/status derives its facts. Each lists the views that use it for another fact.
 var sourcesOfStatus = map[string][]string{
 	"Incidents":        nil,
 	"UndoneRefresh":    nil,

@@ -17,7 +17,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/fleet/metrics"
+	"github.com/windlass-dev/windlass/fleet/view/metrics"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 

@@ -14,7 +14,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/board"
-	"github.com/windlass-dev/windlass/fleet/metrics"
+	"github.com/windlass-dev/windlass/fleet/view/metrics"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 

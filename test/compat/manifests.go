@@ -93,7 +93,7 @@ func valueFacts(path string, value json.RawMessage) []string {
 
 // metricFacts describes the metrics in the golden file of the collector, which has a series of each.
 func metricFacts(root string) ([]string, error) {
-	text, err := os.ReadFile(filepath.Join(root, "fleet/metrics/testdata/metrics.txt"))
+	text, err := os.ReadFile(filepath.Join(root, "fleet/view/metrics/testdata/metrics.txt"))
 	if err != nil {
 		return nil, err
 	}

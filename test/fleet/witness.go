@@ -15,7 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -102,7 +102,7 @@ func (w *Witness) recordViolation(format string, args ...any) {
 // upgrade is called with mu held.
 func (w *Witness) upgrade(e watch.Event) {
 	cu, ok := e.Object.(*fleetv1.ClusterUpgrade)
-	if !ok || len(w.rules.Policies) > 0 && !slices.Contains(w.rules.Policies, cu.Labels[observe.PolicyLabel]) {
+	if !ok || len(w.rules.Policies) > 0 && !slices.Contains(w.rules.Policies, cu.Labels[model.PolicyLabel]) {
 		return
 	}
 	if before := w.upgrades[cu.UID]; runs(cu) && (before == nil || !runs(before)) {

@@ -27,7 +27,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "lowered-approval", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/lowered",
-		file: "fleet/observe/waves.go", old: "kept > list[i].Approvals {", new: "kept < 0 {",
+		file: "fleet/model/waves.go", old: "kept > list[i].Approvals {", new: "kept < 0 {",
 	},
 	{
 		name: "max-versions", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/maxVersions",
@@ -35,7 +35,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "freeze", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/freeze",
-		file: "fleet/observe/stops.go", old: "if f.All || len(f.Clusters) > 0 {", new: "if false {",
+		file: "fleet/model/stops.go", old: "if f.All || len(f.Clusters) > 0 {", new: "if false {",
 	},
 	{
 		name: "pause", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/pause",
@@ -67,7 +67,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "minor-freeze", guarantee: 1, pkg: scenarios, test: "TestMinorUpgrades/minor-freeze",
-		file: "fleet/observe/stops.go", old: "ofFrozenPolicy := stage != nil &&", new: "ofFrozenPolicy := false &&",
+		file: "fleet/model/stops.go", old: "ofFrozenPolicy := stage != nil &&", new: "ofFrozenPolicy := false &&",
 	},
 	{
 		name: "canaries-first", guarantee: 2, pkg: scenarios, test: "TestCanariesAndStaging/canaries-first",
@@ -79,7 +79,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "lookup-trial", guarantee: 2, pkg: scenarios, test: "TestLookups/lookup-trial",
-		file: "fleet/observe/upgrades.go", old: "lookups = append(lookups, nodeimage.Lookup(o.KubeletSource))",
+		file: "fleet/model/upgrades.go", old: "lookups = append(lookups, nodeimage.Lookup(o.KubeletSource))",
 		new: "lookups = append(lookups, nodeimage.Lookup(o.KubeletSource)[:0])",
 	},
 	{
@@ -112,7 +112,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "regained-artifact", guarantee: 2, pkg: "test/virtual", test: "TestTheSoakStartsAgainWhenACanaryReturnsToItsImage",
-		file: "fleet/observe/changed_in_soak.go", old: "spec.ArtifactLost = true", new: "spec.ArtifactLost = false",
+		file: "fleet/model/changed_in_soak.go", old: "spec.ArtifactLost = true", new: "spec.ArtifactLost = false",
 	},
 	{
 		name: "undone-artifact", guarantee: 2, pkg: "policy/release", test: "TestOnlyAUserTriesAStoppedImageAgain",

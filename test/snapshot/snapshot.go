@@ -6,7 +6,7 @@ package snapshot
 
 import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
 // Hub holds the objects of one namespace or of all, in any order.

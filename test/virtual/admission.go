@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 // Admit applies the permissions of Windlass and the webhook of Cluster API to a write. after is nil for a deletion.

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/notify"
+	"github.com/windlass-dev/windlass/fleet/view/notify"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 

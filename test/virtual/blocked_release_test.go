@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 

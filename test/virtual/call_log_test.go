@@ -15,9 +15,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/windlass-dev/windlass/fleet/advice"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/notify"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/notify"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 

@@ -21,7 +21,7 @@ import (
 	"k8s.io/client-go/tools/events"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/notify"
+	"github.com/windlass-dev/windlass/fleet/view/notify"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
 )

@@ -23,7 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/machine"
 	"github.com/windlass-dev/windlass/engine/member"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 )
 
 // Engine is one run of the engine for one management cluster.
@@ -177,7 +177,7 @@ func (r recorder) Eventf(about, related runtime.Object, kind, reason, action, no
 	}
 	if o, is := about.(client.Object); is && !r.killed {
 		events := r.env.Events
-		if action == report.ProgressAction {
+		if action == outcome.ProgressAction {
 			events = r.env.Progress
 		}
 		events[o.GetName()] = append(events[o.GetName()], reason+" "+action+" "+fmt.Sprintf(note, args...))

@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -71,7 +71,7 @@ var stagingScenarios = map[string]func(*fixture){
 			f.t.Errorf("one broken cluster requires %d actions", len(items))
 		}
 		f.wantFleet(6*time.Hour, 1, initial, "a", initial, "a+initial")
-		release := observe.ReleaseID(virtual.List[*fleetv1.Rollout](f.Env)[0].Spec.Target)
+		release := model.ReleaseID(virtual.List[*fleetv1.Rollout](f.Env)[0].Spec.Target)
 		virtual.Edit(f.Env, policyName, func(p *fleetv1.RolloutPolicy) {
 			p.Annotations = map[string]string{fleetv1.AcceptUnverifiedAnnotation: release}
 		})

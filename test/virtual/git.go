@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 )
 
 // The URL of the only repository, and the name of its ClusterRepository and Secret.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 )
 
 // GitBranch is a branch that Windlass has created.

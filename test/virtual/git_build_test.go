@@ -9,7 +9,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -105,7 +105,7 @@ func TestATemplateThatACommitWouldDeleteIsReportedBeforeIt(t *testing.T) {
 		f.Annotate(mgmt, "DevMachineTemplate", name, map[string]string{virtual.PruneAnnotation: "disabled"})
 	}
 	f.Run(20 * time.Minute)
-	if refusal, warning := observe.ToolFindings(virtual.List[*fleetv1.WorkloadCluster](f.Env)[0]); refusal+warning != "" {
+	if refusal, warning := model.ToolFindings(virtual.List[*fleetv1.WorkloadCluster](f.Env)[0]); refusal+warning != "" {
 		t.Errorf("got the refusal %q and the warning %q, want neither", refusal, warning)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 )
 
 // MergeMethod is how a reviewer brings a proposal to the main branch.

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -43,7 +43,7 @@ func (f gitFixture) followBranch() {
 // wantFinding checks what plan and doctor print for the only cluster.
 func (f gitFixture) wantFinding(want string) {
 	f.t.Helper()
-	if refusal, warning := observe.ToolFindings(virtual.List[*fleetv1.WorkloadCluster](f.Env)[0]); !strings.Contains(refusal+warning, want) {
+	if refusal, warning := model.ToolFindings(virtual.List[*fleetv1.WorkloadCluster](f.Env)[0]); !strings.Contains(refusal+warning, want) {
 		f.t.Errorf("got the refusal %q and the warning %q, want %q", refusal, warning, want)
 	}
 }

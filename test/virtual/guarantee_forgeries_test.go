@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -226,7 +226,7 @@ func (f gateForger) do(verb string, args ...string) {
 	case "Skip", "Cancel", "Rollback", "Promote", "UpgradeNow":
 		f.act(fleetv1.Verb(verb), args)
 	case "expedite":
-		f.expedite(policyName, observe.ReleaseID(f.rollout().Spec.Target))
+		f.expedite(policyName, model.ReleaseID(f.rollout().Spec.Target))
 	case "fix":
 		f.expedite("staging", args[0])
 	case "bypass":

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/fleet/controller/inventory"
 )
 
 // fingerprintsOf identifies a management cluster, whose only Node has its name as the provider ID.

@@ -18,11 +18,11 @@ import (
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
+	"github.com/windlass-dev/windlass/fleet"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controllers"
-	"github.com/windlass-dev/windlass/fleet/member"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 // HubID identifies the hub in claims.
@@ -38,7 +38,7 @@ type Hub struct {
 	// Stuck are controllers that do not run, by the name of their kind.
 	Stuck []string
 
-	controllers *controllers.Set
+	controllers *fleet.Set
 	// local and remote are the controllers of kinds on the hub and of Clusters in management clusters.
 	local  map[string]reconcile.Reconciler
 	remote map[string]mcreconcile.Reconciler
@@ -198,10 +198,10 @@ func (h *Hub) triggerCollector(o client.Object) {
 		}
 	case *fleetv1.Rollout:
 		if o.Status.EndedAt != nil {
-			policy = o.Labels[observe.PolicyLabel]
+			policy = o.Labels[model.PolicyLabel]
 		}
 	case *fleetv1.RolloutRecord:
-		policy = o.Labels[observe.PolicyLabel]
+		policy = o.Labels[model.PolicyLabel]
 	}
 	if policy == "" {
 		return
@@ -217,13 +217,13 @@ func (h *Hub) triggerCollector(o client.Object) {
 // triggerObserver enqueues the policy for which a CheckRun observes a cluster, unless only the time of its last evaluation has changed.
 func (h *Hub) triggerObserver(before, after client.Object) {
 	run, isRun := cmp.Or(after, before).(*fleetv1.CheckRun)
-	if !isRun || !run.Spec.Observes || run.Status.Result == "" || run.Labels[observe.PolicyLabel] == "" {
+	if !isRun || !run.Spec.Observes || run.Status.Result == "" || run.Labels[model.PolicyLabel] == "" {
 		return
 	}
 	if previous, existed := before.(*fleetv1.CheckRun); existed && after != nil && reportsTheSame(previous, run) {
 		return
 	}
-	h.trigger(key{hubServer, "RolloutPolicy", run.Namespace, run.Labels[observe.PolicyLabel]}, nil)
+	h.trigger(key{hubServer, "RolloutPolicy", run.Namespace, run.Labels[model.PolicyLabel]}, nil)
 }
 
 // reportsTheSame mirrors the predicate with which the hub watches CheckRuns.

@@ -14,15 +14,15 @@ import (
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
-	"github.com/windlass-dev/windlass/fleet/controllers"
-	"github.com/windlass-dev/windlass/fleet/member"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 // newControllers returns the controllers of windlass-hub with the virtual clock, and with transports that lead to the models.
-func (h *Hub) newControllers() *controllers.Set {
+func (h *Hub) newControllers() *fleet.Set {
 	c := newClient(hooks{env: h.env, process: h.Process})
-	set, err := controllers.New(controllers.Options{
+	set, err := fleet.New(fleet.Options{
 		Clock: resyncClock{h.env.Clock, &h.env.tasks}, Hub: c, Live: c, Server: "https://hub.example.com", Members: h, Health: h, Events: recorder{h.Process},
 		MayWrite: func() error { return nil }, HubID: HubID, HubNamespace: "windlass-system", KeepRecords: 400 * 24 * time.Hour,
 		Outbound: outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}},

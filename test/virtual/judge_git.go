@@ -14,7 +14,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 )
 
 func (c clusterView) owner() Owner { return c.env.Owner(c.server, c.name) }

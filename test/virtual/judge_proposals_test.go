@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 

@@ -22,8 +22,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/admit"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/approval"
-	"github.com/windlass-dev/windlass/fleet/ratelimit"
+	"github.com/windlass-dev/windlass/fleet/controller/approval"
+	"github.com/windlass-dev/windlass/fleet/kube"
 )
 
 // Operator returns a user's client of the hub. Objects that it creates are validated and defaulted by their CRDs.
@@ -43,7 +43,7 @@ type operator struct {
 // Watch sends no events. The watch of a single object returns when the hub has reacted to it.
 func (c operator) Watch(_ context.Context, _ client.ObjectList, opts ...client.ListOption) (watch.Interface, error) {
 	if (&client.ListOptions{}).ApplyOptions(opts).FieldSelector != nil {
-		c.env.Run(2 * ratelimit.Interval)
+		c.env.Run(2 * kube.WriteInterval)
 	}
 	return watch.NewFake(), nil
 }

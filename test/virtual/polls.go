@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/ratelimit"
+	"github.com/windlass-dev/windlass/fleet/kube"
 )
 
 // A hub that waits for a window reconciles each policy every minute, and finds nothing new. Run skips such polls. Those that it does
@@ -41,10 +41,10 @@ type resyncClock struct {
 	tasks *queue
 }
 
-// Resync implements the scheduler of fleet/internal/resync.
+// Resync implements the scheduler of fleet/kube.
 func (c resyncClock) Resync(period time.Duration) {
 	if t := c.tasks.running; t != nil {
-		t.period = ratelimit.Soonest(t.period, period)
+		t.period = kube.Soonest(t.period, period)
 	}
 }
 

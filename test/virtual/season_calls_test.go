@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/windlass-dev/windlass/fleet/advice"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 // These are the causes that releases have.

@@ -22,7 +22,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
-	"github.com/windlass-dev/windlass/fleet/metrics"
+	"github.com/windlass-dev/windlass/fleet/view/metrics"
 )
 
 // marked matches the comment of a constant that has a row in the docs:

@@ -16,8 +16,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -88,7 +88,7 @@ func (r review) candidates(ctx context.Context, name string) ([]*fleetv1.Rollout
 	if err != nil || current.Name == name {
 		return []*fleetv1.Rollout{current}, err
 	}
-	all, _ := objects.List[fleetv1.Rollout](ctx, p.Hub, client.InNamespace(p.Namespace)) // run warns if they cannot be listed.
+	all, _ := kube.List[fleetv1.Rollout](ctx, p.Hub, client.InNamespace(p.Namespace)) // run warns if they cannot be listed.
 	all = slices.DeleteFunc(all, func(ro *fleetv1.Rollout) bool {
 		return !ro.IsRollback() || ro.Spec.Policy != current.Spec.Policy || ro.UID == current.UID || len(unapprovedWaves(ro)) == 0
 	})

@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -37,7 +37,7 @@ func (p *Commands) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *flee
 		return err
 	}
 	upgrades = slices.DeleteFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Wave != wave.Name })
-	target := images.DescribeTarget(observe.Text(ro.Spec.Target), ro.Spec.Target.Values)
+	target := images.DescribeTarget(model.Text(ro.Spec.Target), ro.Spec.Target.Values)
 	if ro.IsRollback() {
 		target = "be " + ro.Spec.Rollback.Result()
 	} else if ro.Spec.Target.Version != "" {

@@ -3,7 +3,7 @@
 
 package act
 
-import "github.com/windlass-dev/windlass/fleet/advice"
+import "github.com/windlass-dev/windlass/fleet/view/advice"
 
 // warnOfUnmatchedNames tells an approver of the names and excepted labels in the policy that match no cluster. The list of a wave does not
 // show that one of its clusters was meant to stay behind.

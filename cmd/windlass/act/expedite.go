@@ -21,8 +21,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/expedite"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
-	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 )
 
 // Expedite lets the hub read its catalogs, prints a preview, and creates an action for each policy concerned. read returns the
@@ -86,7 +86,7 @@ func (p *Commands) submitExpedites(ctx context.Context, specs []fleetv1.RolloutA
 // readCatalogs lets the hub read each source now, since its last read may be an hour old. A dry run needs that too. After a failure,
 // the releases of the last read still count.
 func (p *Commands) readCatalogs(ctx context.Context) error {
-	catalogs, err := objects.List[fleetv1.VersionCatalog](ctx, p.Hub, client.InNamespace(p.Namespace))
+	catalogs, err := kube.List[fleetv1.VersionCatalog](ctx, p.Hub, client.InNamespace(p.Namespace))
 	for _, c := range catalogs {
 		if c.Spec.Source == "" && c.Status.ObservedGeneration == c.Generation {
 			continue
@@ -128,7 +128,7 @@ func (p *Commands) withExpediteHint(ctx context.Context, a Action, err error) er
 	}
 	var versions []string
 	for _, step := range of.Status.Steps {
-		if step.Rollout != "" && !report.Ended(step.Phase) {
+		if step.Rollout != "" && !outcome.Ended(step.Phase) {
 			return err
 		}
 		if step.Next != "" {

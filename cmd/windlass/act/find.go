@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -55,7 +55,7 @@ func (p *Commands) rolloutToRestart(ctx context.Context, name string) (*fleetv1.
 	if err == nil {
 		return ro, nil
 	}
-	policies, _ := objects.List[fleetv1.RolloutPolicy](ctx, p.Hub, client.InNamespace(p.Namespace)) // the first error is more useful
+	policies, _ := kube.List[fleetv1.RolloutPolicy](ctx, p.Hub, client.InNamespace(p.Namespace)) // the first error is more useful
 	for _, of := range policies {
 		current := name
 		if of.Name == name {
@@ -84,7 +84,7 @@ func names[T any, P interface {
 	*T
 	client.Object
 }](ctx context.Context, p *Commands) ([]string, error) {
-	all, err := objects.List[T, P](ctx, p.Hub, client.InNamespace(p.Namespace))
+	all, err := kube.List[T, P](ctx, p.Hub, client.InNamespace(p.Namespace))
 	var list []string
 	for _, o := range all {
 		list = append(list, o.GetName())
@@ -106,7 +106,7 @@ func listKnownNames(name string, known []string) string {
 
 // upgrades returns the ClusterUpgrades of a Rollout in plan order.
 func (p *Commands) upgrades(ctx context.Context, ro *fleetv1.Rollout) ([]*fleetv1.ClusterUpgrade, error) {
-	all, err := objects.List[fleetv1.ClusterUpgrade](ctx, p.Hub, client.InNamespace(p.Namespace))
+	all, err := kube.List[fleetv1.ClusterUpgrade](ctx, p.Hub, client.InNamespace(p.Namespace))
 	all = slices.DeleteFunc(all, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.Rollout.UID != ro.UID || cu.Spec.Ineligible != nil
 	})

@@ -18,9 +18,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/objects"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -139,7 +139,7 @@ func (p *Commands) scope(ctx context.Context, s Scope) (scope fleetv1.FreezeScop
 
 // findInInventory finds clusters in the inventory of the hub.
 func (p *Commands) findInInventory(ctx context.Context, wanted []string) ([]string, error) {
-	all, err := objects.List[fleetv1.WorkloadCluster](ctx, p.Hub, client.InNamespace(p.Namespace))
+	all, err := kube.List[fleetv1.WorkloadCluster](ctx, p.Hub, client.InNamespace(p.Namespace))
 	if err != nil {
 		return nil, err
 	}

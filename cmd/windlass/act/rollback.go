@@ -14,8 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -114,7 +114,7 @@ func upgradingPolicies(state *hubstate.State, wc *fleetv1.WorkloadCluster) (all 
 // awaitFirstStatus returns the Rollout that an action has created, once that waits or has started. It returns nil if that is not known
 // within the timeout, which is no error: the action has succeeded.
 func (p rollbackCommand) awaitFirstStatus(ctx context.Context, a *fleetv1.RolloutAction) *fleetv1.Rollout {
-	all, _ := objects.List[fleetv1.Rollout](ctx, p.Hub, client.InNamespace(p.Namespace))
+	all, _ := kube.List[fleetv1.Rollout](ctx, p.Hub, client.InNamespace(p.Namespace))
 	i := slices.IndexFunc(all, func(ro *fleetv1.Rollout) bool { return ro.IsRollback() && ro.Spec.Action == a.Name })
 	if i < 0 {
 		return nil

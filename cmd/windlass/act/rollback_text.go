@@ -10,15 +10,15 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // describeRollback prints what a rollback changes in its cluster.
 func (p rollbackCommand) describeRollback(state *hubstate.State, wc *fleetv1.WorkloadCluster, undo *fleetv1.RolloutRollback) {
-	undone := observe.ByName(state.UpgradesOf(wc.Namespace, wc.Path()))[undo.Upgrade]
+	undone := model.ByName(state.UpgradesOf(wc.Namespace, wc.Path()))[undo.Upgrade]
 	if undone == nil {
 		return
 	}
@@ -32,7 +32,7 @@ func (p rollbackCommand) describeRollback(state *hubstate.State, wc *fleetv1.Wor
 		p.printf("Rollout %s is upgrading %s to %s. That upgrade stops.", undo.Rollout, wc.Path(), release)
 	}
 	switch {
-	case undo.Correction && observe.Traits(undone).InstallsSnap:
+	case undo.Correction && model.Traits(undone).InstallsSnap:
 		p.printf("It cannot go back, so it is corrected to %s. The snap is refreshed on its running Nodes.", undo.To)
 	case undo.Correction:
 		p.printf("It cannot go back, so it is corrected to %s. Machines that lack that are replaced, also those with running Nodes.", undo.To)
@@ -65,7 +65,7 @@ func (p rollbackCommand) describeOthers(ro *fleetv1.Rollout, undone *fleetv1.Clu
 
 // describeNodeGroups lists all node groups of a cluster, with the version that each returns to or keeps.
 func (p rollbackCommand) describeNodeGroups(wc *fleetv1.WorkloadCluster, groups []fleetv1.RollbackNodeGroup) {
-	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 		i := slices.IndexFunc(groups, func(g fleetv1.RollbackNodeGroup) bool { return g.Kind == o.Kind && g.Name == o.Name })
 		if i < 0 {
 			p.item("%s %s stays at %s.", o.Kind, o.Name, o.Version)
@@ -98,7 +98,7 @@ func replacedNodes(kubelets []fleetv1.VersionCount, undone string) string {
 
 // warnOfApproval warns the author of a rollback who could otherwise approve it. A team of two would have no approver.
 func (p rollbackCommand) warnOfApproval(state *hubstate.State, wc *fleetv1.WorkloadCluster, undo *fleetv1.RolloutRollback, by string) {
-	undone := observe.ByName(state.UpgradesOf(wc.Namespace, wc.Path()))[undo.Upgrade]
+	undone := model.ByName(state.UpgradesOf(wc.Namespace, wc.Path()))[undo.Upgrade]
 	ro := state.Rollout(wc.Namespace, undo.Rollout)
 	if undone == nil || ro == nil {
 		return

@@ -11,7 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 )
 
 // currentOf names the Rollout that the name of a policy stands for: the only one of its steps that has not ended, or the only one that
@@ -23,7 +23,7 @@ func (p *Commands) currentOf(ctx context.Context, of *fleetv1.RolloutPolicy, nam
 			steps = some
 		}
 	}
-	prefer(func(s fleetv1.PolicyStep) bool { return !report.Ended(s.Phase) || s.Phase == fleetv1.RolloutHalted })
+	prefer(func(s fleetv1.PolicyStep) bool { return !outcome.Ended(s.Phase) || s.Phase == fleetv1.RolloutHalted })
 	prefer(func(s fleetv1.PolicyStep) bool {
 		return len(steps) > 1 && len(named) > 0 && p.hasClusters(ctx, s.Rollout, named)
 	})

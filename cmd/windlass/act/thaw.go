@@ -16,8 +16,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -47,7 +47,7 @@ func (p *Commands) Thaw(ctx context.Context, name string) error {
 func (t thawCommand) endFreeze(ctx context.Context, o *fleetv1.Freeze) error {
 	p := t.commands
 	now := p.Now.Truncate(time.Second)
-	from, until := observe.FreezeSpan(&o.Spec)
+	from, until := model.FreezeSpan(&o.Spec)
 	switch {
 	case !until.IsZero() && !until.After(now):
 		p.printf("Freeze %s already ended on %s. Nothing was changed.", o.Name, text.Time(until.UTC()))

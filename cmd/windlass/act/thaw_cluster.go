@@ -13,11 +13,11 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -62,7 +62,7 @@ func (t thawCommand) thawCluster(ctx context.Context, name string) error {
 		return nil
 	case len(shared) > 0:
 		return fmt.Errorf("cluster %s has no Freeze of its own, so nothing was changed", c.Name)
-	case !observe.OwnerDefers(wc, p.Now):
+	case !model.OwnerDefers(wc, p.Now):
 		p.suggestContinuing(ctx, thaw, c.Name)
 	}
 	return fmt.Errorf("cluster %s is not frozen, so nothing was changed", c.Name)

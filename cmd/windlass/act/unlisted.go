@@ -9,9 +9,9 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -82,7 +82,7 @@ func (u unlistedCluster) explainRollout(of *fleetv1.RolloutPolicy, ro *fleetv1.R
 	}
 	history := u.state.HistoryOf(u.cluster)
 	i := slices.IndexFunc(history, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.UID == ro.UID })
-	behind, _ := observe.Behind(u.state.Hub(ro), u.state.Inventory(ro.Namespace)) // The rollout reports an invalid policy.
+	behind, _ := model.Behind(u.state.Hub(ro), u.state.Inventory(ro.Namespace)) // The rollout reports an invalid policy.
 	switch {
 	case i >= 0 && history[i].Spec.Ineligible != nil:
 		p.printf("Rollout %s omits %s: %s.", ro.Name, path, history[i].Spec.Ineligible.Message)

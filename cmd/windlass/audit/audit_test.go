@@ -15,15 +15,15 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/audit"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 const (
-	namespace = virtual.Namespace
-	rollout   = "k8s-1-33-bd968"
+	namespace   = virtual.Namespace
+	rolloutName = "k8s-1-33-bd968"
 )
 
 // started returns a hub whose rollout has upgraded its canary, at 14:30, after the maintenance window.
@@ -59,10 +59,10 @@ func ended(t *testing.T) *virtual.Env {
 	e := started(t)
 	const approval = `{metadata: {name: %s}, spec: {by: %[1]s@example.com, rollout: %s, wave: rest, decision: Approved, planDigest: %q, %s}}`
 	digest := virtual.List[*fleetv1.Rollout](e)[0].Status.Digest
-	e.CreateFromYAML(&fleetv1.Approval{}, fmt.Sprintf(approval, "rob", rollout, digest, "reason: go"))
+	e.CreateFromYAML(&fleetv1.Approval{}, fmt.Sprintf(approval, "rob", rolloutName, digest, "reason: go"))
 	e.Run(5 * time.Minute)
-	e.CreateFromYAML(&fleetv1.Approval{}, fmt.Sprintf(approval, "jane", rollout, digest, `reason: "canaries checked, no alerts", reference: CHG0042`))
-	e.CreateFromYAML(&fleetv1.RolloutAction{}, `{metadata: {name: now-eu-2}, spec: {verb: UpgradeNow, rollout: `+rollout+`, clusters: [mgmt-a/shop/eu-2],
+	e.CreateFromYAML(&fleetv1.Approval{}, fmt.Sprintf(approval, "jane", rolloutName, digest, `reason: "canaries checked, no alerts", reference: CHG0042`))
+	e.CreateFromYAML(&fleetv1.RolloutAction{}, `{metadata: {name: now-eu-2}, spec: {verb: UpgradeNow, rollout: `+rolloutName+`, clusters: [mgmt-a/shop/eu-2],
   bypass: [Calendar], until: "2026-12-01T16:00:00Z", by: oncall@example.com, reason: CVE-2026-1234, reference: INC4711}}`)
 	e.Run(55 * time.Minute)
 	virtual.Edit(e, "sale", func(f *fleetv1.Freeze) {
@@ -80,7 +80,7 @@ func ended(t *testing.T) *virtual.Env {
 
 func load(t *testing.T, e *virtual.Env) audit.Report {
 	t.Helper()
-	r, err := audit.Load(t.Context(), e.Operator(), namespace, rollout)
+	r, err := audit.Load(t.Context(), e.Operator(), namespace, rolloutName)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -91,10 +91,10 @@ func load(t *testing.T, e *virtual.Env) audit.Report {
 func TestThePartsOfARecordAreJoinedInOrder(t *testing.T) {
 	e := ended(t)
 	want := load(t, e)
-	virtual.Edit(e, record.Name(rollout, 1), func(r *fleetv1.RolloutRecord) { r.Spec.Parts = 3 })
-	virtual.Edit(e, record.Name(rollout, 2), func(r *fleetv1.RolloutRecord) { r.Spec.Parts, r.Spec.Clusters = 3, want.Clusters[:2] })
+	virtual.Edit(e, rollout.RecordName(rolloutName, 1), func(r *fleetv1.RolloutRecord) { r.Spec.Parts = 3 })
+	virtual.Edit(e, rollout.RecordName(rolloutName, 2), func(r *fleetv1.RolloutRecord) { r.Spec.Parts, r.Spec.Clusters = 3, want.Clusters[:2] })
 	e.Create(&fleetv1.RolloutRecord{
-		Name: record.Name(rollout, 3),
+		Name: rollout.RecordName(rolloutName, 3),
 		Spec: fleetv1.RolloutRecordSpec{Rollout: want.Rollout, Part: 3, Parts: 3, Clusters: want.Clusters[2:]},
 	})
 	if diff := cmp.Diff(want, load(t, e)); diff != "" {
@@ -122,9 +122,9 @@ func TestAMissingRecordErrorSuggestsANextStep(t *testing.T) {
 		hub  *virtual.Env
 		want string
 	}{
-		rollout: {started(t), "rollout " + rollout + " has not ended, so it has no record yet; see windlass status k8s-1-33 -n fleet. " +
+		rolloutName: {started(t), "rollout " + rolloutName + " has not ended, so it has no record yet; see windlass status k8s-1-33 -n fleet. " +
 			"windlass report --fix v1.33.9 -n fleet shows when each cluster got that version"},
-		"k8s-1-33": {done, "k8s-1-33 is a policy; specify one of its rollouts (newest first): " + rollout},
+		"k8s-1-33": {done, "k8s-1-33 is a policy; specify one of its rollouts (newest first): " + rolloutName},
 		"k8s":      {done, "there is no record of a rollout k8s in namespace fleet; kubectl get rolloutrecords -n fleet lists all"},
 	} {
 		if _, err := audit.Load(t.Context(), c.hub.Operator(), namespace, name); err == nil || err.Error() != c.want {

@@ -17,8 +17,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -51,9 +51,9 @@ func Load(ctx context.Context, hub client.Reader, namespace, rollout string) (Re
 	return Report{report.APIVersion, Kind, namespace, spec}, err
 }
 
-func part(ctx context.Context, hub client.Reader, namespace, rollout string, number int) (fleetv1.RolloutRecordSpec, error) {
+func part(ctx context.Context, hub client.Reader, namespace, rolloutName string, number int) (fleetv1.RolloutRecordSpec, error) {
 	r := &fleetv1.RolloutRecord{}
-	if err := hub.Get(ctx, client.ObjectKey{Namespace: namespace, Name: record.Name(rollout, number)}, r); err != nil {
+	if err := hub.Get(ctx, client.ObjectKey{Namespace: namespace, Name: rollout.RecordName(rolloutName, number)}, r); err != nil {
 		return r.Spec, fmt.Errorf("reading part %d of the record: %w", number, err)
 	}
 	return r.Spec, nil
@@ -103,7 +103,7 @@ func fixHint(ro *fleetv1.Rollout, flags string) string {
 func Rollouts(ctx context.Context, hub client.Reader, namespace, policy string) ([]string, error) {
 	labels := client.MatchingLabels{fleetv1.PartLabel: "1"}
 	if policy != "" {
-		labels[observe.PolicyLabel] = policy
+		labels[model.PolicyLabel] = policy
 	}
 	var list fleetv1.RolloutRecordList
 	if err := hub.List(ctx, &list, client.InNamespace(namespace), labels); err != nil {

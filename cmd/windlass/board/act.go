@@ -16,7 +16,7 @@ import (
 
 	commands "github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/fleet/advice"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 // verb is a windlass command that the board offers.

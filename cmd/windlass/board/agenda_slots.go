@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )

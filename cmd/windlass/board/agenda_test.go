@@ -13,8 +13,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/view/next"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 func TestTheAgendaGroupsUpgradesByDayAndWindow(t *testing.T) {

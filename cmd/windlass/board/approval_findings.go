@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -67,7 +67,7 @@ func (s *hubView) findingsBefore(ctx context.Context, ro *fleetv1.Rollout, repor
 
 // latestPasses returns the last passed result of each check, whose message has what it has measured.
 func (s *hubView) latestPasses(ctx context.Context, ro *fleetv1.Rollout) map[checkKey]fleetv1.CheckRunStatus {
-	runs, _ := objects.Shared[fleetv1.CheckRun](ctx, s.hub, ro.Namespace) // checkResults reports the error.
+	runs, _ := kube.Shared[fleetv1.CheckRun](ctx, s.hub, ro.Namespace) // checkResults reports the error.
 	latest := map[checkKey]fleetv1.CheckRunStatus{}
 	for _, run := range runs {
 		spec := &run.Spec

@@ -22,8 +22,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
 // Options configure the dashboard. All but Namespace and Preview are required.
@@ -107,7 +107,7 @@ type board struct {
 	token string
 	// secret is in the URL that is printed, and then in a cookie. Other users of this machine do not know it.
 	secret   string
-	compiled observe.Calendars
+	compiled model.Calendars
 	// simulation is nil for a real hub.
 	simulation *simulation
 

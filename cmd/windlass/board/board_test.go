@@ -30,8 +30,8 @@ import (
 	commands "github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/memory"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/snapshot"
 )
@@ -301,7 +301,7 @@ func TestAPolicyShowsAllItsRolloutsAndNextVersions(t *testing.T) {
 	p.Spec.Target.Versions = []string{"v1.32.11", "v1.33.7"}
 	for i, version := range p.Spec.Target.Versions {
 		ro := fleetv1.Rollout{Namespace: "fleet", Name: fmt.Sprint("prod-", i)}
-		ro.Spec = fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: observe.StepTarget(p.Spec.Target, version), Number: int64(i + 1), Step: true}
+		ro.Spec = fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: model.StepTarget(p.Spec.Target, version), Number: int64(i + 1), Step: true}
 		ro.Status = fleetv1.RolloutStatus{
 			Plan:  &fleetv1.RolloutPlan{},
 			Phase: fleetv1.RolloutHalted, Until: fleetv1.UntilAct, Waiting: &fleetv1.Waiting{Reason: "SoakCheckFailed", Message: "check errors failed: the value is 0.5"},

@@ -17,14 +17,14 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/objects"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/record"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/next"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -97,7 +97,7 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	if c.Status != nil {
 		s.addStatus(&page)
 	}
-	runs, err := objects.List[fleetv1.CheckRun](ctx, s.hub, client.InNamespace(namespace))
+	runs, err := kube.List[fleetv1.CheckRun](ctx, s.hub, client.InNamespace(namespace))
 	page.Unread.add(err)
 	if c.Object != nil {
 		page.Repository = repositories.Locate(s.State, c.Object)
@@ -238,7 +238,7 @@ func (b *board) addStart(s *hubView, page *clusterView, cu *fleetv1.ClusterUpgra
 // checksOf returns the latest run of each check of a cluster's upgrade, which may be nil, and then of each check that a user has run.
 func (s *hubView) checksOf(c *cluster, cu *fleetv1.ClusterUpgrade, runs []*fleetv1.CheckRun) (checks []*fleetv1.CheckRun) {
 	if cu != nil {
-		checks = observe.Latest(s.Rollout(c.Namespace, c.Rollout.Name).Status.Checks, runs, cu)
+		checks = model.Latest(s.Rollout(c.Namespace, c.Rollout.Name).Status.Checks, runs, cu)
 	}
 	manual := slices.DeleteFunc(slices.Clone(runs), func(run *fleetv1.CheckRun) bool {
 		return c.Object == nil || run.Spec.At != fleetv1.Manual || run.Spec.WorkloadCluster != c.Object.Name || run.Status.ObservedAt == nil
@@ -272,7 +272,7 @@ func findingsOf(c *cluster, checks []*fleetv1.CheckRun, inGit bool) (all []findi
 			Problem: "a tool keeps applying its version, and may revert an upgrade",
 			Fix:     "create a ClusterRepository for it (docs/platforms/gitops.md)", Warning: true,
 		})
-		for _, o := range observe.OwnersOf(c.Object, policy.ControlPlaneFirst) {
+		for _, o := range model.OwnersOf(c.Object, policy.ControlPlaneFirst) {
 			add(o.Pinned != "", fleetv1.Finding{Object: o.Kind + " " + o.Name, Problem: "new machines ignore the version because of " + o.Pinned, Warning: true})
 		}
 	}
@@ -287,11 +287,11 @@ func (page *clusterView) addHistory(ctx context.Context, o Options, s *hubView, 
 		return
 	}
 	state.CheckRuns = runs
-	history, recorded := patchreport.HistoryOf(state, page.Path, s.status.Time), observe.ByName(state.Records)
+	history, recorded := patchreport.HistoryOf(state, page.Path, s.status.Time), model.ByName(state.Records)
 	var upgrades []pastUpgrade
 	for _, e := range history.Upgrades {
 		link := rolloutLink(page.Namespace, e.Rollout)
-		if recorded[record.Name(e.Rollout, 1)] != nil {
+		if recorded[rollout.RecordName(e.Rollout, 1)] != nil {
 			link = "/record/" + page.Namespace + "/" + e.Rollout
 		}
 		upgrades = append(upgrades, pastUpgrade{e, link})

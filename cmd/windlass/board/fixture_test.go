@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/snapshot"
 )
 
@@ -118,7 +118,7 @@ func samplePolicy() ([]fleetv1.RolloutPolicy, []fleetv1.Rollout) {
 func sampleObjects() []client.Object {
 	catalog := &fleetv1.VersionCatalog{ObjectMeta: named("upstream")}
 	catalog.Spec.Minors = []fleetv1.CatalogMinor{{Minor: "v1.33", EndOfLife: "2027-06-28"}, {Minor: "v1.32", EndOfLife: "2027-02-28"}}
-	catalog.Status.Versions = observe.WithListed(catalog, []string{"v1.33.9", "v1.32.11"}, noon)
+	catalog.Status.Versions = model.WithListed(catalog, []string{"v1.33.9", "v1.32.11"}, noon)
 	run := func(name, cluster, wave string, at time.Duration, result fleetv1.CheckResult) *fleetv1.CheckRun {
 		return &fleetv1.CheckRun{ObjectMeta: named(name), Status: fleetv1.CheckRunStatus{Result: result, ObservedAt: after(at), Message: name}, Spec: fleetv1.CheckRunSpec{
 			Check: "budgets", At: fleetv1.BeforeCluster, Rollout: &fleetv1.LocalRef{Name: "prod-1", UID: "prod-1"}, Wave: wave, ClusterUpgrade: "prod-1-" + cluster,
@@ -132,7 +132,7 @@ func sampleObjects() []client.Object {
 	}
 	earlier := fleetv1.LocalRef{Name: "prod-0", UID: "prod-0"}
 	head := &fleetv1.RolloutRecord{ObjectMeta: named("prod-0-1"), Spec: fleetv1.RolloutRecordSpec{Rollout: earlier, Part: 1, Version: "v1.33.4"}}
-	head.Labels = map[string]string{fleetv1.PartLabel: "1", observe.PolicyLabel: "prod"}
+	head.Labels = map[string]string{fleetv1.PartLabel: "1", model.PolicyLabel: "prod"}
 	return []client.Object{
 		catalog, blocked, manual, head,
 		run("an older result", "waiting", "rest", -time.Hour, fleetv1.CheckPassed), run("r1", "running", "rest", -time.Hour, fleetv1.CheckPassed),

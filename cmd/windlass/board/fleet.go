@@ -17,8 +17,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -56,7 +56,7 @@ type cluster struct {
 	// Status is nil for a deleted cluster.
 	Status *status.Cluster
 	// Release has its oldest kubelet version, compared with the newest known release.
-	Release       *observe.FleetVersion
+	Release       *model.FleetVersion
 	Image         images.Status
 	NearEndOfLife bool
 	// age is the index of its version in those of the fleet.
@@ -230,7 +230,7 @@ func (f *fleet) addReports(r *report.Report) {
 // in returns the clusters of a rollout in the order of its plan, each with its progress in that rollout.
 func (f *fleet) in(ro *report.Rollout) (all []*cluster) {
 	for in := range ro.Clusters {
-		c := cluster{Namespace: in.Namespace, Path: in.Name, State: stateRemoved, Release: &observe.FleetVersion{}}
+		c := cluster{Namespace: in.Namespace, Path: in.Name, State: stateRemoved, Release: &model.FleetVersion{}}
 		if known := f.byKey[clusterKey{in.Namespace, in.Name}]; known != nil && !in.Deleted {
 			c = *known
 		}

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 

@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -169,10 +169,10 @@ func checkResults(ctx context.Context, s *hubView, ro *fleetv1.Rollout) (map[che
 		return nil, nil
 	}
 	if ro.Status.EndedAt != nil {
-		records, err := objects.List[fleetv1.RolloutRecord](ctx, s.hub, client.InNamespace(ro.Namespace))
+		records, err := kube.List[fleetv1.RolloutRecord](ctx, s.hub, client.InNamespace(ro.Namespace))
 		return tallyRecords(ro, records), err
 	}
-	runs, err := objects.List[fleetv1.CheckRun](ctx, s.hub, client.InNamespace(ro.Namespace))
+	runs, err := kube.List[fleetv1.CheckRun](ctx, s.hub, client.InNamespace(ro.Namespace))
 	return tallyRuns(ro, runs), err
 }
 

@@ -15,9 +15,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/objects"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 // reportView is the page of windlass report --since.
@@ -60,7 +60,7 @@ func (o Options) stateWithRecords(ctx context.Context, s *hubView, namespace str
 		}
 		state.Leader = s.Leader
 	}
-	state.Records, err = objects.Shared[fleetv1.RolloutRecord](ctx, s.hub, namespace)
+	state.Records, err = kube.Shared[fleetv1.RolloutRecord](ctx, s.hub, namespace)
 	return state, err
 }
 

@@ -13,15 +13,15 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/audit"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 // rolloutEntries is how many entries a list on the page of a rollout has.
 const rolloutEntries = 8
 
-// rollout is the page of one rollout.
-type rollout struct {
+// rolloutView is the page of one rollout.
+type rolloutView struct {
 	*report.Rollout
 
 	ETA    *metav1.Time
@@ -52,7 +52,7 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 		return "", nil, err
 	}
 	clusters, q := s.fleet().in(reported), url.Values{"rollout": {ro.Namespace + "/" + ro.Name}}
-	page := rollout{
+	page := rolloutView{
 		Actions: ro.Status.Actions, HasPolicy: s.Policy(ro.Namespace, ro.Spec.Policy.Name) != nil,
 		Rollout: reported, Shares: progressBar(clusters), Commands: s.stepsFor(reported), Problems: s.problemsOf(clusters), Unread: s.ReadErrors(),
 		Map: newTileMap(wavesOf(reported, clusters), byProgress, q), Unfinished: s.plainTable(unfinished(clusters)),

@@ -12,7 +12,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 // Limits of a map, which keep a page legible and below 300 KB.

@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -56,7 +56,7 @@ type minor struct {
 
 // patch is the clusters with one version. The newest release is listed even without any.
 type patch struct {
-	observe.FleetVersion
+	model.FleetVersion
 	Class, Link string
 	// OldImages counts its clusters with an old node image.
 	OldImages int
@@ -87,7 +87,7 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 		if len(c.Status.Versions) > 0 {
 			row.Newest = c.Status.Versions[0].Version
 		}
-		if since := observe.StaleSince(c, b.Now()); !since.IsZero() {
+		if since := model.StaleSince(c, b.Now()); !since.IsZero() {
 			row.Problem = &metav1.Condition{LastTransitionTime: metav1.NewTime(since), Message: "it has no source, and has had no new release"}
 		}
 		if ready := meta.FindStatusCondition(c.Status.Conditions, fleetv1.ReadyCondition); ready != nil && ready.Status != metav1.ConditionTrue {
@@ -132,7 +132,7 @@ func (s *hubView) releaseRows(now time.Time) (all []releaseRow) {
 // minors returns the minor versions of the fleet, the newest first.
 func (s *hubView) minors(now time.Time) (all []minor) {
 	type key struct{ namespace, minor, catalog string }
-	groups, seen, byVersion := map[key][]patch{}, map[*observe.FleetVersion]bool{}, s.fleet().byVersion()
+	groups, seen, byVersion := map[key][]patch{}, map[*model.FleetVersion]bool{}, s.fleet().byVersion()
 	old := s.fleet().oldImages()
 	for _, c := range s.fleet().clusters {
 		if v := c.Release; !seen[v] {
@@ -178,8 +178,8 @@ func commonNewest(patches []patch) (newest string) {
 	return newest
 }
 
-func (f *fleet) oldImages() map[*observe.FleetVersion]int {
-	counts := map[*observe.FleetVersion]int{}
+func (f *fleet) oldImages() map[*model.FleetVersion]int {
+	counts := map[*model.FleetVersion]int{}
 	for _, c := range f.clusters {
 		if c.Image.Old {
 			counts[c.Release]++
@@ -231,6 +231,6 @@ func (s *hubView) imageOf(p *fleetv1.RolloutPolicy, v string) string {
 	if c == nil {
 		return ""
 	}
-	newest, _ := observe.Namespace{Catalogs: []*fleetv1.VersionCatalog{c}, Policies: s.Series(p).Stages.Policies}.Series(p).Outlook().Newest(v)
+	newest, _ := model.Namespace{Catalogs: []*fleetv1.VersionCatalog{c}, Policies: s.Series(p).Stages.Policies}.Series(p).Outlook().Newest(v)
 	return images.Label(newest)
 }

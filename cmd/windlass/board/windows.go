@@ -15,7 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -112,7 +112,7 @@ func (b *board) windowsAhead(s *hubView, calendars []*fleetv1.MaintenanceCalenda
 	now := b.Now()
 	t := timeline{axis: newAxis(window.Span{Start: now, End: now.Add(lookAhead)}, now, b.Zone)}
 	for _, f := range freezes {
-		from, until := observe.FreezeSpan(&f.Spec)
+		from, until := model.FreezeSpan(&f.Spec)
 		if row := b.freezeTrack(&t.axis, f.Name, f.Spec.Reason, window.Span{Start: from, End: until}); len(row.Bars) > 0 {
 			t.Rows = append(t.Rows, row)
 		}
@@ -174,7 +174,7 @@ func (b *board) calendarTrack(a *axis, cal *fleetv1.MaintenanceCalendar, zone st
 	var open raster
 	for _, s := range windows {
 		if open.mark(a, s); len(windows) <= maxTitledWindows {
-			row.Bars = append(row.Bars, a.bar("open", "open "+observe.WindowText(s, b.Zone), s)...)
+			row.Bars = append(row.Bars, a.bar("open", "open "+model.WindowText(s, b.Zone), s)...)
 		}
 	}
 	if len(row.Bars) == 0 {

@@ -7,10 +7,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -69,7 +69,7 @@ func (m missingAccess) reason(s *hubstate.State, wc *fleetv1.WorkloadCluster, po
 	if !found {
 		return Clusters{}
 	}
-	own := observe.Inventory{Members: map[string]*fleetv1.ManagementCluster{mc.Name: mc}, Clusters: []*fleetv1.WorkloadCluster{wc}}
+	own := model.Inventory{Members: map[string]*fleetv1.ManagementCluster{mc.Name: mc}, Clusters: []*fleetv1.WorkloadCluster{wc}}
 	if repo := s.RepositoryOf(wc); repo != nil {
 		own.Repositories = append(own.Repositories, repo)
 	}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
 // omittedReason explains why a policy omits some clusters.

@@ -11,11 +11,11 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -25,11 +25,11 @@ func (d *Diagnosis) obstacles(in *hubstate.State, now time.Time) {
 	var found warnings.ByText
 	for _, wc := range in.WorkloadClusters {
 		cu := nextUpgrade(in, wc)
-		u := observe.UpgradeOf(wc, in.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster), cu, now)
+		u := model.UpgradeOf(wc, in.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster), cu, now)
 		if cu != nil && cu.Spec.Predicted != nil {
 			u.Start = fleetv1.Instant(cu.Spec.Predicted.StartAt)
 		}
-		found.Add(wc.Path(), observe.FindObstacles(u).Warnings()...)
+		found.Add(wc.Path(), model.FindObstacles(u).Warnings()...)
 		if name := wc.Status.RunsManagementCluster; name != "" && in.ManagementCluster(wc.Namespace, name) == nil {
 			found.Add(wc.Path(), fmt.Sprintf("its annotation %s is %q: use the name of a ManagementCluster in namespace %s, such as %s",
 				fleetv1.RunsManagementClusterAnnotation, name, wc.Namespace, wc.Spec.ManagementCluster))

@@ -15,11 +15,11 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
 // maxRefusals limits the findings for the clusters of one repository, which often have the same cause.
@@ -49,11 +49,11 @@ func (s *Seen) FetchRepositories(ctx context.Context, hub client.Reader, open fu
 
 // repositories checks the access to each repository, and the files of its clusters.
 func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hubFlags string) {
-	declared, scanners := map[string]map[string]observe.Declaration{}, map[string]upgrade.Scanner{}
+	declared, scanners := map[string]map[string]model.Declaration{}, map[string]upgrade.Scanner{}
 	for _, r := range all {
 		clusters, name := repositories.InNamespace(in.WorkloadClusters, r.Namespace), "ClusterRepository "+in.Qualify(r.Namespace, r.Name)
 		if declared[r.Namespace] == nil {
-			declared[r.Namespace] = observe.Declarations(repositories.InNamespace(in.Repositories, r.Namespace), clusters)
+			declared[r.Namespace] = model.Declarations(repositories.InNamespace(in.Repositories, r.Namespace), clusters)
 			scanners[r.Namespace] = upgrade.NewScanner(clusters, repositories.InNamespace(in.Catalogs, r.Namespace)).WithDeclarations(declared[r.Namespace])
 		}
 		r.scanner, r.warnings = scanners[r.Namespace], &warnings.ByText{}
@@ -111,7 +111,7 @@ func (r fetchedRepository) finding(message, cause, hubFlags string) Finding {
 }
 
 // problems returns why the hub would refuse clusters of the repository, and the number of all its clusters.
-func (r fetchedRepository) problems(in *hubstate.State, clusters []*fleetv1.WorkloadCluster, declared map[string]observe.Declaration) (all []string, total int) {
+func (r fetchedRepository) problems(in *hubstate.State, clusters []*fleetv1.WorkloadCluster, declared map[string]model.Declaration) (all []string, total int) {
 	for _, wc := range clusters {
 		if at := declared[wc.Name]; at.Repository != nil && at.Repository.Name == r.Name {
 			total++
@@ -124,8 +124,8 @@ func (r fetchedRepository) problems(in *hubstate.State, clusters []*fleetv1.Work
 	return all, total
 }
 
-func (r fetchedRepository) check(in *hubstate.State, wc *fleetv1.WorkloadCluster, at observe.Declaration) error {
-	refusal, warning := observe.ToolFindings(wc)
+func (r fetchedRepository) check(in *hubstate.State, wc *fleetv1.WorkloadCluster, at model.Declaration) error {
+	refusal, warning := model.ToolFindings(wc)
 	if r.warnings.Add(wc.Path(), warning); at.Problem != "" || refusal != "" {
 		return errors.New(cmp.Or(at.Problem, refusal))
 	}
@@ -145,7 +145,7 @@ func (r fetchedRepository) check(in *hubstate.State, wc *fleetv1.WorkloadCluster
 
 func checkMarkers(in *hubstate.State, wc *fleetv1.WorkloadCluster, markers []upgrade.Marker) error {
 	for _, p := range in.Policies {
-		if observe.Target(p.Spec.Target).Traits().WritesVersion && in.Selects(p, wc) {
+		if model.Target(p.Spec.Target).Traits().WritesVersion && in.Selects(p, wc) {
 			if err := upgrade.CheckValues(markers, p.Spec.Target.ClusterAPI); err != nil {
 				return fmt.Errorf("with policy %s: %w", p.Name, err)
 			}

@@ -9,8 +9,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
-	"github.com/windlass-dev/windlass/fleet/advice"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 )
 

@@ -13,14 +13,14 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
 // timeZones warns of the first window in each time zone of a calendar on which the hub and this machine disagree.
 func (d *Diagnosis) timeZones(s *hubstate.State) {
-	var calendars observe.Calendars
+	var calendars model.Calendars
 	for _, cal := range s.Calendars {
 		if cal.Status.ObservedGeneration != cal.Generation {
 			continue // The status describes an earlier spec.
@@ -38,8 +38,8 @@ func (d *Diagnosis) timeZones(s *hubstate.State) {
 			d.Warnings = append(d.Warnings, fmt.Sprintf("calendar %s: a window in %s is %s on the hub (time zone data %s), but %s on this machine (%s). "+
 				"The hub's time applies. If its data is older, upgrade the hub, or rebuild it with make deploy ZONEINFO=<directory with newer data>. "+
 				"Otherwise update the tzdata package of this machine",
-				s.Qualify(cal.Namespace, cal.Name), zone.TimeZone, observe.WindowText(onHub, time.UTC), cal.Status.ZoneData,
-				cmp.Or(observe.WindowText(here, time.UTC), "absent"), window.ZoneData()))
+				s.Qualify(cal.Namespace, cal.Name), zone.TimeZone, model.WindowText(onHub, time.UTC), cal.Status.ZoneData,
+				cmp.Or(model.WindowText(here, time.UTC), "absent"), window.ZoneData()))
 		}
 	}
 }

@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -45,11 +45,11 @@ func TestAWindowThatDiffersFromThatOfTheHubIsAWarning(t *testing.T) {
 			if err := yaml.UnmarshalStrict([]byte(text), cal); err != nil {
 				t.Fatal(err)
 			}
-			onHub, err := new(observe.Calendars).Compile(cal, c.rules)
+			onHub, err := new(model.Calendars).Compile(cal, c.rules)
 			if err != nil {
 				t.Fatal(err)
 			}
-			cal.Status, _ = report.Calendar(cal, []report.Hours{{Zone: "Europe/Berlin", Calendar: onHub}}, nil, c.computed)
+			cal.Status, _ = outcome.Calendar(cal, []outcome.Hours{{Zone: "Europe/Berlin", Calendar: onHub}}, nil, c.computed)
 			cal.Status.ZoneData = "2020a from /usr/share/zoneinfo"
 			if c.edited {
 				cal.Generation++

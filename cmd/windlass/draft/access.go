@@ -6,14 +6,14 @@ package draft
 import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 // registeredInventory omits the access that an inventory without a hub has made up.
-func registeredInventory(objects *files.Objects) observe.Inventory {
-	inv := observe.Inventory{Members: observe.ByName(objects.Members), Clusters: objects.Clusters, Repositories: objects.Repositories}
+func registeredInventory(objects *files.Objects) model.Inventory {
+	inv := model.Inventory{Members: model.ByName(objects.Members), Clusters: objects.Clusters, Repositories: objects.Repositories}
 	for name, mc := range inv.Members {
 		if inventory.IsOffline(mc) { // It allows everything, but may not be registered at all.
 			inv.Members[name] = &fleetv1.ManagementCluster{ObjectMeta: mc.ObjectMeta}
@@ -23,7 +23,7 @@ func registeredInventory(objects *files.Objects) observe.Inventory {
 }
 
 // registrations returns a step for each management cluster that does not allow what the drafted policies need, or can use.
-func (r Request) registrations(policies []*fleetv1.RolloutPolicy, inv observe.Inventory, checks []*fleetv1.Check) (steps []Step) {
+func (r Request) registrations(policies []*fleetv1.RolloutPolicy, inv model.Inventory, checks []*fleetv1.Check) (steps []Step) {
 	for _, step := range advice.MissingAccess(policies, inv, checks) {
 		steps = append(steps, Step{"Allow these upgrades in " + step.Args[0], step.Command("", r.HubFlags)})
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // A drafted catalog never declares spec.versions, because kubectl apply would replace the list that windlass catalog add maintains.
@@ -40,7 +40,7 @@ func catalogText(c *fleetv1.VersionCatalog) (string, error) {
 
 // imageCatalogs returns the catalogs from which existing policies take the images of machine templates.
 func imageCatalogs(objects *files.Objects) (all []*fleetv1.VersionCatalog) {
-	catalogs := observe.ByName(objects.Catalogs)
+	catalogs := model.ByName(objects.Catalogs)
 	for _, p := range objects.Policies {
 		if c := catalogs[p.Spec.Target.Catalog()]; c != nil && len(p.Spec.Target.ClusterAPI.ImageList()) > 0 {
 			all = append(all, c)
@@ -52,7 +52,7 @@ func imageCatalogs(objects *files.Objects) (all []*fleetv1.VersionCatalog) {
 // catalog returns the VersionCatalog with a source, or a new one with a free name. Clusters with other images need other values, and so a catalog
 // of their own. A drafted catalog is shared only by distributions with the same end-of-life dates.
 func (f *follower) catalog(spec fleetv1.VersionCatalogSpec, provider capi.Provider, d *draft) (c *fleetv1.VersionCatalog, exists bool) {
-	if named := observe.ByName(f.existing)[d.FromCatalog]; named != nil {
+	if named := model.ByName(f.existing)[d.FromCatalog]; named != nil {
 		return named, true
 	}
 	all := slices.Concat(f.existing, f.drafted)
@@ -78,7 +78,7 @@ func (f *follower) catalog(spec fleetv1.VersionCatalogSpec, provider capi.Provid
 }
 
 func (r Request) checkCatalog(existing []*fleetv1.VersionCatalog) error {
-	switch byName := observe.ByName(existing); {
+	switch byName := model.ByName(existing); {
 	case r.FromCatalog == "":
 	case !r.Follow:
 		return errors.New("--catalog requires --follow")

@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -31,7 +31,7 @@ func fixedGroups(wc *fleetv1.WorkloadCluster) (all []fleetv1.OwnerStatus) {
 	if wc.Status.ClusterClass == "" || !hasFixedKubelet(wc) {
 		return nil
 	}
-	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 		s := o.KubeletSource
 		if s == nil || o.Kind == capi.MachinePoolKind {
 			continue

@@ -13,9 +13,9 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -56,7 +56,7 @@ func fallbackCanaries(objects *files.Objects) string {
 func (d draft) hasCanaries() bool { return d.Canaries != onlyHosts }
 
 func withoutHosts(clusters []*fleetv1.WorkloadCluster, objects *files.Objects) []*fleetv1.WorkloadCluster {
-	hosts := observe.NewHosts(observe.ByName(objects.Members))
+	hosts := model.NewHosts(model.ByName(objects.Members))
 	return slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return hosts.Role(wc) != "" })
 }
 
@@ -101,7 +101,7 @@ func memberOf(wc *fleetv1.WorkloadCluster) map[string]int {
 // kubeletsOf counts the machines of a cluster by version.
 func kubeletsOf(wc *fleetv1.WorkloadCluster) map[string]int {
 	machines := map[string]int{}
-	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 		for _, v := range o.ByKubelet {
 			machines[v.Name] += int(v.Count)
 		}

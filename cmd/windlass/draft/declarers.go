@@ -9,7 +9,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // preferSelected removes the clusters that the draft omits because a tool keeps applying them, unless that would leave none. The policy
@@ -23,7 +23,7 @@ func (d draft) preferSelected(clusters []*fleetv1.WorkloadCluster, objects *file
 }
 
 func (d draft) omits(wc *fleetv1.WorkloadCluster, objects *files.Objects) bool {
-	return d.ReplacesMachines() && wc.Status.DeclaredBy.UndoesWrites() && observe.RepositoryOf(objects.Repositories, wc) == nil
+	return d.ReplacesMachines() && wc.Status.DeclaredBy.UndoesWrites() && model.RepositoryOf(objects.Repositories, wc) == nil
 }
 
 // otherClients returns the comment about the other clients that declare the clusters of the drafted policies.

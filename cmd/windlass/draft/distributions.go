@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // maxNames is the limit of clusters.names.
@@ -63,7 +63,7 @@ func (r Request) setsImages(clusters []*fleetv1.WorkloadCluster) bool {
 
 // split returns the groups of a distribution.
 func (r Request) split(distribution group) []group {
-	if !r.setsImages(distribution.clusters) || slices.ContainsFunc(distribution.clusters, observe.SupportsInPlace) {
+	if !r.setsImages(distribution.clusters) || slices.ContainsFunc(distribution.clusters, model.SupportsInPlace) {
 		return distribution.withinLimit()
 	}
 	groups := distribution.bySource()

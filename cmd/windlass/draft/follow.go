@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -49,12 +49,12 @@ func (d draft) TimesOut() bool { return d.Following.After != "" && d.hasCanaries
 
 // policies drafts one policy for a distribution, or one for each of its stages, and a catalog unless there is one.
 func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *draft, now time.Time) (string, error) {
-	base := following{InPlace: slices.ContainsFunc(objects.Clusters, observe.SupportsInPlace)}
+	base := following{InPlace: slices.ContainsFunc(objects.Clusters, model.SupportsInPlace)}
 	if provider.ChoosesPatch && !base.InPlace {
 		why := cmp.Or(managedScope[provider.Name], "the "+provider.Name+" provider ignores the patch number of a version")
 		return "", fmt.Errorf("%s; omit --follow to draft a minor upgrade", why)
 	}
-	spec := fleetv1.VersionCatalogSpec{EndOfLifeURL: observe.EndOfLifeURL(provider)}
+	spec := fleetv1.VersionCatalogSpec{EndOfLifeURL: model.EndOfLifeURL(provider)}
 	if !d.OwnImages {
 		spec.Source = sourceOf(provider, base.InPlace)
 	}
@@ -104,7 +104,7 @@ func sourceOf(provider capi.Provider, inPlace bool) fleetv1.VersionSource {
 
 // minorOf is empty for a cluster that is still provisioning.
 func minorOf(wc *fleetv1.WorkloadCluster) map[string]int {
-	oldest := observe.OldestKubelet(wc)
+	oldest := model.OldestKubelet(wc)
 	if _, err := version.Parse(oldest); err != nil {
 		return nil
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // A host is a cluster that runs Cluster API or the hub. A release that breaks it also stops the repair of all others, so another cluster
@@ -93,7 +93,7 @@ func (p written) leaderOf(host *fleetv1.WorkloadCluster, all []written) (name st
 // orderHosts returns the leaders by the name of their WorkloadCluster, and warnings about the hosts that go first or wait for a user.
 func orderHosts(all []written, objects *files.Objects) (leaders map[string]string, risks []string) {
 	var found warnings.ByText
-	hosts := observe.NewHosts(observe.ByName(objects.Members))
+	hosts := model.NewHosts(model.ByName(objects.Members))
 	leaders = map[string]string{}
 	for _, p := range all {
 		for _, wc := range p.clusters {

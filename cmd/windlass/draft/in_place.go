@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 // awaitsConsent reports whether a cluster loses its quorum while a control plane machine is upgraded in place, and lacks the annotation
@@ -20,7 +20,7 @@ func awaitsConsent(wc *fleetv1.WorkloadCluster) bool {
 	if cp == nil || cp.Replicas >= smallestWithQuorum || wc.Status.SingleControlPlaneAllowed {
 		return false
 	}
-	return observe.SupportsInPlace(wc) || cp.RestartsInPlace
+	return model.SupportsInPlace(wc) || cp.RestartsInPlace
 }
 
 // AllowDowntime returns a step for each of the clusters that is upgraded only once its owner accepts downtime of its API.
@@ -45,7 +45,7 @@ func AllowDowntime(clusters []*fleetv1.WorkloadCluster) (steps []Step) {
 // refusedClasses describes the clusters that a draft does not upgrade in place because of their ClusterClass; empty if there are none.
 func refusedClasses(clusters []*fleetv1.WorkloadCluster) string {
 	refused := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
-		return !observe.SupportsInPlace(wc) || wc.Status.ClusterClass == ""
+		return !model.SupportsInPlace(wc) || wc.Status.ClusterClass == ""
 	})
 	if len(refused) == 0 {
 		return ""

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // kubeadm returns a cluster that has a ClusterClass if it has an image.
@@ -99,10 +99,10 @@ func TestAMixedFleetKeepsItsNameAndOmitsNoClusterInSilence(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			policies, warnings := generate(t, tc.request, tc.clusters...)
-			later := observe.Inventory{Members: observe.ByName(hub().Members), Clusters: append(slices.Clone(tc.clusters), kubeadm("later", old, ""))}
+			later := model.Inventory{Members: model.ByName(hub().Members), Clusters: append(slices.Clone(tc.clusters), kubeadm("later", old, ""))}
 			got := counts{}
 			for _, p := range policies {
-				in, err := observe.PlanInput(&p.Spec, p.Spec.Target, later)
+				in, err := model.PlanInput(&p.Spec, p.Spec.Target, later)
 				if err != nil {
 					t.Fatal(err)
 				}

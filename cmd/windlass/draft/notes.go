@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -85,7 +85,7 @@ func (r *Result) addNotes(d *draft, g group) {
 		}
 	}
 	r.Steps = append(r.Steps, AllowDowntime(g.clusters)...)
-	if slices.ContainsFunc(g.clusters, observe.SupportsInPlace) {
+	if slices.ContainsFunc(g.clusters, model.SupportsInPlace) {
 		r.Risks = append(r.Risks, inPlaceRisks(g.clusters)...)
 		return
 	}
@@ -117,7 +117,7 @@ func (r *Result) addNotes(d *draft, g group) {
 func doubtsAboutImages(clusters []*fleetv1.WorkloadCluster) []string {
 	var found warnings.ByText
 	for _, wc := range clusters {
-		groups := observe.OwnersOf(wc, policy.ControlPlaneFirst)
+		groups := model.OwnersOf(wc, policy.ControlPlaneFirst)
 		i := slices.IndexFunc(groups, func(o fleetv1.OwnerStatus) bool {
 			image := o.KubeletSource.Image()
 			return image != "" && o.KubeletSource.Unless != "" && !images.HasVersion(wc, image)
@@ -134,7 +134,7 @@ func hasFixedKubelet(wc *fleetv1.WorkloadCluster) bool { return whyFixed(wc) != 
 
 // whyFixed describes the first node group whose kubelet no draft can change, with the fix; empty if there is none.
 func whyFixed(wc *fleetv1.WorkloadCluster) string {
-	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 		s := o.KubeletSource
 		if s == nil || s.FollowedVersion || nodeimages.IsCopied(wc, o) {
 			continue

@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // A canary that the hub refuses delays each release, and tries none. This file runs the checks of windlass preflight on a draft, so
@@ -47,17 +47,17 @@ func (d *draft) findObstacles(objects *files.Objects, now time.Time) error {
 	fleet := preflight.NewFleet(&alone, now)
 	var found warnings.ByText
 	d.obstacles.stopped = map[*fleetv1.WorkloadCluster]bool{}
-	series := observe.Namespace{Inventory: observe.Inventory{Members: observe.ByName(objects.Members), Clusters: objects.Clusters}}.Series(p)
+	series := model.Namespace{Inventory: model.Inventory{Members: model.ByName(objects.Members), Clusters: objects.Clusters}}.Series(p)
 	for _, wc := range series.WithoutCalendar(objects.Calendars) {
 		d.obstacles.stopped[wc] = true
-		found.Add(wc.Path(), "the hub will not upgrade it, because "+observe.WhyNoCalendar(p, objects.Calendars)+". Correct its labels, or add a calendar for it")
+		found.Add(wc.Path(), "the hub will not upgrade it, because "+model.WhyNoCalendar(p, objects.Calendars)+". Correct its labels, or add a calendar for it")
 	}
 	for _, wc := range objects.Clusters {
 		if fleet.To = d.nextVersion(wc); fleet.To == "" {
 			continue
 		}
 		u := fleet.UpgradeBy(p, wc)
-		findings := observe.Obstacles(preflight.Obstacles(wc, u).Findings)
+		findings := model.Obstacles(preflight.Obstacles(wc, u).Findings)
 		if findings.Certain() != "" || awaitsConsent(wc) {
 			d.obstacles.stopped[wc] = true
 		}
@@ -67,7 +67,7 @@ func (d *draft) findObstacles(objects *files.Objects, now time.Time) error {
 		if cause := findings.Certain(); cause != "" {
 			found.Add(wc.Path(), "the hub will not upgrade it, because "+cause)
 		}
-		found.Add(wc.Path(), observe.Obstacles(u.CloudWarnings()).Warnings()...)
+		found.Add(wc.Path(), model.Obstacles(u.CloudWarnings()).Warnings()...)
 	}
 	d.obstacles.warnings = found.Lines()
 	return nil
@@ -79,14 +79,14 @@ func (d draft) nextVersion(wc *fleetv1.WorkloadCluster) string {
 	case d.Following == nil:
 		return d.fixedVersion()
 	case d.Following.InPlace:
-		return nextrelease.NextPatch(observe.OldestKubelet(wc))
+		return nextrelease.NextPatch(model.OldestKubelet(wc))
 	}
 	return nextrelease.NextPatch(images.Version(wc))
 }
 
 // hasOwnWarning reports whether another note of the draft explains why a cluster is not patched.
 func hasOwnWarning(wc *fleetv1.WorkloadCluster) bool {
-	if observe.SupportsInPlace(wc) {
+	if model.SupportsInPlace(wc) {
 		return wc.Status.ClusterClass != ""
 	}
 	return hasFixedKubelet(wc)

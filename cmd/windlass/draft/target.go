@@ -13,13 +13,13 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // chooseTarget chooses a fixed target, derives the policy's name from it, and picks an eligible cluster as the canary.
 func (d *draft) chooseTarget(objects *files.Objects, provider capi.Provider, current version.Version, labels []valueCount, now time.Time) error {
-	inPlace, targets := slices.ContainsFunc(objects.Clusters, observe.SupportsInPlace), []string{current.Minor(0), current.Minor(1)}
+	inPlace, targets := slices.ContainsFunc(objects.Clusters, model.SupportsInPlace), []string{current.Minor(0), current.Minor(1)}
 	switch {
 	case d.Target != "":
 		targets = []string{d.Target}
@@ -74,7 +74,7 @@ func newestPatch(objects *files.Objects, like string, now time.Time) (newest str
 		}
 	}
 	for _, c := range objects.Catalogs {
-		for _, seen := range observe.WithListed(c, nil, now) {
+		for _, seen := range model.WithListed(c, nil, now) {
 			previous, known := usable[seen.Version]
 			usable[seen.Version] = (previous || !known) && !seen.Withdrawn && !c.Blocks(seen.Version)
 		}

@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	policytext "github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/window"
 )
@@ -41,7 +41,7 @@ func (r Request) calendar(existing []*fleetv1.MaintenanceCalendar) (string, []*f
 		Name, Namespace, Zone string
 		Windows               []string
 	}{Name: strings.TrimPrefix(r.Name+"-maintenance", "-"), Namespace: r.Namespace}
-	for n, base := 2, data.Name; observe.ByName(existing)[data.Name] != nil; n++ {
+	for n, base := 2, data.Name; model.ByName(existing)[data.Name] != nil; n++ {
 		data.Name = fmt.Sprint(base, "-", n)
 	}
 	if !strings.EqualFold(r.Zone, ownZones) {
@@ -111,9 +111,9 @@ func parseDays(input string) (field string, ok bool) {
 
 // zoneWarnings names the clusters for which the requested calendar would be closed.
 func (r Request) zoneWarnings(objects *files.Objects) []string {
-	members := observe.ByName(objects.Members)
+	members := model.ByName(objects.Members)
 	without := slices.DeleteFunc(slices.Clone(objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool {
-		return observe.Zone(wc, members[wc.Spec.ManagementCluster]) != ""
+		return model.Zone(wc, members[wc.Spec.ManagementCluster]) != ""
 	})
 	if !strings.EqualFold(r.Zone, ownZones) || len(without) == 0 {
 		return nil
@@ -137,7 +137,7 @@ func (r Request) windowsField(objects *files.Objects) string {
 		}
 	}
 	const maxCalendars = 50 // the limit of calendarsByCluster
-	if used := slices.Concat(observe.SelectingCalendars(objects.Calendars, objects.Clusters)...); len(names) > maxCalendars && len(used) > 0 {
+	if used := slices.Concat(model.SelectingCalendars(objects.Calendars, objects.Clusters)...); len(names) > maxCalendars && len(used) > 0 {
 		names = used
 	}
 	for i, name := range names {
@@ -159,7 +159,7 @@ func (d draft) afterTimeout(objects *files.Objects, now time.Time) (string, erro
 		return "", err
 	}
 	includeWaiting(p)
-	inv := observe.Inventory{Members: observe.ByName(objects.Members), Clusters: objects.Clusters}
+	inv := model.Inventory{Members: model.ByName(objects.Members), Clusters: objects.Clusters}
 	const shortest = 7 * 24 * time.Hour
 	return policytext.Setting(max(shortest, nextrelease.TimeoutFor(nextrelease.TimeToVerify(p, nil, inv, objects.Calendars, now)))), nil
 }

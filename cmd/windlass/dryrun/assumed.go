@@ -15,9 +15,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -26,7 +26,7 @@ import (
 func AssumeReleases(objects *files.Objects, stored []*fleetv1.VersionCatalog, hubFlags string, now time.Time) string {
 	var notes strings.Builder
 	for _, c := range objects.Catalogs {
-		if len(c.Spec.Versions)+len(c.Status.Versions) > 0 || observe.ByName(stored)[c.Name] != nil {
+		if len(c.Spec.Versions)+len(c.Status.Versions) > 0 || model.ByName(stored)[c.Name] != nil {
 			continue
 		}
 		usage := images.UsageOf(c, objects)
@@ -35,7 +35,7 @@ func AssumeReleases(objects *files.Objects, stored []*fleetv1.VersionCatalog, hu
 		}
 		if len(c.Spec.Versions) > 0 {
 			notes.WriteString(assumption(c, hubFlags) + "\n")
-			c.Status.Versions = observe.WithListed(c, nil, now) // As if its source had been read, on which some defaults depend.
+			c.Status.Versions = model.WithListed(c, nil, now) // As if its source had been read, on which some defaults depend.
 		}
 	}
 	return notes.String()
@@ -87,7 +87,7 @@ var firstBuilds = map[fleetv1.VersionSource]string{fleetv1.SourceRKE2: "+rke2r1"
 func nextPatches(clusters []*fleetv1.WorkloadCluster, source fleetv1.VersionSource) []string {
 	byMinor := map[string]string{}
 	for _, wc := range clusters {
-		runs := observe.OldestKubelet(wc)
+		runs := model.OldestKubelet(wc)
 		next := nextrelease.NextPatch(runs)
 		if next == "" {
 			continue

@@ -16,9 +16,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -166,7 +166,7 @@ func awaitingRelease(b *testing.B, clusters int) hubstate.Objects {
 	p := objects.Policies[0]
 	release := p.Spec.Target.Version
 	catalog := &fleetv1.VersionCatalog{Namespace: p.Namespace, Name: "releases"}
-	catalog.Status.Versions = observe.WithListed(catalog, []string{release}, now)
+	catalog.Status.Versions = model.WithListed(catalog, []string{release}, now)
 	p.Spec.Target.Version = ""
 	p.Spec.Target.Follow = &fleetv1.Follow{Catalog: catalog.Name}
 	p.Status.Steps = []fleetv1.PolicyStep{

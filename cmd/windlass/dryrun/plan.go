@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/settings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -59,7 +59,7 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 			_, _ = io.WriteString(out, "\n")
 		}
 		r := request{objects: objects, fromFiles: &fromFiles, in: simulate.Input{From: from, Approved: true, Quiet: true}, zone: zone, repositories: p.Repositories}
-		commands, err := p.print(out, r, observe.ByName(stored.Policies)[name], names)
+		commands, err := p.print(out, r, model.ByName(stored.Policies)[name], names)
 		// A policy also fails with the error of the one that it follows.
 		if err != nil && !slices.ContainsFunc(errs, func(earlier error) bool { return earlier.Error() == err.Error() }) {
 			errs = append(errs, err)
@@ -86,12 +86,12 @@ func addInventory(objects *files.Objects, name *string, hub func(namespace strin
 		return nil, err
 	}
 	for _, c := range objects.Catalogs {
-		if stored := observe.ByName(inventory.Catalogs)[c.Name]; stored != nil {
+		if stored := model.ByName(inventory.Catalogs)[c.Name]; stored != nil {
 			keepReleases(c, stored)
 		}
 	}
 	for _, policy := range objects.Policies {
-		if stored := observe.ByName(inventory.Policies)[policy.Name]; stored != nil { // Applying the file keeps the history of its names.
+		if stored := model.ByName(inventory.Policies)[policy.Name]; stored != nil { // Applying the file keeps the history of its names.
 			policy.Status.ClusterNames = stored.Status.ClusterNames
 		}
 	}
@@ -168,7 +168,7 @@ func (p Plan) printText(out io.Writer, r request, o forecast.SeriesSummary, plan
 	if err := p.printForecast(out, r, o); err != nil {
 		return err
 	}
-	spec := &observe.ByName(r.objects.Policies)[o.Policy].Spec
+	spec := &model.ByName(r.objects.Policies)[o.Policy].Spec
 	inForce := settings.Policy{RolloutPolicySpec: spec, Policies: r.objects.Policies, Catalogs: r.objects.Catalogs}
 	_, err := io.WriteString(out, "\n"+inForce.Text(o.Policy))
 	return err

@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	offline "github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 // registrations is what the management clusters must allow for a forecast to come true.

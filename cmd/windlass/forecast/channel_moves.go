@@ -6,7 +6,7 @@ package forecast
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -23,7 +23,7 @@ func (s *Series) channelMoves(step *seriesStep) (moves []simulate.ChannelMove) {
 		}
 		applyToCatalog(h.Catalog, e)
 		move := simulate.ChannelMove{At: e.At, Moved: map[string]string{}}
-		for _, c := range observe.Fleet(h).Clusters {
+		for _, c := range model.Fleet(h).Clusters {
 			move.Moved[c.ID] = c.ChannelMoved
 		}
 		moves = append(moves, move)

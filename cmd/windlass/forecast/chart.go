@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/gantt"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -66,7 +66,7 @@ func (t *Simulation) lastMachineEnd() time.Time {
 
 func (r *Rollout) chart(t *Simulation, span window.Span) gantt.Chart {
 	chart := gantt.Chart{
-		Title: fmt.Sprintf("%s: %s", r.Policy.Name, observe.Text(r.Hub.Rollout.Spec.Target)), Zone: t.zone,
+		Title: fmt.Sprintf("%s: %s", r.Policy.Name, model.Text(r.Hub.Rollout.Spec.Target)), Zone: t.zone,
 		Subtitle: fmt.Sprintf("%s in %s, %s: %s (times are %s)", text.Count(len(t.Clusters), "cluster"), text.Count(r.members(), "management cluster"), t.Phase,
 			t.Message, t.zone),
 		Span: span,

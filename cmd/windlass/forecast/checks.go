@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	offline "github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	fleetinventory "github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/fleet/controller/inventory"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -83,7 +83,7 @@ func (s *Series) unusableChecks() (problems []string) {
 
 func invalidChecks(checks []*fleetv1.Check) (warnings []string) {
 	for _, check := range checks {
-		for _, problem := range fleetinventory.CheckProblems(&check.Spec) {
+		for _, problem := range inventory.CheckProblems(&check.Spec) {
 			warnings = append(warnings, fmt.Sprintf("Check %s is invalid, so it cannot pass: %s", check.Name, problem))
 		}
 	}

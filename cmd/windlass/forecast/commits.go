@@ -14,8 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -69,14 +69,14 @@ type ReadRepository func(*fleetv1.ClusterRepository) (repositories.Content, erro
 
 // AddCommits adds the commits to the plans that Simulate has returned. Each step sees the commits of the earlier ones.
 func (s *Series) AddCommits(o SeriesSummary, read ReadRepository) error {
-	c := committer{read: read, declared: observe.Declarations(s.inv.Repositories, s.inv.Clusters), markers: map[string]markedFiles{}}
+	c := committer{read: read, declared: model.Declarations(s.inv.Repositories, s.inv.Clusters), markers: map[string]markedFiles{}}
 	c.members = s.inv.Members
 	c.branches = branchesOf(s.inv.Clusters, c.declared)
 	if len(c.declared) > 0 {
 		c.scanner = upgrade.NewScanner(s.inv.Clusters, inNamespaces(s.objects.Catalogs, s.chosen().Namespace)).WithDeclarations(c.declared)
 	}
 	for _, step := range o.Steps {
-		clusters := observe.ByName(step.Rollout.Hub.WorkloadClusters)
+		clusters := model.ByName(step.Rollout.Hub.WorkloadClusters)
 		for i, before := range step.Rollout.Fleet.Clusters {
 			cu := step.Rollout.Hub.Upgrades[i]
 			wc := clusters[cu.Spec.WorkloadCluster.Name]
@@ -94,14 +94,14 @@ func (s *Series) AddCommits(o SeriesSummary, read ReadRepository) error {
 // mayCommit reports whether an upgrade has a commit, or has yet to give its cluster a version.
 func mayCommit(cu *fleetv1.ClusterUpgrade, before policy.Cluster) bool {
 	pending := !before.Changed && (!before.Phase.Ended() || before.Phase == policy.Deferred)
-	return cu.Status.Commit != nil || observe.Traits(cu).WritesVersion && pending
+	return cu.Status.Commit != nil || model.Traits(cu).WritesVersion && pending
 }
 
 // committer simulates the commits of a series. Its maps are keyed by the name of the WorkloadCluster.
 type committer struct {
 	read     ReadRepository
 	scanner  upgrade.Scanner
-	declared map[string]observe.Declaration
+	declared map[string]model.Declaration
 	markers  map[string]markedFiles
 	members  map[string]*fleetv1.ManagementCluster
 	branches map[branch][]repositories.Declared
@@ -111,7 +111,7 @@ type branch struct{ url, name string }
 
 func branchOf(r *fleetv1.ClusterRepository) branch { return branch{r.Spec.URL, r.Spec.Branch} }
 
-func branchesOf(clusters []*fleetv1.WorkloadCluster, declared map[string]observe.Declaration) map[branch][]repositories.Declared {
+func branchesOf(clusters []*fleetv1.WorkloadCluster, declared map[string]model.Declaration) map[branch][]repositories.Declared {
 	all := map[branch][]repositories.Declared{}
 	for _, wc := range clusters {
 		if d := declared[wc.Name]; d.Repository != nil && d.Problem == "" {
@@ -149,7 +149,7 @@ func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Wo
 		return nil
 	}
 	commit := Commit{Cluster: wc.Path(), Path: d.Path}
-	refusal, warning := observe.ToolFindings(wc)
+	refusal, warning := model.ToolFindings(wc)
 	switch {
 	case cu.Status.Commit != nil:
 		commit.Started, commit.Hash = true, cu.Status.Commit.Hash

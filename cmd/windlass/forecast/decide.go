@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -46,13 +46,13 @@ func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err err
 	for reviews := 0; ; {
 		s.applyRollbacks(p)
 		series := s.seriesOf(p)
-		d := observe.Decide(series, s.now)
+		d := model.Decide(series, s.now)
 		changed := !equality.Semantic.DeepEqual(p.Status.Incidents, d.Staging.Incidents)
 		d.Staging.StoreIn(&p.Status)
 		switch {
 		case len(d.Rollbacks) > 0:
 			for _, spec := range d.Rollbacks {
-				s.startRollback(p, rolloutOf(p, observe.RollbackName(spec), spec))
+				s.startRollback(p, rolloutOf(p, model.RollbackName(spec), spec))
 			}
 		case d.Next.Start != nil:
 			if err := s.startRelease(p, *d.Next.Start); err != nil {
@@ -61,7 +61,7 @@ func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err err
 		case changed && reviews < maxReviews: // The hub reconciles again, with the checks that now observe the cluster.
 			reviews++
 		default:
-			p.Status = report.Policy(series, d, s.now)
+			p.Status = outcome.Policy(series, d, s.now)
 			s.makeWay(p)
 			recheck = policy.Earlier(d.Next.Recheck, d.Staging.Recheck)
 			return policy.Earlier(recheck, nextCatchUp(p, s.rollouts, s.objects.Rollouts, s.now)), problemOf(p, d)
@@ -91,7 +91,7 @@ func nextCatchUp(p *fleetv1.RolloutPolicy, simulated, stored []*fleetv1.Rollout,
 func (s *Series) makeWay(p *fleetv1.RolloutPolicy) {
 	for _, step := range s.overlapping {
 		if step.Fleet.Expedite.YieldTo == "" && slices.Contains(p.Status.Yielding, step.Hub.Rollout.Name) {
-			step.Fleet.Expedite = observe.Fleet(step.Hub).Expedite
+			step.Fleet.Expedite = model.Fleet(step.Hub).Expedite
 			step.Fleet.Expedite.From = s.now.Add(time.Second) // The series has already passed this instant.
 			step.simulation = nil
 		}
@@ -99,7 +99,7 @@ func (s *Series) makeWay(p *fleetv1.RolloutPolicy) {
 }
 
 // problemOf returns why a policy cannot start a Rollout, or nil.
-func problemOf(p *fleetv1.RolloutPolicy, d observe.Decision) error {
+func problemOf(p *fleetv1.RolloutPolicy, d model.Decision) error {
 	switch {
 	case d.Next.Problem.Reason != "":
 		return fmt.Errorf("RolloutPolicy %s: %s", p.Name, d.Next.Problem.Message)
@@ -126,21 +126,21 @@ func (s *Series) ensureRollout(p *fleetv1.RolloutPolicy) error {
 		}
 		return nil
 	}
-	target, err := observe.PolicyTarget(p.Spec.Target, series.Catalog)
+	target, err := model.PolicyTarget(p.Spec.Target, series.Catalog)
 	if err != nil {
 		return fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
 	}
 	if why := series.WhyWithheld(target.Version); why.Reason != "" {
 		return withheldError(p, why)
 	}
-	d := observe.Decide(series, s.now)
+	d := model.Decide(series, s.now)
 	if d.Next.Start != nil {
 		return s.startRelease(p, *d.Next.Start)
 	}
 	if ro := d.Current; ro != nil {
 		s.note(fmt.Sprintf("Rollout %s of this target has ended (%s); the forecast is for a restart", ro.Name, ro.Status.Phase))
 	}
-	return s.startRelease(p, fleetv1.RolloutSpec{Target: target, Number: observe.NextNumber(p, series.Rollouts), Action: "restart", Defaults: true})
+	return s.startRelease(p, fleetv1.RolloutSpec{Target: target, Number: model.NextNumber(p, series.Rollouts), Action: "restart", Defaults: true})
 }
 
 func (s *Series) startRelease(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) error {

@@ -8,15 +8,15 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	fleetinventory "github.com/windlass-dev/windlass/fleet/inventory"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/controller/inventory"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
 // details returns the state of the clusters that the simulator needs in addition to the fleet.
 func (r *Rollout) details() map[string]simulate.Details {
-	all, clusters := make(map[string]simulate.Details, len(r.Hub.Upgrades)), observe.ByName(r.Hub.WorkloadClusters)
+	all, clusters := make(map[string]simulate.Details, len(r.Hub.Upgrades)), model.ByName(r.Hub.WorkloadClusters)
 	groups := r.unfinishedGroups()
 	for i := range r.Fleet.Clusters {
 		cu, work := r.Hub.Upgrades[i], r.Fleet.Clusters[i].Work
@@ -28,7 +28,7 @@ func (r *Rollout) details() map[string]simulate.Details {
 		r.addReview(&d, cu, &r.Fleet.Clusters[i])
 		for _, o := range cu.Spec.Owners {
 			for _, architecture := range nodeGroup(clusters[cu.Spec.WorkloadCluster.Name], o).ByArchitecture {
-				if architecture.Name != fleetinventory.Unknown && !slices.Contains(d.Architectures, architecture.Name) {
+				if architecture.Name != inventory.Unknown && !slices.Contains(d.Architectures, architecture.Name) {
 					d.Architectures = append(d.Architectures, architecture.Name)
 				}
 			}
@@ -71,7 +71,7 @@ func (r *Rollout) unfinishedGroups() [][]simulate.NodeGroup {
 	if len(clusterOf) == 0 {
 		return all
 	}
-	for k, c := range observe.Fleet(single).Clusters {
+	for k, c := range model.Fleet(single).Clusters {
 		if i, o := clusterOf[k], single.Upgrades[k].Spec.Owners[0]; len(c.Work) > 0 {
 			all[i] = append(all[i], simulate.NodeGroup{Kind: o.Kind, Name: o.Name})
 		}

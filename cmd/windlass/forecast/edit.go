@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -52,9 +52,9 @@ func effectOn(s *Series, ro *fleetv1.Rollout) (lines []string) {
 	var causes []string
 	if i := slices.IndexFunc(s.steps, func(step *seriesStep) bool { return step.continued && step.Hub.Rollout.UID == ro.UID }); i >= 0 {
 		if approved, err := plan.ParseSettings(ro.Status.Settings); err == nil && s.steps[i].Fleet.Digest != ro.Status.Digest {
-			causes = plan.Wider(approved, observe.Settings(s.steps[i].Hub, s.steps[i].Fleet))
+			causes = plan.Wider(approved, model.Settings(s.steps[i].Hub, s.steps[i].Fleet))
 		}
-	} else if !ro.IsRollback() && !observe.Wants(s.chosen(), ro.Spec) {
+	} else if !ro.IsRollback() && !model.Wants(s.chosen(), ro.Spec) {
 		lines = append(lines, "Supersedes rollout "+ro.Name+", which stops after its current machines")
 		causes = []string{"the target is another one"}
 	}

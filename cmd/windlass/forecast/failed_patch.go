@@ -8,7 +8,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -20,7 +20,7 @@ import (
 func (s *seriesStep) repairsVersion(cu *fleetv1.ClusterUpgrade) bool {
 	target := s.Hub.Rollout.Spec.Target.Version
 	isNew := slices.ContainsFunc(cu.Spec.From, func(kubelet string) bool { return version.Newer(target, kubelet) })
-	return isNew && s.Policy.Spec.RollbackOf(s.Hub.Rollout) == fleetv1.RollbackPatches && observe.Traits(cu).WritesVersion
+	return isNew && s.Policy.Spec.RollbackOf(s.Hub.Rollout) == fleetv1.RollbackPatches && model.Traits(cu).WritesVersion
 }
 
 // finishedGroups returns the node groups that an upgrade had finished when it failed: all of them, if that was by a check.

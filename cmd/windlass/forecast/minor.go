@@ -11,7 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -44,7 +44,7 @@ func addEarlierPasses(s *Series, r *Rollout) {
 	hub.Rollouts = s.rollouts
 	hub.Upgrades = s.inv.Upgrades
 	awaited := map[string]string{}
-	for _, c := range observe.Fleet(hub).Clusters {
+	for _, c := range model.Fleet(hub).Clusters {
 		awaited[c.ID] = c.Others.AwaitedStage
 	}
 	for i := range r.Fleet.Clusters {
@@ -65,8 +65,8 @@ func (r *Rollout) missingDrain() []string {
 }
 
 // outrunByChannel warns if the next revision of the snap may replace each one before it reaches all clusters of a minor upgrade.
-func outrunByChannel(s observe.Series, calendars []*fleetv1.MaintenanceCalendar, now time.Time) []string {
-	waiting := observe.AwaitingMinorUpgrade(s)
+func outrunByChannel(s model.Series, calendars []*fleetv1.MaintenanceCalendar, now time.Time) []string {
+	waiting := model.AwaitingMinorUpgrade(s)
 	if len(waiting) == 0 || s.Catalog == nil || !followsChannel(s.Policy.Spec.Target) {
 		return nil
 	}
@@ -85,9 +85,9 @@ func outrunByChannel(s observe.Series, calendars []*fleetv1.MaintenanceCalendar,
 }
 
 // expectedRevisions returns how often the channel of a minor upgrade moves, some times at which it may do so, and the source of that estimate.
-func expectedRevisions(s observe.Series, wc *fleetv1.WorkloadCluster, now time.Time) (interval time.Duration, published []time.Time, cause string) {
+func expectedRevisions(s model.Series, wc *fleetv1.WorkloadCluster, now time.Time) (interval time.Duration, published []time.Time, cause string) {
 	// A new minor version has little history, so that of the present one comes next.
-	for _, minor := range []string{s.Policy.Spec.Target.Follow.UpTo, observe.StepMinor(wc)} {
+	for _, minor := range []string{s.Policy.Spec.Target.Follow.UpTo, model.StepMinor(wc)} {
 		history := cadence{releases: s.ReleaseTimes(wc, minor+".0", now)}
 		gaps := history.gaps()
 		if interval, measured := median(gaps[min(1, len(gaps)):]); measured {

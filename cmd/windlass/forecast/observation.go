@@ -9,7 +9,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -22,9 +22,9 @@ const verdictPoll = 30 * time.Minute
 
 // observingRuns returns the CheckRuns of a policy with incidents. A check passes unless an event has made it fail in a cluster with an
 // incident. In a cluster that had already broken on the hub, its result is unknown until an event sets it.
-func (s *Series) observingRuns(series observe.Series) (runs []*fleetv1.CheckRun) {
+func (s *Series) observingRuns(series model.Series) (runs []*fleetv1.CheckRun) {
 	incidents := map[string]release.Incident{}
-	for _, x := range observe.Incidents(series.Policy) {
+	for _, x := range model.Incidents(series.Policy) {
 		incidents[x.Upgrade] = x
 		// Without a baseline, the hub does not observe workloads.
 		runs = append(runs, &fleetv1.CheckRun{Spec: fleetv1.CheckRunSpec{ClusterUpgrade: x.Upgrade}, Status: fleetv1.CheckRunStatus{Baseline: &fleetv1.Baseline{}}})
@@ -90,7 +90,7 @@ func (s *Series) nextVerdict(p *fleetv1.RolloutPolicy) time.Time {
 	undecided := func(x release.Incident) bool {
 		return x.State == release.IncidentSuspended && x.Rollback != "" && s.now.Sub(x.Since) < release.ObservationPeriod
 	}
-	if !slices.ContainsFunc(observe.Incidents(p), undecided) {
+	if !slices.ContainsFunc(model.Incidents(p), undecided) {
 		return time.Time{}
 	}
 	return s.now.Add(verdictPoll)

@@ -11,22 +11,22 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
 // findings are the results of the table of obstacles for one cluster.
 type findings struct {
-	observe.Obstacles
+	model.Obstacles
 
-	refusals observe.Obstacles
+	refusals model.Obstacles
 	addOns   string
 }
 
 // obstacles returns the findings for each cluster of the fleet that has not started. The simulation, which may be nil, has their start times.
 func (r *Rollout) obstacles(t *Simulation) []findings {
-	all, clusters := make([]findings, len(r.Fleet.Clusters)), observe.ByName(r.Hub.WorkloadClusters)
+	all, clusters := make([]findings, len(r.Fleet.Clusters)), model.ByName(r.Hub.WorkloadClusters)
 	for i := range all {
 		cu := r.Hub.Upgrades[i]
 		wc := clusters[cu.Spec.WorkloadCluster.Name]
@@ -34,13 +34,13 @@ func (r *Rollout) obstacles(t *Simulation) []findings {
 		if wc == nil || cluster.Final(r.Fleet.Clusters[i].Phase) || started {
 			continue
 		}
-		u := observe.UpgradeOf(wc, r.Hub.Members[wc.Spec.ManagementCluster], cu, r.At)
+		u := model.UpgradeOf(wc, r.Hub.Members[wc.Spec.ManagementCluster], cu, r.At)
 		if t != nil {
 			u.Start = t.Clusters[i].Began
 		}
 		all[i] = findings{refusals: u.Refusals(), addOns: u.AddOns()}
-		if !observe.Bypasses(cu, fleetv1.BypassObstacles, r.At) {
-			all[i].Obstacles = observe.FindObstacles(u)
+		if !model.Bypasses(cu, fleetv1.BypassObstacles, r.At) {
+			all[i].Obstacles = model.FindObstacles(u)
 		}
 	}
 	return all
@@ -48,10 +48,10 @@ func (r *Rollout) obstacles(t *Simulation) []findings {
 
 // awaitObstacles gives clusters the wait that the hub would report.
 func (r *Rollout) awaitObstacles(at time.Time) {
-	clusters := observe.ByName(r.Hub.WorkloadClusters)
+	clusters := model.ByName(r.Hub.WorkloadClusters)
 	for i, found := range r.obstacles(nil) {
 		cu := r.Hub.Upgrades[i]
-		if wait := certainWait(cu, clusters[cu.Spec.WorkloadCluster.Name], found); wait.Reason != "" && observe.NotStarted(cu) {
+		if wait := certainWait(cu, clusters[cu.Spec.WorkloadCluster.Name], found); wait.Reason != "" && model.NotStarted(cu) {
 			c := &r.Fleet.Clusters[i]
 			c.Phase, c.Reason, c.Message, c.Since, c.NeedsPerson = policy.Deferred, wait.Reason, wait.Message, at, true
 		}
@@ -70,7 +70,7 @@ func certainWait(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, found 
 		return policy.Waiting{}
 	}
 	changes, _ := cu.Spec.ClusterAPI.VariableChanges(wc.Status.Variables) // The planner reports the error.
-	if err := observe.CheckVariableTypes(wc, changes); err != nil {
+	if err := model.CheckVariableTypes(wc, changes); err != nil {
 		return policy.Waiting{Reason: policy.ReasonVersionRefused, Message: err.Error()}
 	}
 	return policy.Waiting{}
@@ -81,7 +81,7 @@ func unreadImage(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) string
 	if wc == nil || cu.Spec.Ineligible != nil {
 		return ""
 	}
-	if _, err := observe.ImageChanges(cu.Spec.ClusterAPI, wc); errors.Is(err, observe.ErrImageUnread) {
+	if _, err := model.ImageChanges(cu.Spec.ClusterAPI, wc); errors.Is(err, model.ErrImageUnread) {
 		return "unless the inventory is only incomplete, " + err.Error()
 	}
 	return ""
@@ -90,7 +90,7 @@ func unreadImage(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) string
 // overviewOf is Overview with the warnings that need the expected times.
 func (r *Rollout) overviewOf(t *Simulation) Overview {
 	var found warnings.ByText
-	hosts, clusters := observe.NewHosts(r.Hub.Members), observe.ByName(r.Hub.WorkloadClusters)
+	hosts, clusters := model.NewHosts(r.Hub.Members), model.ByName(r.Hub.WorkloadClusters)
 	for i, obstacles := range r.obstacles(t) {
 		cu := r.Hub.Upgrades[i]
 		if wait := certainWait(cu, clusters[cu.Spec.WorkloadCluster.Name], obstacles); wait.Reason != "" {

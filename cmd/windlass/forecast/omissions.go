@@ -10,7 +10,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -81,7 +81,7 @@ func (s *seriesStep) runsAt(at time.Time) bool {
 }
 
 func (s *Series) isStaging(p *fleetv1.RolloutPolicy) bool {
-	return len(observe.Followers(p.Name, s.policies)) > 0
+	return len(model.Followers(p.Name, s.policies)) > 0
 }
 
 // isWitness reports whether a fault of an upgraded cluster would suspend its release.
@@ -107,7 +107,7 @@ func (s *Series) mayRollBack(step *seriesStep, c simulate.ClusterResult, e simul
 
 // omittedIncidents is about faults from before the simulation that are left at its end.
 func (s *Series) omittedIncidents(p *fleetv1.RolloutPolicy) (all []string) {
-	for _, x := range observe.Incidents(p) {
+	for _, x := range model.Incidents(p) {
 		if x.IsOpen() && x.Cause.IsObserved() && s.isStored(x) {
 			all = append(all, "the forecast omits how the incident of "+x.Cluster+" ends, which depends on whether that cluster recovers")
 		}

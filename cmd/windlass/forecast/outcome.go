@@ -14,8 +14,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -63,7 +63,7 @@ func (s *seriesStep) finish() {
 	// The simulation continues after a halt, where a check may pass again only because of a rollback or a recovery.
 	keepsEvidence := t.Phase == policy.PhaseHalted && s.Fleet.Recovers && len(s.standstills) > 0
 	if !keepsEvidence {
-		status.Artifacts = report.Artifacts(t.Artifacts)
+		status.Artifacts = outcome.Artifacts(t.Artifacts)
 	}
 	if t.Phase != policy.PhaseHalted {
 		status.EndedAt = fleetv1.WholeSeconds(t.EndedAt)
@@ -142,7 +142,7 @@ func (s *Series) updateInventory(step *seriesStep) {
 	s.inv.Clusters = slices.Clone(s.inv.Clusters)
 	for i, wc := range s.inv.Clusters {
 		// A patch may end after a minor upgrade that has run beside it.
-		if n, changed := positions[wc.Name]; changed && !version.LaterMinor(observe.OldestKubelet(wc), step.Hub.Rollout.Spec.Target.Version) {
+		if n, changed := positions[wc.Name]; changed && !version.LaterMinor(model.OldestKubelet(wc), step.Hub.Rollout.Spec.Target.Version) {
 			s.inv.Clusters[i] = step.afterUpgrade(n, wc, s.now)
 			s.inv.Clusters[i].Status.ClaimedBy = "" // The forecast may have begun during the upgrade.
 		}
@@ -166,7 +166,7 @@ func (s *seriesStep) afterUpgrade(n int, before *fleetv1.WorkloadCluster, now ti
 		}
 		return wc
 	}
-	wc := atTarget(before, observe.Target(target), cmp.Or(result.Version, target.Version), policy.Order(s.Policy.Spec.Settings().Order))
+	wc := atTarget(before, model.Target(target), cmp.Or(result.Version, target.Version), policy.Order(s.Policy.Spec.Settings().Order))
 	if cu := s.Hub.Upgrades[n]; cu.Spec.Partial {
 		wc = afterPartial(before, cu)
 	}

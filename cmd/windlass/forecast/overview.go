@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -133,7 +133,7 @@ type Freeze struct {
 func (r *Rollout) Overview() Overview {
 	target := r.Hub.Rollout.Spec.Target
 	h := Overview{
-		Policy: r.Policy.Name, Namespace: r.Policy.Namespace, Target: observe.Text(target), Version: target.Version,
+		Policy: r.Policy.Name, Namespace: r.Policy.Namespace, Target: model.Text(target), Version: target.Version,
 		Members: r.members(), Selected: r.Plan.Total, Planned: r.Plan.Patch + r.Plan.Minor, Patch: r.Plan.Patch,
 		Minor: r.Plan.Minor, AtTarget: len(r.Plan.AtTarget), Ineligible: len(r.Plan.Ineligible), Skewed: r.Plan.Skewed,
 		Calendars: r.calendars(), Checks: r.Hub.CheckRules(), ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing, Warnings: r.warnings(),

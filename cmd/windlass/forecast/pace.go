@@ -9,7 +9,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -38,7 +38,7 @@ func (s *Series) paceWarnings(step *seriesStep) []string {
 	}
 	target, now := step.Hub.Rollout.Spec.Target, s.in.From
 	history := cadence{catalog: series.Catalog.Name, releases: series.ReleaseTimes(wc, target.Version, now)}
-	endOfSupport := observe.EndOfSupport(series.Catalog, wc, version.MinorOf(target.Version))
+	endOfSupport := model.EndOfSupport(series.Catalog, wc, version.MinorOf(target.Version))
 	switch {
 	case step.Policy.Spec.Target.Follow == nil:
 	case len(target.ClusterAPI.ValueNames()) > 0:

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
@@ -74,7 +74,7 @@ func (r *Rollout) previewOf(t *Simulation) Preview {
 	if t.Stopped == "" && t.Phase == policy.PhaseHalted {
 		p.Stopped = fmt.Sprintf("%s(%s): %s", t.Phase, t.Reason, cmp.Or(t.rolledBack, t.Message))
 	}
-	recorded, index := observe.ByName(r.Hub.WorkloadClusters), make(map[string]int, len(t.Clusters))
+	recorded, index := model.ByName(r.Hub.WorkloadClusters), make(map[string]int, len(t.Clusters))
 	for i, cu := range r.Hub.Upgrades { // the upgrades, the fleet and the simulation all list clusters in plan order
 		index[cu.Spec.WorkloadCluster.Name] = i
 	}
@@ -105,7 +105,7 @@ func (r *Rollout) preview(c simulate.ClusterResult, calendars []string) PreviewC
 	}
 	row.Start, row.End, row.Windows = c.Began, c.Ended, c.Windows
 	if !c.Window.Start.IsZero() && !c.Window.End.IsZero() {
-		zone := observe.FirstZone(&r.Fleet, calendars)
+		zone := model.FirstZone(&r.Fleet, calendars)
 		row.WindowStart, row.WindowEnd = new(c.Window.Start.In(zone)), new(c.Window.End.In(zone))
 	}
 	return row

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
@@ -114,7 +114,7 @@ func (s *seriesStep) noteStandstill(step simulate.Step) {
 		return
 	}
 	// The series has already passed the instant at which it started the step.
-	next := standstill{at: policy.Later(step.At, s.At.Add(time.Second)), status: report.Rollout(s.Hub.Rollout, step.After, d, step.At)}
+	next := standstill{at: policy.Later(step.At, s.At.Add(time.Second)), status: outcome.Rollout(s.Hub.Rollout, step.After, d, step.At)}
 	next.soakFailures = failures
 	next.activity = activity
 	next.isRoutine = !matters

@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -38,7 +38,7 @@ type replacement struct {
 func (r *Rollout) replaced() (all []replacement) {
 	planned := map[string]*fleetv1.ClusterUpgrade{}
 	for _, cu := range r.Hub.Upgrades {
-		if cu.Spec.Ineligible == nil && observe.Traits(cu).WritesVersion {
+		if cu.Spec.Ineligible == nil && model.Traits(cu).WritesVersion {
 			planned[cu.Spec.WorkloadCluster.Name] = cu
 		}
 	}
@@ -70,8 +70,8 @@ func (r *Rollout) templateChanges() []TemplateChange {
 		if changesClass(wc, target) {
 			add(TemplateChange{Class: true, From: wc.Status.ClusterClass, To: target.ClusterClass}, wc.Path())
 		}
-		for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
-			if to := observe.NewTemplate(&wc.Status, o, target); to != "" {
+		for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+			if to := model.NewTemplate(&wc.Status, o, target); to != "" {
 				add(TemplateChange{From: o.MachineTemplate, To: to}, wc.Path()+"/"+o.Name)
 			}
 		}
@@ -133,7 +133,7 @@ func (r *Rollout) warnings() []string {
 			all = append(all, warning)
 		}
 	}
-	all = append(all, observe.TemplateMerges(r.Hub.Rollout.Spec.Target, direct)...)
+	all = append(all, model.TemplateMerges(r.Hub.Rollout.Spec.Target, direct)...)
 	for _, w := range replacementWarnings {
 		var paths []string
 		for _, replaced := range clusters {

@@ -9,7 +9,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -54,7 +54,7 @@ func (t *Simulation) record(r *Rollout, in simulate.Input) simulate.Input {
 func catalogsAt(objects *files.Objects, namespace string, at time.Time) (all []*fleetv1.VersionCatalog) {
 	for _, c := range inNamespaces(objects.Catalogs, namespace) {
 		c = c.DeepCopy()
-		c.Status.Versions, c.Status.Source = observe.WithListed(c, nil, at), c.Spec.Source
+		c.Status.Versions, c.Status.Source = model.WithListed(c, nil, at), c.Spec.Source
 		if c.Status.ReadAt != nil { // a forecast assumes that the source keeps its releases
 			c.Status.ReadAt, c.Status.Conditions = nil, nil
 		}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
@@ -119,7 +119,7 @@ func (s *Series) applyRollbacks(p *fleetv1.RolloutPolicy) {
 		if w := ro.Status.Waiting; w != nil && w.Reason == policy.ReasonRolledBack {
 			step.rolledBackAt = cmp.Or(step.rolledBackAt, s.now)
 		}
-		if ro.IsRollback() && step.finished && observe.Fleet(h).Stopped == policy.PhaseSuperseded {
+		if ro.IsRollback() && step.finished && model.Fleet(h).Stopped == policy.PhaseSuperseded {
 			ro.Status.Phase = fleetv1.RolloutSuperseded
 			ro.Status.EndedAt = fleetv1.WholeSeconds(s.now)
 		}

@@ -19,8 +19,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -33,7 +33,7 @@ type Rollout struct {
 	// Policy and Plan define the rollout. Hub holds the objects that the hub would have after committing the plan.
 	Policy *fleetv1.RolloutPolicy
 	Plan   plan.Plan
-	Hub    observe.Hub
+	Hub    model.Hub
 	// Fleet is the input of policy.Decide.
 	Fleet policy.Fleet
 	// Missing lists the management clusters that the hub is not yet allowed to upgrade. Fleet assumes that it is allowed.
@@ -87,7 +87,7 @@ func withoutRollouts(objects *files.Objects) *files.Objects {
 }
 
 // planned makes and commits the plan of the Rollout of a hub.
-func planned(hub observe.Hub, inv observe.Inventory, at time.Time) (*Rollout, error) {
+func planned(hub model.Hub, inv model.Inventory, at time.Time) (*Rollout, error) {
 	p := hub.Policy
 	in, err := hub.Input(inv)
 	if err != nil {
@@ -103,19 +103,19 @@ func planned(hub observe.Hub, inv observe.Inventory, at time.Time) (*Rollout, er
 	if err != nil {
 		return nil, err
 	}
-	hub = observe.Committed(hub, inv, result, report.Committed(hub.Rollout.Status, result, at))
-	hub.Upgrades = observe.OwnUpgrades(hub)
+	hub = model.Committed(hub, inv, result, outcome.Committed(hub.Rollout.Status, result, at))
+	hub.Upgrades = model.OwnUpgrades(hub)
 	makeNamesUnique(hub.Upgrades)
 	r := newRollout(hub, at)
 	r.Plan = result
 	r.repositories = inv.Repositories
-	observe.AddDeferrals(&r.Fleet, hub, at)
+	model.AddDeferrals(&r.Fleet, hub, at)
 	r.awaitObstacles(at)
 	return r, nil
 }
 
-func newRollout(hub observe.Hub, at time.Time) *Rollout {
-	fleet := observe.Fleet(hub)
+func newRollout(hub model.Hub, at time.Time) *Rollout {
+	fleet := model.Fleet(hub)
 	// A forecast may start before its inventory was read, and assumes that the clusters had the same health then. A soak would
 	// otherwise count from the time of the inventory.
 	for i := range fleet.Clusters {
@@ -149,7 +149,7 @@ func makeNamesUnique(upgrades []*fleetv1.ClusterUpgrade) {
 
 // assumeUpgradeAccess marks every management cluster as upgradable, so that users can preview a policy before they grant access. It returns
 // the unmet prerequisites of those with planned clusters.
-func assumeUpgradeAccess(members map[string]policy.Member, hub observe.Hub) []Missing {
+func assumeUpgradeAccess(members map[string]policy.Member, hub model.Hub) []Missing {
 	planned := map[string]bool{}
 	for _, cu := range hub.Upgrades {
 		planned[cu.Spec.ManagementCluster] = planned[cu.Spec.ManagementCluster] || cu.Spec.Ineligible == nil
@@ -273,9 +273,9 @@ func selectPolicy(policies []*fleetv1.RolloutPolicy, name string) (*fleetv1.Roll
 	return nil, fmt.Errorf("there is no RolloutPolicy %q; available: %s", name, strings.Join(names, ", "))
 }
 
-// inventory returns the clusters that a policy of this namespace can select.
-func inventory(objects *files.Objects, namespace string) observe.Inventory {
-	inv := observe.Inventory{
+// inventoryOf returns the clusters that a policy of this namespace can select.
+func inventoryOf(objects *files.Objects, namespace string) model.Inventory {
+	inv := model.Inventory{
 		Members: map[string]*fleetv1.ManagementCluster{}, Clusters: inNamespaces(objects.Clusters, namespace),
 		Repositories: inNamespaces(objects.Repositories, namespace),
 	}

@@ -14,9 +14,9 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
@@ -37,10 +37,10 @@ type Series struct {
 	// policies are copies, those that are followed first.
 	policies []*fleetv1.RolloutPolicy
 	catalogs []*fleetv1.VersionCatalog
-	inv      observe.Inventory
+	inv      model.Inventory
 	// rollouts are all Rollouts of the policies: those that had ended before the simulation, and those of the steps.
 	rollouts []*fleetv1.Rollout
-	ended    []observe.Hub
+	ended    []model.Hub
 	steps    []*seriesStep
 	// notes are warnings about the input.
 	notes []string
@@ -86,13 +86,13 @@ func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) 
 	if err != nil {
 		return nil, err
 	}
-	s := &Series{objects: objects, hubNamespace: hubNamespace, inv: inventory(objects, p.Namespace), now: at}
-	s.policies = withEarlierStages(p, observe.ByName(inNamespaces(objects.Policies, p.Namespace)), p.Namespace)
+	s := &Series{objects: objects, hubNamespace: hubNamespace, inv: inventoryOf(objects, p.Namespace), now: at}
+	s.policies = withEarlierStages(p, model.ByName(inNamespaces(objects.Policies, p.Namespace)), p.Namespace)
 	s.catalogs = catalogsAt(objects, s.policies[0].Namespace, at)
 	if err := checkInventory(s.inv); err != nil {
 		return nil, err
 	}
-	rollouts, upgrades := observe.Migrate(objects.Rollouts, objects.Upgrades, s.inv.Clusters)
+	rollouts, upgrades := model.Migrate(objects.Rollouts, objects.Upgrades, s.inv.Clusters)
 	s.nameWarnings = map[string][]string{}
 	for _, p := range s.policies {
 		withUpgrades := s.seriesOf(p)
@@ -170,8 +170,8 @@ func findByName[T metav1.Object](all []T, name string) (found T) {
 
 func (s *Series) policy(name string) *fleetv1.RolloutPolicy { return findByName(s.policies, name) }
 
-func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) observe.Series {
-	series := observe.Namespace{
+func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) model.Series {
+	series := model.Namespace{
 		Inventory: s.inv, Policies: s.policies, Catalogs: s.catalogs, Rollouts: s.rollouts,
 		Checks: inNamespaces(s.objects.Checks, p.Namespace), Freezes: inNamespaces(s.objects.Freezes, p.Namespace, s.hubNamespace),
 	}.Series(p)
@@ -223,7 +223,7 @@ func applyToCatalog(c *fleetv1.VersionCatalog, e simulate.Event) {
 	case e.Name != "" && e.Name != c.Name:
 	case e.Kind == simulate.ReleasePublished:
 		publishValues(c, e)
-		c.Status.Versions = observe.WithListed(c, []string{e.Version}, e.At)
+		c.Status.Versions = model.WithListed(c, []string{e.Version}, e.At)
 	case e.Kind == simulate.ReleaseBlocked:
 		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: e.Version, Blocked: true})
 	}
@@ -246,11 +246,11 @@ func publishValues(c *fleetv1.VersionCatalog, e simulate.Event) {
 }
 
 // hub returns the objects that the hub would have for a Rollout.
-func (s *Series) hub(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) observe.Hub {
+func (s *Series) hub(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) model.Hub {
 	series := s.seriesOf(p)
-	hub := observe.Hub{
+	hub := model.Hub{
 		Rollout: ro, Policy: p, Catalog: series.Catalog, Rollouts: series.Rollouts, Upgrades: s.inv.Upgrades,
-		Calendars: inNamespaces(s.objects.Calendars, p.Namespace), Compiled: &observe.Calendars{},
+		Calendars: inNamespaces(s.objects.Calendars, p.Namespace), Compiled: &model.Calendars{},
 		Freezes: inNamespaces(s.objects.Freezes, p.Namespace, s.hubNamespace), Checks: inNamespaces(s.objects.Checks, p.Namespace),
 	}
 	if isMinorPolicy(s.chosen()) { // It and its patch policies depend on each other.

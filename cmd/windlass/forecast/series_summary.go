@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -128,7 +128,7 @@ func (s *Series) summary() SeriesSummary {
 		}
 	}
 	for _, wc := range s.inv.Clusters {
-		o.Versions[cmp.Or(observe.OldestKubelet(wc), "unknown")]++
+		o.Versions[cmp.Or(model.OldestKubelet(wc), "unknown")]++
 	}
 	return o
 }

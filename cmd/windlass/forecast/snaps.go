@@ -10,15 +10,15 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // inPlace iterates over the planned in-place upgrades with their clusters.
 func (r *Rollout) inPlace(yield func(*fleetv1.ClusterUpgrade, *fleetv1.WorkloadCluster) bool) {
-	clusters := observe.ByName(r.Hub.WorkloadClusters)
+	clusters := model.ByName(r.Hub.WorkloadClusters)
 	for _, cu := range r.Hub.Upgrades {
 		wc := clusters[cu.Spec.WorkloadCluster.Name]
-		if wc != nil && cu.Spec.Ineligible == nil && observe.Traits(cu).InstallsSnap && !yield(cu, wc) {
+		if wc != nil && cu.Spec.Ineligible == nil && model.Traits(cu).InstallsSnap && !yield(cu, wc) {
 			return
 		}
 	}
@@ -31,7 +31,7 @@ func (r *Rollout) snapWarnings() []string {
 	for cu, wc := range r.inPlace {
 		planned = append(planned, wc)
 		c := snaps.Cluster{WorkloadCluster: wc, Registration: r.Hub.Members[wc.Spec.ManagementCluster]}
-		c.Declared = observe.RepositoryOf(r.repositories, wc) != nil
+		c.Declared = model.RepositoryOf(r.repositories, wc) != nil
 		found.Add(wc.Path(), c.RefusedMachine())
 		found.Add(wc.Path(), c.AfterUpgrade(cu)...)
 	}
@@ -43,7 +43,7 @@ func (r *Rollout) snapWarnings() []string {
 
 // unheldSnaps is empty for a local file, which snapd does not refresh.
 func unheldSnaps(p *fleetv1.RolloutPolicy, clusters []*fleetv1.WorkloadCluster) []string {
-	if t := p.Spec.Target; !observe.Target(t).Traits().InstallsSnap || t.LocalPath != nil {
+	if t := p.Spec.Target; !model.Target(t).Traits().InstallsSnap || t.LocalPath != nil {
 		return nil
 	}
 	return snaps.Unheld(clusters)
@@ -54,7 +54,7 @@ func (r *Rollout) refreshes() []string {
 	if !followsChannel(r.Policy.Spec.Target) {
 		return nil
 	}
-	stages := observe.Stages{Policies: r.Hub.Policies, Catalogs: r.Hub.Catalogs}.With(r.Hub.Catalog)
+	stages := model.Stages{Policies: r.Hub.Policies, Catalogs: r.Hub.Catalogs}.With(r.Hub.Catalog)
 	v := r.Hub.Rollout.Spec.Target.Version
 	var found warnings.ByText
 	for cu, wc := range r.inPlace {
@@ -79,7 +79,7 @@ func (s *Series) nextRefreshes() []string {
 	stages := s.seriesOf(p).Stages
 	var found warnings.ByText
 	for _, wc := range s.seriesOf(p).Selected() {
-		if observe.SupportsInPlace(wc) {
+		if model.SupportsInPlace(wc) {
 			found.Add(wc.Path(), describeRefresh(stages.WhyByChannel(p, "", wc)))
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
@@ -42,7 +42,7 @@ func storedOf(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, upgrades []
 }
 
 // missing names an object without which the rollouts of a policy cannot be continued, or returns an empty string.
-func (own stored) missing(p *fleetv1.RolloutPolicy, inv observe.Inventory) string {
+func (own stored) missing(p *fleetv1.RolloutPolicy, inv model.Inventory) string {
 	if len(own.rollouts) == 0 && p.Status.Rollout != "" {
 		return "Rollout " + p.Status.Rollout
 	}
@@ -78,14 +78,14 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 	}
 	p.UID = own.rollouts[len(own.rollouts)-1].Spec.Policy.UID
 	for _, ro := range own.rollouts {
-		hub := observe.Hub{Rollout: ro, Rollouts: own.rollouts, Policies: []*fleetv1.RolloutPolicy{p}}
+		hub := model.Hub{Rollout: ro, Rollouts: own.rollouts, Policies: []*fleetv1.RolloutPolicy{p}}
 		switch hub.Relate(); {
 		case ro.Spec.Policy.UID != p.UID:
 		case ro.Status.EndedAt != nil:
 			s.addEnded(ro, own.upgrades[ro.Name])
 		case ro.IsRollback():
 			s.restoreRollback(p, ro, own)
-		case hub.Superseded || !observe.Wants(p, ro.Spec), ro.Status.Plan == nil && s.seriesOf(p).ValuesChanged(ro.Spec.Target):
+		case hub.Superseded || !model.Wants(p, ro.Spec), ro.Status.Plan == nil && s.seriesOf(p).ValuesChanged(ro.Spec.Target):
 			s.notes = append(s.notes, fmt.Sprintf("the policy supersedes Rollout %s; the forecast assumes that its upgrades stop immediately", ro.Name))
 			ro.Status.Phase, ro.Status.EndedAt = fleetv1.RolloutSuperseded, fleetv1.WholeSeconds(s.now)
 			s.addEnded(ro, nil)
@@ -102,14 +102,14 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 
 // restoreRollback continues a rollback that has not ended, unless another upgrade has taken over its cluster, or the hub drops it.
 func (s *Series) restoreRollback(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, own stored) {
-	hub := observe.Hub{Rollout: ro, Policy: p, Policies: s.policies, Rollouts: own.rollouts, Members: s.inv.Members, WorkloadClusters: s.inv.Clusters}
+	hub := model.Hub{Rollout: ro, Policy: p, Policies: s.policies, Rollouts: own.rollouts, Members: s.inv.Members, WorkloadClusters: s.inv.Clusters}
 	hub.Repositories = s.inv.Repositories
 	hub.Catalog = s.seriesOf(p).Catalog
 	for _, other := range own.rollouts {
 		hub.Upgrades = append(hub.Upgrades, own.upgrades[other.Name]...)
 	}
 	switch {
-	case hub.RollbackIsObsolete(), observe.Fleet(hub).Stopped == policy.PhaseSuperseded:
+	case hub.RollbackIsObsolete(), model.Fleet(hub).Stopped == policy.PhaseSuperseded:
 		ro.Status.Phase = fleetv1.RolloutSuperseded
 		ro.Status.EndedAt = fleetv1.WholeSeconds(s.now)
 		s.addEnded(ro, nil)
@@ -122,7 +122,7 @@ func (s *Series) restoreRollback(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, 
 
 func (s *Series) addEnded(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) {
 	s.rollouts, s.inv.Upgrades = append(s.rollouts, ro), append(s.inv.Upgrades, upgrades...)
-	s.ended = append(s.ended, observe.Hub{Rollout: ro, Upgrades: upgrades})
+	s.ended = append(s.ended, model.Hub{Rollout: ro, Upgrades: upgrades})
 }
 
 // continued returns a rollout whose plan the hub has committed.
@@ -143,7 +143,7 @@ func (s *Series) continued(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, upgrad
 }
 
 // committedPlan reconstructs the plan from the objects of the hub.
-func (r *Rollout) committedPlan(inv observe.Inventory) plan.Plan {
+func (r *Rollout) committedPlan(inv model.Inventory) plan.Plan {
 	counts := r.Hub.Rollout.Status.Plan
 	committed := plan.Plan{Hash: counts.Hash, Patch: int(counts.Patch), Minor: int(counts.Minor), Total: int(counts.Total + counts.AtTarget + counts.Ineligible)}
 	byWave, inPlan := map[string][]plan.Cluster{}, map[string]bool{}

@@ -13,8 +13,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -30,12 +30,12 @@ type surprises struct {
 func (o *SeriesSummary) AddSurprises(of *Series) {
 	s := &surprises{Series: of}
 	p, calendars := s.chosen(), inNamespaces(s.objects.Calendars, s.chosen().Namespace)
-	series := observe.Namespace{Inventory: inventory(s.objects, p.Namespace), Policies: s.policies, Catalogs: catalogsAt(s.objects, p.Namespace, o.From)}.Series(p)
-	selected := observe.ByName(series.Selected())
+	series := model.Namespace{Inventory: inventoryOf(s.objects, p.Namespace), Policies: s.policies, Catalogs: catalogsAt(s.objects, p.Namespace, o.From)}.Series(p)
+	selected := model.ByName(series.Selected())
 	for _, stage := range append(patchPolicies(p, s.policies), p) {
 		for _, wc := range s.seriesOf(stage).WithoutCalendar(calendars) {
 			if selected[wc.Name] != nil {
-				s.found.Add(wc.Path(), "the upgrade waits ("+policy.Phrase(policy.ReasonNoCalendar)+"), because "+observe.WhyNoCalendar(stage, calendars))
+				s.found.Add(wc.Path(), "the upgrade waits ("+policy.Phrase(policy.ReasonNoCalendar)+"), because "+model.WhyNoCalendar(stage, calendars))
 			}
 		}
 	}
@@ -46,7 +46,7 @@ func (o *SeriesSummary) AddSurprises(of *Series) {
 	}
 	for _, other := range inNamespaces(s.objects.Policies, p.Namespace) {
 		if other.Name != p.Name && !next.IsIntendedOverlap(p, other) {
-			shared := observe.Namespace{Inventory: series.Inventory, Policies: inNamespaces(s.objects.Policies, p.Namespace)}.Series(other).Selected()
+			shared := model.Namespace{Inventory: series.Inventory, Policies: inNamespaces(s.objects.Policies, p.Namespace)}.Series(other).Selected()
 			s.addOverlap(other.Name, slices.DeleteFunc(shared, func(wc *fleetv1.WorkloadCluster) bool { return selected[wc.Name] == nil }))
 		}
 	}
@@ -70,7 +70,7 @@ func (o *SeriesSummary) warn(p *fleetv1.RolloutPolicy, lines []string) {
 }
 
 func (s *surprises) addClusterWarnings(step *seriesStep, selected map[string]*fleetv1.WorkloadCluster) {
-	clusters := observe.ByName(step.Hub.WorkloadClusters)
+	clusters := model.ByName(step.Hub.WorkloadClusters)
 	timetable := policy.NewTimetable(step.Fleet, step.At)
 	for i := range step.Fleet.Clusters {
 		if start := timetable.SkipsWindowsUntil(&step.Fleet.Clusters[i]); !start.IsZero() {
@@ -84,7 +84,7 @@ func (s *surprises) addClusterWarnings(step *seriesStep, selected map[string]*fl
 		if wc == nil || result.Began.IsZero() {
 			continue
 		}
-		if until := step.pausedUntil(i); !until.IsZero() && observe.Traits(cu).WritesVersion {
+		if until := step.pausedUntil(i); !until.IsZero() && model.Traits(cu).WritesVersion {
 			message := next.PausedPools(until).Message
 			if !cu.Spec.Upgrade.FinishInWindow {
 				message += ". Remove upgrade.finishInWindow: false, so that a cluster which fits into a whole window waits for one"
@@ -94,7 +94,7 @@ func (s *surprises) addClusterWarnings(step *seriesStep, selected map[string]*fl
 		if result.Began.Before(s.in.From) {
 			continue
 		}
-		if observe.OwnerDefers(wc, result.Began) {
+		if model.OwnerDefers(wc, result.Began) {
 			s.found.Add(wc.Path(), s.withCommands(next.OverruledDeferral(wc, step.Policy.Name, step.Fleet.DeferralMax, result.Began)))
 		}
 		if step.continued && selected[wc.Name] == nil {

@@ -11,20 +11,20 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
 // checkInventory rejects clusters that a plan would silently omit, or that are too large to simulate.
-func checkInventory(inv observe.Inventory) error {
+func checkInventory(inv model.Inventory) error {
 	for _, wc := range inv.Clusters {
 		if inv.Members[wc.Spec.ManagementCluster] == nil {
 			return fmt.Errorf("cluster %s belongs to ManagementCluster %s, which is not in the inventory; add it with -f",
 				wc.Path(), wc.Spec.ManagementCluster)
 		}
 		machines := 0
-		for _, group := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 			counted := 0
 			for _, v := range group.ByKubelet {
 				counted += max(0, int(v.Count))

@@ -32,7 +32,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/config"
-	"github.com/windlass-dev/windlass/fleet/approval"
+	"github.com/windlass-dev/windlass/fleet/controller/approval"
 )
 
 // Hub is the cluster in which a hub is installed.

@@ -22,7 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // Uninstall removes the Helm release, and then the finalizers that no hub would remove any more. Without force it is refused while
@@ -75,7 +75,7 @@ func (h Hub) upgrading(ctx context.Context) ([]string, error) {
 	}
 	var names []string
 	for _, cu := range all.Items {
-		if observe.InFlight(&cu) {
+		if model.InFlight(&cu) {
 			names = append(names, cu.Namespace+"/"+cu.Spec.ManagementCluster)
 		}
 	}

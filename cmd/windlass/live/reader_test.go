@@ -16,7 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
@@ -42,7 +42,7 @@ func TestListSelectsByNamespaceAndLabel(t *testing.T) {
 		{nil, []string{"a", "b", "c"}},
 		{[]client.ListOption{client.InNamespace("other")}, []string{"c"}}, // from the informer of all namespaces
 	} {
-		freezes, err := objects.List[fleetv1.Freeze](t.Context(), s, c.options...)
+		freezes, err := kube.List[fleetv1.Freeze](t.Context(), s, c.options...)
 		var got []string
 		for _, f := range freezes {
 			got = append(got, f.Name)
@@ -70,7 +70,7 @@ func TestAKindThatCannotBeListedIsAnError(t *testing.T) {
 					return hub.List(ctx, list, opts...)
 				},
 			}))
-			if _, err := objects.List[fleetv1.Freeze](t.Context(), s); !errors.Is(err, c.err) {
+			if _, err := kube.List[fleetv1.Freeze](t.Context(), s); !errors.Is(err, c.err) {
 				t.Errorf("the error is %v", err)
 			}
 			ctx, cancel := context.WithCancel(t.Context())

@@ -13,9 +13,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -51,7 +51,7 @@ func policiesFor(s *hubstate.State, o Options) []*fleetv1.RolloutPolicy {
 		mayList := c.Spec.Source != "" || slices.ContainsFunc(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return reaches(v.Version, o.Release) })
 		climbs := t.MinorUpgrade == fleetv1.MinorUpgradeAllow && !version.LaterMinor(o.Release, cmp.Or(t.Follow.UpTo, o.Release))
 		hasMinor := slices.ContainsFunc(s.Series(p).Selected(), func(wc *fleetv1.WorkloadCluster) bool {
-			return climbs || release.SameMinor(observe.OldestKubelet(wc), o.Release)
+			return climbs || release.SameMinor(model.OldestKubelet(wc), o.Release)
 		})
 		return !mayList || !hasMinor
 	})
@@ -64,7 +64,7 @@ func leavesToPatchPolicies(s *hubstate.State, p *fleetv1.RolloutPolicy, wanted s
 	if len(p.Spec.PatchedBy) == 0 || hasInstalled {
 		return false
 	}
-	return !release.SameMinor(p.Spec.Target.Follow.UpTo, wanted) || len(observe.AwaitingMinorUpgrade(s.Series(p))) == 0
+	return !release.SameMinor(p.Spec.Target.Follow.UpTo, wanted) || len(model.AwaitingMinorUpgrade(s.Series(p))) == 0
 }
 
 // reaches reports whether a version is the wanted one, or a later patch of it.
@@ -121,7 +121,7 @@ func resultIn(s *hubstate.State, r report.Report, p *fleetv1.RolloutPolicy, want
 }
 
 // awaitedRollout returns the rollout that installs a release, or keeps it from starting.
-func awaitedRollout(s *hubstate.State, r report.Report, series observe.Series, wanted string) (report.Rollout, bool) {
+func awaitedRollout(s *hubstate.State, r report.Report, series model.Series, wanted string) (report.Rollout, bool) {
 	p := series.Policy
 	for _, ro := range r.Rollouts {
 		if ro.Namespace != p.Namespace || ro.Policy != p.Name || !ro.Current || ro.RollbackOf != "" || !release.SameMinor(ro.Version, wanted) {
@@ -150,7 +150,7 @@ func isBeingRead(c *fleetv1.VersionCatalog) bool {
 }
 
 // whyNeverStarted is empty while a release or a later patch may still start by itself.
-func whyNeverStarted(s *hubstate.State, series observe.Series, wanted string) string {
+func whyNeverStarted(s *hubstate.State, series model.Series, wanted string) string {
 	if why := series.WhyWithheld(wanted); why.Reason == policy.ReasonVersionBlocked {
 		return why.Message
 	}
@@ -170,14 +170,14 @@ func whyNeverStarted(s *hubstate.State, series observe.Series, wanted string) st
 }
 
 // hasRelease reports whether the clusters of a policy need no rollout for a version.
-func hasRelease(s *hubstate.State, series observe.Series, wanted string) bool {
+func hasRelease(s *hubstate.State, series model.Series, wanted string) bool {
 	ro := next.Unstored(series.Policy, fleetv1.RolloutSpec{Target: series.Target(wanted), Step: true})
 	in, err := s.Hub(ro).PlanInput(series.Inventory)
 	if err != nil || in.HasWork() {
 		return false
 	}
 	return !slices.ContainsFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool {
-		has := observe.OldestKubelet(wc)
+		has := model.OldestKubelet(wc)
 		concerns := release.SameMinor(has, wanted) || series.Policy.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow
 		return concerns && version.Newer(wanted, has)
 	})
@@ -201,7 +201,7 @@ func pendingReleases(s *hubstate.State, o Options) (warnings []string) {
 }
 
 // justPublished returns a release that the catalog lists after that of a rollout, which may be nil.
-func justPublished(series observe.Series, ro *fleetv1.Rollout) string {
+func justPublished(series model.Series, ro *fleetv1.Rollout) string {
 	if ro == nil || series.Catalog == nil || series.Policy.Spec.Target.Follow == nil {
 		return ""
 	}

@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -48,7 +48,7 @@ func (h Hub) upgrading(ctx context.Context, name string, exempt func(*fleetv1.Cl
 	}
 	var clusters []string
 	for _, cu := range all.Items {
-		if cu.Spec.ManagementCluster == name && observe.InFlight(&cu) && (exempt == nil || !exempt(&cu)) {
+		if cu.Spec.ManagementCluster == name && model.InFlight(&cu) && (exempt == nil || !exempt(&cu)) {
 			clusters = append(clusters, cu.Spec.Cluster.Namespace+"/"+cu.Spec.Cluster.Name+" by rollout "+cu.Spec.Rollout.Name)
 		}
 	}

@@ -22,7 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
-// The tests in fleet/member compare the rules of these roles with the hub's requests.
+// The tests in fleet/remote/member compare the rules of these roles with the hub's requests.
 // The settings are taken without their defaults, which TestOnlyTheFirstGrantOfAnAccessHasItsDefaults covers.
 func TestEachRegistrationCreatesItsManagementClusterObjects(t *testing.T) {
 	var text strings.Builder

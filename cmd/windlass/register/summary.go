@@ -16,7 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -30,7 +30,7 @@ func summarize(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1
 	if n := int(ptr.Deref(s.Clusters, 0)); len(clusters) < n {
 		lines = append(lines, fmt.Sprintf("The hub has read %d of the %d clusters so far.", len(clusters), n))
 	}
-	inPlace := slices.ContainsFunc(clusters, func(wc fleetv1.WorkloadCluster) bool { return observe.SupportsInPlace(&wc) })
+	inPlace := slices.ContainsFunc(clusters, func(wc fleetv1.WorkloadCluster) bool { return model.SupportsInPlace(&wc) })
 	lines = append(lines, describeEngine(r, cmp.Or(s.Engine, &fleetv1.EngineStatus{}), inPlace))
 	if r.replacesMachines() && len(r.Spec.WebhookFields) > 0 {
 		lines = append(lines, "These fields may change together with a version: "+strings.Join(r.Spec.WebhookFields, ", ")+".")

@@ -15,9 +15,9 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/registered"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 // Unregister deletes the objects of a registration from the management cluster, if one is selected, and from the hub. The
@@ -116,7 +116,7 @@ func (p *Registrar) unregisterCommand(name string) string {
 
 // listHolds prints the holds that stay in a management cluster, since the hub forgets them with it.
 func (p *Registrar) listHolds(ctx context.Context, mc *fleetv1.ManagementCluster) error {
-	clusters, err := objects.List[fleetv1.WorkloadCluster](ctx, p.Hub, client.InNamespace(mc.Namespace))
+	clusters, err := kube.List[fleetv1.WorkloadCluster](ctx, p.Hub, client.InNamespace(mc.Namespace))
 	for _, wc := range clusters {
 		for _, h := range advice.HoldsOf(wc, nil) {
 			if wc.Spec.ManagementCluster == mc.Name {

@@ -14,11 +14,11 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -197,7 +197,7 @@ func policyOf(p *fleetv1.RolloutPolicy, current string) Policy {
 	}
 	behind := ptr.Deref(p.Status.Behind, fleetv1.ClustersBehind{})
 	return Policy{
-		Namespace: p.Namespace, Name: p.Name, Target: cmp.Or(p.Status.Target, observe.Text(p.Spec.Target)),
+		Namespace: p.Namespace, Name: p.Name, Target: cmp.Or(p.Status.Target, model.Text(p.Spec.Target)),
 		Ready: ready, Paused: p.Spec.Paused, Settled: p.Status.ObservedGeneration >= p.Generation, Why: why,
 		Rollout: current, Selected: int(p.Status.Selected), Canaries: int(p.Status.Canaries),
 		Ineligible: p.Status.Ineligible, Catalog: p.Spec.Target.Catalog(),

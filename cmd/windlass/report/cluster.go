@@ -15,8 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -48,7 +48,7 @@ func (x *index) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 	}
 	c.countMachines(cu.Spec.Partial)
 	all := c.Done()
-	c.PartiallyUpgraded = observe.Traits(cu).InstallsSnap && c.ControlPlane.Done > 0 && all.Done < all.Total && !c.running()
+	c.PartiallyUpgraded = model.Traits(cu).InstallsSnap && c.ControlPlane.Done > 0 && all.Done < all.Total && !c.running()
 	c.MachinesLeftOff = max(0, all.Total-len(c.Machines))
 	return c
 }
@@ -203,7 +203,7 @@ func machineState(m fleetv1.MachineProgress, want string, cu *fleetv1.ClusterUpg
 		return MachineUnknown
 	case m.State == string(protocol.Idle) && m.StartedAt == nil:
 		return MachineWaiting
-	case m.State == string(protocol.Idle) && !observe.Traits(cu).InstallsSnap:
+	case m.State == string(protocol.Idle) && !model.Traits(cu).InstallsSnap:
 		return string(protocol.InProgress) // Cluster API writes no state
 	}
 	return m.State

@@ -17,8 +17,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
@@ -29,7 +29,7 @@ func TestBrokenClustersAreCountedBeyondTheIncidentsOfTheirPolicy(t *testing.T) {
 	mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReachableCondition, Status: metav1.ConditionTrue}}
 	all := []client.Object{p, mc}
 	for i := range broken + 5 {
-		named := metav1.ObjectMeta{Namespace: "fleet", Name: fmt.Sprint("eu-", i), Labels: map[string]string{observe.PolicyLabel: p.Name}}
+		named := metav1.ObjectMeta{Namespace: "fleet", Name: fmt.Sprint("eu-", i), Labels: map[string]string{model.PolicyLabel: p.Name}}
 		cluster := fleetv1.ObjectRef{Namespace: "shop", Name: named.Name, UID: types.UID(named.Name)}
 		wc := &fleetv1.WorkloadCluster{ObjectMeta: named, Spec: fleetv1.WorkloadClusterSpec{ManagementCluster: mc.Name, Cluster: cluster}}
 		wc.Status.Conditions = []metav1.Condition{{Type: fleetv1.HealthyCondition, Status: metav1.ConditionTrue}}

@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/memory"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -39,7 +39,7 @@ func PrintInventory(out io.Writer, output string, objects *files.Objects) error 
 func inventoryTable(objects *files.Objects) string {
 	var rows []format.Row
 	var details strings.Builder
-	machines, hosts := 0, observe.NewHosts(observe.ByName(objects.Members))
+	machines, hosts := 0, model.NewHosts(model.ByName(objects.Members))
 	for _, wc := range objects.Clusters {
 		method, why := upgradeMethod(wc)
 		health, cause := healthOf(wc)

@@ -13,7 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -41,7 +41,7 @@ func (x *index) openInGit(rollouts []Rollout, now time.Time) (proposals []Propos
 	for _, shown := range rollouts {
 		ro := x.Rollout(shown.Namespace, shown.Name)
 		for _, cu := range x.UpgradesIn(ro) {
-			open := report.OpenInGit(cu)
+			open := outcome.OpenInGit(cu)
 			if open == "" || cu.Status.Settled { // After a skip, the held pools require action, which names the commit.
 				continue
 			}

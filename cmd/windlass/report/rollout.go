@@ -11,17 +11,17 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/report"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
 // Over reports whether a rollout in this phase starts no more clusters by itself: it ended, or is Halted.
 func Over(phase string) bool {
-	return phase == string(fleetv1.RolloutHalted) || report.Ended(fleetv1.RolloutPhase(phase))
+	return phase == string(fleetv1.RolloutHalted) || outcome.Ended(fleetv1.RolloutPhase(phase))
 }
 
 // RolloutFrom makes the report of one rollout, also of one that is no longer current.
@@ -34,7 +34,7 @@ func (x *index) rollout(ro *fleetv1.Rollout, required []advice.Item) Rollout {
 	s := ro.Status
 	r := Rollout{
 		Namespace: ro.Namespace, Name: ro.Name, Policy: ro.Spec.Policy.Name, Number: ro.Spec.Number,
-		Current: x.IsCurrent(ro), Target: observe.Text(ro.Spec.Target), Version: ro.Spec.Target.Version,
+		Current: x.IsCurrent(ro), Target: model.Text(ro.Spec.Target), Version: ro.Spec.Target.Version,
 		Image: images.Label(ro.Spec.Target), Values: ro.Spec.Target.Values,
 		Phase: cmp.Or(string(s.Phase), string(fleetv1.RolloutPlanning)), Wave: s.Wave, Digest: s.Digest,
 		Upgrades: Upgrades{

@@ -18,10 +18,10 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/report"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -290,7 +290,7 @@ func (p *page) recoveries() {
 	}
 }
 
-func (ro Rollout) ended() bool { return report.Ended(fleetv1.RolloutPhase(ro.Phase)) }
+func (ro Rollout) ended() bool { return outcome.Ended(fleetv1.RolloutPhase(ro.Phase)) }
 
 // stopping reports whether a cancelled or superseded rollout still waits for a machine or a commit.
 func (ro Rollout) stopping() bool {

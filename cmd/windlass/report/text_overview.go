@@ -10,9 +10,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/next"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -106,7 +106,7 @@ func (p *page) unplannedRows(ro Rollout) []format.Row {
 			why = "rollout " + ro.Name + " has skipped it; a restart or the next release includes it"
 		default:
 			why = "the hub upgrades it in a separate rollout, an hour after " + ro.Name
-			if start := fleetv1.Instant(ro.EndedAt).Add(observe.BehindPause); start.After(p.Time.Time) {
+			if start := fleetv1.Instant(ro.EndedAt).Add(model.BehindPause); start.After(p.Time.Time) {
 				until = p.instant(start)
 			}
 		}

@@ -8,10 +8,10 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/next"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 // APIVersion and Kind identify the JSON form of a Report. Within one version, fields are never renamed or removed.

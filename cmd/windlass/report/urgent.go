@@ -11,7 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -21,7 +21,7 @@ func (r Report) Expedited() (lines []string) {
 	policies := map[string][]string{}
 	for _, p := range r.Policies {
 		for _, e := range p.Expedited {
-			line := observe.DescribeExpedited(e) + ": " + e.Reason
+			line := model.DescribeExpedited(e) + ": " + e.Reason
 			policies[line] = append(policies[line], (&page{Report: r}).name(p.Namespace, p.Name))
 		}
 	}
@@ -44,9 +44,9 @@ func (x *index) unmatchedAcceptances() (warnings []string) {
 	return warnings
 }
 
-func meantBy(entry string, s observe.Series) (releases []string) {
+func meantBy(entry string, s model.Series) (releases []string) {
 	v, _, _ := strings.Cut(entry, "@")
-	hasApplied := func(ro *fleetv1.Rollout) bool { return observe.ReleaseID(ro.Spec.Target) == entry }
+	hasApplied := func(ro *fleetv1.Rollout) bool { return model.ReleaseID(ro.Spec.Target) == entry }
 	if slices.Contains(s.ReleaseIDs(v), entry) || slices.ContainsFunc(s.Rollouts, hasApplied) {
 		return nil
 	}
@@ -54,7 +54,7 @@ func meantBy(entry string, s observe.Series) (releases []string) {
 		// An entry of an older version is only a leftover.
 		mayBeMeant := release.MinorNumber(v) < 0 || version.Fits(v, step.Next) || version.OnlyMinor(v)
 		if step.Next != "" && mayBeMeant {
-			releases = append(releases, observe.ReleaseID(s.Target(step.Next)))
+			releases = append(releases, model.ReleaseID(s.Target(step.Next)))
 		}
 	}
 	return releases

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
 // minorUpgradeNotes explains why a cluster gets no patch, and which rollout takes it off a minor version near its end of life.

@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	fleetreport "github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -34,7 +34,7 @@ func (p *page) inRollout(in InRollout) {
 	case cu.Status.Reason == policy.ReasonProven && cu.Status.EndedAt != nil && in.rollback == nil && !p.All:
 		p.printf("It was %s %s, in %s.", in.result(), text.At(cu.Status.EndedAt.UTC(), p.now), where)
 		p.row("commit", repositories.Commit(cu))
-	case fleetreport.Ended(in.Rollout.Status.Phase) && cu.Status.StartedAt == nil && cu.Status.EndedAt == nil:
+	case outcome.Ended(in.Rollout.Status.Phase) && cu.Status.StartedAt == nil && cu.Status.EndedAt == nil:
 		p.printf("It %s: rollout %s has ended (%s), and does not continue.", in.omission(), in.Rollout.Name,
 			p.reason(string(in.Rollout.Status.Phase), ""))
 		if policy.ReasonIs(cu.Status.Reason, policy.ReleasesSlot) {
@@ -178,7 +178,7 @@ func (p *page) until(in InRollout) string {
 		return "action is taken"
 	case value != fleetv1.UntilEvent:
 		return value
-	case fleetreport.Ended(phase):
+	case outcome.Ended(phase):
 		return "the hub has cleaned up; the rollout is " + string(phase) + ", so the upgrade does not continue"
 	}
 	if policy.ReasonIs(in.Upgrade.Status.Reason, policy.NormalProgress) {

@@ -17,7 +17,7 @@ import (
 )
 
 var _ = It("accepts an action from windlass, which waits for the hub's result", func(ctx SpecContext) {
-	ro := rollout("acted-on")
+	ro := minimalRollout("acted-on")
 	create(ctx, ro)
 	cu := upgrade("acted-on-eu-1", ro.Name, "early")
 	cu.Spec.Rollout.UID = ro.UID

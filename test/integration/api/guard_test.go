@@ -20,7 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/remote/drive"
 )
 
 const (

@@ -16,8 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/env"
 )
 
@@ -41,7 +41,7 @@ func upgrade(name, rollout, wave string) *fleetv1.ClusterUpgrade {
 	return cu
 }
 
-func rollout(name string) *fleetv1.Rollout {
+func minimalRollout(name string) *fleetv1.Rollout {
 	ro := &fleetv1.Rollout{}
 	ro.Namespace, ro.Name = env.HubNamespace, name
 	ro.Spec = fleetv1.RolloutSpec{
@@ -101,14 +101,14 @@ var _ = Describe("immutability", func() {
 	})
 
 	It("applies to a Rollout's spec", func(ctx SpecContext) {
-		ro := rollout("frozen")
+		ro := minimalRollout("frozen")
 		create(ctx, ro)
 		ro.Spec.Number = 2
 		Expect(strict.Update(ctx, ro)).To(MatchError(ContainSubstring("a new target in its RolloutPolicy creates a new Rollout")))
 	})
 
 	It("applies to a RolloutRecord's spec, even at the maximum size", func(ctx SpecContext) {
-		h := observe.Hub{Rollout: rollout("ended")}
+		h := model.Hub{Rollout: minimalRollout("ended")}
 		h.Rollout.UID = "u1"
 		for i := range fleetv1.MaxRecordedClusters {
 			cu := upgrade(fmt.Sprint("ended-", i), "ended", "early")
@@ -117,7 +117,7 @@ var _ = Describe("immutability", func() {
 			cu.Status.Conditions = []metav1.Condition{{Type: fleetv1.OutsideWindowCondition, Message: cu.Status.Message}}
 			h.Upgrades = append(h.Upgrades, cu)
 		}
-		parts := record.Parts(h, fleetv1.RolloutStatus{Phase: fleetv1.RolloutSucceeded, EndedAt: new(metav1.Unix(1_800_000_000, 0))})
+		parts := rollout.RecordParts(h, fleetv1.RolloutStatus{Phase: fleetv1.RolloutSucceeded, EndedAt: new(metav1.Unix(1_800_000_000, 0))})
 		Expect(parts).To(HaveLen(2))
 		for _, part := range parts {
 			create(ctx, part)

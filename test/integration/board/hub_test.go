@@ -22,8 +22,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/approval"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/controller/approval"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
@@ -151,7 +151,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		do(chromedp.KeyEvent(kb.Escape))
 		Eventually(value(`document.activeElement.innerText`)).Should(Equal("Approve"))
 		confirm("Approve", "canary looked at")
-		Expect(objects.List[fleetv1.Approval](ctx, f.Hub, in)).To(ConsistOf(HaveField("Spec", And(
+		Expect(kube.List[fleetv1.Approval](ctx, f.Hub, in)).To(ConsistOf(HaveField("Spec", And(
 			HaveField("By", "vera@example.com"), HaveField("Reason", "canary looked at"), HaveField("Wave", "rest")))))
 	})
 
@@ -190,7 +190,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		Expect(text("details")()).To(ContainSubstring("its wave is approved"), "the list has closed")
 		open(clusterPath("web-1"))
 		confirm("Retry", "disk replaced")
-		Eventually(objects.List[fleetv1.ClusterUpgrade]).WithArguments(ctx, f.Hub, in).Should(ContainElement(HaveField("Status", And(
+		Eventually(kube.List[fleetv1.ClusterUpgrade]).WithArguments(ctx, f.Hub, in).Should(ContainElement(HaveField("Status", And(
 			HaveField("Phase", fleetv1.UpgradeFailed), HaveField("Retries", int32(1)), HaveField("Settled", true)))))
 		open(rolloutPath)
 		confirm("Resume", "it is only the disk")

@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/approval"
+	"github.com/windlass-dev/windlass/fleet/controller/approval"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/env"
 )

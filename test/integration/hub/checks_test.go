@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 )
@@ -163,7 +163,7 @@ func (c checkedCluster) guide(ctx context.Context) {
 		`{error-rate Soak Passed the value is 0.001} {workloads AfterCluster Passed 1 workload available} {workloads Soak Passed 1 workload available}]$`))
 	c.Eventually(ctx, func(g Gomega) {
 		runs := &fleetv1.CheckRunList{}
-		g.Expect(world.Hub.List(ctx, runs, client.MatchingLabels{observe.RolloutLabel: ro.Name})).To(Succeed())
+		g.Expect(world.Hub.List(ctx, runs, client.MatchingLabels{model.RolloutLabel: ro.Name})).To(Succeed())
 		g.Expect(runs.Items).To(HaveEach(Or(HaveField("Spec.Observes", true), HaveField("Spec.RecordsBaseline", true))), "only the observation continues")
 	}).Should(Succeed())
 }

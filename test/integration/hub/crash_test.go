@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/ratelimit"
-	"github.com/windlass-dev/windlass/fleet/rollout"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/test/fleet"
 )
 
@@ -100,7 +100,7 @@ func crashAfter(ctx context.Context, ro client.ObjectKey, writes int) {
 	})
 	now := clock.RealClock{}
 	r := &rollout.Reconciler{
-		Hub: hub, Live: world.Hub, Clock: now, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
+		Hub: hub, Live: world.Hub, Clock: now, RateLimit: &kube.WriteLimiter[types.UID]{Clock: now},
 		UnverifiedAction: func(context.Context, *fleetv1.RolloutAction) (string, error) { return "", nil },
 	}
 	_, err := r.Reconcile(ctx, reconcile.Request{NamespacedName: ro})

@@ -24,7 +24,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
@@ -147,7 +147,7 @@ func edit(ctx context.Context, g Gomega, p *fleetv1.RolloutPolicy, change func(*
 func rollouts(ctx context.Context, g Gomega, policy string) []fleetv1.Rollout {
 	GinkgoHelper()
 	var list fleetv1.RolloutList
-	g.Expect(world.Hub.List(ctx, &list, client.MatchingLabels{observe.PolicyLabel: policy})).To(Succeed())
+	g.Expect(world.Hub.List(ctx, &list, client.MatchingLabels{model.PolicyLabel: policy})).To(Succeed())
 	slices.SortFunc(list.Items, func(a, b fleetv1.Rollout) int { return cmp.Compare(a.Spec.Number, b.Spec.Number) })
 	return list.Items
 }
@@ -176,7 +176,7 @@ func upgrade(ctx context.Context, g Gomega, policy, path string) fleetv1.Cluster
 	GinkgoHelper()
 	ro := newest(ctx, g, policy)
 	var list fleetv1.ClusterUpgradeList
-	g.Expect(world.Hub.List(ctx, &list, client.MatchingLabels{observe.RolloutLabel: ro.Name})).To(Succeed())
+	g.Expect(world.Hub.List(ctx, &list, client.MatchingLabels{model.RolloutLabel: ro.Name})).To(Succeed())
 	i := slices.IndexFunc(list.Items, func(cu fleetv1.ClusterUpgrade) bool { return cu.Path() == path })
 	g.Expect(i).To(BeNumerically(">=", 0), "no ClusterUpgrade of %s in %s", path, ro.Name)
 	return list.Items[i]

@@ -11,8 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/env"
 )
 
@@ -36,7 +36,7 @@ func history(ctx context.Context, g Gomega) {
 	}).WithContext(ctx).Should(Succeed())
 	var left fleetv1.ClusterUpgradeList
 	g.Eventually(func(g Gomega) { // They are deleted after their Rollout.
-		g.Expect(world.Hub.List(ctx, &left, client.MatchingLabels{observe.PolicyLabel: name})).To(Succeed())
+		g.Expect(world.Hub.List(ctx, &left, client.MatchingLabels{model.PolicyLabel: name})).To(Succeed())
 		g.Expect(left.Items).To(HaveLen(1))
 	}).WithContext(ctx).Should(Succeed())
 	g.Expect(left.Items[0].Spec.Rollout.Name).To(Equal(second.Name))
@@ -58,8 +58,8 @@ func recordedAtEnd(ctx context.Context, g Gomega, policy, version string) fleetv
 	return ro
 }
 
-func part(ctx context.Context, g Gomega, rollout string, number int) fleetv1.RolloutRecordSpec {
+func part(ctx context.Context, g Gomega, rolloutName string, number int) fleetv1.RolloutRecordSpec {
 	var r fleetv1.RolloutRecord
-	g.Expect(world.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: record.Name(rollout, number)}, &r)).To(Succeed())
+	g.Expect(world.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: rollout.RecordName(rolloutName, number)}, &r)).To(Succeed())
 	return r.Spec
 }

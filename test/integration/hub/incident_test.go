@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/test/env"
 )
@@ -60,7 +60,7 @@ func incident(ctx context.Context, g Gomega) {
 	g.Expect(status()).To(HaveField("Suspensions", ConsistOf(HaveField("State", BeEquivalentTo(release.Suspended)))))
 
 	base := p.DeepCopy()
-	metav1.SetMetaDataAnnotation(&p.ObjectMeta, fleetv1.UnrelatedFaultsAnnotation, observe.Incidents(p)[0].Dismissal())
+	metav1.SetMetaDataAnnotation(&p.ObjectMeta, fleetv1.UnrelatedFaultsAnnotation, model.Incidents(p)[0].Dismissal())
 	g.Expect(world.Hub.Patch(ctx, p, client.MergeFrom(base))).To(Succeed())
 	awaitIncident(release.IncidentEnded, false)
 	g.Expect(status()).To(HaveField("Suspensions", BeEmpty()))

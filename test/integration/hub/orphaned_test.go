@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
-	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/remote/drive"
 	"github.com/windlass-dev/windlass/test/build"
 )
 

@@ -20,7 +20,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/k8sd"
@@ -86,7 +86,7 @@ func policyFor(spec string) *fleetv1.RolloutPolicy {
 func rolloutOf(ctx context.Context, g Gomega, policy string) fleetv1.Rollout {
 	GinkgoHelper()
 	var list fleetv1.RolloutList
-	g.Expect(testEnv.Hub.List(ctx, &list, client.MatchingLabels{observe.PolicyLabel: policy})).To(Succeed())
+	g.Expect(testEnv.Hub.List(ctx, &list, client.MatchingLabels{model.PolicyLabel: policy})).To(Succeed())
 	g.Expect(list.Items).NotTo(BeEmpty(), "policy %s has no Rollout", policy)
 	slices.SortFunc(list.Items, func(a, b fleetv1.Rollout) int { return cmp.Compare(a.Spec.Number, b.Spec.Number) })
 	return list.Items[len(list.Items)-1]
@@ -106,7 +106,7 @@ func phase(ctx context.Context, policy string, want fleetv1.RolloutPhase) {
 func upgradeOf(ctx context.Context, g Gomega, policy string) fleetv1.ClusterUpgrade {
 	GinkgoHelper()
 	var list fleetv1.ClusterUpgradeList
-	err := testEnv.Hub.List(ctx, &list, client.MatchingLabels{observe.RolloutLabel: rolloutOf(ctx, g, policy).Name})
+	err := testEnv.Hub.List(ctx, &list, client.MatchingLabels{model.RolloutLabel: rolloutOf(ctx, g, policy).Name})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(list.Items).To(HaveLen(1))
 	return list.Items[0]
@@ -116,7 +116,7 @@ func upgradeOf(ctx context.Context, g Gomega, policy string) fleetv1.ClusterUpgr
 func expectStopped(ctx context.Context, g Gomega, name string) {
 	GinkgoHelper()
 	var list fleetv1.ClusterUpgradeList
-	g.Expect(testEnv.Hub.List(ctx, &list, client.MatchingLabels{observe.RolloutLabel: name})).To(Succeed())
+	g.Expect(testEnv.Hub.List(ctx, &list, client.MatchingLabels{model.RolloutLabel: name})).To(Succeed())
 	for _, cu := range list.Items {
 		g.Expect(cu.DeletionTimestamp != nil || cu.Spec.Intent == fleetv1.IntentWithdraw).To(BeTrue(), "intent %s", cu.Spec.Intent)
 	}

@@ -26,8 +26,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/approval"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/controller/approval"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
@@ -162,7 +162,7 @@ func createAsJoe(ctx context.Context) {
 }
 
 func phases(ctx context.Context) (map[string]fleetv1.UpgradePhase, error) {
-	all, err := objects.List[fleetv1.ClusterUpgrade](ctx, world.Hub, inFleet)
+	all, err := kube.List[fleetv1.ClusterUpgrade](ctx, world.Hub, inFleet)
 	byCluster := map[string]fleetv1.UpgradePhase{}
 	for _, cu := range all {
 		byCluster[cu.Spec.Cluster.Name] = cu.Status.Phase
@@ -173,7 +173,7 @@ func phases(ctx context.Context) (map[string]fleetv1.UpgradePhase, error) {
 // loseHub deletes all objects but the renewed token.
 func loseHub(ctx context.Context) {
 	GinkgoHelper()
-	rollouts, err := objects.List[fleetv1.Rollout](ctx, world.Hub, inFleet)
+	rollouts, err := kube.List[fleetv1.Rollout](ctx, world.Hub, inFleet)
 	Expect(err).NotTo(HaveOccurred())
 	for _, ro := range rollouts {
 		Expect(world.Hub.Patch(ctx, ro, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`)))).To(Succeed())

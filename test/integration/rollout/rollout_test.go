@@ -26,7 +26,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/capistack"
 	"github.com/windlass-dev/windlass/test/env"
@@ -132,7 +132,7 @@ func rollOut(ctx context.Context, name string, target fleetv1.Target, clusters .
 	})).To(Succeed())
 	Eventually(ctx, func() ([]fleetv1.Rollout, error) {
 		var all fleetv1.RolloutList
-		err := hub.Hub.List(ctx, &all, client.MatchingLabels{observe.PolicyLabel: name})
+		err := hub.Hub.List(ctx, &all, client.MatchingLabels{model.PolicyLabel: name})
 		return all.Items, err
 	}).Should(ConsistOf(HaveField("Status.EndedAt", Not(BeNil()))))
 

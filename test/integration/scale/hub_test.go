@@ -34,8 +34,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/inventory"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/controller/inventory"
+	hubmodel "github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
@@ -296,7 +296,7 @@ func (h *hub) awaitHealthy(each int) {
 func rolloutOf(tb testing.TB, hub client.Client, p *fleetv1.RolloutPolicy) *fleetv1.Rollout {
 	tb.Helper()
 	rollouts := &fleetv1.RolloutList{}
-	must(tb, hub.List(tb.Context(), rollouts, client.MatchingLabels{observe.PolicyLabel: p.Name}))
+	must(tb, hub.List(tb.Context(), rollouts, client.MatchingLabels{hubmodel.PolicyLabel: p.Name}))
 	if len(rollouts.Items) == 0 {
 		return &fleetv1.Rollout{}
 	}

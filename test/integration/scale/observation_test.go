@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // BenchmarkObservation measures a hub in the days after a rollout, while it observes all clusters with the check Workloads. One API
@@ -35,7 +35,7 @@ func BenchmarkObservation(b *testing.B) {
 
 	observing := func() (passed int) {
 		runs := &fleetv1.CheckRunList{}
-		must(b, h.Hub.List(b.Context(), runs, client.HasLabels{observe.PolicyLabel}))
+		must(b, h.Hub.List(b.Context(), runs, client.HasLabels{model.PolicyLabel}))
 		for _, run := range runs.Items {
 			if run.Status.Result == fleetv1.CheckPassed && !run.Spec.Stopped {
 				passed++

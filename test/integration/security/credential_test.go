@@ -29,7 +29,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/fleet/controller/inventory"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
 )
 
 const (
@@ -39,7 +39,7 @@ func rejection(status string) string {
 }
 
 func cancelledRecord() string {
-	return "kind: RolloutRecord, metadata: {name: prod-1-1, labels: {" + fleetv1.TargetLabel + ": '" + record.TargetHash(fleetv1.Target{Version: "v2"}) +
+	return "kind: RolloutRecord, metadata: {name: prod-1-1, labels: {" + fleetv1.TargetLabel + ": '" + rollout.TargetHash(fleetv1.Target{Version: "v2"}) +
 		"'}}, spec: {policy: prod, part: 1, phase: Cancelled}"
 }
 

@@ -15,8 +15,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // The next Rollout of a restored policy knows nothing of the last one. This file finds each "no" that it would pass over.
@@ -71,7 +71,7 @@ func stopsOf(s saved, p *fleetv1.RolloutPolicy) (stops []stop) {
 }
 
 func describe(ro *fleetv1.Rollout) string {
-	return "rollout " + ro.Name + " to " + cmp.Or(ro.Spec.Target.Version, observe.Text(ro.Spec.Target))
+	return "rollout " + ro.Name + " to " + cmp.Or(ro.Spec.Target.Version, model.Text(ro.Spec.Target))
 }
 
 // requested returns the actions with a verb that the hub had not carried out yet.
@@ -82,9 +82,9 @@ func requested(s saved, rollout string, verb fleetv1.Verb) []*fleetv1.RolloutAct
 }
 
 func cancellation(s saved, ro *fleetv1.Rollout) []stop {
-	var last *fleetv1.RolloutRecord // as in record.Last
+	var last *fleetv1.RolloutRecord // as in rollout.LastRecord
 	for _, r := range all[*fleetv1.RolloutRecord](s) {
-		if r.Spec.Policy != ro.Spec.Policy.Name || r.Labels[fleetv1.TargetLabel] != record.TargetHash(ro.Spec.Target) {
+		if r.Spec.Policy != ro.Spec.Policy.Name || r.Labels[fleetv1.TargetLabel] != rollout.TargetHash(ro.Spec.Target) {
 			continue
 		}
 		if last == nil || fleetv1.Instant(r.Spec.EndedAt).After(fleetv1.Instant(last.Spec.EndedAt)) {
@@ -133,7 +133,7 @@ func halt(ro *fleetv1.Rollout) []stop {
 
 // clusterStops returns the clusters that a user has skipped or rolled back in their last upgrade to one of some versions.
 func clusterStops(s saved, rollouts []*fleetv1.Rollout, versions map[string]bool) (stops []stop) {
-	byName := observe.ByName(rollouts)
+	byName := model.ByName(rollouts)
 	last := map[string]*fleetv1.ClusterUpgrade{}
 	for _, cu := range all[*fleetv1.ClusterUpgrade](s) {
 		// A catch-up lists a skipped cluster as ineligible.

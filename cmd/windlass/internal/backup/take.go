@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/notify"
+	"github.com/windlass-dev/windlass/fleet/view/notify"
 )
 
 // savedKinds has each request before its effect, so that a stop which is carried out during the backup is in one of them.

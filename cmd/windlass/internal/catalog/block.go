@@ -15,9 +15,9 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 // maxReason is the limit of blockReason.
@@ -106,6 +106,6 @@ func unstopped(ctx context.Context, hub client.Client, edited *fleetv1.VersionCa
 	ctx, cancel := context.WithTimeout(ctx, countTimeout)
 	defer cancel()
 	// The edit has succeeded, and a pipeline may have access only to the catalog.
-	rollouts, _ := objects.List[fleetv1.Rollout](ctx, hub, client.InNamespace(edited.Namespace))
+	rollouts, _ := kube.List[fleetv1.Rollout](ctx, hub, client.InNamespace(edited.Namespace))
 	return minor.ReadRisks(ctx, hub, rollouts, edited)
 }

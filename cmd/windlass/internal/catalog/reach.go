@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/kube"
 )
 
 const countTimeout = 30 * time.Second
@@ -56,18 +56,18 @@ func readFleet(ctx context.Context, hub client.Reader, namespace string) (fleet 
 	ctx, cancel := context.WithTimeout(ctx, countTimeout)
 	defer cancel()
 	fleet = &files.Objects{}
-	if fleet.Policies, err = objects.List[fleetv1.RolloutPolicy](ctx, hub, client.InNamespace(namespace)); err != nil {
+	if fleet.Policies, err = kube.List[fleetv1.RolloutPolicy](ctx, hub, client.InNamespace(namespace)); err != nil {
 		return nil, err
 	}
-	if fleet.Members, err = objects.List[fleetv1.ManagementCluster](ctx, hub, client.InNamespace(namespace)); err != nil {
+	if fleet.Members, err = kube.List[fleetv1.ManagementCluster](ctx, hub, client.InNamespace(namespace)); err != nil {
 		return nil, err
 	}
-	if fleet.Clusters, err = objects.List[fleetv1.WorkloadCluster](ctx, hub, client.InNamespace(namespace)); err != nil {
+	if fleet.Clusters, err = kube.List[fleetv1.WorkloadCluster](ctx, hub, client.InNamespace(namespace)); err != nil {
 		return nil, err
 	}
 	if slices.ContainsFunc(fleet.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.DeclaredBy.UndoesWrites() }) {
 		// A policy may select those only through their ClusterRepository.
-		fleet.Repositories, err = objects.List[fleetv1.ClusterRepository](ctx, hub, client.InNamespace(namespace))
+		fleet.Repositories, err = kube.List[fleetv1.ClusterRepository](ctx, hub, client.InNamespace(namespace))
 	}
 	return fleet, err
 }

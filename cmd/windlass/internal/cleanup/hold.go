@@ -15,7 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
-	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/remote/drive"
 )
 
 // ReleaseHold removes only the holds on one object, which is named as <kind>/<namespace>/<name>. A hub may be running.

@@ -21,7 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/typed"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/kube"
 )
 
 // checkFlags holds the flags of the commands that run checks.
@@ -126,7 +126,7 @@ func checkCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			clusters, err := objects.List[fleetv1.WorkloadCluster](c.Context(), hub, client.InNamespace(namespace))
+			clusters, err := kube.List[fleetv1.WorkloadCluster](c.Context(), hub, client.InNamespace(namespace))
 			if err != nil {
 				return withAdvice(err)
 			}

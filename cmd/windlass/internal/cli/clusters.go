@@ -21,9 +21,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/sheet"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/next"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 // clustersOutput is the output of windlass clusters.

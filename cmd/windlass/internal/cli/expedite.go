@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/expedite"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/typed"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
 func expediteCommand(o *options) *cobra.Command {

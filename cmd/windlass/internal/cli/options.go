@@ -32,8 +32,8 @@ import (
 	"github.com/windlass-dev/windlass/config"
 	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
 // options holds the global flags, which select the hub and the namespace.
@@ -153,7 +153,7 @@ func complete[T any, P interface {
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveError
 	}
-	all, err := objects.List[T, P](c.Context(), hub, client.InNamespace(namespace))
+	all, err := kube.List[T, P](c.Context(), hub, client.InNamespace(namespace))
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveError
 	}

@@ -14,7 +14,7 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
 func minorFlags(flags *pflag.FlagSet, r *minor.Request) {

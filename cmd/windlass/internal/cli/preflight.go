@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // preflightOptions holds the options of the preflight command, which reports obstacles to an upgrade.
@@ -118,7 +118,7 @@ func (p *preflightOptions) offline(c *cobra.Command, policy []string) error {
 	case len(policy) > 0:
 		_, err = p.runsOfPolicies(objects, policy, "")
 	case len(objects.Policies) > 0:
-		_, err = p.runsOfPolicies(objects, slices.Sorted(maps.Keys(observe.ByName(objects.Policies))), "")
+		_, err = p.runsOfPolicies(objects, slices.Sorted(maps.Keys(model.ByName(objects.Policies))), "")
 	default:
 		_, err = p.runs(objects, "the inventory")
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 // addFixFlag adds --fix to the report command, with its own validation and output.

@@ -30,7 +30,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/visible"
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 )
 
 // Exit codes.

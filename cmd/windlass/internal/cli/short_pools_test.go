@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/windlass-dev/windlass/fleet/advice"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 

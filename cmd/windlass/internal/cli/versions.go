@@ -24,9 +24,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/typed"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -215,7 +215,7 @@ func unmaintained(catalogs []*fleetv1.VersionCatalog, fleet []fleetVersion, now 
 	const consequence = ", so newer patches are unknown; see docs/reference/release-rules.md#catalogs-without-a-source"
 	for _, c := range catalogs {
 		isBehind := func(v fleetVersion) bool { return v.Catalog == c.Name && v.PatchesBehind > 0 }
-		switch since := observe.StaleSince(c, now); {
+		switch since := model.StaleSince(c, now); {
 		case c.Spec.Source != "":
 		case len(c.Status.Versions) == 0:
 			warnings = append(warnings, "VersionCatalog "+c.Name+" has no source and no release"+consequence)

@@ -12,13 +12,13 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
 // fleetVersion is an entry in the output of versions. Images is empty if none of its clusters has a known image.
 type fleetVersion struct {
-	observe.FleetVersion
+	model.FleetVersion
 
 	Images []imageGroup `json:"images,omitempty"`
 }
@@ -36,7 +36,7 @@ func fleetVersions(objects *files.Objects, now time.Time) (all []fleetVersion) {
 	for wc, status := range images.Compare(objects) {
 		byPath[wc.Path()] = status
 	}
-	for _, v := range observe.FleetVersionsWith(objects.Clusters, objects.Catalogs, images.Outlooks(objects), now) {
+	for _, v := range model.FleetVersionsWith(objects.Clusters, objects.Catalogs, images.Outlooks(objects), now) {
 		var groups []imageGroup
 		index := map[images.Status]int{}
 		for _, path := range v.Clusters {

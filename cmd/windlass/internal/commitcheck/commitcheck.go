@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/render"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 )
 
 // budget limits the time for one checkout. If a single kustomization has all clusters, each commit builds them all.

@@ -20,7 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/commitcheck"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 )
 
 const (

@@ -13,8 +13,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/render"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -164,7 +164,7 @@ func (e effect) staleReferences(renamed []render.Object) (all []string) {
 
 // staleScripts warns of bootstrap commands that would install the old version. The hub sees none that are outside the cluster's path.
 func (e effect) staleScripts() (all []string) {
-	for _, group := range observe.OwnersOf(e.commit.Cluster, policy.ControlPlaneFirst) {
+	for _, group := range model.OwnersOf(e.commit.Cluster, policy.ControlPlaneFirst) {
 		source, number := group.KubeletSource, strings.TrimPrefix(group.Version, "v")
 		isReplaced := slices.ContainsFunc(e.commit.Edits, func(edit upgrade.Edit) bool { return edit.Version() == group.Version })
 		if source == nil || source.Type != fleetv1.KubeletScript || !isReplaced {

@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/render"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 )
 
 // A held pool makes its machines from the template that it had before the commit. Flux and Helm delete a template that is no longer

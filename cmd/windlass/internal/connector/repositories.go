@@ -15,7 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/marking"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // maxNames is the limit of spec.clusterNames.
@@ -31,7 +31,7 @@ func (r Request) repositories(url, branch string, clusters []marking.Outcome) (p
 	ofBranch := func(repo *fleetv1.ClusterRepository) bool { return repo.Spec.URL == url && repo.Spec.Branch == branch }
 	for _, c := range clusters {
 		pattern := r.pathPattern(c.Path, c.Cluster)
-		repo := observe.RepositoryOf(all, c.Cluster)
+		repo := model.RepositoryOf(all, c.Cluster)
 		if repo == nil {
 			repo = find(all, func(other *fleetv1.ClusterRepository) bool {
 				names := len(other.Spec.ClusterNames)
@@ -60,7 +60,7 @@ func find(all []*fleetv1.ClusterRepository, is func(*fleetv1.ClusterRepository) 
 }
 
 func (r Request) newRepository(all []*fleetv1.ClusterRepository, url, branch string, like *fleetv1.ClusterRepository) *fleetv1.ClusterRepository {
-	name, taken := "clusters", observe.ByName(all)
+	name, taken := "clusters", model.ByName(all)
 	for n := 2; taken[name] != nil; n++ {
 		name = fmt.Sprintf("clusters-%d", n)
 	}
@@ -97,9 +97,9 @@ func (r Request) pathPattern(literal string, wc *fleetv1.WorkloadCluster) string
 
 // refusals returns the clusters that the hub would refuse, or whose markers it would not find, once the drafted objects are applied.
 func (r Request) refusals(drafted []*fleetv1.ClusterRepository, clusters []marking.Outcome) (refused []marking.Outcome) {
-	replaced := observe.ByName(drafted)
+	replaced := model.ByName(drafted)
 	kept := slices.DeleteFunc(slices.Clone(r.Repositories), func(repo *fleetv1.ClusterRepository) bool { return replaced[repo.Name] != nil })
-	declared := observe.Declarations(append(kept, drafted...), r.Clusters)
+	declared := model.Declarations(append(kept, drafted...), r.Clusters)
 	for _, c := range clusters {
 		d := declared[c.Cluster.Name]
 		problem := d.Problem

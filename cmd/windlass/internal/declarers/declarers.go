@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -75,18 +75,18 @@ func Describe(wc *fleetv1.WorkloadCluster) string {
 
 // Selection has the clusters that some policies upgrade by replacement, and those that they omit.
 type Selection struct {
-	Inventory         observe.Inventory
+	Inventory         model.Inventory
 	Selected, Omitted []*fleetv1.WorkloadCluster
 }
 
 // Select applies the policies of one namespace to its inventory. A cluster that one policy selects does not count as omitted.
-func Select(inv observe.Inventory, policies ...*fleetv1.RolloutPolicy) Selection {
+func Select(inv model.Inventory, policies ...*fleetv1.RolloutPolicy) Selection {
 	selected, omitted := map[*fleetv1.WorkloadCluster]bool{}, map[*fleetv1.WorkloadCluster]bool{}
 	for _, p := range policies {
-		if !observe.Method(p.Spec.Target.ClusterAPI).Traits().WritesVersion {
+		if !model.Method(p.Spec.Target.ClusterAPI).Traits().WritesVersion {
 			continue
 		}
-		series := observe.Namespace{Inventory: inv, Policies: policies}.Series(p)
+		series := model.Namespace{Inventory: inv, Policies: policies}.Series(p)
 		for _, wc := range series.Selected() {
 			selected[wc] = true
 		}
@@ -117,7 +117,7 @@ func (s Selection) Omission() []Note {
 // Files describes the selected clusters that are written directly, and whose files are applied again only on a command.
 func (s Selection) Files() (notes []Note) {
 	var known, unknown []*fleetv1.WorkloadCluster
-	declared := observe.Declarations(s.Inventory.Repositories, s.Selected)
+	declared := model.Declarations(s.Inventory.Repositories, s.Selected)
 	for _, wc := range s.Selected {
 		switch d := wc.Status.DeclaredBy; {
 		case d == nil, d.Continuous, d.IgnoresVersion, declared[wc.Name].Repository != nil:
@@ -187,7 +187,7 @@ func byTool(clusters []*fleetv1.WorkloadCluster) string {
 func Undone(wc *fleetv1.WorkloadCluster) string {
 	ofEarlierRelease := wc.Status.DeclaredBy == nil && wc.Status.GitOpsManager != ""
 	if ofEarlierRelease || wc.Status.DeclaredBy.UndoesWrites() {
-		return observe.GitOpsWarning(wc)
+		return model.GitOpsWarning(wc)
 	}
 	return ""
 }

@@ -10,9 +10,9 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 // manifest is for the clusters whose tool windlass repository new does not know. The API server rejects it until it is complete.
@@ -29,7 +29,7 @@ spec:
 `
 
 // Declared returns the inventory as it is after the steps of Repositories.
-func (s Selection) Declared() observe.Inventory {
+func (s Selection) Declared() model.Inventory {
 	inv := s.Inventory
 	if len(s.Omitted) == 0 {
 		return inv

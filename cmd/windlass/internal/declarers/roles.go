@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
 )
 

@@ -13,9 +13,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -73,14 +73,14 @@ func (v *preview) cannotBeVerified(s *scope) bool {
 		return false
 	}
 	return !slices.ContainsFunc(staging.Status.Verified, func(verified fleetv1.VerifiedVersion) bool {
-		return verified.Version == s.version && observe.Covers(verified.Values, s.series.Target(s.version))
+		return verified.Version == s.version && model.Covers(verified.Values, s.series.Target(s.version))
 	})
 }
 
 // addRolloutDelays finds the gates of the clusters that a rollout has yet to upgrade.
 func (v *preview) addRolloutDelays(step forecast.StepSummary, unfrozen map[string]simulate.ClusterResult) {
 	f, hub := &step.Rollout.Fleet, step.Rollout.Hub
-	clusters, namespace := observe.ByName(hub.WorkloadClusters), hub.Policy.Namespace
+	clusters, namespace := model.ByName(hub.WorkloadClusters), hub.Policy.Namespace
 	timetable := policy.NewTimetable(*f, step.StartedAt)
 	for i := range f.Clusters {
 		c, result := &f.Clusters[i], step.Result.Clusters[i]
@@ -97,7 +97,7 @@ func (v *preview) addRolloutDelays(step forecast.StepSummary, unfrozen map[strin
 		}
 		// A deferral that ends before the cluster's window delays nothing.
 		earliest := policy.Later(step.StartedAt, timetable.NotBefore(c, step.StartedAt))
-		if wc := clusters[hub.Upgrades[i].Spec.WorkloadCluster.Name]; f.DeferralMax > 0 && observe.OwnerDefers(wc, earliest) {
+		if wc := clusters[hub.Upgrades[i].Spec.WorkloadCluster.Name]; f.DeferralMax > 0 && model.OwnerDefers(wc, earliest) {
 			v.addDelay("the owner of "+c.Path+" defers it", advice.Step{
 				When: "To overrule that, once the canaries have soaked:", Verb: "upgrade-now", Args: []string{step.Policy}, Clusters: []string{c.Path},
 				Flags: []string{"--bypass=deferral"}, Namespace: namespace,
@@ -108,7 +108,7 @@ func (v *preview) addRolloutDelays(step forecast.StepSummary, unfrozen map[strin
 }
 
 func (v *preview) addApprovals(step forecast.StepSummary, w policy.Wave) {
-	f, stored := &step.Rollout.Fleet, observe.ByName(v.objects.Rollouts)[step.Name]
+	f, stored := &step.Rollout.Fleet, model.ByName(v.objects.Rollouts)[step.Name]
 	var approvers []string
 	for _, a := range f.Approvals {
 		if stored != nil && a.Wave == w.Name && a.Digest == stored.Status.Digest && !a.Rejected {

@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -92,7 +92,7 @@ func (p *Plan) accepted() *files.Objects {
 		action := &fleetv1.RolloutAction{Spec: spec, Status: fleetv1.RolloutActionStatus{Result: fleetv1.ActionDone}}
 		action.CreationTimestamp.Time = p.now
 		own.Status.Expedited = append(action.Expedites(), others...)
-		own.Status.Fixes = observe.Fixes(own, []*fleetv1.RolloutAction{action})
+		own.Status.Fixes = model.Fixes(own, []*fleetv1.RolloutAction{action})
 		all.Policies[i] = own
 	}
 	return &all
@@ -169,7 +169,7 @@ func (s *scope) isFixedBy(ro *fleetv1.Rollout) bool {
 	if ro.IsRollback() || isAssumedRestart || !release.SameMinor(t.Version, s.version) {
 		return false
 	}
-	return version.Newer(t.Version, s.version) || slices.Contains(s.toExpedite(), observe.ReleaseID(t))
+	return version.Newer(t.Version, s.version) || slices.Contains(s.toExpedite(), model.ReleaseID(t))
 }
 
 func (v *preview) addRollout(step forecast.StepSummary) {
@@ -203,8 +203,8 @@ func (v *preview) addRollout(step forecast.StepSummary) {
 func (v *preview) explain(s *scope, why string) (found bool) {
 	target := s.series.Target(s.version)
 	for _, wc := range s.clusters {
-		kubelet, declared := observe.OldestKubelet(wc), observe.RepositoryOf(v.objects.Repositories, wc) != nil
-		lacksImage := version.Same(kubelet, s.version) && len(target.Values) > 0 && !observe.HasImages(target, wc, declared)
+		kubelet, declared := model.OldestKubelet(wc), model.RepositoryOf(v.objects.Repositories, wc) != nil
+		lacksImage := version.Same(kubelet, s.version) && len(target.Values) > 0 && !model.HasImages(target, wc, declared)
 		lacks := lacksImage || version.Downgrades(s.version, kubelet)
 		if _, isFixed := v.fixedAt[wc.Path()]; lacks && !isFixed && v.whyNot[wc.Path()] == "" {
 			v.whyNot[wc.Path()] = why
@@ -255,7 +255,7 @@ func (v *preview) leftOut() string {
 }
 
 func (v *preview) whyLeftOut(wc *fleetv1.WorkloadCluster) string {
-	kubelet := observe.OldestKubelet(wc)
+	kubelet := model.OldestKubelet(wc)
 	wanted := v.request.versionFor(kubelet)
 	switch _, isFixed := v.fixedAt[wc.Path()]; {
 	case isFixed:
@@ -278,7 +278,7 @@ func (v *preview) whyLeftOut(wc *fleetv1.WorkloadCluster) string {
 
 // hasEarlierFix reports whether the request adds the next minor version to a fix that is being expedited for a cluster.
 func (v *preview) hasEarlierFix(wc *fleetv1.WorkloadCluster) bool {
-	kubelet := observe.OldestKubelet(wc)
+	kubelet := model.OldestKubelet(wc)
 	return slices.ContainsFunc(v.ahead, func(s *scope) bool {
 		isExpedited := func(e fleetv1.ExpeditedRelease) bool { return release.SameMinor(e.Version(), kubelet) }
 		return slices.ContainsFunc(s.series.Policy.Status.Expedited, isExpedited) && slices.Contains(s.previous, wc)

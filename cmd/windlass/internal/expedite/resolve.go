@@ -15,9 +15,9 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -37,7 +37,7 @@ type Plan struct {
 
 // scope is one requested version in one policy.
 type scope struct {
-	series observe.Series
+	series model.Series
 	// clusters run its minor version, and previous the one below.
 	clusters, previous []*fleetv1.WorkloadCluster
 	// version has the build that the policy installs. releases are empty if the policy does not have it.
@@ -51,7 +51,7 @@ type scope struct {
 // Resolve looks up the releases in each policy.
 func Resolve(r Request, all *files.Objects, now time.Time) (*Plan, error) {
 	for _, name := range r.Policies {
-		switch known := observe.ByName(all.Policies); {
+		switch known := model.ByName(all.Policies); {
 		case known[name] == nil:
 			return nil, fmt.Errorf("--policy: there is no RolloutPolicy %q; available: %s", name, policy.JoinNames(slices.Sorted(maps.Keys(known))))
 		case len(known[name].Spec.PatchedBy) > 0:
@@ -107,7 +107,7 @@ func (s *scope) isAhead() bool {
 
 // canBeNamed reports whether a minor upgrade can wait for the release. Its node images may follow later.
 func (s *scope) canBeNamed() bool {
-	return len(s.releases) > 0 && observe.ReleasesOf(s.series.Catalog).Block(s.version) == ""
+	return len(s.releases) > 0 && model.ReleasesOf(s.series.Catalog).Block(s.version) == ""
 }
 
 func after(p *fleetv1.RolloutPolicy) string {
@@ -118,13 +118,13 @@ func stagingFirst(a, b *fleetv1.RolloutPolicy) int {
 	return cmp.Or(cmp.Compare(after(a), after(b)), cmp.Compare(a.Name, b.Name))
 }
 
-func (p *Plan) seriesOf(of *fleetv1.RolloutPolicy) observe.Series {
+func (p *Plan) seriesOf(of *fleetv1.RolloutPolicy) model.Series {
 	o := p.objects
-	inv := observe.Inventory{Members: observe.ByName(o.Members), Clusters: o.Clusters, Repositories: o.Repositories, Upgrades: o.Upgrades}
-	return observe.Namespace{Inventory: inv, Policies: o.Policies, Catalogs: o.Catalogs, Rollouts: o.Rollouts}.Series(of)
+	inv := model.Inventory{Members: model.ByName(o.Members), Clusters: o.Clusters, Repositories: o.Repositories, Upgrades: o.Upgrades}
+	return model.Namespace{Inventory: inv, Policies: o.Policies, Catalogs: o.Catalogs, Rollouts: o.Rollouts}.Series(of)
 }
 
-func newScope(series observe.Series, requested string) *scope {
+func newScope(series model.Series, requested string) *scope {
 	s := &scope{series: series, version: buildOf(series, requested), clusters: clustersOf(series, requested)}
 	s.previous = clustersOf(series, release.MinorName(release.MinorNumber(requested)-1))
 	s.releases = series.ReleaseIDs(s.version)
@@ -133,12 +133,12 @@ func newScope(series observe.Series, requested string) *scope {
 }
 
 // clustersOf returns the clusters of a policy that run the minor version of v.
-func clustersOf(series observe.Series, v string) []*fleetv1.WorkloadCluster {
-	return slices.DeleteFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return !release.SameMinor(observe.OldestKubelet(wc), v) })
+func clustersOf(series model.Series, v string) []*fleetv1.WorkloadCluster {
+	return slices.DeleteFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return !release.SameMinor(model.OldestKubelet(wc), v) })
 }
 
 // buildOf returns the newest build of a version that the clusters of a policy need, such as v1.36.5+rke2r1.
-func buildOf(series observe.Series, requested string) string {
+func buildOf(series model.Series, requested string) string {
 	t := series.Policy.Spec.Target
 	known := append([]string{t.Version}, t.Versions...)
 	if t.Follow != nil && series.Catalog != nil {
@@ -167,8 +167,8 @@ func (s *scope) findObstacle() (string, []advice.Step) {
 	for _, name := range names {
 		add.Flags = append(add.Flags, "--value="+name+"=…")
 	}
-	aboveMax := observe.MaxVersions(p, nil).Exceeded(s.version)
-	switch blocked := observe.ReleasesOf(s.series.Catalog).Block(s.version); {
+	aboveMax := model.MaxVersions(p, nil).Exceeded(s.version)
+	switch blocked := model.ReleasesOf(s.series.Catalog).Block(s.version); {
 	case len(s.releases) == 0 && p.Spec.Target.Follow == nil:
 		return "policy " + p.Name + " has another fixed version", edit("Set the version, and expedite again:", "rolloutpolicy", p.Name, p.Namespace)
 	case len(s.releases) == 0:
@@ -200,7 +200,7 @@ func (s *scope) toExpedite() (releases []string) {
 	}
 	for _, ro := range s.series.Rollouts {
 		if t := ro.Spec.Target; ro.Status.EndedAt == nil && !ro.IsRollback() && t.Version == s.version && !s.series.ValuesChanged(t) {
-			releases = append(releases, observe.ReleaseID(t))
+			releases = append(releases, model.ReleaseID(t))
 		}
 	}
 	if s.series.Needs(s.version) {

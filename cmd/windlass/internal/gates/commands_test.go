@@ -18,7 +18,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/cli"
-	"github.com/windlass-dev/windlass/fleet/advice"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/test/clitest"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/fleet/advice"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)

@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/spf13/pflag"
 
-	"github.com/windlass-dev/windlass/fleet/advice"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 func TestFlagsAreAddedToCommandsForTheHub(t *testing.T) {

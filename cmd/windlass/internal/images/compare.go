@@ -12,7 +12,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -51,7 +51,7 @@ func Compare(o *files.Objects) map[*fleetv1.WorkloadCluster]Status {
 	for _, p := range policies {
 		series := seriesOf(p, o)
 		clusters, outlook := series.Selected(), series.Outlook()
-		declared := observe.Declarations(series.Inventory.Repositories, clusters)
+		declared := model.Declarations(series.Inventory.Repositories, clusters)
 		for _, wc := range clusters {
 			if t, found := targetOf(p, wc, outlook, declared[wc.Name].Repository != nil); found && !all[wc].Old {
 				all[wc] = byTarget(wc, t)
@@ -71,25 +71,25 @@ func allIn[P metav1.Object](all []P, namespace string) []P {
 }
 
 // Outlooks returns, for each policy, which releases its clusters can be behind.
-func Outlooks(o *files.Objects) (all []observe.Outlook) {
+func Outlooks(o *files.Objects) (all []model.Outlook) {
 	for _, p := range o.Policies {
 		all = append(all, seriesOf(p, o).Outlook())
 	}
 	return all
 }
 
-func seriesOf(p *fleetv1.RolloutPolicy, o *files.Objects) observe.Series {
-	return observe.Namespace{
+func seriesOf(p *fleetv1.RolloutPolicy, o *files.Objects) model.Series {
+	return model.Namespace{
 		Policies: allIn(o.Policies, p.Namespace), Catalogs: allIn(o.Catalogs, p.Namespace), Rollouts: allIn(o.Rollouts, p.Namespace),
-		Inventory: observe.Inventory{
-			Members: observe.ByName(allIn(o.Members, p.Namespace)), Clusters: allIn(o.Clusters, p.Namespace),
+		Inventory: model.Inventory{
+			Members: model.ByName(allIn(o.Members, p.Namespace)), Clusters: allIn(o.Clusters, p.Namespace),
 			Repositories: allIn(o.Repositories, p.Namespace), Upgrades: allIn(o.Upgrades, p.Namespace),
 		},
 	}.Series(p)
 }
 
 // targetOf returns the target that a policy has for the current version of a cluster.
-func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, outlook observe.Outlook, inGit bool) (fleetv1.Target, bool) {
+func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, outlook model.Outlook, inGit bool) (fleetv1.Target, bool) {
 	own, v := p.Spec.Target, Version(wc)
 	hasVersion := own.Follow != nil || own.Version == v || slices.Contains(own.Versions, v)
 	if v == "" || !hasVersion {
@@ -99,9 +99,9 @@ func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, outlook obs
 	if !found {
 		return fleetv1.Target{}, false
 	}
-	forCluster := observe.ClusterTarget
+	forCluster := model.ClusterTarget
 	if inGit {
-		forCluster = observe.DeclaredTarget
+		forCluster = model.DeclaredTarget
 	}
 	filled, missing := forCluster(wanted, wc)
 	return filled, len(missing) == 0
@@ -114,7 +114,7 @@ func byTarget(wc *fleetv1.WorkloadCluster, t fleetv1.Target) Status {
 	} else {
 		s = describeVariables(wc, t.ClusterAPI)
 	}
-	shown, committed := observe.ImageStanding(t, wc)
+	shown, committed := model.ImageStanding(t, wc)
 	if s.Newest != "" && !s.Unknown {
 		s.Old = isOld(shown)
 	}
@@ -148,10 +148,10 @@ func describeVariables(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget)
 // describeTemplates returns a Status without Old, for the machine templates of a cluster without a ClusterClass.
 func describeTemplates(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) Status {
 	upgraded := wc.DeepCopy()
-	observe.ApplyImages(t, upgraded)
+	model.ApplyImages(t, upgraded)
 	s := Status{Image: join(templateImages(wc)), Newest: join(templateImages(upgraded))}
-	switch _, refusal := observe.ImageChanges(t, wc); {
-	case errors.Is(refusal, observe.ErrImageUnread):
+	switch _, refusal := model.ImageChanges(t, wc); {
+	case errors.Is(refusal, model.ErrImageUnread):
 		s.Unknown = true
 	case refusal != nil:
 		s.Newest = join(wantedValues(&fleetv1.ClusterAPITarget{Images: t.Images}))
@@ -161,14 +161,14 @@ func describeTemplates(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget)
 
 // withCommitted adds the values that only Git has. The inventory knows those with which the cluster was last verified.
 func withCommitted(s Status, wc *fleetv1.WorkloadCluster, t fleetv1.Target) Status {
-	current, newest, verified := []string{s.Image}, []string{s.Newest}, observe.CommittedValues(wc)
+	current, newest, verified := []string{s.Image}, []string{s.Newest}, model.CommittedValues(wc)
 	for _, name := range t.ClusterAPI.MarkedValues() {
 		want, _ := fleetv1.ValueFor(t.Values, name, wc.Labels)
 		current = append(current, verified[name])
 		newest = append(newest, want)
 		s.Unknown = s.Unknown || verified[name] == ""
 	}
-	if len(t.ClusterAPI.MarkedValues()) > 0 && !s.Old && !observe.HasImages(t, wc, true) { // A machine template may have changed since.
+	if len(t.ClusterAPI.MarkedValues()) > 0 && !s.Old && !model.HasImages(t, wc, true) { // A machine template may have changed since.
 		s.Unknown = true
 		current = []string{s.Image}
 	}
@@ -188,7 +188,7 @@ func namesIn(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) (names []
 	case wc.Status.ClusterClass != "" && t.ClusterClass != "":
 		names = append(names, wc.Status.ClusterClass)
 	case wc.Status.ClusterClass == "" && t.Templates != fleetv1.MachineTemplates{}:
-		for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 			names = append(names, o.MachineTemplate)
 		}
 	}
@@ -198,7 +198,7 @@ func namesIn(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) (names []
 // defaultImage is a catalog with the outlook of a policy that would follow its DefaultValue.
 type defaultImage struct {
 	catalog *fleetv1.VersionCatalog
-	outlook observe.Outlook
+	outlook model.Outlook
 }
 
 func defaultImages(catalogs []*fleetv1.VersionCatalog) (all []defaultImage) {
@@ -206,7 +206,7 @@ func defaultImages(catalogs []*fleetv1.VersionCatalog) (all []defaultImage) {
 		p := &fleetv1.RolloutPolicy{}
 		p.Spec.Target.Follow = &fleetv1.Follow{Catalog: c.Name}
 		p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{ClusterClass: "${values." + DefaultValue + "}"}
-		all = append(all, defaultImage{c, observe.Namespace{Catalogs: []*fleetv1.VersionCatalog{c}}.Series(p).Outlook()})
+		all = append(all, defaultImage{c, model.Namespace{Catalogs: []*fleetv1.VersionCatalog{c}}.Series(p).Outlook()})
 	}
 	return all
 }
@@ -225,7 +225,7 @@ func byCatalog(wc *fleetv1.WorkloadCluster, catalogs []defaultImage) Status {
 			newest, found = fleetv1.ValueFor(offered.Values, DefaultValue, wc.Labels)
 		}
 		if found && len(current) > 0 && inNamespace(c.catalog, wc.Namespace) && (s.Newest == "" || s.Old) {
-			machines, _ := observe.ImageStanding(fleetv1.Target{}, wc)
+			machines, _ := model.ImageStanding(fleetv1.Target{}, wc)
 			s.Newest = newest
 			s.Old = isOld(machines) || !has(newest)
 			s.Unknown = machines == release.Unknown && !s.Old

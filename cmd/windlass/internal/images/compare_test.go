@@ -13,7 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 func TestCompare(t *testing.T) {
@@ -93,7 +93,7 @@ func TestABlockedImageMakesNoClusterOld(t *testing.T) {
 				catalog.Spec.Versions = []fleetv1.ListedVersion{
 					{Version: "v1.33.4", Values: []fleetv1.ReleaseValue{{Name: "image", Value: value}}, BlockedValues: []string{"image=ami-2"}},
 				}
-				catalog.Status.Versions = observe.WithListed(catalog, nil, time.Date(2026, 9, 1+day, 0, 0, 0, 0, time.UTC))
+				catalog.Status.Versions = model.WithListed(catalog, nil, time.Date(2026, 9, 1+day, 0, 0, 0, 0, time.UTC))
 			}
 			for basis, policies := range map[string][]*fleetv1.RolloutPolicy{"a policy": {p}, "only the catalog": nil} {
 				got := Compare(&files.Objects{

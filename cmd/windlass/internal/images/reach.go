@@ -14,7 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -126,7 +126,7 @@ func takesValue(wc *fleetv1.WorkloadCluster, t fleetv1.Target, name string) bool
 	if len(t.ClusterAPI.ImageList()) == 0 || slices.Contains(t.ClusterAPI.MarkedValues(), name) {
 		return true
 	}
-	_, needed := observe.ClusterTarget(t, wc)
+	_, needed := model.ClusterTarget(t, wc)
 	return slices.Contains(needed, name)
 }
 
@@ -171,7 +171,7 @@ func (u Usage) unreached(release string) []string {
 func (u Usage) Refusal(release string) string {
 	for _, p := range u.policies {
 		target := p.Spec.Target.ForVersion(release).WithValues(u.catalog.ValuesOf(release))
-		series := observe.Namespace{Catalogs: []*fleetv1.VersionCatalog{u.catalog}}.Series(p)
+		series := model.Namespace{Catalogs: []*fleetv1.VersionCatalog{u.catalog}}.Series(p)
 		for _, wc := range u.selected[p] {
 			if err := CheckValues(target, series.WithPublishedImages(wc, target)); err != nil && u.installs(p, release, wc) {
 				return fmt.Sprintf("the hub would refuse to upgrade %s, because %v", wc.Path(), err)
@@ -183,15 +183,15 @@ func (u Usage) Refusal(release string) string {
 
 // CheckValues returns why the hub would not write the values of a target to a cluster, such as a name to an integer.
 func CheckValues(t fleetv1.Target, wc *fleetv1.WorkloadCluster) error {
-	if filled, missing := observe.ClusterTarget(t, wc); len(missing) == 0 {
-		if _, err := observe.ImageChanges(filled.ClusterAPI, wc); err != nil && !errors.Is(err, observe.ErrImageUnread) {
+	if filled, missing := model.ClusterTarget(t, wc); len(missing) == 0 {
+		if _, err := model.ImageChanges(filled.ClusterAPI, wc); err != nil && !errors.Is(err, model.ErrImageUnread) {
 			return err
 		}
 		if err := checkPlainNames(filled.ClusterAPI, wc); err != nil {
 			return err
 		}
 	}
-	return observe.CheckVariableTypes(wc, observe.VariableChanges(t, wc))
+	return model.CheckVariableTypes(wc, model.VariableChanges(t, wc))
 }
 
 type clusterSet map[*fleetv1.WorkloadCluster]bool
@@ -212,11 +212,11 @@ func (u Usage) recipients(policies []*fleetv1.RolloutPolicy, release string) (is
 
 // installs reports whether a release is among the targets that a policy can have for a cluster.
 func (u Usage) installs(p *fleetv1.RolloutPolicy, release string, wc *fleetv1.WorkloadCluster) bool {
-	target, current := p.Spec.Target, observe.OldestKubelet(wc)
+	target, current := p.Spec.Target, model.OldestKubelet(wc)
 	switch {
-	case current == "", version.Downgrades(current, release), observe.ReleasesOf(u.catalog).Block(release) != "":
+	case current == "", version.Downgrades(current, release), model.ReleasesOf(u.catalog).Block(release) != "":
 		return false
-	case version.LaterMinor(release, observe.ReleaseMinor(p, wc)) && observe.StepTarget(target, release).MinorUpgrade != fleetv1.MinorUpgradeAllow:
+	case version.LaterMinor(release, model.ReleaseMinor(p, wc)) && model.StepTarget(target, release).MinorUpgrade != fleetv1.MinorUpgradeAllow:
 		return false
 	}
 	return target.Follow != nil || target.Version == release || slices.Contains(target.Versions, release)

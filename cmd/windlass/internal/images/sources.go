@@ -9,7 +9,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -22,7 +22,7 @@ func Sources(clusters ...*fleetv1.WorkloadCluster) string {
 		if len(clusters) > 1 {
 			heading, indent = format.Wrap(format.Width, "", "", format.Line(wc.Path())), "  "
 		}
-		for _, group := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 			if s := group.KubeletSource; s != nil {
 				cells := []string{indent + format.Line(group.Name), format.Line(string(s.Type)), format.Line(describeSource(wc, s))}
 				rows = append(rows, format.Row{Above: heading, Cells: cells})
@@ -60,7 +60,7 @@ func describeSource(wc *fleetv1.WorkloadCluster, s *fleetv1.KubeletSource) strin
 // currentImages returns the node images that the variables and the machine templates of a cluster name.
 func currentImages(wc *fleetv1.WorkloadCluster) []string {
 	all := valuesOf(Variables(wc))
-	for _, group := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 		if s := group.KubeletSource; s.Image() != "" && s.Type == fleetv1.KubeletTemplate {
 			all = append(all, s.Image())
 		}
@@ -70,7 +70,7 @@ func currentImages(wc *fleetv1.WorkloadCluster) []string {
 
 // templateImages returns the values of the image fields in the machine templates of a cluster, without checksums.
 func templateImages(wc *fleetv1.WorkloadCluster) (all []string) {
-	for _, group := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 		s := cmp.Or(group.KubeletSource, &fleetv1.KubeletSource{})
 		for _, f := range s.Images {
 			if f.Role != fleetv1.ImageRoleChecksum {

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // Unstaged describes an entry among the values of a release that a policy installs, although no cluster of the policy in its
@@ -25,7 +25,7 @@ func (u Usage) Unstaged(v string, index int) string {
 		if t.Follow == nil || !slices.Contains(t.ClusterAPI.ValueNames(), entry.Name) {
 			continue
 		}
-		staging := u.selected[observe.ByName(u.policies)[t.Follow.After]]
+		staging := u.selected[model.ByName(u.policies)[t.Follow.After]]
 		if len(staging) == 0 || slices.ContainsFunc(staging, gets) {
 			continue
 		}

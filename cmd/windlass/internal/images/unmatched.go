@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -103,7 +103,7 @@ func whyNoKind(kind string, clusters []*fleetv1.WorkloadCluster) string {
 	}
 	var existing []string
 	for _, wc := range clusters {
-		for _, group := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 			s := group.KubeletSource
 			if s == nil || s.TemplateKind == kind { // Without a source, it may have that kind.
 				return ""

@@ -14,7 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
@@ -34,7 +34,7 @@ func Variables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 // explainedImages returns the image of each node group. It returns none unless each is the value of a variable, or follows the version.
 func explainedImages(wc *fleetv1.WorkloadCluster) (all []string) {
 	values := valuesOf(Candidates(wc))
-	for _, group := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 		switch s := group.KubeletSource; {
 		case s == nil:
 		case s.PrivateLookup, slices.Contains(values, s.Image()):
@@ -52,7 +52,7 @@ func Candidates(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 		isSource := func(o fleetv1.OwnerStatus) bool {
 			return o.KubeletSource != nil && o.KubeletSource.Variable == v.Field()
 		}
-		named := capi.NamesImage(v.Field()) || slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), isSource)
+		named := capi.NamesImage(v.Field()) || slices.ContainsFunc(model.OwnersOf(wc, policy.ControlPlaneFirst), isSource)
 		return !fleetv1.IsPlainName(v.Value) || !named && !HasVersion(wc, v.Value)
 	})
 }
@@ -72,7 +72,7 @@ func Version(wc *fleetv1.WorkloadCluster) string {
 	if cp := wc.Status.ControlPlane; cp != nil && cp.Version != "" {
 		return cp.Version
 	}
-	return observe.OldestKubelet(wc)
+	return model.OldestKubelet(wc)
 }
 
 // HasVersion reports whether a value contains the version number of a cluster.
@@ -115,7 +115,7 @@ func Planned(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []fleetv1.
 // Target returns the ClusterClass and the machine templates of an upgrade, with the values of its cluster.
 func Target(cu *fleetv1.ClusterUpgrade, of fleetv1.Target) plan.Target {
 	of.ClusterAPI = cmp.Or(cu.Spec.ClusterAPI, of.ClusterAPI)
-	return observe.Target(of)
+	return model.Target(of)
 }
 
 // Apply gives a simulated cluster the variables, the images, the ClusterClass and the machine templates of an upgrade, and the values of its commit.
@@ -129,16 +129,16 @@ func Apply(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) {
 		wc.Annotations = labels.Merge(wc.Annotations, labels.Set{fleetv1.CommittedValuesAnnotation: r.ValuesText()})
 	}
 	if s.ClusterClass == "" {
-		observe.ApplyImages(cu.Spec.ClusterAPI, wc)
+		model.ApplyImages(cu.Spec.ClusterAPI, wc)
 	} else {
 		s.Variables = withChanges(s.Variables, Planned(cu, wc))
 		s.ClusterClass = cmp.Or(t.ClusterClass, s.ClusterClass)
 	}
 	if cp := s.ControlPlane; cp != nil {
-		cp.MachineTemplate = cmp.Or(observe.NewTemplate(s, *cp, t), cp.MachineTemplate)
+		cp.MachineTemplate = cmp.Or(model.NewTemplate(s, *cp, t), cp.MachineTemplate)
 	}
 	for i, o := range s.Pools {
-		s.Pools[i].MachineTemplate = cmp.Or(observe.NewTemplate(s, o, t), o.MachineTemplate)
+		s.Pools[i].MachineTemplate = cmp.Or(model.NewTemplate(s, o, t), o.MachineTemplate)
 	}
 }
 

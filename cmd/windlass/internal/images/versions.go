@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -22,7 +22,7 @@ func (u Usage) CurrentImages(release, value string) (all []Running) {
 			if !u.installs(p, release, wc) || !hasKubeletInImage(wc) {
 				continue
 			}
-			for _, c := range observe.VariableChanges(target, wc) {
+			for _, c := range model.VariableChanges(target, wc) {
 				if running := (Running{c.From, Version(wc)}); c.To == value && !slices.Contains(all, running) {
 					all = append(all, running)
 				}
@@ -33,7 +33,7 @@ func (u Usage) CurrentImages(release, value string) (all []Running) {
 }
 
 func hasKubeletInImage(wc *fleetv1.WorkloadCluster) bool {
-	return slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool {
+	return slices.ContainsFunc(model.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool {
 		return o.KubeletSource == nil || !slices.Contains([]fleetv1.KubeletSourceType{fleetv1.KubeletDownload, fleetv1.KubeletScript}, o.KubeletSource.Type)
 	})
 }

@@ -14,7 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -70,7 +70,7 @@ func ApplyCatalogs(objects *files.Objects, stored []*fleetv1.VersionCatalog, now
 				c.Spec.Versions = stored[i].Spec.Versions
 			}
 		}
-		c.Status.Versions = observe.WithListed(c, nil, now)
+		c.Status.Versions = model.WithListed(c, nil, now)
 	}
 	objects.Merge(&files.Objects{Catalogs: stored})
 }

@@ -19,7 +19,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/fleet/controller/inventory"
 )
 
 // Source is one management cluster.

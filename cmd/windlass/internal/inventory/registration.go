@@ -12,7 +12,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/admit"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -46,7 +46,7 @@ func allowImages(mc *fleetv1.ManagementCluster, clusters []*fleetv1.WorkloadClus
 		for _, v := range wc.Status.Variables {
 			fields = append(fields, v.Field())
 		}
-		for _, group := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 			if source := group.KubeletSource; source != nil && source.TemplateKind != "" && wc.Status.ClusterClass == "" {
 				kinds = append(kinds, source.TemplateKind)
 			}

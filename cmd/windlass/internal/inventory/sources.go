@@ -20,7 +20,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/manifest"
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 // Context is a source that lists the objects of some namespaces, or of all if there are none.

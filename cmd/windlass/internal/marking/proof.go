@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 )
 
 // prove checks the edits as a whole, and completes the outcome.

@@ -23,7 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/settings"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/typed"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -47,7 +47,7 @@ type Request struct {
 type drafter struct {
 	Request
 	objects   *files.Objects
-	namespace observe.Namespace
+	namespace model.Namespace
 	except    []labels.Selector
 	// unfinished has the minor upgrades that have started, by the name of their WorkloadCluster.
 	unfinished map[string]fleetv1.MinorUpgradeRecord
@@ -100,16 +100,16 @@ func newDrafter(r Request, all *files.Objects) (*drafter, error) {
 	d.namespace.Catalogs = nil
 	for _, c := range all.Catalogs { // One in a file has no status.
 		c = c.DeepCopy()
-		c.Status.Versions = observe.WithListed(c, nil, r.Now)
+		c.Status.Versions = model.WithListed(c, nil, r.Now)
 		d.namespace.Catalogs = append(d.namespace.Catalogs, c)
 	}
 	d.unfinished = d.namespace.UnfinishedMinorUpgrades()
 	return d, d.parseExceptions()
 }
 
-func namespaceOf(all *files.Objects) observe.Namespace {
-	inv := observe.Inventory{Members: observe.ByName(all.Members), Clusters: all.Clusters, Repositories: all.Repositories, Upgrades: all.Upgrades}
-	return observe.Namespace{Inventory: inv, Policies: all.Policies, Catalogs: all.Catalogs, Rollouts: all.Rollouts}
+func namespaceOf(all *files.Objects) model.Namespace {
+	inv := model.Inventory{Members: model.ByName(all.Members), Clusters: all.Clusters, Repositories: all.Repositories, Upgrades: all.Upgrades}
+	return model.Namespace{Inventory: inv, Policies: all.Policies, Catalogs: all.Catalogs, Rollouts: all.Rollouts}
 }
 
 func (d *drafter) isFixed() bool { return !version.OnlyMinor(d.Version) }
@@ -157,7 +157,7 @@ func pathsOf(clusters []*fleetv1.WorkloadCluster) (paths []string) {
 
 // add drafts the policy of a fleet, with the settings of production.
 func (d *drafter) add(name string, f *fleet) (err error) {
-	if observe.ByName(d.objects.Policies)[name] != nil {
+	if model.ByName(d.objects.Policies)[name] != nil {
 		return fmt.Errorf("namespace %s already has a RolloutPolicy %s; delete it to draft it again, or choose another name", d.Namespace, name)
 	}
 	p := &fleetv1.RolloutPolicy{Namespace: d.Namespace, Name: name, Spec: *f.production().Spec.DeepCopy()}
@@ -199,7 +199,7 @@ func (d *drafter) link(spec *fleetv1.RolloutPolicySpec, f *fleet) {
 		spec.PatchedBy = append(spec.PatchedBy, s.Name)
 	}
 	patches, first := spec.Target.Follow, f.stages[0]
-	minAge := &metav1.Duration{Duration: first.Spec.MinAge(observe.ByName(d.objects.Catalogs)[patches.Catalog])}
+	minAge := &metav1.Duration{Duration: first.Spec.MinAge(model.ByName(d.objects.Catalogs)[patches.Catalog])}
 	spec.Target.Follow = &fleetv1.Follow{Catalog: patches.Catalog, MinAge: minAge, UpTo: d.Version, Revisions: patches.Revisions}
 	spec.Target.MinorUpgrade = fleetv1.MinorUpgradeAllow
 	spec.Calendars = nil
@@ -218,7 +218,7 @@ func (d *drafter) addSteps(p *fleetv1.RolloutPolicy, f *fleet, waves []*wave) {
 		d.addStep("Publish its node images",
 			hint.ForHub("windlass catalog add", d.HubFlags)+" "+p.Spec.Target.Catalog()+" "+v+" --value "+strings.Join(names, "=… --value ")+"=…"+" -n "+d.Namespace)
 	}
-	if fix := lastFixes(patchPolicies(series), d.Version); !d.isFixed() && observe.AsksForFix(series, cmp.Or(v, d.Version)) {
+	if fix := lastFixes(patchPolicies(series), d.Version); !d.isFixed() && model.AsksForFix(series, cmp.Or(v, d.Version)) {
 		d.addStep(versionOf(fix.patch)+" was expedited, so no cluster starts until you name a release of "+d.Version+" that has its fix",
 			hint.ForHub("windlass expedite", d.HubFlags)+" "+cmp.Or(v, d.Version+".…")+` --reason="…"`+" -n "+d.Namespace)
 	}

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -29,7 +29,7 @@ func (d *drafter) fixVersion(p *fleetv1.RolloutPolicy, f *fleet, waves []*wave) 
 	d.warn("the draft has the fixed version " + d.Version + ". It does not follow newer releases, new clusters or changed windows, and it can install " +
 		"a blocked release or remove an expedited fix. With --minor " + version.MinorOf(d.Version) + ", the hub handles all of that")
 	for _, s := range f.active() { // Only a policy with patchedBy keeps that limit.
-		if above := observe.MaxVersions(s.RolloutPolicy, nil).Exceeded(f.releases[0]); above.Reason != "" {
+		if above := model.MaxVersions(s.RolloutPolicy, nil).Exceeded(f.releases[0]); above.Reason != "" {
 			return nil, errors.New(above.Message)
 		}
 	}
@@ -153,13 +153,13 @@ func (s *stage) isOpen() bool { return s.Spec.AnyTime != nil }
 
 func (d *drafter) lacksCopies(s *stage) bool {
 	selectsByLabel := s.Spec.Clusters.Selector != nil && s.Spec.Clusters.ManagementClusterSelector == nil
-	return slices.ContainsFunc(s.Spec.Calendars, func(name string) bool { return !selectsByLabel || observe.ByName(d.objects.Calendars)[name] == nil })
+	return slices.ContainsFunc(s.Spec.Calendars, func(name string) bool { return !selectsByLabel || model.ByName(d.objects.Calendars)[name] == nil })
 }
 
 func (d *drafter) copiesFor(p *fleetv1.RolloutPolicy, s *stage) (copies []*fleetv1.MaintenanceCalendar) {
 	for _, name := range s.Spec.Calendars {
 		c := &fleetv1.MaintenanceCalendar{
-			Namespace: p.Namespace, Name: p.Name + "-" + s.Name + "-" + name, Spec: observe.ByName(d.objects.Calendars)[name].Spec,
+			Namespace: p.Namespace, Name: p.Name + "-" + s.Name + "-" + name, Spec: model.ByName(d.objects.Calendars)[name].Spec,
 		}
 		c.Spec.ClusterSelector = s.Spec.Clusters.Selector
 		copies = append(copies, c)

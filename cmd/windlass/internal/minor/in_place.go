@@ -13,12 +13,12 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
 func (f *fleet) isInPlace() bool {
-	return !observe.Method(f.production().Spec.Target.ClusterAPI).Traits().WritesVersion
+	return !model.Method(f.production().Spec.Target.ClusterAPI).Traits().WritesVersion
 }
 
 // addDrainSteps names the registrations for which clusters would wait, since Kubernetes requires a drain before a minor upgrade of a kubelet.

@@ -16,10 +16,10 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -72,7 +72,7 @@ func lastFixes(policies []*fleetv1.RolloutPolicy, to string) (last fixes) {
 }
 
 // patchPolicies returns the policies named in patchedBy.
-func patchPolicies(s observe.Series) []*fleetv1.RolloutPolicy {
+func patchPolicies(s model.Series) []*fleetv1.RolloutPolicy {
 	return slices.DeleteFunc(slices.Clone(s.Stages.Policies), func(p *fleetv1.RolloutPolicy) bool { return !slices.Contains(s.Policy.Spec.PatchedBy, p.Name) })
 }
 
@@ -85,7 +85,7 @@ func AfterExpedite(all *files.Objects, versions []string) (notices []Notice) {
 	n := namespaceOf(all)
 	for _, p := range all.Policies {
 		series := n.Series(p)
-		if len(observe.AwaitingMinorUpgrade(series)) == 0 {
+		if len(model.AwaitingMinorUpgrade(series)) == 0 {
 			continue
 		}
 		minor := p.Spec.Target.Follow.UpTo
@@ -112,7 +112,7 @@ func hasFix(t fleetv1.Target, f release.Fix) bool {
 	if order := version.CompareReleases(t.Version, v); order != 0 {
 		return order > 0
 	}
-	return values == "" || len(t.Values) == 0 || observe.Covers(values, t)
+	return values == "" || len(t.Values) == 0 || model.Covers(values, t)
 }
 
 // isFixedUpgrade reports whether a Rollout is the running minor upgrade of a policy with one version.
@@ -133,7 +133,7 @@ func ReadRisks(ctx context.Context, hub client.Client, rollouts []*fleetv1.Rollo
 	if err != nil {
 		return []Notice{{Message: "Warning: rollout " + rollouts[i].Name + " was not checked for blocked releases and expedited fixes: " + err.Error()}}
 	}
-	n := observe.Namespace{Inventory: s.Inventory(namespace), Policies: s.Policies, Catalogs: s.Catalogs}
+	n := model.Namespace{Inventory: s.Inventory(namespace), Policies: s.Policies, Catalogs: s.Catalogs}
 	if edited != nil {
 		n.Catalogs = append(slices.DeleteFunc(n.Catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Name == edited.Name }), edited)
 	}
@@ -143,8 +143,8 @@ func ReadRisks(ctx context.Context, hub client.Client, rollouts []*fleetv1.Rollo
 	return notices
 }
 
-func fixedRisks(n observe.Namespace, ro *fleetv1.Rollout) []Notice {
-	own := observe.ByName(n.Policies)[ro.Spec.Policy.Name]
+func fixedRisks(n model.Namespace, ro *fleetv1.Rollout) []Notice {
+	own := model.ByName(n.Policies)[ro.Spec.Policy.Name]
 	if own == nil || !isFixedUpgrade(ro) {
 		return nil
 	}
@@ -169,15 +169,15 @@ func fixedRisks(n observe.Namespace, ro *fleetv1.Rollout) []Notice {
 }
 
 // patchingPolicies returns the other policies of the clusters that a minor upgrade has yet to finish.
-func patchingPolicies(n observe.Namespace, own *fleetv1.RolloutPolicy, to string) []*fleetv1.RolloutPolicy {
+func patchingPolicies(n model.Namespace, own *fleetv1.RolloutPolicy, to string) []*fleetv1.RolloutPolicy {
 	n.Inventory.Clusters = slices.DeleteFunc(n.Series(own).Selected(), func(wc *fleetv1.WorkloadCluster) bool {
-		return release.MinorNumber(observe.OldestKubelet(wc)) >= release.MinorNumber(to)
+		return release.MinorNumber(model.OldestKubelet(wc)) >= release.MinorNumber(to)
 	})
 	return slices.DeleteFunc(slices.Clone(n.Policies), func(p *fleetv1.RolloutPolicy) bool { return p == own || len(n.Series(p).Selected()) == 0 })
 }
 
 // installedRelease returns what a fixed target installs now, and the block against that in the catalog of a patch policy, if any.
-func installedRelease(n observe.Namespace, policies []*fleetv1.RolloutPolicy, fixed fleetv1.Target) (installs fleetv1.Target, blocked string) {
+func installedRelease(n model.Namespace, policies []*fleetv1.RolloutPolicy, fixed fleetv1.Target) (installs fleetv1.Target, blocked string) {
 	installs = fixed
 	for _, p := range policies {
 		series := n.Series(p)
@@ -193,7 +193,7 @@ func installedRelease(n observe.Namespace, policies []*fleetv1.RolloutPolicy, fi
 				installs = current
 			}
 		}
-		blocked = cmp.Or(blocked, observe.ReleasesOf(series.Catalog).Block(installs.Version, pairsOf(installs.Values)...))
+		blocked = cmp.Or(blocked, model.ReleasesOf(series.Catalog).Block(installs.Version, pairsOf(installs.Values)...))
 	}
 	return installs, blocked
 }

@@ -12,7 +12,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -21,7 +21,7 @@ import (
 // first. They have the build that a cluster needs.
 func (d *drafter) releasesFor(s *stage, example *fleetv1.WorkloadCluster) (all []string) {
 	catalog := cmp.Or(d.namespace.Series(s.RolloutPolicy).Catalog, &fleetv1.VersionCatalog{})
-	releases := observe.ReleasesOf(catalog)
+	releases := model.ReleasesOf(catalog)
 	provider := capi.ProviderOf(ptr.Deref(example.Status.ControlPlane, fleetv1.OwnerStatus{}).Kind)
 	for _, known := range catalog.Status.Versions {
 		v := known.Version

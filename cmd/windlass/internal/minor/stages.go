@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -65,7 +65,7 @@ func (f *fleet) production() *stage {
 
 // followers returns the policies that follow only patches, after a policy or after none.
 func (d *drafter) followers(after string) []*fleetv1.RolloutPolicy {
-	all := slices.DeleteFunc(observe.Followers(after, d.objects.Policies), func(p *fleetv1.RolloutPolicy) bool {
+	all := slices.DeleteFunc(model.Followers(after, d.objects.Policies), func(p *fleetv1.RolloutPolicy) bool {
 		return p.Spec.Target.Follow == nil || p.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow
 	})
 	slices.SortFunc(all, func(a, b *fleetv1.RolloutPolicy) int { return cmp.Compare(a.Name, b.Name) })
@@ -101,7 +101,7 @@ func (d *drafter) fleetFrom(first *fleetv1.RolloutPolicy) (*fleet, error) {
 // assignClusters gives each cluster that needs the upgrade to the last stage that selects it, as the hub does.
 func (d *drafter) assignClusters(f *fleet) {
 	assigned, minor := map[string]bool{}, release.MinorNumber(d.Version)
-	hosts := observe.NewHosts(d.namespace.Inventory.Members)
+	hosts := model.NewHosts(d.namespace.Inventory.Members)
 	for _, s := range slices.Backward(f.stages) {
 		series := d.namespace.Series(s.RolloutPolicy)
 		selected := series.Selected()
@@ -115,7 +115,7 @@ func (d *drafter) assignClusters(f *fleet) {
 			case next < minor:
 				d.farBehind = append(d.farBehind, wc)
 			case d.isFixed() && slices.Contains(withoutCalendar, wc): // A calendar of another stage could give it a window.
-				d.warn("the draft omits " + wc.Path() + ": " + observe.WhyNoCalendar(s.RolloutPolicy, d.objects.Calendars))
+				d.warn("the draft omits " + wc.Path() + ": " + model.WhyNoCalendar(s.RolloutPolicy, d.objects.Calendars))
 			default:
 				s.clusters = append(s.clusters, wc)
 			}
@@ -126,7 +126,7 @@ func (d *drafter) assignClusters(f *fleet) {
 
 // nextMinor returns the number of the minor version to which a cluster has to be upgraded next.
 func (d *drafter) nextMinor(wc *fleetv1.WorkloadCluster) int {
-	switch started, current := d.unfinished[wc.Name].Version, observe.StepMinor(wc); {
+	switch started, current := d.unfinished[wc.Name].Version, model.StepMinor(wc); {
 	case started != "":
 		return release.MinorNumber(started)
 	case current == "": // The planner reports what is unknown.
@@ -150,10 +150,10 @@ func (d *drafter) planStage(s *stage, v string) error {
 	spec, target, inv := s.Spec, s.fixedTarget(v), d.namespace.Inventory
 	inv.Clusters = s.clusters
 	spec.Recovery = fleetv1.RecoveryAutomatic // A cluster that the policy names may stay behind.
-	if observe.Target(target).Traits().WritesVersion {
+	if model.Target(target).Traits().WritesVersion {
 		target.ClusterAPI = &fleetv1.ClusterAPITarget{} // Its images may not be published yet.
 	}
-	in, err := observe.PlanInput(&spec, target, inv)
+	in, err := model.PlanInput(&spec, target, inv)
 	if err != nil {
 		return err
 	}

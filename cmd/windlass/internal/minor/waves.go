@@ -15,7 +15,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -90,7 +90,7 @@ func (w *wave) addGates(other *wave) {
 func (d *drafter) keepTester(waves []*wave, f *fleet) (others, last []*wave) {
 	staging := f.stages[0]
 	canTest := func(wc *fleetv1.WorkloadCluster) bool {
-		return observe.StepMinor(wc) == d.previous() && d.unfinished[wc.Name].Version == ""
+		return model.StepMinor(wc) == d.previous() && d.unfinished[wc.Name].Version == ""
 	}
 	forGood := slices.ContainsFunc(f.stages[1:], func(s *stage) bool { return slices.ContainsFunc(s.staying, canTest) })
 	if isNeeded := forGood || len(f.active()) > 1; !isNeeded || slices.ContainsFunc(staging.staying, canTest) {

@@ -10,23 +10,23 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
 // Windows warns of the ways in which the maintenance windows of a policy do not do what its author probably expects.
-func Windows(s observe.Series, calendars []*fleetv1.MaintenanceCalendar, now time.Time) []string {
+func Windows(s model.Series, calendars []*fleetv1.MaintenanceCalendar, now time.Time) []string {
 	return append(regionalCalendars(s, calendars), shortTimeout(s, calendars, now)...)
 }
 
 // regionalCalendars warns of calendars with selectors that a policy uses without calendarsByCluster.
-func regionalCalendars(s observe.Series, calendars []*fleetv1.MaintenanceCalendar) (all []string) {
+func regionalCalendars(s model.Series, calendars []*fleetv1.MaintenanceCalendar) (all []string) {
 	spec, clusters := &s.Policy.Spec, s.Selected()
-	selecting := observe.SelectingCalendars(calendars, clusters)
+	selecting := model.SelectingCalendars(calendars, clusters)
 	var overridden, uncovered []string
 	for _, cal := range calendars {
 		omitsCluster := slices.ContainsFunc(selecting, func(names []string) bool { return !slices.Contains(names, cal.Name) })
-		if cal.Spec.ClusterSelector != nil && slices.Contains(observe.CommonCalendars(s.Policy, calendars), cal.Name) && omitsCluster {
+		if cal.Spec.ClusterSelector != nil && slices.Contains(model.CommonCalendars(s.Policy, calendars), cal.Name) && omitsCluster {
 			overridden = append(overridden, cal.Name)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/window"
 )
@@ -36,12 +36,12 @@ type stage struct {
 }
 
 // NewRoute returns the Route to some clusters of a policy with patchedBy.
-func NewRoute(s observe.Series, waiting []*fleetv1.WorkloadCluster, calendars []*fleetv1.MaintenanceCalendar) Route {
+func NewRoute(s model.Series, waiting []*fleetv1.WorkloadCluster, calendars []*fleetv1.MaintenanceCalendar) Route {
 	r, left := Route{minor: s.Policy, catalog: s.Catalog, stages: map[string]stage{}}, s.Inventory
 	left.Clusters = waiting
 	for _, p := range s.Stages.Policies {
 		if slices.Contains(s.Policy.Spec.PatchedBy, p.Name) {
-			r.stages[p.Name] = stage{p, windowsOf(p, s.Inventory, calendars, nil), windowsOf(p, left, calendars, observe.CommonCalendars(s.Policy, calendars))}
+			r.stages[p.Name] = stage{p, windowsOf(p, s.Inventory, calendars, nil), windowsOf(p, left, calendars, model.CommonCalendars(s.Policy, calendars))}
 		}
 	}
 	return r
@@ -49,11 +49,11 @@ func NewRoute(s observe.Series, waiting []*fleetv1.WorkloadCluster, calendars []
 
 // windowsOf returns the distinct windows of the clusters of a policy, to which further calendars may apply. It omits those that are
 // missing or invalid, which a plan reports anyway.
-func windowsOf(p *fleetv1.RolloutPolicy, inv observe.Inventory, calendars []*fleetv1.MaintenanceCalendar, further []string) (all []window.Set) {
-	clusters, seen := observe.Namespace{Inventory: inv}.Series(p).Selected(), map[string]bool{}
-	for i, selecting := range observe.SelectingCalendars(calendars, clusters) {
-		names := slices.Concat(selecting, observe.CommonCalendars(p, calendars), further)
-		zone := observe.Zone(clusters[i], inv.Members[clusters[i].Spec.ManagementCluster])
+func windowsOf(p *fleetv1.RolloutPolicy, inv model.Inventory, calendars []*fleetv1.MaintenanceCalendar, further []string) (all []window.Set) {
+	clusters, seen := model.Namespace{Inventory: inv}.Series(p).Selected(), map[string]bool{}
+	for i, selecting := range model.SelectingCalendars(calendars, clusters) {
+		names := slices.Concat(selecting, model.CommonCalendars(p, calendars), further)
+		zone := model.Zone(clusters[i], inv.Members[clusters[i].Spec.ManagementCluster])
 		key := fmt.Sprint(names, zone)
 		if seen[key] {
 			continue
@@ -64,7 +64,7 @@ func windowsOf(p *fleetv1.RolloutPolicy, inv observe.Inventory, calendars []*fle
 			if !slices.Contains(names, c.Name) {
 				continue
 			}
-			if hours, _, err := window.Compile(observe.WindowSpec(&c.Spec, zone)); err == nil {
+			if hours, _, err := window.Compile(model.WindowSpec(&c.Spec, zone)); err == nil {
 				compiled = append(compiled, hours)
 			}
 		}

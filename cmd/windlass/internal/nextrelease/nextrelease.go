@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -49,9 +49,9 @@ func WithExampleValues(t fleetv1.Target, clusters ...*fleetv1.WorkloadCluster) f
 }
 
 // Upgrade describes how a policy would upgrade a cluster to its next patch, or with patchedBy to its next minor version.
-func Upgrade(s observe.Series, wc *fleetv1.WorkloadCluster, now time.Time) observe.PlannedUpgrade {
-	current := observe.OldestKubelet(wc)
-	if observe.Target(s.Policy.Spec.Target).Traits().WritesVersion {
+func Upgrade(s model.Series, wc *fleetv1.WorkloadCluster, now time.Time) model.PlannedUpgrade {
+	current := model.OldestKubelet(wc)
+	if model.Target(s.Policy.Spec.Target).Traits().WritesVersion {
 		current = images.Version(wc)
 	}
 	u, _ := UpgradeTo(s, wc, nextVersion(s.Policy, current), now)
@@ -60,21 +60,21 @@ func Upgrade(s observe.Series, wc *fleetv1.WorkloadCluster, now time.Time) obser
 
 // UpgradeTo describes how a policy would upgrade a cluster to a version. If the catalog lacks values of that version, it returns their
 // names, and assumes a new image that fits.
-func UpgradeTo(s observe.Series, wc *fleetv1.WorkloadCluster, version string, now time.Time) (u observe.PlannedUpgrade, missing []string) {
+func UpgradeTo(s model.Series, wc *fleetv1.WorkloadCluster, version string, now time.Time) (u model.PlannedUpgrade, missing []string) {
 	settings := s.Policy.Spec.Settings()
-	u = observe.UpgradeOf(wc, s.Inventory.Members[wc.Spec.ManagementCluster], nil, now)
+	u = model.UpgradeOf(wc, s.Inventory.Members[wc.Spec.ManagementCluster], nil, now)
 	u.Target = version
-	u.Groups = observe.OwnersOf(wc, policy.Order(settings.Order))
+	u.Groups = model.OwnersOf(wc, policy.Order(settings.Order))
 	u.SingleControlPlane = settings.SingleControlPlane
-	u.InPlace = !observe.Target(s.Policy.Spec.Target).Traits().WritesVersion
+	u.InPlace = !model.Target(s.Policy.Spec.Target).Traits().WritesVersion
 	if u.InPlace {
 		return u, nil
 	}
 	u.ImageCheck = settings.ImageCheck
-	u.Declared = observe.RepositoryOf(s.Inventory.Repositories, wc) != nil
-	forCluster := observe.ClusterTarget
+	u.Declared = model.RepositoryOf(s.Inventory.Repositories, wc) != nil
+	forCluster := model.ClusterTarget
 	if u.Declared {
-		forCluster = observe.DeclaredTarget
+		forCluster = model.DeclaredTarget
 	}
 	target := s.Policy.Spec.Target.ForVersion(version)
 	filled, missing := forCluster(target.WithValues(cmp.Or(s.Catalog, &fleetv1.VersionCatalog{}).ValuesOf(version)), wc)
@@ -87,7 +87,7 @@ func UpgradeTo(s observe.Series, wc *fleetv1.WorkloadCluster, version string, no
 }
 
 // Obstacles describes what a following policy would run into with the next patch of some of its clusters.
-func Obstacles(s observe.Series, clusters []*fleetv1.WorkloadCluster, now time.Time) []string {
+func Obstacles(s model.Series, clusters []*fleetv1.WorkloadCluster, now time.Time) []string {
 	if s.Policy.Spec.Target.Follow == nil {
 		return nil
 	}
@@ -98,10 +98,10 @@ func Obstacles(s observe.Series, clusters []*fleetv1.WorkloadCluster, now time.T
 		if u.Target == "" || wc.Status.Unsupported != "" {
 			continue
 		}
-		if _, err := observe.ImageChanges(u.ClusterAPI, s.WithPublishedImages(wc, withNewestValues(s))); err != nil {
+		if _, err := model.ImageChanges(u.ClusterAPI, s.WithPublishedImages(wc, withNewestValues(s))); err != nil {
 			found.Add(wc.Path(), when+"the upgrade is refused, because "+err.Error())
 		}
-		if refused := observe.Obstacles(u.Refusals()).Certain(); refused != "" {
+		if refused := model.Obstacles(u.Refusals()).Certain(); refused != "" {
 			found.Add(wc.Path(), when+"the upgrade waits ("+policy.Phrase(policy.ReasonVersionRefused)+"), because "+refused)
 		}
 		obstacles := causedByTarget(u)
@@ -116,23 +116,23 @@ func Obstacles(s observe.Series, clusters []*fleetv1.WorkloadCluster, now time.T
 }
 
 // causedByTarget omits the obstacles that a cluster also has without an upgrade.
-func causedByTarget(u observe.PlannedUpgrade) observe.Obstacles {
-	all := observe.FindObstacles(u)
+func causedByTarget(u model.PlannedUpgrade) model.Obstacles {
+	all := model.FindObstacles(u)
 	u.Target = ""
-	anyway := observe.FindObstacles(u)
+	anyway := model.FindObstacles(u)
 	return slices.DeleteFunc(all, func(f fleetv1.Finding) bool { return slices.Contains(anyway, f) })
 }
 
 // Merges warns of the clusters that a policy would give one machine template. It skips those that Git declares.
-func Merges(s observe.Series) []string {
+func Merges(s model.Series) []string {
 	clusters := s.Selected()
-	declarations := observe.Declarations(s.Inventory.Repositories, clusters)
+	declarations := model.Declarations(s.Inventory.Repositories, clusters)
 	direct := slices.DeleteFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool { return declarations[wc.Name].Repository != nil })
-	return observe.TemplateMerges(withNewestValues(s), direct)
+	return model.TemplateMerges(withNewestValues(s), direct)
 }
 
 // withNewestValues returns the target of a policy. Its values may give each cluster another template.
-func withNewestValues(s observe.Series) fleetv1.Target {
+func withNewestValues(s model.Series) fleetv1.Target {
 	t := s.Policy.Spec.Target
 	if !t.HasSteps() {
 		return s.Target(t.Version)

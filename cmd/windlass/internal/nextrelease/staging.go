@@ -9,8 +9,8 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -21,13 +21,13 @@ import (
 const day = 24 * time.Hour
 
 // shortTimeout warns if a policy can overtake the one that it follows, although nothing is wrong there.
-func shortTimeout(s observe.Series, calendars []*fleetv1.MaintenanceCalendar, now time.Time) []string {
+func shortTimeout(s model.Series, calendars []*fleetv1.MaintenanceCalendar, now time.Time) []string {
 	follow := s.Policy.Spec.Target.Follow
 	if follow == nil || follow.AfterTimeout == nil {
 		return nil
 	}
 	var needed time.Duration
-	left := observe.ByName(s.Stages.Policies) // The policies may form a cycle.
+	left := model.ByName(s.Stages.Policies) // The policies may form a cycle.
 	for p := left[follow.After]; p != nil && p.Spec.Target.Follow != nil; p = left[p.Spec.Target.Follow.After] {
 		delete(left, p.Name)
 		needed += TimeToVerify(p, s.Catalog, s.Inventory, calendars, now)
@@ -47,23 +47,23 @@ func TimeoutFor(needed time.Duration) time.Duration {
 
 // TimeToVerify returns how long a following policy can take for a patch, if that is published at the worst time and nothing fails.
 func TimeToVerify(
-	p *fleetv1.RolloutPolicy, catalog *fleetv1.VersionCatalog, inv observe.Inventory, calendars []*fleetv1.MaintenanceCalendar, now time.Time,
+	p *fleetv1.RolloutPolicy, catalog *fleetv1.VersionCatalog, inv model.Inventory, calendars []*fleetv1.MaintenanceCalendar, now time.Time,
 ) time.Duration {
 	p = p.DeepCopy()
 	p.Status = fleetv1.RolloutPolicyStatus{}
-	if observe.Target(p.Spec.Target).Traits().WritesVersion {
+	if model.Target(p.Spec.Target).Traits().WritesVersion {
 		p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{} // Its images are not published yet.
 	}
 	inv.Upgrades = nil
 	minors := map[string]bool{}
-	for _, wc := range (observe.Namespace{Inventory: inv}).Series(p).Selected() {
-		minors[version.MinorOf(observe.OldestKubelet(wc))] = true
+	for _, wc := range (model.Namespace{Inventory: inv}).Series(p).Selected() {
+		minors[version.MinorOf(model.OldestKubelet(wc))] = true
 	}
 	var longest time.Duration
 	for minor := range minors {
 		ro := next.Unstored(p, fleetv1.RolloutSpec{Target: p.Spec.Target.ForVersion(minor + ".999"), Number: 1, Step: true})
-		if h, err := next.Plan(observe.Hub{Rollout: ro, Policy: p, Calendars: calendars}, inv, now); err == nil {
-			longest = max(longest, longestRollout(unhindered(observe.Fleet(h)), now))
+		if h, err := next.Plan(model.Hub{Rollout: ro, Policy: p, Calendars: calendars}, inv, now); err == nil {
+			longest = max(longest, longestRollout(unhindered(model.Fleet(h)), now))
 		}
 	}
 	return p.Spec.MinAge(catalog) + longest

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -35,7 +35,7 @@ func KubeletSource(wc *fleetv1.WorkloadCluster) string { return wc.Labels[fleetv
 
 // AnySource reports whether the kubelet source of one of the node groups matches.
 func AnySource(wc *fleetv1.WorkloadCluster, is func(*fleetv1.KubeletSource) bool) bool {
-	return slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool {
+	return slices.ContainsFunc(model.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool {
 		return o.KubeletSource != nil && is(o.KubeletSource)
 	})
 }
@@ -81,7 +81,7 @@ func isVersion(value string) bool {
 
 // For drafts the node images of the clusters of one group.
 func For(clusters []*fleetv1.WorkloadCluster) (n Target) {
-	if slices.ContainsFunc(clusters, observe.SupportsInPlace) {
+	if slices.ContainsFunc(clusters, model.SupportsInPlace) {
 		return n
 	}
 	clusters = slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.Unsupported != "" })

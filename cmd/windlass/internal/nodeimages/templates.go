@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -79,7 +79,7 @@ func differInFields(groups []copiedGroup) bool {
 
 func copiedGroups(wc *fleetv1.WorkloadCluster) (all []copiedGroup) {
 	var earlier []string // Pools still have these during a rollout.
-	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 		if !IsCopied(wc, o) {
 			continue
 		}

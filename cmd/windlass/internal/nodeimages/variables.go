@@ -11,7 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -54,7 +54,7 @@ func ChangingVariables(wc *fleetv1.WorkloadCluster, variables []fleetv1.ClusterV
 
 // companionWith returns the field that has a value beside the image of a node group, such as its checksum.
 func companionWith(wc *fleetv1.WorkloadCluster, value string) (fleetv1.ImageField, bool) {
-	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 		for _, f := range o.KubeletSource.Companions() {
 			if f.Value == value {
 				return f, true
@@ -66,7 +66,7 @@ func companionWith(wc *fleetv1.WorkloadCluster, value string) (fleetv1.ImageFiel
 
 // withSourceVariables adds the variables that the hub has recognized only by finding their value in a machine template.
 func withSourceVariables(all []fleetv1.ClusterVariable, wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
-	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 		s := o.KubeletSource
 		if s == nil || s.Variable == "" || s.PrivateLookup || images.Has(all, s.Variable) {
 			continue

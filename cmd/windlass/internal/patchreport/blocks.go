@@ -60,7 +60,7 @@ func (b *builder) isConcernedBy(block fleetv1.RecordedBlock) bool {
 }
 
 // hasBlock reports whether a block is about the release of a rollout, and was not removed before its plan.
-func (r *rollout) hasBlock(block fleetv1.RecordedBlock) bool {
+func (r *recordedRollout) hasBlock(block fleetv1.RecordedBlock) bool {
 	wasOver := block.Until != nil && !block.Until.After(r.plannedAt())
 	return block.Covers(r.Version, r.Values) && !wasOver
 }

@@ -16,9 +16,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -29,7 +29,7 @@ import (
 type builder struct {
 	Options
 	state    *hubstate.State
-	rollouts []*rollout
+	rollouts []*recordedRollout
 	// clusters is limited by the requested selector and policy.
 	clusters []*cluster
 	// policies select each cluster now. Those that follow a catalog come first.
@@ -182,7 +182,7 @@ func (b *builder) rows(c *cluster) (all []Row) {
 	if c.object != nil {
 		lag := b.statusOf(c).Release
 		wants, _ := release.SplitArtifact(lag.Wants)
-		present = &sighting{at: b.now, since: lag.Since, version: observe.OldestKubelet(c.object), wants: wants}
+		present = &sighting{at: b.now, since: lag.Since, version: model.OldestKubelet(c.object), wants: wants}
 	}
 	for _, row := range rowsOf(c, present, b.to, b.now) {
 		if cmp.Or(row.Since, row.endedBy).After(b.to) {

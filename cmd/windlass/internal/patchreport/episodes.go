@@ -26,7 +26,7 @@ func (e episode) overlaps(from, to time.Time) bool { return !e.From.After(to) &&
 func (e episode) endsBefore(t time.Time) bool { return e.Until != nil && e.Until.Time.Before(t) }
 
 // episodesOf returns the episodes by cluster, the oldest first. Those of whole policies have the empty name.
-func (o Options) episodesOf(policies []*fleetv1.RolloutPolicy, rollouts []*rollout) map[string][]episode {
+func (o Options) episodesOf(policies []*fleetv1.RolloutPolicy, rollouts []*recordedRollout) map[string][]episode {
 	type identity struct {
 		policy, cluster, rollout string
 		kind                     fleetv1.EpisodeKind
@@ -40,7 +40,7 @@ func (o Options) episodesOf(policies []*fleetv1.RolloutPolicy, rollouts []*rollo
 			latest[identity{policy, e.Cluster, e.Rollout, e.Kind, e.From.Unix()}] = episode{e, policy}
 		}
 	}
-	byEnd := func(a, b *rollout) int { return fleetv1.Instant(a.EndedAt).Compare(fleetv1.Instant(b.EndedAt)) }
+	byEnd := func(a, b *recordedRollout) int { return fleetv1.Instant(a.EndedAt).Compare(fleetv1.Instant(b.EndedAt)) }
 	for _, r := range slices.SortedFunc(slices.Values(rollouts), byEnd) {
 		add(r.Policy, r.Episodes, r.EndedAt)
 	}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -29,7 +29,7 @@ var lastingKinds = []fleetv1.EpisodeKind{fleetv1.EpisodeBroken, fleetv1.EpisodeR
 
 // events returns the failures and the exceptions in the period. Actions count if their rollout has a cluster of the report.
 func (b *builder) events() (failures, exceptions []Event) {
-	concerned := sets.New[*rollout]()
+	concerned := sets.New[*recordedRollout]()
 	if b.policy == "" && b.selector.Empty() { // A restart may have found no cluster to plan.
 		concerned.Insert(b.rollouts...)
 	}
@@ -88,7 +88,7 @@ func (b *builder) eventsOf(c *cluster) (failures, exceptions []Event) {
 			holdIsKnown = true
 		}
 	}
-	if wc := c.object; !holdIsKnown && !b.isPast() && observe.OwnerDefers(wc, b.now) { // No policy selects it, or has seen that yet.
+	if wc := c.object; !holdIsKnown && !b.isPast() && model.OwnerDefers(wc, b.now) { // No policy selects it, or has seen that yet.
 		exceptions = append(exceptions, Event{Kind: string(fleetv1.EpisodeHold), Subject: c.path, Message: ownerDefers, Reason: cmp.Or(wc.Status.Hold, wc.Status.DeferReason)})
 	}
 	return failures, exceptions
@@ -109,7 +109,7 @@ func (b *builder) inPeriod(all []Event) []Event {
 }
 
 // actions returns an event for each action of a user, and for each retry.
-func (r *rollout) actions() (all []Event) {
+func (r *recordedRollout) actions() (all []Event) {
 	for _, a := range r.Actions {
 		if a.Verb == fleetv1.VerbRetry || !a.Automatic {
 			all = append(all, Event{At: a.At.Time, Kind: string(a.Verb), Subject: r.Rollout.Name, By: a.By, Message: a.Message, Reason: a.Reason, Reference: a.Reference})
@@ -207,7 +207,7 @@ func (u upgrade) failedDuring(e episode) bool {
 }
 
 // objections returns the rejections among some Approvals of a rollout, and the checks that staging has overridden.
-func (r *rollout) objections(approvals []fleetv1.RecordedApproval) (all []Event) {
+func (r *recordedRollout) objections(approvals []fleetv1.RecordedApproval) (all []Event) {
 	if r.Caveat != "" {
 		all = append(all, Event{At: r.plannedAt(), Kind: caveatKind, Subject: r.Rollout.Name, Message: r.Caveat})
 	}

@@ -17,9 +17,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/sheet"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -152,7 +152,7 @@ func BuildFix(s *hubstate.State, fleet *status.Fleet, fix Fix, r Request, now ti
 }
 
 func (b *builder) fixOf(c *cluster, fix Fix) FixedCluster {
-	row := FixedCluster{Cluster: c.path, Version: observe.OldestKubelet(c.object)}
+	row := FixedCluster{Cluster: c.path, Version: model.OldestKubelet(c.object)}
 	row.State = fix.stateOf(row.Version)
 	u := fix.broughtBy(c)
 	if u != nil && row.State != Lacking {

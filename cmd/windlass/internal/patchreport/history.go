@@ -12,14 +12,14 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// rollout is a record with the clusters of all its parts, each as it started. That of a running rollout has no end.
-type rollout struct {
+// recordedRollout is a record with the clusters of all its parts, each as it started. That of a running rollout has no end.
+type recordedRollout struct {
 	fleetv1.RolloutRecordSpec
 	missingParts int32
 	// recalled means that its version is blocked or withdrawn. valuesRecalled also covers a block of only its images.
@@ -29,23 +29,23 @@ type rollout struct {
 }
 
 // rolloutsOf returns the recorded and the running rollouts, the oldest first.
-func rolloutsOf(s *hubstate.State, now time.Time) (all []*rollout) {
-	parts, existing := slices.Clone(s.Records), observe.ByName(s.Records)
+func rolloutsOf(s *hubstate.State, now time.Time) (all []*recordedRollout) {
+	parts, existing := slices.Clone(s.Records), model.ByName(s.Records)
 	for _, ro := range s.Rollouts {
-		if existing[record.Name(ro.Name, 1)] == nil {
+		if existing[rollout.RecordName(ro.Name, 1)] == nil {
 			// The hub writes part 1 last, so the others may exist already.
 			parts = slices.DeleteFunc(parts, func(r *fleetv1.RolloutRecord) bool { return r.Spec.Rollout.Name == ro.Name })
 			parts = append(parts, provisionalRecord(s, ro, now)...)
 		}
 	}
 	slices.SortFunc(parts, func(a, b *fleetv1.RolloutRecord) int { return cmp.Compare(a.Spec.Part, b.Spec.Part) })
-	byName, namespace := map[string]*rollout{}, s.In(s.Namespace)
+	byName, namespace := map[string]*recordedRollout{}, s.In(s.Namespace)
 	published := publicationTimes(namespace)
 	for _, part := range parts {
 		spec := &part.Spec
 		r := byName[spec.Rollout.Name]
 		if r == nil {
-			r = &rollout{RolloutRecordSpec: *spec, missingParts: spec.Parts}
+			r = &recordedRollout{RolloutRecordSpec: *spec, missingParts: spec.Parts}
 			r.recalled = namespace.Recalls(spec.Version, nil)
 			r.valuesRecalled = namespace.Recalls(spec.Version, spec.Values)
 			r.published = published
@@ -58,13 +58,13 @@ func rolloutsOf(s *hubstate.State, now time.Time) (all []*rollout) {
 		}
 		r.missingParts--
 	}
-	slices.SortFunc(all, func(a, b *rollout) int {
+	slices.SortFunc(all, func(a, b *recordedRollout) int {
 		return cmp.Or(a.plannedAt().Compare(b.plannedAt()), cmp.Compare(a.Rollout.Name, b.Rollout.Name))
 	})
 	return all
 }
 
-func publicationTimes(namespace observe.Namespace) map[string]time.Time {
+func publicationTimes(namespace model.Namespace) map[string]time.Time {
 	times := map[string]time.Time{}
 	for _, c := range namespace.Catalogs {
 		for _, v := range c.Status.Versions {
@@ -80,17 +80,17 @@ func publicationTimes(namespace observe.Namespace) map[string]time.Time {
 func provisionalRecord(s *hubstate.State, ro *fleetv1.Rollout, now time.Time) []*fleetv1.RolloutRecord {
 	status := ro.Status
 	status.EndedAt = cmp.Or(status.EndedAt, fleetv1.WholeSeconds(now)) // It has the Freezes up to that time.
-	parts := record.Parts(s.Hub(ro), status)
+	parts := rollout.RecordParts(s.Hub(ro), status)
 	parts[0].Spec.EndedAt = ro.Status.EndedAt
 	return parts
 }
 
-func (r *rollout) plannedAt() time.Time { return fleetv1.Instant(r.CreatedAt) }
+func (r *recordedRollout) plannedAt() time.Time { return fleetv1.Instant(r.CreatedAt) }
 
 // upgrade is one cluster in one rollout.
 type upgrade struct {
 	*fleetv1.RecordedCluster
-	in *rollout
+	in *recordedRollout
 }
 
 func (u upgrade) succeeded() bool { return u.Result == fleetv1.UpgradeSucceeded }
@@ -158,10 +158,10 @@ func (c *cluster) versionAt(t time.Time) string {
 	if c.object == nil {
 		return ""
 	}
-	return observe.OldestKubelet(c.object)
+	return model.OldestKubelet(c.object)
 }
 
-func clustersOf(existing []*fleetv1.WorkloadCluster, rollouts []*rollout, episodes map[string][]episode) (all []*cluster) {
+func clustersOf(existing []*fleetv1.WorkloadCluster, rollouts []*recordedRollout, episodes map[string][]episode) (all []*cluster) {
 	type identity struct {
 		path string
 		uid  types.UID

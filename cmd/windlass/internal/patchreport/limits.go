@@ -12,8 +12,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -52,7 +52,7 @@ func (b *builder) limits() (all []string) {
 
 func (b *builder) episodeLimits() []string {
 	isFull := slices.ContainsFunc(b.state.Policies, func(p *fleetv1.RolloutPolicy) bool { return len(p.Status.Episodes) == fleetv1.MaxEpisodes })
-	wasFull := slices.ContainsFunc(b.rollouts, func(r *rollout) bool {
+	wasFull := slices.ContainsFunc(b.rollouts, func(r *recordedRollout) bool {
 		return len(r.Episodes) == fleetv1.MaxEpisodes && fleetv1.Instant(r.EndedAt).After(b.from)
 	})
 	if !isFull && !wasFull {
@@ -63,7 +63,7 @@ func (b *builder) episodeLimits() []string {
 
 func (b *builder) catalogLimits() (all []string) {
 	for _, c := range b.state.Catalogs {
-		if !observe.StaleSince(c, b.now).IsZero() || meta.IsStatusConditionFalse(c.Status.Conditions, fleetv1.ReadyCondition) {
+		if !model.StaleSince(c, b.now).IsZero() || meta.IsStatusConditionFalse(c.Status.Conditions, fleetv1.ReadyCondition) {
 			all = append(all, "VersionCatalog "+c.Name+" is out of date, so newer releases may exist.")
 		}
 	}
@@ -74,7 +74,7 @@ func (b *builder) catalogLimits() (all []string) {
 		}
 	}
 	var uncompared []string
-	for _, v := range observe.FleetVersionsAt(existing, b.state.Catalogs, b.now) {
+	for _, v := range model.FleetVersionsAt(existing, b.state.Catalogs, b.now) {
 		if v.Catalog == "" {
 			uncompared = append(uncompared, v.Clusters...)
 		}

@@ -14,9 +14,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -36,7 +36,7 @@ type recentReader struct {
 
 func (r *recentReader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
 	if _, is := list.(*fleetv1.ClusterUpgradeList); is && len(r.old) > 0 {
-		recent, err := labels.NewRequirement(observe.RolloutLabel, selection.NotIn, r.old)
+		recent, err := labels.NewRequirement(model.RolloutLabel, selection.NotIn, r.old)
 		if err != nil {
 			return err
 		}
@@ -58,7 +58,7 @@ func oldRollouts(all []fleetv1.Rollout) (names []string) {
 			continue
 		}
 		key := step{ro.Spec.Policy.Name, version.MinorOf(ro.Spec.Target.Version)}
-		targets[key] = sets.New(record.TargetHash(ro.Spec.Target)).Union(targets[key])
+		targets[key] = sets.New(rollout.TargetHash(ro.Spec.Target)).Union(targets[key])
 		if targets[key].Len() > 2 && ro.Status.EndedAt != nil {
 			names = append(names, ro.Name)
 		}

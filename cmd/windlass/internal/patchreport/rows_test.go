@@ -33,7 +33,7 @@ type attempt struct {
 }
 
 func (a attempt) upgrade(name string) upgrade {
-	r := &rollout{
+	r := &recordedRollout{
 		recalled: a.recalled,
 		Rollout:  fleetv1.LocalRef{Name: name}, Version: "v1." + a.to, Repair: a.repair, Undoes: a.undoes,
 		CreatedAt: fleetv1.WholeSeconds(on(a.planned)), EndedAt: fleetv1.WholeSeconds(on(a.ended)),

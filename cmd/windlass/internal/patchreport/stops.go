@@ -10,8 +10,8 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -24,7 +24,7 @@ type freeze struct {
 
 	// seen is the last time at which it is known to have existed, and rollouts are those that have recorded it.
 	seen     time.Time
-	rollouts []*rollout
+	rollouts []*recordedRollout
 	// spec is nil if the object was deleted.
 	spec *fleetv1.FreezeSpec
 }
@@ -49,7 +49,7 @@ func (b *builder) knownFreezes() []freeze {
 		}
 	}
 	for _, object := range b.state.In(b.state.Namespace).Freezes {
-		current := record.Freeze(object, b.state.Namespace)
+		current := rollout.RecordedFreeze(object, b.state.Namespace)
 		id := identity{current.Name, fleetv1.Instant(current.From).Unix()}
 		known[id] = freeze{RecordedFreeze: current, seen: b.now, rollouts: known[id].rollouts, spec: &object.Spec}
 	}
@@ -58,7 +58,7 @@ func (b *builder) knownFreezes() []freeze {
 
 // covers reports whether a Freeze has applied to any of some clusters. Without both objects, it knows only the rollouts that it has met.
 func (b *builder) covers(f freeze, clusters []*cluster) bool {
-	matches := observe.FreezeCoverage(cmp.Or(f.spec, &fleetv1.FreezeSpec{}))
+	matches := model.FreezeCoverage(cmp.Or(f.spec, &fleetv1.FreezeSpec{}))
 	return slices.ContainsFunc(clusters, func(c *cluster) bool {
 		switch {
 		case f.spec == nil:

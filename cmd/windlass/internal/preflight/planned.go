@@ -9,8 +9,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -29,7 +29,7 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (map[string]Upgrade, error)
 	if err != nil {
 		return nil, err
 	}
-	p, upgrades := observe.ByName(f.objects.Policies)[name], f.planned(rollouts)
+	p, upgrades := model.ByName(f.objects.Policies)[name], f.planned(rollouts)
 	for _, wc := range f.objects.Clusters {
 		planned, isPlanned := upgrades[wc.Name]
 		follows := p.Spec.Target.Follow != nil && slices.Contains(f.policies[wc], p) && wc.Status.Unsupported == ""
@@ -47,21 +47,21 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (map[string]Upgrade, error)
 		default:
 			continue
 		}
-		u.NoDrain = u.InPlace && p.Spec.DrainOf(wc, version.LaterMinor(u.Target, observe.StepMinor(wc))) == nil
+		u.NoDrain = u.InPlace && p.Spec.DrainOf(wc, version.LaterMinor(u.Target, model.StepMinor(wc))) == nil
 		upgrades[wc.Name] = u
 	}
 	return upgrades, nil
 }
 
 func (f Fleet) planned(rollouts []*forecast.Rollout) map[string]Upgrade {
-	clusters, upgrades := observe.ByName(f.objects.Clusters), map[string]Upgrade{}
+	clusters, upgrades := model.ByName(f.objects.Clusters), map[string]Upgrade{}
 	for _, r := range rollouts {
 		checks := r.Hub.RolloutChecks()
 		for _, cu := range r.Hub.Upgrades {
 			wc, omitted := clusters[cu.Spec.WorkloadCluster.Name], cu.Spec.Ineligible
 			u := Upgrade{
-				PlannedUpgrade: observe.UpgradeOf(wc, f.hub.Inventory.Members[wc.Spec.ManagementCluster], cu, f.now),
-				NoDrain:        observe.NoDrain(cu), Budgets: budgetsCheck(checks, cu.Spec.Wave),
+				PlannedUpgrade: model.UpgradeOf(wc, f.hub.Inventory.Members[wc.Spec.ManagementCluster], cu, f.now),
+				NoDrain:        model.NoDrain(cu), Budgets: budgetsCheck(checks, cu.Spec.Wave),
 			}
 			switch _, hasEarlier := upgrades[wc.Name]; {
 			case cu.Spec.Recheck && len(r.Hub.Policy.Spec.PatchedBy) > 0: // It only soaks.
@@ -83,7 +83,7 @@ type planKey struct{ policy, version string }
 
 // planOf returns the upgrades, by cluster, that a policy would plan for a release if it allowed minor upgrades. There are none if the
 // version has no patch, or if no plan can be made yet.
-func (f Fleet) planOf(s observe.Series, to string) map[string]*fleetv1.ClusterUpgrade {
+func (f Fleet) planOf(s model.Series, to string) map[string]*fleetv1.ClusterUpgrade {
 	key := planKey{s.Policy.Name, to}
 	if f.plans[key] != nil || version.OnlyMinor(to) {
 		return f.plans[key]
@@ -93,7 +93,7 @@ func (f Fleet) planOf(s observe.Series, to string) map[string]*fleetv1.ClusterUp
 	target := s.Target(to)
 	target.MinorUpgrade = fleetv1.MinorUpgradeAllow
 	ro := next.Unstored(s.Policy, fleetv1.RolloutSpec{Target: target, Number: 1})
-	if h, err := next.Plan(observe.Hub{Rollout: ro, Policy: s.Policy, Calendars: f.objects.Calendars}, s.Inventory, f.now); err == nil {
+	if h, err := next.Plan(model.Hub{Rollout: ro, Policy: s.Policy, Calendars: f.objects.Calendars}, s.Inventory, f.now); err == nil {
 		for _, cu := range h.Upgrades {
 			f.plans[key][cu.Spec.WorkloadCluster.Name] = cu
 		}
@@ -107,11 +107,11 @@ func needsFix(reason string) bool {
 }
 
 func (f Fleet) budgetsOf(p *fleetv1.RolloutPolicy) string {
-	return budgetsCheck(observe.NewChecks(nil, p.Spec.Checks, f.objects.Checks, nil), "")
+	return budgetsCheck(model.NewChecks(nil, p.Spec.Checks, f.objects.Checks, nil), "")
 }
 
 // budgetsCheck returns the name of the first Check of a wave that exempts budgets, if there is one.
-func budgetsCheck(checks observe.Checks, wave string) string {
+func budgetsCheck(checks model.Checks, wave string) string {
 	for _, rule := range checks.Rules {
 		if spec := checks.Specs[rule.Name]; spec != nil && len(spec.ExemptBudgets) > 0 && rule.AppliesTo(wave) {
 			return rule.Name

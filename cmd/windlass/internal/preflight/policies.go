@@ -13,15 +13,15 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/inventory"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/controller/inventory"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Upgrade is the upgrade for which a cluster is checked.
 type Upgrade struct {
-	observe.PlannedUpgrade
+	model.PlannedUpgrade
 
 	// NoDrain means that no Pod is evicted. Budgets names a Check whose exemptions apply, or is empty.
 	NoDrain bool
@@ -39,7 +39,7 @@ type Fleet struct {
 	To, HubFlags string
 
 	objects  *files.Objects
-	hub      observe.Namespace
+	hub      model.Namespace
 	policies map[*fleetv1.WorkloadCluster][]*fleetv1.RolloutPolicy
 	plans    map[planKey]map[string]*fleetv1.ClusterUpgrade
 	now      time.Time
@@ -47,16 +47,16 @@ type Fleet struct {
 
 // NewFleet finds the policies that select each cluster.
 func NewFleet(o *files.Objects, now time.Time) Fleet {
-	inv := observe.Inventory{Members: observe.ByName(o.Members), Clusters: o.Clusters, Repositories: o.Repositories}
+	inv := model.Inventory{Members: model.ByName(o.Members), Clusters: o.Clusters, Repositories: o.Repositories}
 	f := Fleet{
-		objects: o, hub: observe.Namespace{Inventory: inv, Policies: o.Policies, Catalogs: o.Catalogs}, now: now,
+		objects: o, hub: model.Namespace{Inventory: inv, Policies: o.Policies, Catalogs: o.Catalogs}, now: now,
 		policies: map[*fleetv1.WorkloadCluster][]*fleetv1.RolloutPolicy{}, plans: map[planKey]map[string]*fleetv1.ClusterUpgrade{},
 	}
 	for _, p := range o.Policies {
 		series := f.hub.Series(p)
 		clusters := series.Selected()
 		if len(p.Spec.PatchedBy) > 0 {
-			clusters = observe.AwaitingMinorUpgrade(series)
+			clusters = model.AwaitingMinorUpgrade(series)
 		}
 		for _, wc := range clusters {
 			if cmp.Or(p.Namespace, wc.Namespace) == wc.Namespace {
@@ -71,7 +71,7 @@ func NewFleet(o *files.Objects, now time.Time) Fleet {
 // or else of one that follows releases.
 func (f Fleet) Upgrade(wc *fleetv1.WorkloadCluster) Upgrade {
 	to := f.To
-	if current, err := version.Parse(observe.OldestKubelet(wc)); err == nil && to == "" {
+	if current, err := version.Parse(model.OldestKubelet(wc)); err == nil && to == "" {
 		to = current.Minor(1)
 	}
 	var following *fleetv1.RolloutPolicy
@@ -89,9 +89,9 @@ func (f Fleet) Upgrade(wc *fleetv1.WorkloadCluster) Upgrade {
 	if following != nil {
 		return f.upgradeBy(following, wc, to)
 	}
-	u := observe.UpgradeOf(wc.DeepCopy(), f.hub.Inventory.Members[wc.Spec.ManagementCluster], nil, f.now)
+	u := model.UpgradeOf(wc.DeepCopy(), f.hub.Inventory.Members[wc.Spec.ManagementCluster], nil, f.now)
 	u.Target = forProvider(wc, to)
-	u.Declared = observe.RepositoryOf(f.hub.Inventory.Repositories, wc) != nil
+	u.Declared = model.RepositoryOf(f.hub.Inventory.Repositories, wc) != nil
 	for _, group := range u.Groups { // The next image is unknown, so a fixed one is only a warning.
 		if source := group.KubeletSource; source != nil && source.Type != fleetv1.KubeletScript {
 			source.Unless = cmp.Or(source.Unless, "the upgrade also changes that image")
@@ -115,10 +115,10 @@ func (f Fleet) upgradeBy(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, 
 		if omitted := cu.Spec.Ineligible; omitted != nil {
 			u.ineligible = policy.Waiting{Reason: omitted.Reason, Message: omitted.Message}
 		} else {
-			u.PlannedUpgrade = observe.UpgradeOf(wc, u.Management, cu, f.now)
+			u.PlannedUpgrade = model.UpgradeOf(wc, u.Management, cu, f.now)
 		}
 	}
-	runs := observe.OldestKubelet(wc)
+	runs := model.OldestKubelet(wc)
 	if len(missing) == 0 || series.Catalog == nil || version.Fits(runs, to) || version.LaterMinor(runs, to) {
 		return u
 	}
@@ -163,7 +163,7 @@ func newestRelease(catalog *fleetv1.VersionCatalog, minor string) (newest string
 }
 
 // whyIneligible applies the rules of the planner that hold in any policy.
-func whyIneligible(u observe.PlannedUpgrade) policy.Waiting {
+func whyIneligible(u model.PlannedUpgrade) policy.Waiting {
 	move := version.Move{Target: u.Target, AllowMinor: true}
 	if cp := u.Cluster.ControlPlane; cp != nil {
 		move.ControlPlane = kubelets(*cp)
@@ -179,7 +179,7 @@ func whyIneligible(u observe.PlannedUpgrade) policy.Waiting {
 	if version.OnlyMinor(u.Target) {
 		target.Version = capi.ProviderOf(u.Cluster.ControlPlane.Kind).Version(u.Target + ".0")
 	}
-	return observe.ReplacementRefusal(u.Cluster, observe.Target(target))
+	return model.ReplacementRefusal(u.Cluster, model.Target(target))
 }
 
 func kubelets(groups ...fleetv1.OwnerStatus) (all []string) {

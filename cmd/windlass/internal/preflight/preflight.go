@@ -16,9 +16,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/inventory"
-	"github.com/windlass-dev/windlass/fleet/objects"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/controller/inventory"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -72,7 +72,7 @@ func Obstacles(wc *fleetv1.WorkloadCluster, u Upgrade) *Run {
 		omitted := fleetv1.Finding{Object: "Cluster/" + u.Name, Problem: "is refused with " + u.ineligible.Reason + ": " + u.ineligible.Message}
 		r.Findings = slices.Insert(r.Findings, 0, omitted)
 	}
-	if observe.Obstacles(r.Findings).Certain() != "" {
+	if model.Obstacles(r.Findings).Certain() != "" {
 		r.Result = fleetv1.CheckFailed
 	} else if len(r.unread) > 0 {
 		r.Result = fleetv1.CheckUnknown
@@ -118,13 +118,13 @@ func OnHub(ctx context.Context, hub client.Client, namespace, id string, timeout
 		requests = append(requests, &fleetv1.CheckRun{Namespace: namespace, Name: name, Labels: labels, Spec: r.spec})
 	}
 	for _, some := range [][]*fleetv1.CheckRun{requests[:1], requests[1:]} { // a refusal is reported once
-		if err := objects.Create(ctx, hub, some...); err != nil {
+		if err := kube.Create(ctx, hub, some...); err != nil {
 			return err
 		}
 	}
 	interval := 250*time.Millisecond + time.Duration(len(runs))*time.Millisecond
 	err := wait.PollUntilContextTimeout(ctx, interval, timeout, false, func(context.Context) (bool, error) {
-		stored, err := objects.List[fleetv1.CheckRun](ctx, hub, client.InNamespace(namespace), client.MatchingLabels(labels))
+		stored, err := kube.List[fleetv1.CheckRun](ctx, hub, client.InNamespace(namespace), client.MatchingLabels(labels))
 		for _, run := range stored {
 			if r := byName[run.Name]; r != nil && run.Status.Result != "" {
 				r.set(run.Status)

@@ -15,7 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/ratelimit"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -62,7 +62,7 @@ func (f *randomFleet) happen(label string, events []fleetEvent) {
 	e.do()
 	ofOwners := slices.Concat(f.ownerEvents(), f.methodEvents(), f.variableEvents())
 	if slices.ContainsFunc(ofOwners, func(other fleetEvent) bool { return other.name == e.name }) {
-		f.Run(ratelimit.Interval) // a plan reads the inventory, which takes that long to show a change of a cluster
+		f.Run(kube.WriteInterval) // a plan reads the inventory, which takes that long to show a change of a cluster
 	}
 }
 

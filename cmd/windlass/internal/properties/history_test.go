@@ -15,7 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -32,7 +32,7 @@ func (f *stagedFleet) as(user, line string) {
 }
 
 func (f *stagedFleet) policyNamed(name string) *fleetv1.RolloutPolicy {
-	return observe.ByName(virtual.List[*fleetv1.RolloutPolicy](f.Env))[name]
+	return model.ByName(virtual.List[*fleetv1.RolloutPolicy](f.Env))[name]
 }
 
 func (f *stagedFleet) lastRollout(policy string) string {

@@ -19,9 +19,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/cli"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -173,7 +173,7 @@ func (u onCall) awaitStart(cluster string) {
 }
 
 func (u onCall) deletePolicy(name string) *fleetv1.RolloutPolicy {
-	p := observe.ByName(virtual.List[*fleetv1.RolloutPolicy](u.Env))[name]
+	p := model.ByName(virtual.List[*fleetv1.RolloutPolicy](u.Env))[name]
 	u.Delete(p)
 	return &fleetv1.RolloutPolicy{Name: name, Spec: p.Spec}
 }

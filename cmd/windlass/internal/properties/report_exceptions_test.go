@@ -14,7 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -67,7 +67,7 @@ func TestTheReportRemembersAHoldAndHasTheFiguresOfAPastPeriod(t *testing.T) {
 			f.want("report --since 30d --objective 3h -o "+output, "Hold.*=Prüfung")
 		}
 		f.wantWorkbook("report --since 30d --objective 3h", "=Prüfung")
-		f.require(len(observe.ByName(virtual.List[*fleetv1.RolloutPolicy](f.Env))["production"].Status.Episodes) == 0, "the policy keeps what a record has")
+		f.require(len(model.ByName(virtual.List[*fleetv1.RolloutPolicy](f.Env))["production"].Status.Episodes) == 0, "the policy keeps what a record has")
 		diff := cmp.Diff(then, figures(" --until "+until))
 		f.require(diff == "", "(-at that time +afterwards):\n"+diff)
 	})
@@ -132,7 +132,7 @@ func TestTheReportHasAClusterThatIsDeletedBeforeAnyRolloutListsIt(t *testing.T) 
 		f.publish(laterPatch)
 		f.await(6*time.Hour, laterPatch, "p1", "p2")
 		f.Run(time.Hour)
-		f.require(len(observe.ByName(virtual.List[*fleetv1.RolloutPolicy](f.Env))["production"].Status.Episodes) == 0, "the policy keeps what a record has")
+		f.require(len(model.ByName(virtual.List[*fleetv1.RolloutPolicy](f.Env))["production"].Status.Episodes) == 0, "the policy keeps what a record has")
 		f.want("report --since 30d --objective 4h --policy production -o csv", row, "!shop/p3,.*shop/p3,")
 		f.want("report --since 30d --policy staging -o csv", "!shop/p3")
 		f.want("report --cluster p3", history)

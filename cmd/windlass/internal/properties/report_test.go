@@ -15,7 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/version"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -172,7 +172,7 @@ func TestKubectlAndTheReportFollowEachCluster(t *testing.T) {
 			f.want("report --since 1d --objective 50m", `40% \(2 of 5; 3 late, 0 overdue\)`)
 			var events []string
 			for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
-				if cu.Labels[observe.ClusterLabel] == "p2" {
+				if cu.Labels[model.ClusterLabel] == "p2" {
 					events = slices.Concat(events, f.Progress[cu.Spec.Rollout.Name], f.Progress[cu.Name])
 				}
 			}

@@ -10,15 +10,15 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Progress is an artifact in one policy.
 type Progress struct {
-	observe.ArtifactProgress
+	model.ArtifactProgress
 
 	Namespace string `json:"namespace"`
 	Policy    string `json:"policy"`

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
@@ -18,7 +18,7 @@ import (
 // Recording is the history of one simulated rollout.
 type Recording struct {
 	// hub has the objects as they were planned.
-	hub     observe.Hub
+	hub     model.Hub
 	planned policy.Fleet
 	start   time.Time
 
@@ -37,7 +37,7 @@ type decision struct {
 }
 
 // NewRecording returns an empty recording of a rollout that was planned at a time.
-func NewRecording(hub observe.Hub, fleet policy.Fleet, at time.Time) *Recording {
+func NewRecording(hub model.Hub, fleet policy.Fleet, at time.Time) *Recording {
 	hub.Rollout = hub.Rollout.DeepCopy() // a series changes its status later
 	r := &Recording{hub: hub, planned: fleet, start: at, batches: map[string][]simulate.Batch{}}
 	r.clusters = make([]history[policy.Cluster], len(fleet.Clusters))
@@ -69,7 +69,7 @@ func (r *Recording) Watch(step simulate.Step) {
 	}
 	ro := *r.hub.Rollout
 	ro.Status = r.decisions.last().status
-	status, f := report.Rollout(&ro, step.After, step.Decision, step.At), step.After
+	status, f := outcome.Rollout(&ro, step.After, step.Decision, step.At), step.After
 	f.Clusters, f.Waves, f.Members, f.Limits = nil, slices.Clone(f.Waves), maps.Clone(f.Members), slices.Clone(f.Limits)
 	for k := range f.Limits {
 		f.Limits[k].Elsewhere = maps.Clone(f.Limits[k].Elsewhere)
@@ -139,7 +139,7 @@ func (r *Recording) fleetAt(at time.Time) policy.Fleet {
 func (r *Recording) rolloutAt(at time.Time, f policy.Fleet) *fleetv1.Rollout {
 	ro, last := r.hub.Rollout.DeepCopy(), r.decided.at(at)
 	ro.CreationTimestamp.Time, ro.Status = policy.Earlier(ro.CreationTimestamp.Time, r.start), r.decisions.at(at).status
-	ro.Status = report.Rollout(ro, f, policy.Decide(f, last), last)
+	ro.Status = outcome.Rollout(ro, f, policy.Decide(f, last), last)
 	ro.Status.Digest = f.Digest
 	ro.Status.Checks = r.hub.CheckRules()
 	return ro

@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/memory"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 	"github.com/windlass-dev/windlass/policy/window"
@@ -29,7 +29,7 @@ type Replay struct {
 	From, Until time.Time
 	Events      []simulate.Event
 	// Ended has the Rollouts that had ended at From, with their ClusterUpgrades.
-	Ended []observe.Hub
+	Ended []model.Hub
 	// Recordings are in the order of their start.
 	Recordings []*Recording
 
@@ -85,16 +85,16 @@ func (r *Replay) At(at time.Time) State {
 	for _, wc := range env.Clusters {
 		byName[wc.Name] = wc
 	}
-	var hubs []observe.Hub
+	var hubs []model.Hub
 	for _, h := range r.Ended {
-		hubs = append(hubs, observe.Hub{Rollout: h.Rollout.DeepCopy(), Upgrades: copies(h.Upgrades)})
+		hubs = append(hubs, model.Hub{Rollout: h.Rollout.DeepCopy(), Upgrades: copies(h.Upgrades)})
 	}
 	for _, recording := range r.Recordings {
 		if recording.start.After(at) {
 			break
 		}
 		f := recording.fleetAt(at)
-		h := observe.Hub{Rollout: recording.rolloutAt(at, f), Policy: recording.hub.Policy, Catalog: recording.hub.Catalog}
+		h := model.Hub{Rollout: recording.rolloutAt(at, f), Policy: recording.hub.Policy, Catalog: recording.hub.Catalog}
 		for i, planned := range recording.hub.Upgrades {
 			if i < len(f.Clusters) {
 				h.Upgrades = append(h.Upgrades, recording.upgradeAt(at, i, f.Clusters[i], byName[planned.Spec.WorkloadCluster.Name]))
@@ -120,16 +120,16 @@ func (r *Replay) At(at time.Time) State {
 }
 
 // predict adds the forecast that a hub would make at an instant, which knows nothing of later events.
-func predict(h observe.Hub, f policy.Fleet, at time.Time) {
+func predict(h model.Hub, f policy.Fleet, at time.Time) {
 	if h.Rollout.Status.EndedAt != nil {
 		return
 	}
-	predictions := observe.Predictions(f, at)
+	predictions := model.Predictions(f, at)
 	for _, cu := range h.Upgrades {
 		cu.Spec.Predicted = nil
 		if p, found := predictions[cu.Name]; found {
 			cu.Spec.Predicted = &p
 		}
 	}
-	h.Rollout.Status.ETA = observe.ETA(h)
+	h.Rollout.Status.ETA = model.ETA(h)
 }

@@ -19,8 +19,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 	"github.com/windlass-dev/windlass/test/tour/inventory"
@@ -113,9 +113,9 @@ func TestAReplayMatchesASimulationThatStopsAtTheSameTime(t *testing.T) {
 		for _, cu := range slices.DeleteFunc(hub.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Ineligible != nil }) {
 			got.Clusters[cu.Path()] = fmt.Sprint(cu.Status.Phase, " started=", cu.Status.StartedAt != nil)
 			wc := hub.WorkloadClusters[slices.IndexFunc(hub.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Path() == cu.Path() })]
-			upgraded := observe.OldestKubelet(wc) == "v1.36.9"
+			upgraded := model.OldestKubelet(wc) == "v1.36.9"
 			if phase := cu.Status.Phase; phase == fleetv1.UpgradeSucceeded && !upgraded || upgraded && (phase == fleetv1.UpgradeFailed || cu.Status.StartedAt == nil) {
-				t.Errorf("%s is %s at %s", cu.Path(), phase, observe.OldestKubelet(wc))
+				t.Errorf("%s is %s at %s", cu.Path(), phase, model.OldestKubelet(wc))
 			}
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
@@ -154,7 +154,7 @@ func TestAReplayOfSeveralVersions(t *testing.T) {
 			next = append(next, n.Policy+" "+gocmp.Or(n.Next, n.Reason))
 		}
 		got := fmt.Sprintf("%d rollouts, staging %s, production %s, next %v", len(hub.Rollouts),
-			observe.OldestKubelet(hub.WorkloadClusters[0]), observe.OldestKubelet(hub.WorkloadClusters[3]), next)
+			model.OldestKubelet(hub.WorkloadClusters[0]), model.OldestKubelet(hub.WorkloadClusters[3]), next)
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", date, diff)
 		}

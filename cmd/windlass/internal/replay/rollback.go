@@ -8,12 +8,12 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
 // AwaitNextImage replaces the wait of a simulated Rollout that requires action if the hub would report RolledBack instead.
-func AwaitNextImage(h observe.Hub, now time.Time) {
+func AwaitNextImage(h model.Hub, now time.Time) {
 	status := &h.Rollout.Status
 	if status.Waiting == nil {
 		return
@@ -32,12 +32,12 @@ func AwaitNextImage(h observe.Hub, now time.Time) {
 }
 
 // applyRollbacks gives the Rollouts of an instant the state that follows from their rollbacks. A recording also has later ones.
-func applyRollbacks(hubs []observe.Hub, now time.Time) {
+func applyRollbacks(hubs []model.Hub, now time.Time) {
 	var rollouts []*fleetv1.Rollout
 	for _, h := range hubs {
 		rollouts = append(rollouts, h.Rollout)
 	}
-	byName := observe.ByName(rollouts)
+	byName := model.ByName(rollouts)
 	for _, h := range hubs {
 		for _, cu := range h.Upgrades {
 			if byName[cu.Spec.RolledBackBy] == nil {

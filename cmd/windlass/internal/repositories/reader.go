@@ -19,8 +19,8 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 const fetchTimeout = time.Minute
@@ -136,6 +136,6 @@ func (r *Reader) fetch(ctx context.Context, from source) Content {
 // MatchesAny reports whether a repository declares one of the clusters.
 func MatchesAny(repo *fleetv1.ClusterRepository, clusters []*fleetv1.WorkloadCluster) bool {
 	return slices.ContainsFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool {
-		return observe.RepositoryOf([]*fleetv1.ClusterRepository{repo}, wc) != nil
+		return model.RepositoryOf([]*fleetv1.ClusterRepository{repo}, wc) != nil
 	})
 }

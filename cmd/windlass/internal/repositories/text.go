@@ -11,13 +11,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
 // Locate returns the name of the repository that declares a cluster, with the place of its files. It is empty if there is none.
 func Locate(s *hubstate.State, wc *fleetv1.WorkloadCluster) string {
-	switch d := observe.Declarations(InNamespace(s.Repositories, wc.Namespace), []*fleetv1.WorkloadCluster{wc})[wc.Name]; {
+	switch d := model.Declarations(InNamespace(s.Repositories, wc.Namespace), []*fleetv1.WorkloadCluster{wc})[wc.Name]; {
 	case d.Repository == nil:
 		return ""
 	case d.Problem != "":

@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 func TestATerminalGetsItsWidthSymbolsAndColors(t *testing.T) {

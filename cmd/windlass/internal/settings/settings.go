@@ -16,7 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -62,10 +62,10 @@ func minAge(p Policy) string {
 	if p.Target.Follow == nil {
 		return ""
 	}
-	return text.Setting(p.MinAge(observe.ByName(p.Catalogs)[p.Target.Catalog()]))
+	return text.Setting(p.MinAge(model.ByName(p.Catalogs)[p.Target.Catalog()]))
 }
 
-func isInPlace(p Policy) bool { return observe.Method(p.Target.ClusterAPI).Traits().InstallsSnap }
+func isInPlace(p Policy) bool { return model.Method(p.Target.ClusterAPI).Traits().InstallsSnap }
 
 func revisions(p Policy) string {
 	if p.Target.Follow == nil || !isInPlace(p) {

@@ -9,7 +9,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -19,7 +19,7 @@ const storeSection = "docs/platforms/canonical-kubernetes.md#store-proxies-and-a
 
 // InstallsFile reports whether the new machines of any node group install their snap from a file.
 func InstallsFile(wc *fleetv1.WorkloadCluster) bool {
-	return slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), installsFile)
+	return slices.ContainsFunc(model.OwnersOf(wc, policy.ControlPlaneFirst), installsFile)
 }
 
 func installsFile(group fleetv1.OwnerStatus) bool {

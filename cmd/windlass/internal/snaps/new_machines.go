@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -110,7 +110,7 @@ func (c Cluster) NewerPatch(catalogs []*fleetv1.VersionCatalog) string {
 
 // RefusedMachine warns that a forecast may be too pessimistic. Only the upgrade finds out why a machine has no Node.
 func (c Cluster) RefusedMachine() string {
-	if !observe.HasUnjoinedControlPlane(c.WorkloadCluster) {
+	if !model.HasUnjoinedControlPlane(c.WorkloadCluster) {
 		return ""
 	}
 	return "a control plane machine has no Node, so this plan treats the cluster as unhealthy. If k8sd has refused that machine, the hub starts " +
@@ -143,7 +143,7 @@ func (c Cluster) newMachines(layout string, releaseOf func(fleetv1.OwnerStatus) 
 			found = append(found, fmt.Sprintf(layout, text)+guide)
 		}
 	}
-	if !observe.SupportsInPlace(c.WorkloadCluster) {
+	if !model.SupportsInPlace(c.WorkloadCluster) {
 		return nil
 	}
 	add(c.Status.ControlPlane, controlPlaneWarning)

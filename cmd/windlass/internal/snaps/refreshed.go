@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -31,7 +31,7 @@ func RefreshedOutside(clusters []*fleetv1.WorkloadCluster) []string {
 
 // RefreshedMachines names the machines of a cluster that were refreshed outside a rollout.
 func RefreshedMachines(wc *fleetv1.WorkloadCluster) (names []string) {
-	for _, group := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 		if group.Snap != nil {
 			names = append(names, group.Snap.RefreshedOutside...)
 		}

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -56,7 +56,7 @@ func (u *user) nextReviewer() string { return fmt.Sprintf("approver%d@example.co
 func (u *user) review(by, verb string, args ...string) (added []*review) {
 	defer func(author string) { u.User = author }(u.User)
 	u.User = by
-	known, reason := observe.ByName(virtual.List[*fleetv1.Approval](u.Env)), fmt.Sprint("review ", len(u.reviews))
+	known, reason := model.ByName(virtual.List[*fleetv1.Approval](u.Env)), fmt.Sprint("review ", len(u.reviews))
 	at := u.now().Truncate(time.Second)
 	u.windlass(verb, append(args, "--reason="+reason)...)
 	for _, a := range virtual.List[*fleetv1.Approval](u.Env) {
@@ -97,7 +97,7 @@ func (u *user) rejectUntilResolved(by, rollout string) {
 	u.schedule(2*day, func() {
 		u.beforeReview()
 		u.endCauses(rejectedPatch, rollout)
-		if observe.ByName(u.openPatchRollouts())[rollout] != nil {
+		if model.ByName(u.openPatchRollouts())[rollout] != nil {
 			u.review(by, "approve", rollout, "--all")
 		}
 	})
@@ -133,7 +133,7 @@ func (y *year) lastProductionApproval() *review {
 		if !strings.HasPrefix(r.rollout, production+"-") {
 			continue
 		}
-		if r.rejects || !r.voidedAt.IsZero() || observe.ByName(y.openPatchRollouts())[r.rollout] == nil {
+		if r.rejects || !r.voidedAt.IsZero() || model.ByName(y.openPatchRollouts())[r.rollout] == nil {
 			return nil
 		}
 		return r

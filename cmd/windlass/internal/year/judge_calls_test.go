@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/windlass-dev/windlass/fleet/advice"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 

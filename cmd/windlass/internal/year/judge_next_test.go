@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/fleet/view/next"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 

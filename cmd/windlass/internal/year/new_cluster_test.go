@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/test/clitest"
 )
 

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 // This file has what the user does about a required action.

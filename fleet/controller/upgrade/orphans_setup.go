@@ -1,0 +1,101 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
+	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
+	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/remote/member"
+)
+
+// Setup adds the controller to the manager. It runs when a ClusterUpgrade is deleted, when a ManagementCluster
+// changes (it may be reachable again), and when an object of a management cluster names an upgrade that the cache
+// does not contain.
+func (o *Orphans) Setup(ctx context.Context, mgr mcmanager.Manager) error {
+	local := mgr.GetLocalManager()
+	err := kube.Index(ctx, local.GetFieldIndexer(), uidField, func(cu *fleetv1.ClusterUpgrade) string {
+		return string(cu.UID)
+	})
+	if err != nil {
+		return err
+	}
+	c, err := member.NewController(mgr, "orphan", "cluster", o, 2, time.Second, time.Minute)
+	if err != nil {
+		return err
+	}
+	c.WatchMembers(o.Upgrades.Members, capi.Kinds.All, o.requestsForObject)
+	gone := predicate.TypedFuncs[*fleetv1.ClusterUpgrade]{
+		CreateFunc: func(event.TypedCreateEvent[*fleetv1.ClusterUpgrade]) bool { return false },
+		UpdateFunc: func(event.TypedUpdateEvent[*fleetv1.ClusterUpgrade]) bool { return false },
+	}
+	return kube.Join(
+		c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, clusterOfDeleted, gone)),
+		c.Watch(member.Changes(local.GetCache(), o.clustersOfMember)),
+	)
+}
+
+// clusterOfDeleted returns a request for the cluster of a deleted upgrade.
+func clusterOfDeleted(_ context.Context, cu *fleetv1.ClusterUpgrade) []mcreconcile.Request {
+	return []mcreconcile.Request{member.RequestFor(cu)}
+}
+
+// requestsForObject returns a request for the cluster of an object if it names an unknown upgrade, or is being cleaned up.
+func (o *Orphans) requestsForObject(
+	ctx context.Context, name multicluster.ClusterName, object *unstructured.Unstructured,
+) []mcreconcile.Request {
+	req := member.Request(name, member.ClusterKey(object))
+	if req.Name == "" { // Cluster API has not adopted the control plane yet.
+		return nil
+	}
+	copied := protocol.CopiedClaim(object.GetAnnotations(), string(object.GetUID()))
+	if o.isClearing(req) || workload.HasHold(object) || copied || object.GetAnnotations()[workload.PreviousTemplateKey] != "" ||
+		hasRecord(object.GetAnnotations()) || o.namesUnknownUpgrade(ctx, object) {
+		return []mcreconcile.Request{req}
+	}
+	return nil
+}
+
+// namesUnknownUpgrade reports whether an object names an upgrade of this hub that no longer writes anything itself.
+func (o *Orphans) namesUnknownUpgrade(ctx context.Context, object client.Object) bool {
+	return slices.ContainsFunc(upgradesNamedBy(o.Upgrades.HubID, object), func(uid types.UID) bool {
+		alive, _, err := o.isAlive(ctx, uid, "")
+		return !alive && err == nil
+	})
+}
+
+// clustersOfMember returns requests for the clusters of a management cluster that must be cleaned up.
+func (o *Orphans) clustersOfMember(ctx context.Context, mc *fleetv1.ManagementCluster) []mcreconcile.Request {
+	name := member.Name(mc.Namespace, mc.Name)
+	m, engaged := o.Upgrades.Members.Member(name)
+	if !engaged {
+		return nil
+	}
+	var requests []mcreconcile.Request
+	for _, kind := range m.Kinds.All() {
+		list := capi.List(kind)
+		if err := m.Cluster.GetCache().List(ctx, list, client.UnsafeDisableDeepCopy); err != nil {
+			continue // its cache has stopped; the next status of the management cluster triggers another try
+		}
+		for i := range list.Items {
+			requests = append(requests, o.requestsForObject(ctx, name, &list.Items[i])...)
+		}
+	}
+	return requests
+}

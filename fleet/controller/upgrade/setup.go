@@ -1,0 +1,126 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"context"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
+	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
+	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/controller/check"
+	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// These are the field indexes of ClusterUpgrades.
+const (
+	// clusterField is the Cluster of an upgrade that has not ended, or that failed.
+	clusterField = "place"
+	// memberField is the ManagementCluster of an upgrade that has not ended, or that failed.
+	memberField = "member"
+	// rolloutField is the Rollout of an upgrade that depends on whether its wave is open.
+	rolloutField = "turn"
+)
+
+// Setup adds the controller to the manager. It watches ClusterUpgrades and ManagementClusters on the hub, and the
+// objects of their clusters in every management cluster, so that it reacts at once when a machine is done.
+func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
+	local := mgr.GetLocalManager()
+	for field, of := range map[string]func(*fleetv1.ClusterUpgrade) string{
+		clusterField: func(cu *fleetv1.ClusterUpgrade) string { return member.RequestFor(cu).String() },
+		memberField:  func(cu *fleetv1.ClusterUpgrade) string { return cu.Spec.ManagementCluster },
+		rolloutField: rolloutToWatch,
+	} {
+		err := kube.Index(ctx, local.GetFieldIndexer(), field, func(cu *fleetv1.ClusterUpgrade) string {
+			if isTerminal(cu) && !mayBeMergedLate(cu) {
+				return ""
+			}
+			return of(cu)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	if err := check.IndexRuns(ctx, local.GetFieldIndexer()); err != nil {
+		return err
+	}
+	c, err := member.NewController(mgr, "clusterupgrade", "upgrade", r, 4, 200*time.Millisecond, time.Minute)
+	if err != nil {
+		return err
+	}
+	c.WatchMembers(r.Members, capi.Kinds.All, r.requestsForObject)
+	return kube.Join(
+		Branches{Upgrades: r}.setup(local),
+		c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, requestFor)),
+		c.Watch(member.Local(local.GetCache(), &fleetv1.Rollout{}, r.upgradesOfRollout)),
+		c.Watch(member.Local(local.GetCache(), &fleetv1.CheckRun{}, r.upgradeOfRun, check.RunChanged())),
+		c.Watch(source.TypedFunc[mcreconcile.Request](r.commits().watchCommits)),
+		c.Watch(member.Changes(local.GetCache(), r.upgradesOfMember)),
+	)
+}
+
+// upgradeOfRun returns the request of the upgrade that waits for a run.
+func (r *Reconciler) upgradeOfRun(ctx context.Context, run *fleetv1.CheckRun) []mcreconcile.Request {
+	cu := &fleetv1.ClusterUpgrade{}
+	if !check.IsUpgradeRun(run) || r.Hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.ClusterUpgrade}, cu) != nil {
+		return nil
+	}
+	return requestFor(ctx, cu)
+}
+
+// rolloutToWatch is the Rollout of an upgrade whose waiting time starts when its wave opens, whose wait can become overdue, or that
+// waits for a check; empty for any other.
+func rolloutToWatch(cu *fleetv1.ClusterUpgrade) string {
+	if reason := cu.Status.Reason; policy.ReasonIs(reason, policy.ReleasesSlot) || policy.Patience(reason) > 0 || policy.ReasonIs(reason, policy.RunsChecks) {
+		return cu.Spec.Rollout.Name
+	}
+	return ""
+}
+
+// upgradesOfRollout returns requests for the upgrades that depend on whether their wave is open.
+func (r *Reconciler) upgradesOfRollout(ctx context.Context, ro *fleetv1.Rollout) []mcreconcile.Request {
+	return r.requestsFor(ctx, ro.Namespace, client.MatchingFields{rolloutField: ro.Name})
+}
+
+// requestFor returns the request of an upgrade. It names the management cluster, so that the upgrades of each get their share
+// of the workers.
+func requestFor(_ context.Context, cu *fleetv1.ClusterUpgrade) []mcreconcile.Request {
+	return []mcreconcile.Request{
+		member.Request(member.Name(cu.Namespace, cu.Spec.ManagementCluster), client.ObjectKeyFromObject(cu)),
+	}
+}
+
+// requestsForObject returns requests for the upgrades of the cluster that an object belongs to.
+func (r *Reconciler) requestsForObject(
+	ctx context.Context, name multicluster.ClusterName, o *unstructured.Unstructured,
+) []mcreconcile.Request {
+	key := member.Request(name, member.ClusterKey(o)).String()
+	return r.requestsFor(ctx, member.Key(name).Namespace, client.MatchingFields{clusterField: key})
+}
+
+// upgradesOfMember returns requests for the upgrades in a management cluster.
+func (r *Reconciler) upgradesOfMember(ctx context.Context, mc *fleetv1.ManagementCluster) []mcreconcile.Request {
+	return r.requestsFor(ctx, mc.Namespace, client.MatchingFields{memberField: mc.Name})
+}
+
+func (r *Reconciler) requestsFor(ctx context.Context, namespace string, by client.MatchingFields) []mcreconcile.Request {
+	list, err := listUpgrades(ctx, r.Hub, namespace, by)
+	if err != nil {
+		return nil // a cached read fails only when the hub shuts down
+	}
+	requests := make([]mcreconcile.Request, 0, len(list))
+	for _, cu := range list {
+		requests = append(requests, requestFor(ctx, cu)...)
+	}
+	return requests
+}

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package model
+
+import (
+	"cmp"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+// This file converts the failures that a Cluster records for a restored hub.
+
+// FailedArtifacts returns the stored record of a cluster with what the policies of its namespace have found since.
+func FailedArtifacts(
+	wc *fleetv1.WorkloadCluster, stored []fleetv1.FailedArtifact, policies []*fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade,
+) (all []fleetv1.FailedArtifact) {
+	own := slices.DeleteFunc(slices.Clone(upgrades), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.WorkloadCluster.UID != wc.UID })
+	failures := failuresOf(wc, stored)
+	for _, p := range slices.SortedFunc(slices.Values(policies), func(a, b *fleetv1.RolloutPolicy) int { return cmp.Compare(a.Name, b.Name) }) {
+		if p.RecoversAutomatically(nil) {
+			c := Namespace{Policies: policies, Rollouts: rollouts, Inventory: Inventory{Clusters: []*fleetv1.WorkloadCluster{wc}, Upgrades: own}}.Series(p).convert()
+			failures = c.state.FailuresIn(c.workload(wc), failures)
+		}
+	}
+	for _, f := range failures {
+		all = append(all, fleetv1.FailedArtifact{Name: f.Artifact, BrokeAt: metav1.NewTime(f.BrokeAt)})
+	}
+	return all
+}
+
+func failuresOf(wc *fleetv1.WorkloadCluster, stored []fleetv1.FailedArtifact) (all []release.Failure) {
+	for _, a := range stored {
+		all = append(all, release.Failure{Cluster: wc.Path(), Artifact: a.Name, BrokeAt: a.BrokeAt.Time})
+	}
+	return all
+}
+
+// InheritedFailures is release.State.InheritedFailures.
+func (s Series) InheritedFailures(v string) []release.Failure { return s.state().InheritedFailures(v) }
+
+// LeftBroken is release.State.LeftBroken.
+func (s Series) LeftBroken() []release.Leftover { return s.state().LeftBroken() }

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package model
+
+import (
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+// Lags returns the longest lag of each cluster in any policy, by its path. A cluster without a following policy also lags behind
+// the catalog that windlass versions compares it with.
+func (n Namespace) Lags(now time.Time) map[string]release.Lag {
+	all := map[string]release.Lag{}
+	add := func(s Series) {
+		for _, l := range s.Lags(now) {
+			if longest, found := all[l.Cluster.Path()]; !found || l.Since.Before(longest.Since) {
+				all[l.Cluster.Path()] = l.Lag
+			}
+		}
+	}
+	catalogOf := map[string]string{}
+	for _, v := range FleetVersionsAt(n.Inventory.Clusters, n.Catalogs, now) {
+		for _, path := range v.Clusters {
+			catalogOf[path] = v.Catalog
+		}
+	}
+	for _, p := range n.Policies {
+		s := n.Series(p)
+		add(s)
+		if p.Spec.Target.Follow != nil {
+			for _, wc := range s.Selected() {
+				delete(catalogOf, wc.Path())
+			}
+		}
+	}
+	for _, c := range n.Catalogs {
+		s := n.Series(follower(c))
+		s.Inventory.Clusters = slices.DeleteFunc(slices.Clone(s.Inventory.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return catalogOf[wc.Path()] != c.Name })
+		add(s)
+	}
+	return all
+}
+
+// follower returns a policy with which all clusters follow a catalog.
+func follower(c *fleetv1.VersionCatalog) *fleetv1.RolloutPolicy {
+	p := &fleetv1.RolloutPolicy{}
+	p.Namespace = c.Namespace
+	p.Spec.Clusters.All = new(true)
+	p.Spec.Target.Follow = &fleetv1.Follow{Catalog: c.Name}
+	return p
+}
+
+// Recalls reports whether a catalog has blocked or withdrawn a version with some values.
+func (n Namespace) Recalls(v string, values []fleetv1.ReleaseValue) bool {
+	return slices.ContainsFunc(n.Catalogs, func(c *fleetv1.VersionCatalog) bool {
+		return Namespace{Catalogs: n.Catalogs}.Series(follower(c)).state().Catalog.Excludes(v, pairs(values)...)
+	})
+}

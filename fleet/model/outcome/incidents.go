@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outcome
+
+import (
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+// IncidentChanges returns an event for each witness that has suspended or failed an artifact, or no longer suspends it. None requires action.
+func IncidentChanges(before, after []release.Incident) (all []Event) {
+	for _, x := range after {
+		var previous release.Incident
+		for _, other := range before {
+			if other.Cluster == x.Cluster && other.Artifact == x.Artifact {
+				previous = other
+			}
+		}
+		unchanged := slices.ContainsFunc(before, func(other release.Incident) bool { return other.Upgrade == x.Upgrade && other.State == x.State })
+		if !x.Witness || unchanged || x.Cause == release.CauseFinal {
+			continue
+		}
+		e := Event{Type: eventNormal, Action: "Observing"}
+		switch {
+		case x.State == release.IncidentSuspended && x.Suspensions > previous.Suspensions:
+			e.What = "Suspended"
+			e.Message = x.Artifact + " is suspended, because of " + x.Cluster + ": " + x.Summary()
+		case x.State == release.IncidentFailed:
+			e.What = "ReleaseFailed"
+			e.Message = x.Artifact + " has failed in " + x.Cluster + ", and is not installed again: " + x.Summary()
+		case x.State == release.IncidentEnded && x.Suspensions > 0:
+			all = append(all, continued(e.Action, fleetv1.Bound(x.Cluster+" no longer suspends "+x.Artifact)))
+			continue
+		default:
+			continue
+		}
+		e.Message = fleetv1.Bound(e.Message)
+		all = append(all, e)
+	}
+	return all
+}

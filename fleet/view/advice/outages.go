@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+const (
+	// memberPatience matches the event MemberSilent and the alert WindlassMemberSilent.
+	memberPatience = 15 * time.Minute
+	// sourcePatience is longer, because the outage of a catalog's source only delays new releases.
+	sourcePatience = 24 * time.Hour
+)
+
+// BriefOutages describes the outages of management clusters and catalog sources that require no action yet.
+func BriefOutages(s *hubstate.State, now time.Time) (warnings []string) {
+	a := advisor{s, now}
+	catalogs := each(s.Catalogs, func(c *fleetv1.VersionCatalog) []Item { return a.catalog(c, nil) })
+	for _, item := range append(each(s.ManagementClusters, a.managementCluster), catalogs...) {
+		if a.isBriefOutage(item) {
+			warnings = append(warnings, item.What+": "+item.Causes[0].Why.Message+". The hub keeps retrying")
+		}
+	}
+	return warnings
+}
+
+// isBriefOutage reports whether an item is about a server that the hub has read before, and that may still recover by itself.
+func (a advisor) isBriefOutage(item Item) bool {
+	lasted := func() time.Duration { return a.observedFor(item.Causes[0].Why.Since.Time) }
+	switch item.Kind {
+	case "ManagementCluster":
+		status := &a.ManagementCluster(item.Namespace, item.Name).Status
+		return item.Reason == fleetv1.UnreachableReason && status.LastProbeTime != nil && lasted() < memberPatience
+	case "VersionCatalog":
+		status := &a.Catalog(item.Namespace, item.Name).Status
+		ignored := item.Reason == fleetv1.SourceWentBackwardsReason && status.Failures > 0
+		failed := ignored || item.Reason == fleetv1.SourceUnavailableReason
+		return failed && status.ReadAt != nil && lasted() < sourcePatience
+	}
+	return false
+}
+
+// withSuspendedSoaks returns the items of management clusters, followed by those of rollouts. A soak that only an outage has suspended is
+// no cause of its own, so the item of that outage gets the step that ends it.
+func (a advisor) withSuspendedSoaks(members, rollouts []Item) []Item {
+	var others []Item
+	for _, item := range rollouts {
+		i := slices.IndexFunc(members, func(outage Item) bool { return a.suspendsSoak(outage, item) })
+		if i < 0 {
+			others = append(others, item)
+			continue
+		}
+		end := act("end the soak of rollout "+item.Name+", which the outage has suspended", "promote")
+		members[i].Steps = a.rolloutSubject(a.Rollout(item.Namespace, item.Name)).offer(members[i].Steps, end)
+	}
+	return append(members, others...)
+}
+
+// suspendsSoak reports whether an item is about the soak of a wave whose upgraded clusters are all unreachable for one outage.
+func (a advisor) suspendsSoak(outage, item Item) bool {
+	isSoak := item.Kind == "Rollout" && (item.Reason == policy.ReasonSoakStopped || item.Reason == policy.ReasonSoakWaitsForCheck)
+	if !isSoak || outage.Reason != fleetv1.UnreachableReason || outage.Namespace != item.Namespace || a.isBriefOutage(outage) {
+		return false
+	}
+	done := a.filter(a.Rollout(item.Namespace, item.Name), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase == fleetv1.UpgradeSucceeded })
+	if len(done) == 0 {
+		return false
+	}
+	last := slices.MaxFunc(done, func(a, b *fleetv1.ClusterUpgrade) int {
+		return fleetv1.Instant(a.Status.EndedAt).Compare(fleetv1.Instant(b.Status.EndedAt))
+	})
+	return !slices.ContainsFunc(done, func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Spec.Wave == last.Spec.Wave && (cu.Spec.ManagementCluster != outage.Name || a.ClusterOf(cu) == nil)
+	})
+}

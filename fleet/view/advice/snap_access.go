@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"maps"
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
+)
+
+// OptionalAccess is like MissingAccess for the writes without which in-place upgrades work, but leave manual steps.
+func OptionalAccess(policies []*fleetv1.RolloutPolicy, inv model.Inventory) (steps []Step) {
+	inPlace := slices.DeleteFunc(slices.Clone(policies), func(p *fleetv1.RolloutPolicy) bool {
+		return !model.Target(p.Spec.Target).Traits().InstallsSnap
+	})
+	for _, name := range slices.Sorted(maps.Keys(neededAccess(inPlace, inv, nil))) {
+		mc := inv.Members[name]
+		if mc.Spec.SetWorkerRelease && mc.Spec.CompleteK8sdUpgrades {
+			continue
+		}
+		reads := access{workloads: []fleetv1.WorkloadAccess{fleetv1.WorkloadAccessRead}}
+		steps = append(steps, Step{
+			When: "let the hub give new workers their cluster's release, and complete k8sd's own upgrade if it stays open",
+			Verb: "register", Args: []string{name}, Namespace: mc.Namespace,
+			Flags: slices.Concat([]string{"--member-context=…"}, reads.flags(mc, inv.Clusters), []string{"--set-worker-release", "--complete-k8sd-upgrades"}),
+		})
+	}
+	return steps
+}
