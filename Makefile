@@ -38,7 +38,7 @@ generate: $(CONTROLLER_GEN) ## Generate deep copies, CRDs, admission policies, t
 	$(CONTROLLER_GEN) crd paths=./fleet/api/... output:crd:dir=config/chart/templates/crds
 	$(CONTROLLER_GEN) rbac:roleName=windlass-hub paths=./fleet/... paths=./cmd/internal/... output:rbac:dir=config/chart/templates/roles
 	go run ./cmd/tools/admission
-	go test -count=1 ./cmd/internal/installation -run TestFingerprintIsCurrent -update
+	go test -count=1 ./cmd/internal/program -run TestFingerprintIsCurrent -update
 	go run ./cmd/tools/kustomize
 	go run ./cmd/tools/schemas
 	go run ./cmd/tools/specpages
@@ -92,7 +92,7 @@ GO_TEST = $(GOTESTSUM) --format-hide-empty-pkg --hide-summary=skipped --jsonfile
 GO_TEST_SUITES = GOMAXPROCS=$$(($(CPUS) < 8 ? 1 : $(CPUS) / 4)) $(GO_TEST) -p 4
 # In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
-SHORT := $(SHORT_SUITES) ./cmd/windlass/internal/cli ./test/virtual ./policy/simulate
+SHORT := $(SHORT_SUITES) ./cmd/windlass/cli ./test/virtual ./policy/simulate
 LONG := $(addprefix ./test/integration/,tasks provider hub capi clusterapi upgrade install clusterapi/minor security host engine ...) ./test/env
 # make test-suites omits these packages, and the specs with the label suite.Slow().
 ONLY_SLOW := $(addprefix ./test/integration/,argocd scale tasks clusterapi/extension clusterapi/minor)
@@ -126,7 +126,7 @@ SCENARIOS = $(shell go list -test -f '{{.ImportPath}} {{join .Deps " "}} ' ./...
 # ONLY limits them to some names, such as 'TestAShortYear|TestLocalDrains'.
 ONLY := .*
 test-scenarios: ## Run all scenarios and property tests in virtual time, each with a sample of its variants.
-	@$(GO_TEST) -timeout 50m ./test/virtual ./cmd/windlass/internal/properties ./cmd/windlass/internal/year ./cmd/windlass/internal/cli $(SCENARIOS) -run '^($(ONLY))$$'
+	@$(GO_TEST) -timeout 50m ./test/virtual ./test/properties ./test/year ./cmd/windlass/cli $(SCENARIOS) -run '^($(ONLY))$$'
 
 test-suites: build binaries ## Run the integration suites that make test omits, without their slow specs.
 	@$(BATCH_TIMERS); $(GO_TEST_SUITES) -timeout 55m $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES) $(ONLY_SLOW))")
@@ -137,7 +137,7 @@ test-slow-suites: build binaries argocd ## Run the suites that make test-suites 
 # Packages whose tests leave variants to test-sweeps. The property tests run separately, with another seed.
 SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / && !/\/properties$$/ {print $$NF}')
 test-sweeps: ## Run the seasons, crash points, variants and cases of property tests that make test-long omits.
-	@RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m ./cmd/windlass/internal/properties; failed=$$?; \
+	@RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m ./test/properties; failed=$$?; \
 		go test -vet=off -timeout 80m $(SAMPLED) && exit $$failed
 
 .PHONY: mutants
@@ -215,7 +215,7 @@ tour: ## Take releases through staging to 500 clusters in virtual time; needs no
 .PHONY: bench
 bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the engine: some minutes (docs/reference/benchmarks.md).
 	go test -run '^$$' -bench . -benchmem ./policy/... ./fleet/...
-	go test -run '^$$' -bench . -benchtime 1x -p 1 ./cmd/windlass/dryrun ./cmd/windlass/internal/properties
+	go test -run '^$$' -bench . -benchtime 1x -p 1 ./cmd/windlass/forecast ./test/properties
 	go test -run '^$$' -bench . ./cmd/windlass/board
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration/host/
 
@@ -241,7 +241,7 @@ FUZZ = go test -run '^$$' -fuzztime $(FUZZTIME) -fuzzminimizetime 20x -fuzz
 fuzz: ## Look for calendars, fleets, files and Git packs that break a test, FUZZTIME (60s) each. Not part of CI.
 	$(FUZZ) '^FuzzWindow$$' ./policy/window/
 	$(FUZZ) '^FuzzDecide$$' ./policy/
-	$(FUZZ) '^FuzzRead$$' ./cmd/windlass/files/
+	$(FUZZ) '^FuzzRead$$' ./cmd/windlass/input/
 	$(FUZZ) '^FuzzPack$$' ./fleet/remote/git/
 	$(FUZZ) '^FuzzMarkers$$' ./fleet/remote/commit/
 
@@ -284,7 +284,7 @@ verify-compatibility: build
 .PHONY: verify-reachable
 verify-reachable: $(DEADCODE)
 	@unreachable=$$($(DEADCODE) -test -tags browser,e2e -filter '/windlass/(cmd|config|engine|fleet|policy)' \
-		$(PROGRAMS) ./cmd/tools/... ./cmd/windlass/internal/properties ./test/...) && echo "$${unreachable:-all functions are reachable}" && [ -z "$$unreachable" ]
+		$(PROGRAMS) ./cmd/tools/... ./test/properties ./test/...) && echo "$${unreachable:-all functions are reachable}" && [ -z "$$unreachable" ]
 
 .PHONY: verify-alerts
 verify-alerts:

@@ -22,7 +22,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/yaml"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -106,7 +106,7 @@ func TestInvalidPlatformValuesAreRejected(t *testing.T) {
 }
 
 func TestReplicasPreferDifferentNodes(t *testing.T) {
-	agent := register.Registration{Spec: fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Engine: fleetv1.EngineAgent}, EngineImage: image}
+	agent := setup.Registration{Spec: fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Engine: fleetv1.EngineAgent}, EngineImage: image}
 	for name, all := range map[string][]*unstructured.Unstructured{
 		"windlass-hub": renderRelease(t, "affinity: {nodeAffinity: {}}"), "windlass-engine": must(agent.MemberObjects()),
 	} {

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -40,9 +40,9 @@ func firstOf[T any](t *testing.T, all []*unstructured.Unstructured, kind string)
 
 func TestOneFileConfiguresThePodsOfTheHubAndTheAgent(t *testing.T) {
 	const file = "testdata/pod-values.yaml"
-	given := *must(register.ReadAgentValues(file))
-	agent := register.Registration{
-		Spec: fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Engine: fleetv1.EngineAgent}, EngineImage: image, Agent: register.Agent{Values: given},
+	given := *must(setup.ReadAgentValues(file))
+	agent := setup.Registration{
+		Spec: fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Engine: fleetv1.EngineAgent}, EngineImage: image, Agent: setup.Agent{Values: given},
 	}
 	for name, all := range map[string][]*unstructured.Unstructured{
 		"windlass-hub": must(render(t, must(common.ReadValues(must(os.ReadFile(file)))))), "windlass-engine": must(agent.MemberObjects()),
@@ -51,12 +51,12 @@ func TestOneFileConfiguresThePodsOfTheHubAndTheAgent(t *testing.T) {
 		want.PodLabels = labels.Merge(given.PodLabels, selector)
 		pod, container := d.Spec.Template, d.Spec.Template.Spec.Containers[0]
 		probe := container.StartupProbe
-		got := register.AgentValues{
+		got := setup.AgentValues{
 			Tolerations: pod.Spec.Tolerations, NodeSelector: pod.Spec.NodeSelector, Affinity: pod.Spec.Affinity,
 			TopologySpreadConstraints: pod.Spec.TopologySpreadConstraints, PriorityClassName: pod.Spec.PriorityClassName,
 			PodAnnotations: pod.Annotations, PodLabels: pod.Labels,
 			ExtraEnv: container.Env, ExtraVolumes: pod.Spec.Volumes, ExtraVolumeMounts: container.VolumeMounts,
-			StartupProbe: register.ProbeTiming{
+			StartupProbe: setup.ProbeTiming{
 				InitialDelaySeconds: probe.InitialDelaySeconds, PeriodSeconds: probe.PeriodSeconds,
 				TimeoutSeconds: probe.TimeoutSeconds, FailureThreshold: probe.FailureThreshold,
 			},

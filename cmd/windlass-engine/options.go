@@ -14,8 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/config"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
-	"github.com/windlass-dev/windlass/cmd/internal/days"
-	"github.com/windlass-dev/windlass/cmd/release"
+	"github.com/windlass-dev/windlass/cmd/internal/program"
 	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
@@ -38,7 +37,7 @@ func command() *cobra.Command {
 	c := &cobra.Command{
 		Use:           "windlass-engine",
 		Short:         "Run in-place upgrades inside one management cluster",
-		Version:       release.Describe(),
+		Version:       program.DescribeVersion(),
 		Args:          cobra.NoArgs,
 		SilenceUsage:  true,
 		SilenceErrors: true,
@@ -53,11 +52,11 @@ func command() *cobra.Command {
 	f := c.Flags()
 	f.StringVar(&o.engine.LeaseNamespace, "lease-namespace", engine.DefaultLeaseNamespace,
 		"namespace of the Lease "+engine.LeaseName+", which must be the same for all replicas")
-	f.Var(days.NewFlag(&o.engine.LeaseDuration, engine.DefaultLeaseDuration), "lease-duration",
+	f.Var(program.NewDurationFlag(&o.engine.LeaseDuration, engine.DefaultLeaseDuration), "lease-duration",
 		"how long other replicas wait before they take over a Lease that is not renewed")
-	f.Var(days.NewFlag(&o.engine.RenewDeadline, engine.DefaultRenewDeadline), "lease-renew-deadline",
+	f.Var(program.NewDurationFlag(&o.engine.RenewDeadline, engine.DefaultRenewDeadline), "lease-renew-deadline",
 		"how long the leader retries renewing the Lease before it stops")
-	f.Var(days.NewFlag(&o.engine.RetryPeriod, engine.DefaultRetryPeriod), "lease-retry-period",
+	f.Var(program.NewDurationFlag(&o.engine.RetryPeriod, engine.DefaultRetryPeriod), "lease-retry-period",
 		"interval between attempts to acquire or renew the Lease")
 	f.StringSliceVar(&o.controlPlanes, "control-plane-kinds", nil,
 		"control plane kinds to upgrade, as Kind.group (default CK8sControlPlane.controlplane.cluster.x-k8s.io)")

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics/filters"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"github.com/windlass-dev/windlass/cmd/internal/incluster"
+	"github.com/windlass-dev/windlass/cmd/internal/program"
 	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/process"
@@ -31,7 +31,7 @@ func run(ctx context.Context, o options) error {
 	if err != nil {
 		return fmt.Errorf("reading the kubeconfig: %w", err)
 	}
-	incluster.BypassProxy(cfg)
+	program.BypassProxy(cfg)
 	cfg.QPS, cfg.Burst = o.qps, o.burst
 	cfg.Wrap(process.Timeouts(10 * time.Second))
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{

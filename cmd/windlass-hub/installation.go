@@ -19,12 +19,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/windlass-dev/windlass/cmd/internal/installation"
+	"github.com/windlass-dev/windlass/cmd/internal/program"
 )
 
 // awaitInstallation returns when the cluster has the CRDs that the controllers need. The manager cannot be created before, so until
 // then the health probes are served here. The replica does not compete for the Lease, and an older one keeps working.
-func awaitInstallation(ctx context.Context, cfg *rest.Config, healthAddress string) (*installation.Monitor, error) {
+func awaitInstallation(ctx context.Context, cfg *rest.Config, healthAddress string) (*program.InstallationMonitor, error) {
 	scheme := runtime.NewScheme()
 	if err := errors.Join(admissionv1.AddToScheme(scheme), apiextensionsv1.AddToScheme(scheme)); err != nil {
 		return nil, err
@@ -33,7 +33,7 @@ func awaitInstallation(ctx context.Context, cfg *rest.Config, healthAddress stri
 	if err != nil {
 		return nil, err
 	}
-	m := &installation.Monitor{Reader: reader, Clock: clock.RealClock{}}
+	m := &program.InstallationMonitor{Reader: reader, Clock: clock.RealClock{}}
 	if m.Check(ctx); m.MayWrite() == nil || healthAddress == "0" || healthAddress == "" {
 		return m, m.AwaitWritable(ctx)
 	}

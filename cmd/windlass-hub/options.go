@@ -17,9 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/config"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
-	"github.com/windlass-dev/windlass/cmd/internal/days"
-	"github.com/windlass-dev/windlass/cmd/internal/roots"
-	"github.com/windlass-dev/windlass/cmd/release"
+	"github.com/windlass-dev/windlass/cmd/internal/program"
 	"github.com/windlass-dev/windlass/engine/outbound"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -52,7 +50,7 @@ func command() *cobra.Command {
 	c := &cobra.Command{
 		Use:           "windlass-hub",
 		Short:         "Upgrade a fleet of Cluster API management clusters from one hub",
-		Version:       release.Describe(),
+		Version:       program.DescribeVersion(),
 		Args:          cobra.NoArgs,
 		SilenceUsage:  true,
 		SilenceErrors: true,
@@ -61,7 +59,7 @@ func command() *cobra.Command {
 				return err
 			}
 			ctrl.SetLogger(newLogger(&o.log))
-			if err := roots.Install(ctrl.Log); err != nil {
+			if err := program.InstallRoots(ctrl.Log); err != nil {
 				return err
 			}
 			return run(c.Context(), o)
@@ -71,12 +69,12 @@ func command() *cobra.Command {
 	f.StringVar(&o.hubID, "hub-id", "",
 		"name of this hub in the claims that it writes on clusters; it must survive a restore (required)")
 	f.StringVar(&o.leaseNamespace, "leader-election-namespace", "windlass-system", "namespace of the hub's leader Lease")
-	f.Var(days.NewFlag(&o.leaseDuration, 15*time.Second), "leader-election-lease-duration",
+	f.Var(program.NewDurationFlag(&o.leaseDuration, 15*time.Second), "leader-election-lease-duration",
 		"how long other replicas wait before they take over a Lease that is not renewed")
-	f.Var(days.NewFlag(&o.renewDeadline, 10*time.Second), "leader-election-renew-deadline",
+	f.Var(program.NewDurationFlag(&o.renewDeadline, 10*time.Second), "leader-election-renew-deadline",
 		"how long after its last renewal the leader may still write to management clusters")
-	f.Var(days.NewFlag(&o.retryPeriod, 2*time.Second), "leader-election-retry-period", "interval between attempts to acquire or renew the Lease")
-	f.Var(days.NewFlag(&o.probeInterval, 30*time.Second), "probe-interval",
+	f.Var(program.NewDurationFlag(&o.retryPeriod, 2*time.Second), "leader-election-retry-period", "interval between attempts to acquire or renew the Lease")
+	f.Var(program.NewDurationFlag(&o.probeInterval, 30*time.Second), "probe-interval",
 		"interval between probes of each management cluster; one that is not ready is probed every 10s, until it has been unreachable for 15m")
 	f.StringVar(&o.metricsAddress, "metrics-bind-address", ":8443", "address of the TLS metrics endpoint; 0 disables it")
 	f.StringVar(&o.healthAddress, "health-probe-bind-address", ":8081", "address of /healthz and /readyz; 0 disables them")
@@ -86,7 +84,7 @@ func command() *cobra.Command {
 		"maximum number of clusters to manage per management cluster, oldest first; a condition reports when there are more")
 	f.StringSliceVar(&o.controlPlanes, "control-plane-kinds", []string{"CK8sControlPlane.controlplane.cluster.x-k8s.io"},
 		"control plane kinds to upgrade in place, as Kind.group")
-	f.Var(days.NewFlag(&o.keepRecords, 400*24*time.Hour), "keep-records",
+	f.Var(program.NewDurationFlag(&o.keepRecords, 400*24*time.Hour), "keep-records",
 		"how long RolloutRecords are kept; the last one of each policy is always kept")
 	f.StringSliceVar(&o.snapFolders, "snap-folders", nil,
 		"directories on the nodes from which a target.localPath may be installed, unsigned and as root, for example /var/snaps (default none)")

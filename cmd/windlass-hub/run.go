@@ -30,7 +30,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 
-	"github.com/windlass-dev/windlass/cmd/internal/incluster"
+	"github.com/windlass-dev/windlass/cmd/internal/program"
 	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/process"
 	"github.com/windlass-dev/windlass/fleet"
@@ -59,7 +59,7 @@ func run(ctx context.Context, o options) error {
 	if err != nil {
 		return fmt.Errorf("reading the hub's kubeconfig: %w", err)
 	}
-	incluster.BypassProxy(cfg)
+	program.BypassProxy(cfg)
 	cfg.QPS = -1 // the hub writes few objects at a time, and relies on API Priority and Fairness
 	cfg.Wrap(process.Timeouts(requestTimeout))
 	dog := &process.Watchdog{Limit: stuckAfter, Clock: clock.RealClock{}}

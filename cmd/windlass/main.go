@@ -14,13 +14,13 @@ import (
 
 	_ "golang.org/x/crypto/x509roots/fallback" // the images have no CA certificates
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/cli"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/screen"
+	"github.com/windlass-dev/windlass/cmd/windlass/cli"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 )
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	screen.Use(screen.Of(os.Stdout))
+	term.UseScreen(term.ScreenOf(os.Stdout))
 	code := cli.Run(ctx, os.Args, os.Stdout, os.Stderr)
 	stop()
 	os.Exit(code)

@@ -83,7 +83,7 @@ func rules() []rule {
 		{tree: "fleet", never: ours("engine", "test", "cmd"), but: ours("engine/protocol", "engine/capi", "engine/outbound", "engine/process", "engine/process")},
 		{tree: "cmd", never: ours("test")},
 		// The hub renders nothing.
-		{tree: "cmd/windlass-hub", never: append(ours("cmd/windlass/internal/render"), "sigs.k8s.io/kustomize", "helm.sh/helm")},
+		{tree: "cmd/windlass-hub", never: append(ours("cmd/windlass/checkout"), "sigs.k8s.io/kustomize", "helm.sh/helm")},
 		{tree: "cmd/windlass", never: ours("cmd/tools")},
 	}
 }

@@ -22,7 +22,7 @@ import (
 var registries = []string{
 	"fleet/api/", "fleet/controller/upgrade/", "fleet/model/method.go", "policy/method.go", "policy/cluster/method.go",
 	"policy/plan/method.go", "policy/simulate/method.go", "test/",
-	"cmd/windlass/register/", // its fields of these names are about credentials and permissions
+	"cmd/windlass/setup/", // its fields of these names are about credentials and permissions
 }
 
 func TestOnlyRegistriesAskForTheUpgradeMethod(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 
 // views are the packages that print the status of clusters.
 var views = []string{
-	"cmd/windlass/board", "cmd/windlass/internal/cli", "cmd/windlass/internal/patchreport", "cmd/windlass/live", "cmd/windlass/report", "cmd/windlass/why",
+	"cmd/windlass/board", "cmd/windlass/cli", "cmd/windlass/history", "cmd/windlass/show", "cmd/windlass/show", "cmd/windlass/show",
 	"fleet/view/metrics",
 }
 
@@ -25,9 +25,9 @@ var sourcesOfStatus = map[string][]string{
 	"NextReleases":     nil,
 	"LagGrace":         nil,
 	"Abandons":         nil,
-	"HealthyCondition": {"cmd/windlass/report/cluster.go"},                 // The JSON key healthy is that condition.
-	"Lags":             {"cmd/windlass/internal/cli/versions_releases.go"}, // It groups them by policy.
-	"NewFinder":        {"cmd/windlass/report/next_upgrades.go"},           // AddNextUpgrades takes only the objects.
+	"HealthyCondition": {"cmd/windlass/show/cluster.go"},          // The JSON key healthy is that condition.
+	"Lags":             {"cmd/windlass/cli/versions_releases.go"}, // It groups them by policy.
+	"NewFinder":        {"cmd/windlass/show/next_upgrades.go"},    // AddNextUpgrades takes only the objects.
 }
 
 func TestViewsDeriveNoStatusOfTheirOwn(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/live"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/test/demo/sandbox"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
@@ -85,7 +85,7 @@ func (d *demo) observe(ctx context.Context, limits map[string]int) (err error) {
 		return err
 	}
 	go func() {
-		if err := live.Watch(ctx, d.sandbox.Hub, live.Options{Out: d.log, Namespace: env.HubNamespace}); err != nil {
+		if err := show.Watch(ctx, d.sandbox.Hub, show.WatchOptions{Out: d.log, Namespace: env.HubNamespace}); err != nil {
 			printLine(d.log, "windlass watch failed: %v", err)
 		}
 	}()
@@ -114,7 +114,7 @@ func (d *demo) saveHubLog() error {
 
 // printf prints a paragraph.
 func (d *demo) printf(text string, args ...any) {
-	_, _ = io.WriteString(d.out, format.Wrap(width, "", "", fmt.Sprintf(text, args...)))
+	_, _ = io.WriteString(d.out, term.Wrap(width, "", "", fmt.Sprintf(text, args...)))
 }
 
 // chapter prints a paragraph after an empty line.

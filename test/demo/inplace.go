@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/demo/sandbox"
@@ -82,14 +82,14 @@ func (d *demo) showWaves(ctx context.Context) error {
 	if err := d.command(ctx, d.log, "kubectl apply -f "+sandbox.PolicyFile); err != nil {
 		return err
 	}
-	if err := d.followUntil(ctx, 1, func(ro report.Rollout) bool { return ro.Why.Reason == policy.ReasonAwaitingApproval }); err != nil {
+	if err := d.followUntil(ctx, 1, func(ro show.Rollout) bool { return ro.Why.Reason == policy.ReasonAwaitingApproval }); err != nil {
 		return err
 	}
 	if err := d.command(ctx, d.log, `windlass approve patches rest --context approver --reason "the canary is healthy"`); err != nil {
 		return err
 	}
 	const inOpenRegions = 6
-	return d.followUntil(ctx, 1, func(ro report.Rollout) bool { return ro.Upgrades.Done >= inOpenRegions })
+	return d.followUntil(ctx, 1, func(ro show.Rollout) bool { return ro.Upgrades.Done >= inOpenRegions })
 }
 
 func (d *demo) showWindow(ctx context.Context) error {

@@ -17,7 +17,7 @@ import (
 	"github.com/go-logr/logr"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 )
 
 func main() {
@@ -42,7 +42,7 @@ func main() {
 	if interrupted {
 		fmt.Println("\nStopped.")
 	} else if err != nil {
-		_, _ = fmt.Fprintln(format.Escaped{Writer: os.Stderr}, "\nError:", err)
+		_, _ = fmt.Fprintln(term.Escaped{Writer: os.Stderr}, "\nError:", err)
 		os.Exit(1)
 	}
 }

@@ -15,21 +15,21 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
 
 const poll = 500 * time.Millisecond
 
-func hasPhase(phase fleetv1.RolloutPhase) func(report.Rollout) bool {
-	return func(ro report.Rollout) bool { return ro.Phase == string(phase) }
+func hasPhase(phase fleetv1.RolloutPhase) func(show.Rollout) bool {
+	return func(ro show.Rollout) bool { return ro.Phase == string(phase) }
 }
 
 // followUntil prints each new milestone until the rollout with a number has reached a state, and then any actions that are required.
-func (d *demo) followUntil(ctx context.Context, number int64, reached func(report.Rollout) bool) error {
-	var r report.Report
+func (d *demo) followUntil(ctx context.Context, number int64, reached func(show.Rollout) bool) error {
+	var r show.Report
 	err := wait.PollUntilContextTimeout(ctx, poll, 10*time.Minute, true, func(ctx context.Context) (done bool, err error) {
 		r, err = d.sandbox.Status(ctx)
 		for _, m := range milestones(r) {
@@ -37,10 +37,10 @@ func (d *demo) followUntil(ctx context.Context, number int64, reached func(repor
 				d.printed[m.key] = true
 				seconds := int(time.Since(d.begin).Seconds())
 				at := fmt.Sprintf("  %2d:%02d  ", seconds/60, seconds%60)
-				_, _ = io.WriteString(d.out, format.Wrap(width, at, strings.Repeat(" ", len(at)), m.text))
+				_, _ = io.WriteString(d.out, term.Wrap(width, at, strings.Repeat(" ", len(at)), m.text))
 			}
 		}
-		return slices.ContainsFunc(r.Rollouts, func(ro report.Rollout) bool { return ro.Number == number && reached(ro) }), err
+		return slices.ContainsFunc(r.Rollouts, func(ro show.Rollout) bool { return ro.Number == number && reached(ro) }), err
 	})
 	if err != nil {
 		return fmt.Errorf("waiting for rollout %d: %w", number, err)
@@ -55,14 +55,14 @@ func (d *demo) followUntil(ctx context.Context, number int64, reached func(repor
 type milestone struct{ key, text string }
 
 // milestones summarizes a report. The cause of a failure is only in the milestone of its cluster.
-func milestones(r report.Report) (all []milestone) {
-	for _, ro := range slices.SortedFunc(slices.Values(r.Rollouts), func(a, b report.Rollout) int { return cmp.Compare(a.Number, b.Number) }) {
+func milestones(r show.Report) (all []milestone) {
+	for _, ro := range slices.SortedFunc(slices.Values(r.Rollouts), func(a, b show.Rollout) int { return cmp.Compare(a.Number, b.Number) }) {
 		all = append(all, rolloutMilestones(ro)...)
 	}
 	return all
 }
 
-func rolloutMilestones(ro report.Rollout) (all []milestone) {
+func rolloutMilestones(ro show.Rollout) (all []milestone) {
 	add := func(text string) { all = append(all, milestone{ro.Name + text, text}) }
 	if ro.Plan == nil {
 		return nil
@@ -88,14 +88,14 @@ func rolloutMilestones(ro report.Rollout) (all []milestone) {
 	}
 	switch ro.Phase {
 	case string(fleetv1.RolloutSucceeded):
-		add(fmt.Sprintf("Rollout %s succeeded in %s", ro.Name, format.Plural(ro.Upgrades.Done, "cluster")))
+		add(fmt.Sprintf("Rollout %s succeeded in %s", ro.Name, term.Plural(ro.Upgrades.Done, "cluster")))
 	case string(fleetv1.RolloutHalted):
 		add(fmt.Sprintf("Rollout %s halted, so no other cluster gets this release", ro.Name))
 	}
 	return all
 }
 
-func nameInWave(ro report.Rollout, w report.Wave, cluster string) string {
+func nameInWave(ro show.Rollout, w show.Wave, cluster string) string {
 	switch {
 	case ro.RollbackOf != "":
 		return cluster

@@ -23,7 +23,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/build"
@@ -171,8 +171,8 @@ func (f *Fleet) Register(ctx context.Context, s *env.Server, spec fleetv1.Manage
 			return err
 		}
 	}
-	r := register.Registration{Name: s.Name, Spec: spec}
-	member := register.Member{Client: s.Client, Config: s.Config, Server: s.Config.Host}
+	r := setup.Registration{Name: s.Name, Spec: spec}
+	member := setup.Member{Client: s.Client, Config: s.Config, Server: s.Config.Host}
 	if err := member.Allow(ctx, r); err != nil {
 		return err
 	}

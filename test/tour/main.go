@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/board"
-	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
+	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/test/tour/inventory"
 )
 
@@ -130,26 +130,26 @@ func printFile(printf func(string, ...any), path string) error {
 }
 
 // simulation returns the sample simulation with these policy files or folders.
-func simulation(policies ...string) dryrun.Simulation {
-	return dryrun.Simulation{
+func simulation(policies ...string) forecast.SimulateCommand {
+	return forecast.SimulateCommand{
 		Files: append(policies, inventoryFile), From: from, Zone: "UTC", Events: eventsFile,
 	}
 }
 
 // following returns the simulation of a staging and a production policy that follow releases.
-func following(inventory string) dryrun.Simulation {
+func following(inventory string) forecast.SimulateCommand {
 	files := []string{policiesFile, inventory}
 	for _, name := range []string{"catalog.yaml", "calendars.yaml", "holiday.yaml"} {
 		files = append(files, filepath.Join(sampleDir, name))
 	}
-	return dryrun.Simulation{
+	return forecast.SimulateCommand{
 		Files: files, Policy: "production", From: from, Zone: "UTC",
 		Events: "config/samples/events/patches-500.yaml", Until: "2027-02-01",
 	}
 }
 
 // arguments returns the arguments of windlass simulate, with line breaks.
-func arguments(s dryrun.Simulation) string {
+func arguments(s forecast.SimulateCommand) string {
 	var words []string
 	for _, file := range s.Files {
 		words = append(words, "-f "+file)
@@ -175,7 +175,7 @@ func arguments(s dryrun.Simulation) string {
 }
 
 // runSimulation prints the command line and returns the output of the command.
-func runSimulation(printf func(string, ...any), s dryrun.Simulation) (string, error) {
+func runSimulation(printf func(string, ...any), s forecast.SimulateCommand) (string, error) {
 	printf("\n$ windlass simulate %s", arguments(s))
 	var out bytes.Buffer
 	err := s.Run(&out, time.Now())
@@ -185,7 +185,7 @@ func runSimulation(printf func(string, ...any), s dryrun.Simulation) (string, er
 // whatIf is a question about a changed simulation.
 type whatIf struct {
 	question   string
-	simulation func() (dryrun.Simulation, error)
+	simulation func() (forecast.SimulateCommand, error)
 	wantError  bool
 }
 
@@ -193,10 +193,10 @@ func whatIfs() []whatIf {
 	policy, calendars := filepath.Join(sampleDir, "policy.yaml"), filepath.Join(sampleDir, "calendars.yaml")
 	holiday := filepath.Join(sampleDir, "holiday.yaml")
 	return []whatIf{
-		{question: "What if there is no Christmas freeze?", simulation: func() (dryrun.Simulation, error) {
+		{question: "What if there is no Christmas freeze?", simulation: func() (forecast.SimulateCommand, error) {
 			return simulation(policy, calendars), nil
 		}},
-		{question: "What if Perth stays unreachable?", simulation: func() (dryrun.Simulation, error) {
+		{question: "What if Perth stays unreachable?", simulation: func() (forecast.SimulateCommand, error) {
 			path, err := writeEdited(eventsFile, "dead-link.yaml", func(text string) string {
 				before, _, _ := strings.Cut(text, "- at: \"2027-01-07")
 				return before
@@ -207,14 +207,14 @@ func whatIfs() []whatIf {
 		}},
 		{
 			question: "What if clusters in progress count as failed (failureBudget: Reserved)?",
-			simulation: func() (dryrun.Simulation, error) {
+			simulation: func() (forecast.SimulateCommand, error) {
 				path, err := writeEdited(policy, "reserved.yaml", func(text string) string {
 					return strings.Replace(text, "  limits:\n", "  failureBudget: Reserved\n  limits:\n", 1)
 				})
 				return simulation(path, calendars, holiday), err
 			},
 		},
-		{question: "What if maxFailures is misspelled?", wantError: true, simulation: func() (dryrun.Simulation, error) {
+		{question: "What if maxFailures is misspelled?", wantError: true, simulation: func() (forecast.SimulateCommand, error) {
 			path, err := writeEdited(policy, "misspelt.yaml", func(text string) string {
 				return strings.Replace(text, "maxFailures: 1%", "maxFailure: 1%", 1)
 			})

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
+	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/test/tour/inventory"
 )
 
@@ -20,7 +20,7 @@ func TestTheSampleShowsEachRuleThatTheTourIsAbout(t *testing.T) {
 	if err := inventory.Write(path, inventory.Fleet()); err != nil {
 		t.Fatal(err)
 	}
-	s := dryrun.Simulation{
+	s := forecast.SimulateCommand{
 		Files: []string{sampleDir, path}, From: from, Zone: "UTC", Events: eventsFile,
 	}
 	var out bytes.Buffer

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
@@ -40,7 +40,7 @@ func (f *fixture) wantWarnings(holds int) {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	r, err := report.Of(in, "", f.Clock.Now())
+	r, err := show.ReportOf(in, "", f.Clock.Now())
 	if err != nil {
 		f.t.Fatal(err)
 	}

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
@@ -92,7 +92,7 @@ func (f *catalogFixture) wantAdvice(texts ...string) {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	r, err := report.Of(in, "", f.Clock.Now())
+	r, err := show.ReportOf(in, "", f.Clock.Now())
 	if err != nil {
 		f.t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -217,7 +217,7 @@ func (f *fixture) status() string {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	r, err := report.Of(state, "", f.Clock.Now())
+	r, err := show.ReportOf(state, "", f.Clock.Now())
 	if err != nil {
 		f.t.Fatal(err)
 	}

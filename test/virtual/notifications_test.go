@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/client-go/tools/events"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/notify"
@@ -113,7 +113,7 @@ func TestTheStatusOfAPolicyHasItsHeldPoolWithoutARollout(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := report.Of(state, policyName, f.Clock.Now())
+	r, err := show.ReportOf(state, policyName, f.Clock.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,7 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/admit"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/approval"
 	"github.com/windlass-dev/windlass/fleet/kube"
@@ -92,7 +92,7 @@ func (c operator) Create(ctx context.Context, o client.Object, opts ...client.Cr
 	if err != nil {
 		return err
 	}
-	errs, err := admit.Create(content)
+	errs, err := input.Admit(content)
 	if err != nil || len(errs) > 0 {
 		return fmt.Errorf("%w%w", err, apierrors.NewInvalid(kind.GroupKind(), o.GetName(), errs))
 	}

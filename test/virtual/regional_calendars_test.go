@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -92,7 +92,7 @@ func TestStatusShowsEachClusterItsOwnWindow(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := report.Of(state, policyName, f.Clock.Now())
+	r, err := show.ReportOf(state, policyName, f.Clock.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

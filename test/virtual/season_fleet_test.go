@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -151,7 +151,7 @@ func (s *season) setUp() {
 	}
 	s.StartHub()
 	s.Run(time.Minute)
-	s.applyDraft(func(drafted *files.Objects) {
+	s.applyDraft(func(drafted *input.Objects) {
 		for _, c := range drafted.Catalogs {
 			c.Spec.Source = ""
 			c.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.20.0"}} // A catalog without a source must list one.
@@ -163,8 +163,8 @@ func (s *season) setUp() {
 }
 
 // applyDraft creates the output of windlass policy new --follow after an edit, and without the URL of end-of-life dates.
-func (s *season) applyDraft(edit func(*files.Objects)) {
-	inventory := &files.Objects{
+func (s *season) applyDraft(edit func(*input.Objects)) {
+	inventory := &input.Objects{
 		Members:   virtual.List[*fleetv1.ManagementCluster](s.Env),
 		Clusters:  virtual.List[*fleetv1.WorkloadCluster](s.Env),
 		Calendars: virtual.List[*fleetv1.MaintenanceCalendar](s.Env),
@@ -173,7 +173,7 @@ func (s *season) applyDraft(edit func(*files.Objects)) {
 	if err != nil {
 		s.tb.Fatal(err)
 	}
-	drafted, err := files.Read(strings.NewReader(result.YAML), files.Stdin)
+	drafted, err := input.Read(strings.NewReader(result.YAML), input.Stdin)
 	if err != nil {
 		s.tb.Fatal(err)
 	}

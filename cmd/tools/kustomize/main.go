@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -64,7 +64,7 @@ func memberDirectories() (member, engine *directory, err error) {
 		{Refresh: fleetv1.RefreshProvider}, {Refresh: fleetv1.RefreshK8sd}, {Refresh: fleetv1.RefreshK8sd, Engine: fleetv1.EngineAgent},
 	} {
 		spec.Access = fleetv1.AccessUpgrade
-		objects, err := register.Registration{Spec: spec, EngineImage: engine.image}.MemberObjects()
+		objects, err := setup.Registration{Spec: spec, EngineImage: engine.image}.MemberObjects()
 		if err != nil {
 			return nil, nil, err
 		}

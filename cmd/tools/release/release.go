@@ -102,7 +102,7 @@ func ending(p v1.Platform) string {
 	return ""
 }
 
-// program compiles a program for a platform, and returns the path of its archive. Variables of package cmd/release are set as
+// program compiles a program for a platform, and returns the path of its archive. Variables of package cmd/internal/program are set as
 // given.
 func (r Release) program(ctx context.Context, name string, p v1.Platform, variables ...string) (string, error) {
 	path := filepath.Join(r.Dist, "bin", p.OS+"_"+p.Architecture, name+ending(p))
@@ -111,7 +111,7 @@ func (r Release) program(ctx context.Context, name string, p v1.Platform, variab
 	}
 	link := []string{"-s", "-w"}
 	for _, v := range append(variables, "Version="+r.Version, "commit="+r.Commit) {
-		link = append(link, "-X", "github.com/windlass-dev/windlass/cmd/release."+v)
+		link = append(link, "-X", "github.com/windlass-dev/windlass/cmd/internal/program."+v)
 	}
 	// The dashboard is a build of the CLI without the digests, since no image can contain its own.
 	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", strings.Join(link, " "),

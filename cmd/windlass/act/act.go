@@ -1,8 +1,6 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package act implements the rollout control commands: it creates a RolloutAction, an Approval or a Freeze, waits until the
-// hub has processed it, and prints the result.
 package act
 
 import (
@@ -17,8 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -57,7 +54,7 @@ type Commands struct {
 
 // Check validates the options. example is the sample reason to include in the error.
 func (o Options) Check(example string) error {
-	if err := format.Check(o.Output, "text"); err != nil {
+	if err := term.CheckOutput(o.Output, "text"); err != nil {
 		return err
 	}
 	switch {
@@ -90,21 +87,21 @@ func (o Options) asText() bool { return o.Output == "" || o.Output == "text" }
 func (p *Commands) printf(layout string, args ...any) {
 	if p.asText() {
 		// A closed output stream must not fail the action.
-		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "", "  ", text.WithTimes(fmt.Sprintf(layout, args...), p.Now.UTC())))
+		_, _ = io.WriteString(p.Out, term.Wrap(term.DefaultWidth, "", "  ", text.WithTimes(fmt.Sprintf(layout, args...), p.Now.UTC())))
 	}
 }
 
 // suggest prints a command for the next step.
 func (p *Commands) suggest(introduction, command string) {
 	if p.asText() {
-		_, _ = io.WriteString(p.Out, hint.Line(introduction, command))
+		_, _ = io.WriteString(p.Out, term.CommandLine(introduction, command))
 	}
 }
 
 // item prints an item of a list.
 func (p *Commands) item(layout string, args ...any) {
 	if p.asText() {
-		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "  ", "    ", text.WithTimes(fmt.Sprintf(layout, args...), p.Now.UTC())))
+		_, _ = io.WriteString(p.Out, term.Wrap(term.DefaultWidth, "  ", "    ", text.WithTimes(fmt.Sprintf(layout, args...), p.Now.UTC())))
 	}
 }
 
@@ -159,7 +156,7 @@ func (p *Commands) submit(ctx context.Context, r request) (bool, error) {
 	}
 	switch {
 	case !p.asText():
-		return false, format.Print(p.Out, p.Output, printed, nil)
+		return false, term.Print(p.Out, p.Output, printed, nil)
 	case p.isDryRun():
 		p.printf(unchanged)
 		p.offerExactArgs(r.exact)

@@ -14,7 +14,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
+	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
@@ -192,7 +192,7 @@ func (r review) run(ctx context.Context) error {
 		r.showRejections(wave)
 	}
 	if p.asText() && r.decision != fleetv1.DecisionRejected {
-		_, _ = io.WriteString(p.Out, minor.Text(minor.ReadRisks(ctx, p.Hub, []*fleetv1.Rollout{ro}, nil), p.HubFlags))
+		_, _ = io.WriteString(p.Out, draft.NoticeText(draft.ReadRisks(ctx, p.Hub, []*fleetv1.Rollout{ro}, nil), p.HubFlags))
 		r.warnOfUnmatchedNames()
 	}
 	if err := p.checkDigest(ro.Status.Digest); err != nil {

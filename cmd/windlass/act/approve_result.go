@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -68,7 +68,7 @@ func counted(by string, wave *fleetv1.WaveStatus) (text string, needsMore bool) 
 	if !slices.Contains(wave.Approvals.By, by) {
 		given++
 	}
-	return fmt.Sprintf("Approved by %s: %d of %s.", by, min(given, needed), format.Plural(needed, "approval")), given < needed
+	return fmt.Sprintf("Approved by %s: %d of %s.", by, min(given, needed), term.Plural(needed, "approval")), given < needed
 }
 
 // rejections returns the Approvals that block a wave.
@@ -86,7 +86,7 @@ func (r review) hasRejected(by string, wave *fleetv1.WaveStatus) bool {
 func (r review) showRejections(wave *fleetv1.WaveStatus) {
 	own := r.rollout
 	for _, a := range r.rejections(wave) {
-		r.commands.printf("Warning: %s has rejected this wave: %s.", a.Spec.By, format.Line(a.Spec.Reason))
+		r.commands.printf("Warning: %s has rejected this wave: %s.", a.Spec.By, term.Line(a.Spec.Reason))
 	}
 	for _, a := range r.state.Approvals {
 		earlier := r.state.Rollout(own.Namespace, a.Spec.Rollout)
@@ -96,7 +96,7 @@ func (r review) showRejections(wave *fleetv1.WaveStatus) {
 		isSameChange := earlier.Spec.Target.Version == own.Spec.Target.Version && earlier.IsRollback() == own.IsRollback()
 		wasBlocking := slices.ContainsFunc(earlier.Status.Waves, func(w fleetv1.WaveStatus) bool { return slices.Contains(w.Rejections, a.Name) })
 		if isSameChange && wasBlocking && a.Spec.Wave == wave.Name {
-			r.commands.printf("Warning: %s rejected this wave in the earlier rollout %s: %s.", a.Spec.By, earlier.Name, format.Line(a.Spec.Reason))
+			r.commands.printf("Warning: %s rejected this wave in the earlier rollout %s: %s.", a.Spec.By, earlier.Name, term.Line(a.Spec.Reason))
 		}
 	}
 }
@@ -142,6 +142,6 @@ func (t timing) clause() string {
 func (r review) showBypass(wave *fleetv1.WaveStatus) {
 	if n := r.timing(wave).bypassing; n > 0 {
 		r.commands.printf("Warning: the calendars are bypassed for %s of this wave, which can start outside a maintenance window.",
-			format.Plural(n, "cluster"))
+			term.Plural(n, "cluster"))
 	}
 }

@@ -14,10 +14,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -37,13 +36,13 @@ func (p *Commands) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *flee
 		return err
 	}
 	upgrades = slices.DeleteFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Wave != wave.Name })
-	target := images.DescribeTarget(model.Text(ro.Spec.Target), ro.Spec.Target.Values)
+	target := findings.DescribeTarget(model.Text(ro.Spec.Target), ro.Spec.Target.Values)
 	if ro.IsRollback() {
 		target = "be " + ro.Spec.Rollback.Result()
 	} else if ro.Spec.Target.Version != "" {
 		target += ", minimum version " + ro.Spec.Target.Version
 	}
-	p.printf("Wave %s of rollout %s: %s to %s.", wave.Name, ro.Name, format.Plural(len(upgrades), "cluster"), target)
+	p.printf("Wave %s of rollout %s: %s to %s.", wave.Name, ro.Name, term.Plural(len(upgrades), "cluster"), target)
 	for _, cu := range upgrades[:min(len(upgrades), clustersShown)] {
 		p.item("%s%s", cu.Path(), phaseOrStart(cu, p.Now))
 	}
@@ -78,9 +77,9 @@ func (p *Commands) showValues(target fleetv1.Target, upgrades []*fleetv1.Cluster
 		}
 	}
 	for _, values := range slices.Sorted(maps.Keys(clusters)) {
-		p.printf("Values for %s: %s", format.Plural(clusters[values], "cluster"), values)
+		p.printf("Values for %s: %s", term.Plural(clusters[values], "cluster"), values)
 	}
-	if fixed := images.Label(target.WithValues(nil)); fixed != "" {
+	if fixed := findings.ImageLabel(target.WithValues(nil)); fixed != "" {
 		p.printf("Values in the policy: %s", fixed)
 	}
 }
@@ -89,12 +88,12 @@ func (p *Commands) showValues(target fleetv1.Target, upgrades []*fleetv1.Cluster
 func (p *Commands) showOverrides(ro *fleetv1.Rollout) {
 	for _, f := range ro.Status.CheckHistory.Failures {
 		if !f.PassedLater {
-			p.printf("Warning: check %s at %s is %s for %s: %s.", f.Name, f.At, f.Result, cmp.Or(f.Cluster, "a wave"), format.Line(f.Message))
+			p.printf("Warning: check %s at %s is %s for %s: %s.", f.Name, f.At, f.Result, cmp.Or(f.Cluster, "a wave"), term.Line(f.Message))
 		}
 	}
 	for _, a := range ro.Status.Actions {
 		if slices.Contains([]fleetv1.Verb{fleetv1.VerbPromote, fleetv1.VerbResume, fleetv1.VerbSkip}, a.Verb) {
-			p.printf("%s has requested %s: %s.", a.By, a.Verb, format.Line(a.Reason))
+			p.printf("%s has requested %s: %s.", a.By, a.Verb, term.Line(a.Reason))
 		}
 	}
 }
@@ -109,7 +108,7 @@ func phaseOrStart(cu *fleetv1.ClusterUpgrade, now time.Time) string {
 	case begins == nil || begins.StartAt == nil:
 		return ""
 	default:
-		return ": expected " + plain.Start(begins.StartAt.UTC(), now)
+		return ": expected " + term.StartTime(begins.StartAt.UTC(), now)
 	}
 }
 
@@ -128,7 +127,7 @@ func settings(ro *fleetv1.Rollout, wave *fleetv1.WaveStatus) string {
 	for _, w := range covered.Waves {
 		if w.Name == wave.Name {
 			terms.MaxConcurrency, terms.MaxFailures = w.MaxConcurrency, w.MaxFailures
-			terms.Soak, terms.Deadline = format.Duration(w.Soak), format.Duration(w.Deadline)
+			terms.Soak, terms.Deadline = term.Duration(w.Soak), term.Duration(w.Deadline)
 		}
 	}
 	var calendars []string

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -70,8 +70,8 @@ func (p *Commands) unprocessedError(r request, last error) error {
 	name := r.object.GetName()
 	err := fmt.Errorf("the hub has not processed the request (--timeout %s). %s %s exists, and takes effect as soon as the hub runs. "+
 		"Check it with: %s. Check that windlass-hub is running with: %s", text.Setting(p.Timeout), r.kind, name,
-		hint.ForHub("kubectl get", p.HubFlags)+" -n "+p.Namespace+" "+strings.ToLower(r.kind)+" "+name,
-		hint.ForHub("kubectl get", p.HubFlags)+" pods -n windlass-system")
+		term.ForHub("kubectl get", p.HubFlags)+" -n "+p.Namespace+" "+strings.ToLower(r.kind)+" "+name,
+		term.ForHub("kubectl get", p.HubFlags)+" pods -n windlass-system")
 	if last != nil {
 		return fmt.Errorf("%w. The last error was: %w", err, last)
 	}

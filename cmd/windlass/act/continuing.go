@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
@@ -54,7 +54,7 @@ func (p *Commands) suggestContinuing(ctx context.Context, tried fleetv1.Verb, na
 
 func (p *Commands) suggestUnpausing(policyName string) {
 	p.suggest("Unpause its policy, in Git if it is declared there:", fmt.Sprintf(`%s rolloutpolicy %s -n %s --type=merge -p '{"spec":{"paused":false}}'`,
-		hint.ForHub("kubectl patch", p.HubFlags), policyName, p.Namespace))
+		term.ForHub("kubectl patch", p.HubFlags), policyName, p.Namespace))
 }
 
 // continuations returns the steps that fit the state of a rollout. The hub may still refuse them.

@@ -11,7 +11,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -41,7 +41,7 @@ func (p *Commands) offerExactArgs(args []string) {
 		return
 	}
 	p.printf("To apply exactly this change:")
-	_, _ = io.WriteString(p.Out, format.Command("  ", p.Program+" "+strings.Join(args, " ")+` --reason="…"`)) // best effort
+	_, _ = io.WriteString(p.Out, term.Command("  ", p.Program+" "+strings.Join(args, " ")+` --reason="…"`)) // best effort
 }
 
 // hasDigest reports whether the effect of a verb depends on a state that its arguments do not name.

@@ -16,10 +16,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/expedite"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
@@ -27,7 +25,7 @@ import (
 
 // Expedite lets the hub read its catalogs, prints a preview, and creates an action for each policy concerned. read returns the
 // objects of the namespace.
-func (p *Commands) Expedite(ctx context.Context, r expedite.Request, read func() (*files.Objects, error)) error {
+func (p *Commands) Expedite(ctx context.Context, r ExpediteRequest, read func() (*input.Objects, error)) error {
 	if err := r.Check(p.Now); err != nil {
 		return err
 	}
@@ -42,7 +40,7 @@ func (p *Commands) Expedite(ctx context.Context, r expedite.Request, read func()
 	if err != nil {
 		return err
 	}
-	resolved, err := expedite.Resolve(r, all, p.Now)
+	resolved, err := ResolveExpedite(r, all, p.Now)
 	if err != nil {
 		return err
 	}
@@ -78,7 +76,7 @@ func (p *Commands) submitExpedites(ctx context.Context, specs []fleetv1.RolloutA
 	}
 	if len(created) > 0 {
 		p.suggest("Follow it with:", p.Program+" status -n "+p.Namespace)
-		p.suggest("End it early with:", hint.ForHub("kubectl delete", p.HubFlags)+" rolloutaction "+strings.Join(created, " ")+" -n "+p.Namespace)
+		p.suggest("End it early with:", term.ForHub("kubectl delete", p.HubFlags)+" rolloutaction "+strings.Join(created, " ")+" -n "+p.Namespace)
 	}
 	return nil
 }
@@ -92,7 +90,7 @@ func (p *Commands) readCatalogs(ctx context.Context) error {
 			continue
 		}
 		if err := p.readCatalog(ctx, c); err != nil {
-			p.printf("Warning: VersionCatalog %s may lack the newest releases: %s", c.Name, format.Line(err.Error()))
+			p.printf("Warning: VersionCatalog %s may lack the newest releases: %s", c.Name, term.Line(err.Error()))
 		}
 	}
 	return denied(err, editor)

@@ -15,8 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
@@ -86,7 +85,7 @@ func (p *Commands) notHolding(o *fleetv1.Freeze, held *metav1.Condition) error {
 	for _, c := range o.Status.NotHolding {
 		p.item("%s: %s", c.Name, c.Message)
 	}
-	p.suggest("Keep waiting with:", hint.ForHub("kubectl wait", p.HubFlags)+" -n "+o.Namespace+" freeze/"+o.Name+" --for=condition=Holding")
+	p.suggest("Keep waiting with:", term.ForHub("kubectl wait", p.HubFlags)+" -n "+o.Namespace+" freeze/"+o.Name+" --for=condition=Holding")
 	return fmt.Errorf("not all clusters have stopped within %s (--timeout)", text.Setting(p.Timeout))
 }
 
@@ -97,7 +96,7 @@ func freezeResult(o *fleetv1.Freeze) string {
 	if active == nil || o.Status.Clusters == nil || stopping {
 		return ""
 	}
-	count := format.Plural(int(*o.Status.Clusters), "cluster")
+	count := term.Plural(int(*o.Status.Clusters), "cluster")
 	return fmt.Sprintf("Freeze %s covers %s: %s.", o.Name, count, active.Message)
 }
 

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
@@ -93,7 +93,7 @@ func replacedNodes(kubelets []fleetv1.VersionCount, undone string) string {
 	if n == 0 {
 		return "No running Node is replaced."
 	}
-	return fmt.Sprintf("That replaces %s.", format.Plural(n, "running Node"))
+	return fmt.Sprintf("That replaces %s.", term.Plural(n, "running Node"))
 }
 
 // warnOfApproval warns the author of a rollback who could otherwise approve it. A team of two would have no approver.

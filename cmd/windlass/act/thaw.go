@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
@@ -85,7 +85,7 @@ func (p *Commands) liftFreeze(ctx context.Context, o *fleetv1.Freeze, at time.Ti
 	}
 	o.Spec.Until, o.Spec.Reason, o.Spec.LiftedBy = new(metav1.NewTime(at)), fleetv1.Bound(o.Spec.Reason+note), by
 	if !p.asText() {
-		return format.Print(p.Out, p.Output, &fleetv1.Freeze{
+		return term.Print(p.Out, p.Output, &fleetv1.Freeze{
 			APIVersion: fleetv1.GroupVersion.String(), Kind: "Freeze",
 			Namespace: o.Namespace, Name: o.Name, Labels: o.Labels, Spec: o.Spec,
 		}, nil)

@@ -11,8 +11,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -83,7 +82,7 @@ func (t thawCommand) suggestForSharedFreezes(wc *fleetv1.WorkloadCluster, shared
 	p := t.commands
 	for _, f := range shared {
 		p.printf("Freeze %s still stops %s. It is not only for that cluster, and covers %s: %s.", f.Name, wc.Path(),
-			text.Count(len(f.Clusters), "cluster"), format.Line(f.Reason))
+			text.Count(len(f.Clusters), "cluster"), term.Line(f.Reason))
 		t.suggestStep(advice.Step{When: "End it for all of them with:", Verb: "thaw", Args: []string{f.Name}, Namespace: f.Namespace})
 	}
 	if len(shared) == 0 {
@@ -101,7 +100,7 @@ func (t thawCommand) suggestEndingDeferral(wc *fleetv1.WorkloadCluster) {
 	p := t.commands
 	var removals []string
 	if wc.Status.Hold != "" {
-		p.printf("The owner of %s holds it: %s.", wc.Path(), format.Line(wc.Status.Hold))
+		p.printf("The owner of %s holds it: %s.", wc.Path(), term.Line(wc.Status.Hold))
 		removals = append(removals, fleetv1.HoldAnnotation+"-")
 	}
 	if until := fleetv1.Instant(wc.Status.DeferUntil); until.After(p.Now) {
@@ -120,7 +119,7 @@ func (t thawCommand) suggestEndingDeferral(wc *fleetv1.WorkloadCluster) {
 func (t thawCommand) suggestStep(step advice.Step) {
 	p := t.commands
 	if p.asText() && advice.Accepts(t.state, step, p.Now) {
-		_, _ = io.WriteString(p.Out, hint.Steps("", "", []advice.Step{step}, p.HubFlags))
+		_, _ = io.WriteString(p.Out, term.Steps("", "", []advice.Step{step}, p.HubFlags))
 	}
 }
 

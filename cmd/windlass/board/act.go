@@ -14,8 +14,8 @@ import (
 	"slices"
 	"strings"
 
-	commands "github.com/windlass-dev/windlass/cmd/windlass/act"
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/act"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
@@ -81,7 +81,7 @@ type confirmation struct {
 	// Review is the link to a new dry run, if the state has changed since the last one.
 	Review string
 	// Findings are set when a wave is to be approved or rejected. Details is the link to the page of that approval.
-	Findings *findings
+	Findings *approvalFindings
 	Details  string
 }
 
@@ -128,9 +128,9 @@ func (b *board) actPage(r *http.Request, _ *hubView) (string, any, error) {
 		args = append(args, "--reference", reference)
 	}
 	if a.Answer, err = b.Run(r.Context(), args); err != nil {
-		a.Answer, a.Refused = strings.TrimSpace(format.Wrap(format.Width, "", "", err.Error())+"\n"+a.Answer), true
+		a.Answer, a.Refused = strings.TrimSpace(term.Wrap(term.DefaultWidth, "", "", err.Error())+"\n"+a.Answer), true
 	}
-	if errors.Is(err, commands.ErrChanged) {
+	if errors.Is(err, act.ErrChanged) {
 		a.Review = actLink(withoutDigest(a.Words))
 	}
 	return a.Title, a, nil

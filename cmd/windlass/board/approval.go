@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/next"
@@ -24,10 +24,10 @@ import (
 
 // approvalView is the page of the approval of one wave.
 type approvalView struct {
-	*report.Rollout
+	*show.Rollout
 
 	Wave     *fleetv1.WaveStatus
-	Findings findings
+	Findings approvalFindings
 	Starts   slotList
 	// Steps approve and reject the wave. There are none once no cluster of it can start.
 	Steps  []advice.Step
@@ -135,7 +135,7 @@ func waveUnderReview(ro *fleetv1.Rollout, name string) (int, error) {
 }
 
 // rolloutOrCurrent is like rollout, but also accepts the name of a policy, as the commands do.
-func (s *hubView) rolloutOrCurrent(namespace, name string) (*fleetv1.Rollout, *report.Rollout, error) {
+func (s *hubView) rolloutOrCurrent(namespace, name string) (*fleetv1.Rollout, *show.Rollout, error) {
 	if p := s.Policy(namespace, name); p != nil && s.Rollout(namespace, name) == nil {
 		name = cmp.Or(p.Status.Rollout, name)
 	}
@@ -195,7 +195,7 @@ func (s *hubView) startsIn(ro *fleetv1.Rollout, wave string) (all []*next.Upgrad
 
 // findingsOfCommand returns the findings for the words of an approve or reject command, and the link to its page. It returns nil for
 // any other, and for one whose dry run is going to explain what is wrong with it.
-func (s *hubView) findingsOfCommand(ctx context.Context, words []string) (*findings, string) {
+func (s *hubView) findingsOfCommand(ctx context.Context, words []string) (*approvalFindings, string) {
 	if words[0] != "approve" && words[0] != "reject" {
 		return nil, ""
 	}

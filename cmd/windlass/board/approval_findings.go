@@ -8,16 +8,16 @@ import (
 	"context"
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/recorded"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/history"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// findings say how a release has fared in the waves before one that is to be approved.
-type findings struct {
+// approvalFindings say how a release has fared in the waves before one that is to be approved.
+type approvalFindings struct {
 	Waves []waveFindings
 	// Warnings are what the latest results hide: checks that failed earlier, actions that overrode them, and rejections.
 	Warnings truncatedList[string]
@@ -40,7 +40,7 @@ type checkFinding struct {
 }
 
 // findingsBefore returns the findings of the waves before one, which is an index in the status.
-func (s *hubView) findingsBefore(ctx context.Context, ro *fleetv1.Rollout, reported *report.Rollout, wave int) (f findings) {
+func (s *hubView) findingsBefore(ctx context.Context, ro *fleetv1.Rollout, reported *show.Rollout, wave int) (f approvalFindings) {
 	results, err := checkResults(ctx, s, ro)
 	f.Unread.add(err)
 	passes := s.latestPasses(ctx, ro)
@@ -57,7 +57,7 @@ func (s *hubView) findingsBefore(ctx context.Context, ro *fleetv1.Rollout, repor
 			if tally.Failed+tally.Unknown == 0 {
 				message = passes[checkKey{w.Name, tally.Name, tally.At}].Message
 			}
-			w.Results = append(w.Results, checkFinding{tally, recorded.CheckPoint(tally.At), message})
+			w.Results = append(w.Results, checkFinding{tally, history.CheckPoint(tally.At), message})
 		}
 		f.Waves = append(f.Waves, w)
 	}
@@ -90,7 +90,7 @@ func (s *hubView) healthAfter(ro *fleetv1.Rollout, wave string) (int, truncatedL
 		switch {
 		case c == nil, cu.Spec.Wave != wave:
 		case phase == fleetv1.UpgradeFailed:
-			troubled = append(troubled, c.Name+" has failed: "+recorded.Why(cu.Status.Reason, cu.Status.Message))
+			troubled = append(troubled, c.Name+" has failed: "+history.RecordedReason(cu.Status.Reason, cu.Status.Message))
 		case phase != fleetv1.UpgradeSucceeded:
 		case c.Health == status.Healthy:
 			healthy++
@@ -119,7 +119,7 @@ func (s *hubView) warningsFor(ro *fleetv1.Rollout, wave *fleetv1.WaveStatus) (al
 		all = append(all, "Check "+e.Check+" "+e.Message)
 	}
 	for _, failure := range slices.Backward(ro.Status.CheckHistory.Failures) {
-		all = append(all, recorded.CheckFailure(failure))
+		all = append(all, history.CheckFailure(failure))
 	}
 	return all
 }

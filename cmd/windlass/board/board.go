@@ -21,7 +21,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/live"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
@@ -52,7 +52,7 @@ type Options struct {
 // Serve serves the dashboard of a hub until the context ends.
 func Serve(ctx context.Context, o Options) error {
 	ctx, cancel := context.WithCancel(ctx)
-	s := live.NewSource(o.Hub, o.Namespace)
+	s := show.NewSource(o.Hub, o.Namespace)
 	s.HubNamespace = o.HubNamespace
 	defer s.Wait()
 	defer cancel()
@@ -134,8 +134,8 @@ func newBoard(o Options, port string) *board {
 }
 
 // follow keeps the view of the hub up to date.
-func (b *board) follow(ctx context.Context, s *live.Source) {
-	show := func(state live.State) {
+func (b *board) follow(ctx context.Context, s *show.Source) {
+	show := func(state show.WatchState) {
 		b.update(func(l *latest) {
 			l.broken = ""
 			if state.Broken != nil {

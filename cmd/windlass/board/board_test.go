@@ -27,8 +27,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	commands "github.com/windlass-dev/windlass/cmd/windlass/act"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/memory"
+	"github.com/windlass-dev/windlass/cmd/windlass/act"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
@@ -59,10 +59,10 @@ func hubViewOf(t testing.TB, in snapshot.Hub, hub client.Reader) *hubView {
 	return newHubView(s, hub, noon)
 }
 
-func readerOf(in snapshot.Hub, others memory.Reader) memory.Reader {
+func readerOf(in snapshot.Hub, others input.MemoryReader) input.MemoryReader {
 	s := in.State()
-	return slices.Concat(others, memory.Append(nil, s.ManagementClusters), memory.Append(nil, s.WorkloadClusters),
-		memory.Append(nil, s.Policies), memory.Append(nil, s.Rollouts), memory.Append(nil, s.ClusterUpgrades))
+	return slices.Concat(others, input.AppendObjects(nil, s.ManagementClusters), input.AppendObjects(nil, s.WorkloadClusters),
+		input.AppendObjects(nil, s.Policies), input.AppendObjects(nil, s.Rollouts), input.AppendObjects(nil, s.ClusterUpgrades))
 }
 
 // sendRequest sends a request. It is same-origin unless headers override that.
@@ -276,7 +276,7 @@ func TestAFormSubmitsThePreviewedArguments(t *testing.T) {
 		if diff := cmp.Diff("approve k8s-7c2f1 rest --digest=0123456789ab --reason x", strings.Join(args, " ")); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
 		}
-		return "8 at once", commands.ErrChanged
+		return "8 at once", act.ErrChanged
 	}
 	page := sendRequest(b, http.MethodPost, "/act", form).Body.String()
 	for _, want := range []string{"Not applied", "8 at once", `href="/act?w=approve&amp;w=k8s-7c2f1&amp;w=rest"`} {

@@ -12,11 +12,9 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/history"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/rollout"
 	"github.com/windlass-dev/windlass/fleet/kube"
@@ -36,7 +34,7 @@ type clusterView struct {
 	Replacing bool
 	// Fault explains the health. It is empty for a healthy cluster, and beside an incident, which has it too.
 	Fault    string
-	Incident *report.Why
+	Incident *show.Why
 	// Pending is the next patch that its policy has yet to start.
 	Pending *nextVersion
 	// Actions are the required actions that concern the cluster, without the one in Problem. RequiresAction counts that too.
@@ -57,7 +55,7 @@ type clusterView struct {
 	// Conditions are the start conditions. They are empty once the upgrade has started.
 	Conditions []policy.Condition
 	// Page has the machines that are shown.
-	Page   []report.Machine
+	Page   []show.Machine
 	Pager  pager
 	Checks []*fleetv1.CheckRun
 	// Findings come from Checks and from the inventory. Preflight is the command that looks for more.
@@ -76,7 +74,7 @@ type finding struct {
 
 // pastUpgrade is an entry in the history of a cluster.
 type pastUpgrade struct {
-	patchreport.HistoryEntry
+	history.HistoryEntry
 	Link string
 }
 
@@ -100,13 +98,13 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	runs, err := kube.List[fleetv1.CheckRun](ctx, s.hub, client.InNamespace(namespace))
 	page.Unread.add(err)
 	if c.Object != nil {
-		page.Repository = repositories.Locate(s.State, c.Object)
-		page.Declarer = declarers.Describe(c.Object)
+		page.Repository = findings.Locate(s.State, c.Object)
+		page.Declarer = findings.DescribeDeclarer(c.Object)
 	}
 	current := s.upgradeOf(c)
 	if current != nil {
-		page.Branch = repositories.Proposal(current)
-		page.Commit = repositories.Commit(current)
+		page.Branch = findings.DescribeProposal(current)
+		page.Commit = findings.DescribeCommit(current)
 		b.addStart(s, &page, current, runs)
 	}
 	b.addNextUpgrade(s, &page)
@@ -121,14 +119,14 @@ func (s *hubView) addStatus(page *clusterView) {
 	own := page.Status
 	page.Replacing = own.Progress.Activity == status.Upgrading && page.State != status.StateUnknown && own.Health != status.Broken
 	if own.Incident != nil {
-		page.Incident = (*report.Why)(own.Incident.Why)
+		page.Incident = (*show.Why)(own.Incident.Why)
 	}
 	showsFault := own.Incident != nil && own.Incident.Broken
 	if own.Fault != nil && !showsFault {
 		page.Fault = own.Fault.Message
 	}
 	if patch := own.Progress.NextPatch(); patch != nil {
-		page.Pending = &nextVersion{PolicyStep: releases.WithEarliestStart(patch.PolicyStep), Policy: patch.Policy.Name, NextImage: s.imageOf(patch.Policy, patch.Next)}
+		page.Pending = &nextVersion{PolicyStep: show.WithEarliestStart(patch.PolicyStep), Policy: patch.Policy.Name, NextImage: s.imageOf(patch.Policy, patch.Next)}
 	}
 	actions := own.Actions()
 	page.RequiresAction = len(actions) > 0
@@ -139,12 +137,12 @@ func (s *hubView) addStatus(page *clusterView) {
 }
 
 // sortedMachines returns the machines by node group, and then with machine-2 before machine-10.
-func sortedMachines(c *report.Cluster) []report.Machine {
+func sortedMachines(c *show.Cluster) []show.Machine {
 	group := map[string]int{}
 	for i, o := range c.Owners {
 		group[o.Name] = i
 	}
-	return slices.SortedFunc(slices.Values(c.Machines), func(a, b report.Machine) int {
+	return slices.SortedFunc(slices.Values(c.Machines), func(a, b show.Machine) int {
 		return cmp.Or(group[a.Owner]-group[b.Owner], compareNames(a.Name, b.Name))
 	})
 }
@@ -223,7 +221,7 @@ func (b *board) addStart(s *hubView, page *clusterView, cu *fleetv1.ClusterUpgra
 	if page.Rollout.EndedAt != nil || phase.Ended() && phase != policy.Deferred {
 		return
 	}
-	if !report.Over(page.Rollout.Phase) {
+	if !show.Over(page.Rollout.Phase) {
 		page.Predicted = cu.Spec.Predicted
 	}
 	if s.simulated != nil {
@@ -268,7 +266,7 @@ func findingsOf(c *cluster, checks []*fleetv1.CheckRun, inGit bool) (all []findi
 		add(s.Unsupported != "", fleetv1.Finding{Problem: "it cannot be upgraded: " + s.Unsupported})
 		add(c.Report.Paused, fleetv1.Finding{Problem: "it is paused", Fix: "set spec.paused to false"})
 		add(s.Hold != "", fleetv1.Finding{Problem: "its owner holds upgrades: " + s.Hold, Fix: "remove the annotation " + fleetv1.HoldAnnotation})
-		add(declarers.Undone(c.Object) != "" && !inGit, fleetv1.Finding{
+		add(findings.UndoneByDeclarer(c.Object) != "" && !inGit, fleetv1.Finding{
 			Problem: "a tool keeps applying its version, and may revert an upgrade",
 			Fix:     "create a ClusterRepository for it (docs/platforms/gitops.md)", Warning: true,
 		})
@@ -287,7 +285,7 @@ func (page *clusterView) addHistory(ctx context.Context, o Options, s *hubView, 
 		return
 	}
 	state.CheckRuns = runs
-	history, recorded := patchreport.HistoryOf(state, page.Path, s.status.Time), model.ByName(state.Records)
+	history, recorded := history.HistoryOf(state, page.Path, s.status.Time), model.ByName(state.Records)
 	var upgrades []pastUpgrade
 	for _, e := range history.Upgrades {
 		link := rolloutLink(page.Namespace, e.Rollout)

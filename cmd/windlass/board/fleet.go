@@ -13,9 +13,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/status"
@@ -48,16 +48,16 @@ type cluster struct {
 	Namespace, Path string
 	// Object is nil for a deleted cluster, which only its rollout lists.
 	Object *fleetv1.WorkloadCluster
-	Report *report.Cluster
+	Report *show.Cluster
 	// Rollout is nil, and Progress empty, if it is in no current rollout.
-	Rollout  *report.Rollout
+	Rollout  *show.Rollout
 	Progress progress
 	State    status.State
 	// Status is nil for a deleted cluster.
 	Status *status.Cluster
 	// Release has its oldest kubelet version, compared with the newest known release.
 	Release       *model.FleetVersion
-	Image         images.Status
+	Image         findings.ImageStatus
 	NearEndOfLife bool
 	// age is the index of its version in those of the fleet.
 	age int
@@ -145,7 +145,7 @@ func clusterLink(namespace, path string) string {
 }
 
 type listing struct {
-	rollout *report.Rollout
+	rollout *show.Rollout
 	path    string
 }
 
@@ -155,7 +155,7 @@ func rolloutLink(namespace, name string) string {
 
 func newFleet(s *hubView, now time.Time) *fleet {
 	f := &fleet{byKey: make(map[clusterKey]*cluster, len(s.WorkloadClusters)), listed: map[listing]bool{}}
-	compared := images.Compare(&files.Objects{
+	compared := findings.CompareImage(&input.Objects{
 		Clusters: s.WorkloadClusters, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories,
 		Rollouts: s.Rollouts, Upgrades: s.ClusterUpgrades,
 	})
@@ -202,7 +202,7 @@ func newestFirst(a, b string) int {
 }
 
 // addReports attaches its report to each cluster. If a cluster is in several rollouts, that of its current upgrade is used.
-func (f *fleet) addReports(r *report.Report) {
+func (f *fleet) addReports(r *show.Report) {
 	for i := range r.OtherClusters {
 		f.byKey[clusterKey{r.OtherClusters[i].Namespace, r.OtherClusters[i].Name}].Report = &r.OtherClusters[i]
 	}
@@ -228,7 +228,7 @@ func (f *fleet) addReports(r *report.Report) {
 }
 
 // in returns the clusters of a rollout in the order of its plan, each with its progress in that rollout.
-func (f *fleet) in(ro *report.Rollout) (all []*cluster) {
+func (f *fleet) in(ro *show.Rollout) (all []*cluster) {
 	for in := range ro.Clusters {
 		c := cluster{Namespace: in.Namespace, Path: in.Name, State: stateRemoved, Release: &model.FleetVersion{}}
 		if known := f.byKey[clusterKey{in.Namespace, in.Name}]; known != nil && !in.Deleted {

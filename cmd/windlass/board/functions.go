@@ -13,9 +13,9 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
@@ -28,12 +28,12 @@ const briefMessage = 260
 // functions returns the template functions.
 func (b *board) functions() template.FuncMap {
 	return template.FuncMap{
-		"plural":    format.Plural,
+		"plural":    term.Plural,
 		"patches":   patches,
-		"image":     images.Label,
-		"values":    images.Values,
+		"image":     findings.ImageLabel,
+		"values":    findings.ImageValues,
 		"number":    number,
-		"line":      format.Line,
+		"line":      term.Line,
 		"clip":      clip,
 		"count":     countOf,
 		"join":      strings.Join,
@@ -82,13 +82,13 @@ func number(n int) string {
 }
 
 // endOf returns the end of a wait, or zero if the wait has no end time.
-func endOf(why *report.Why) time.Time {
+func endOf(why *show.Why) time.Time {
 	at, _ := time.Parse(time.RFC3339, why.Until) // it may also be a word
 	return at
 }
 
 // ending is the verb for the time that until returns.
-func ending(why *report.Why) string {
+func ending(why *show.Why) string {
 	if awaitsSync(why) || why != nil && why.Reason == policy.ReasonWaitingForMerge {
 		return "times out"
 	}
@@ -96,7 +96,7 @@ func ending(why *report.Why) string {
 }
 
 // until returns the end of a wait, unless its message already contains that time.
-func (b *board) until(why *report.Why) *moment {
+func (b *board) until(why *show.Why) *moment {
 	if text.Unrepeated(clip(why.Message, briefMessage), why.Until) == "" {
 		return nil
 	}

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -73,7 +73,7 @@ func compareNames(a, b string) int {
 
 // waveGroups returns the waves of all rollouts in order, and then the clusters that are in none.
 func (s *hubView) waveGroups() (groups []group) {
-	byRollout := map[*report.Rollout][]*cluster{}
+	byRollout := map[*show.Rollout][]*cluster{}
 	for _, c := range s.fleet().clusters {
 		byRollout[c.Rollout] = append(byRollout[c.Rollout], c)
 	}
@@ -93,7 +93,7 @@ func (s *hubView) waveGroups() (groups []group) {
 }
 
 // wavesOf divides clusters of a rollout by wave. Empty waves are omitted.
-func wavesOf(ro *report.Rollout, clusters []*cluster) (groups []group) {
+func wavesOf(ro *show.Rollout, clusters []*cluster) (groups []group) {
 	byWave := map[string][]*cluster{}
 	for _, c := range clusters {
 		byWave[c.Report.Wave] = append(byWave[c.Report.Wave], c)

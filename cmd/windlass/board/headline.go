@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -21,7 +21,7 @@ type headline struct {
 }
 
 // headlineOf picks the most urgent fact about a fleet, whose clusters are counted by state.
-func headlineOf(r *report.Report, counts map[status.State]int) headline {
+func headlineOf(r *show.Report, counts map[status.State]int) headline {
 	total := 0
 	for _, n := range counts {
 		total += n
@@ -51,10 +51,10 @@ func headlineOf(r *report.Report, counts map[status.State]int) headline {
 }
 
 // brokenHeadline names the first broken cluster, with what the hub does about it.
-func brokenHeadline(r *report.Report) headline {
+func brokenHeadline(r *show.Report) headline {
 	broken := r.Broken[0]
 	name := broken.Cluster
-	isBroken := func(c report.ClusterState) bool {
+	isBroken := func(c show.ClusterState) bool {
 		return c.Namespace == broken.Namespace && c.Cluster == broken.Cluster
 	}
 	if i := slices.IndexFunc(r.Clusters, isBroken); i >= 0 {
@@ -77,7 +77,7 @@ func brokenHeadline(r *report.Report) headline {
 	return headline{status.StateBroken, title, detail}
 }
 
-func blockedText(r *report.Report) string {
+func blockedText(r *show.Report) string {
 	return clustersThat(len(r.Blocked), "runs", "run") + " a blocked release"
 }
 

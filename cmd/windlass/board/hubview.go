@@ -10,7 +10,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
@@ -22,7 +22,7 @@ import (
 type hubView struct {
 	*hubstate.State
 	status *status.Fleet
-	report report.Report
+	report show.Report
 	// hub reads the kinds that only some pages need, from memory.
 	hub client.Reader
 	// fleet is computed when a page first needs it.
@@ -33,21 +33,21 @@ type hubView struct {
 
 func newHubView(state *hubstate.State, hub client.Reader, now time.Time) *hubView {
 	s := &hubView{State: state, status: status.Of(state, now), hub: hub}
-	s.report, _ = report.From(s.status, "") // it fails only for a named policy
+	s.report, _ = show.ReportFrom(s.status, "") // it fails only for a named policy
 	s.fleet = sync.OnceValue(func() *fleet { return newFleet(s, now) })
 	return s
 }
 
 // rollout returns a Rollout and its report, also if it is no longer the newest of its policy.
-func (s *hubView) rollout(namespace, name string) (*fleetv1.Rollout, *report.Rollout, error) {
+func (s *hubView) rollout(namespace, name string) (*fleetv1.Rollout, *show.Rollout, error) {
 	ro := s.Rollout(namespace, name)
 	if ro == nil {
 		return nil, nil, notFound("There is no rollout %s in namespace %s. If it has ended, see its record.", name, namespace)
 	}
-	if i := slices.IndexFunc(s.report.Rollouts, func(r report.Rollout) bool { return r.Namespace == namespace && r.Name == name }); i >= 0 {
+	if i := slices.IndexFunc(s.report.Rollouts, func(r show.Rollout) bool { return r.Namespace == namespace && r.Name == name }); i >= 0 {
 		return ro, &s.report.Rollouts[i], nil
 	}
-	return ro, new(report.RolloutFrom(s.status, ro)), nil
+	return ro, new(show.RolloutFrom(s.status, ro)), nil
 }
 
 // accepted filters steps in a namespace, and keeps only what the hub would carry out.

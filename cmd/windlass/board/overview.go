@@ -12,7 +12,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/status"
@@ -136,7 +136,7 @@ type listPage[T requiredAction | policyRow | *fleetv1.Rollout] struct {
 
 // rolloutSummary is a rollout in a list.
 type rolloutSummary struct {
-	*report.Rollout
+	*show.Rollout
 	Label, Link string
 	Shares      []share
 	Stages      truncatedList[stage]
@@ -152,7 +152,7 @@ func (b *board) expectedEnd(eta *metav1.Time) *moment {
 }
 
 // rolloutsByEnd returns the current rollouts that have not ended, and the others with the latest first.
-func (s *hubView) rolloutsByEnd() (running, ended []*report.Rollout) {
+func (s *hubView) rolloutsByEnd() (running, ended []*show.Rollout) {
 	for i := range s.report.Rollouts {
 		if ro := &s.report.Rollouts[i]; ro.EndedAt == nil {
 			running = append(running, ro)
@@ -160,11 +160,11 @@ func (s *hubView) rolloutsByEnd() (running, ended []*report.Rollout) {
 			ended = append(ended, ro)
 		}
 	}
-	slices.SortStableFunc(ended, func(a, b *report.Rollout) int { return b.EndedAt.Compare(a.EndedAt.Time) })
+	slices.SortStableFunc(ended, func(a, b *show.Rollout) int { return b.EndedAt.Compare(a.EndedAt.Time) })
 	return running, ended
 }
 
-func (s *hubView) summaries(rollouts []*report.Rollout, most int) truncatedList[rolloutSummary] {
+func (s *hubView) summaries(rollouts []*show.Rollout, most int) truncatedList[rolloutSummary] {
 	shown := first(rollouts, most)
 	all := truncatedList[rolloutSummary]{More: shown.More}
 	for _, ro := range shown.List {

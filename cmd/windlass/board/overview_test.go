@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/status"
@@ -17,26 +17,26 @@ import (
 func TestTheHeadlineIsTheMostUrgentFact(t *testing.T) {
 	type counts = map[status.State]int
 	const noAction = "No action is required."
-	broken := report.BrokenCluster{Cluster: "mgmt/shop/eu-1", Outlook: "action is required from 2026-12-01T13:00:00Z, unless it recovers"}
+	broken := show.BrokenCluster{Cluster: "mgmt/shop/eu-1", Outlook: "action is required from 2026-12-01T13:00:00Z, unless it recovers"}
 	for name, c := range map[string]struct {
-		report report.Report
+		report show.Report
 		counts counts
 		want   headline
 	}{
 		"a cluster may still recover": {
-			report: report.Report{Broken: []report.BrokenCluster{broken}, Clusters: []report.ClusterState{{Cluster: broken.Cluster, ShortName: "eu-1"}}},
+			report: show.Report{Broken: []show.BrokenCluster{broken}, Clusters: []show.ClusterState{{Cluster: broken.Cluster, ShortName: "eu-1"}}},
 			want:   headline{status.StateBroken, "eu-1 is broken", "Action is required from 2026-12-01T13:00:00Z, unless it recovers."},
 		},
 		"broken clusters come before blocked releases and actions": {
-			report: report.Report{Broken: []report.BrokenCluster{broken, broken}, Blocked: make([]report.BlockedCluster, 1), Required: make([]advice.Item, 2)},
+			report: show.Report{Broken: []show.BrokenCluster{broken, broken}, Blocked: make([]show.BlockedCluster, 1), Required: make([]advice.Item, 2)},
 			want:   headline{status.StateBroken, "2 clusters are broken", "2 actions are required. 1 cluster runs a blocked release."},
 		},
 		"a blocked release is harm": {
-			report: report.Report{Blocked: make([]report.BlockedCluster, 3)},
+			report: show.Report{Blocked: make([]show.BlockedCluster, 3)},
 			want:   headline{status.StateBroken, "3 clusters run a blocked release", noAction},
 		},
 		"an action is no harm": {
-			report: report.Report{Required: make([]advice.Item, 1)},
+			report: show.Report{Required: make([]advice.Item, 1)},
 			counts: counts{status.StateUpToDate: 2, status.StateUnhealthy: 1},
 			want:   headline{status.StateNeedsAction, "1 action is required", "2 of 3 clusters are up to date."},
 		},
@@ -53,7 +53,7 @@ func TestTheHeadlineIsTheMostUrgentFact(t *testing.T) {
 			want:   headline{status.StateWaiting, "A release is on its way to 2 clusters", noAction},
 		},
 		"a Freeze is no harm": {
-			report: report.Report{Freezes: []status.Freeze{{Active: true}}},
+			report: show.Report{Freezes: []status.Freeze{{Active: true}}},
 			counts: counts{status.StateUpToDate: 8, status.StateExempt: 1},
 			want:   headline{status.StateUpToDate, "8 of 9 clusters are up to date", noAction},
 		},

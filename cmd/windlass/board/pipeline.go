@@ -13,8 +13,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/policy"
@@ -22,7 +22,7 @@ import (
 
 // stage is a wave in the pipeline, with the gates before and after it.
 type stage struct {
-	report.Wave
+	show.Wave
 
 	// Total differs from Planned in the catch-up wave, to which the plan gives no clusters.
 	Total    int
@@ -93,7 +93,7 @@ func (t checkTally) with(result fleetv1.CheckResult, message string) checkTally 
 }
 
 // stagesOf returns the waves that the status of a rollout has, without their soaks and checks.
-func stagesOf(ro *fleetv1.Rollout, reported *report.Rollout, clusters []*cluster) (stages []stage) {
+func stagesOf(ro *fleetv1.Rollout, reported *show.Rollout, clusters []*cluster) (stages []stage) {
 	for i := range ro.Status.Waves {
 		w := &ro.Status.Waves[i]
 		s := stage{Wave: reported.Waves[i], Approval: w.Approvals, Total: int(w.Planned)}
@@ -144,7 +144,7 @@ func waitsForSoak(s *fleetv1.RolloutStatus, wave int) bool {
 }
 
 func soakOf(w *fleetv1.WaveStatus, duration time.Duration, now time.Time) *soak {
-	s, clock := &soak{Duration: format.Duration(duration), State: soakPending}, cmp.Or(w.Soak, &fleetv1.WaveSoak{})
+	s, clock := &soak{Duration: term.Duration(duration), State: soakPending}, cmp.Or(w.Soak, &fleetv1.WaveSoak{})
 	elapsed := time.Duration(clock.ElapsedSeconds) * time.Second
 	if clock.Since != nil {
 		elapsed += now.Sub(clock.Since.Time)

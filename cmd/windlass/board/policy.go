@@ -9,8 +9,8 @@ import (
 	"net/url"
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
@@ -102,7 +102,7 @@ func (s *hubView) waysOf(p *fleetv1.RolloutPolicy) (all []way) {
 	for _, ro := range s.Relevant() {
 		if isOf(p, ro) && !shown[ro] {
 			row := releaseRow{
-				Values:  images.Label(ro.Spec.Target),
+				Values:  findings.ImageLabel(ro.Spec.Target),
 				Version: ro.Spec.Target.Version,
 			}
 			all = append(all, s.wayOf(p, row, ro))
@@ -139,7 +139,7 @@ func (s *hubView) wayOf(p *fleetv1.RolloutPolicy, row releaseRow, ro *fleetv1.Ro
 	}
 	isNext := func(step fleetv1.PolicyStep) bool { return step.Next == row.Version }
 	if i := slices.IndexFunc(p.Status.Steps, isNext); i >= 0 && row.Installed == 0 {
-		w.Next = new(releases.WithEarliestStart(p.Status.Steps[i]))
+		w.Next = new(show.WithEarliestStart(p.Status.Steps[i]))
 	}
 	return w
 }

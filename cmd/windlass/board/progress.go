@@ -6,7 +6,7 @@ package board
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -56,7 +56,7 @@ func (p progress) rank() int {
 }
 
 // progressOf returns the progress of a cluster in one rollout.
-func (f *fleet) progressOf(ro *report.Rollout, c *report.Cluster) progress {
+func (f *fleet) progressOf(ro *show.Rollout, c *show.Cluster) progress {
 	phase := policy.ClusterPhase(c.Phase)
 	switch {
 	case phase == policy.Ineligible:
@@ -86,9 +86,9 @@ func (f *fleet) progressOf(ro *report.Rollout, c *report.Cluster) progress {
 }
 
 // isUpgrading is false while a commit waits for its GitOps tool, since no machine changes then.
-func isUpgrading(c *report.Cluster) bool {
+func isUpgrading(c *show.Cluster) bool {
 	phase := policy.ClusterPhase(c.Phase)
 	return phase == policy.Verifying || phase == policy.Progressing && !awaitsSync(c.Why)
 }
 
-func awaitsSync(why *report.Why) bool { return why != nil && why.Reason == policy.ReasonWaitingForSync }
+func awaitsSync(why *show.Why) bool { return why != nil && why.Reason == policy.ReasonWaitingForSync }

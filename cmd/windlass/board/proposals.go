@@ -4,17 +4,17 @@
 package board
 
 import (
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 )
 
 // proposal is an upgrade that awaits a merge, with the link to its cluster.
 type proposal struct {
-	report.Proposal
+	show.Proposal
 	Link string
 }
 
 // proposals returns the first proposals of a rollout, or of all rollouts if it is nil.
-func (s *hubView) proposals(ro *report.Rollout, most int) truncatedList[proposal] {
+func (s *hubView) proposals(ro *show.Rollout, most int) truncatedList[proposal] {
 	var all []proposal
 	for _, p := range s.report.Proposals {
 		c := s.fleet().byKey[clusterKey{p.Namespace, p.Cluster}]

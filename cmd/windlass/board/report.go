@@ -12,7 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
+	"github.com/windlass-dev/windlass/cmd/windlass/history"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
@@ -22,7 +22,7 @@ import (
 
 // reportView is the page of windlass report --since.
 type reportView struct {
-	patchreport.Request
+	history.Request
 	Fields []field
 	// Problem replaces Report if a parameter is invalid, so that the form stays.
 	Problem                         string
@@ -30,10 +30,10 @@ type reportView struct {
 	HTMLLink, WorkbookLink, CSVLink string
 }
 
-func reportRequest(r *http.Request) patchreport.Request {
+func reportRequest(r *http.Request) history.Request {
 	q := r.URL.Query()
-	return patchreport.Request{
-		Since: cmp.Or(q.Get("since"), "30d"), Objective: cmp.Or(q.Get("objective"), patchreport.DefaultObjective),
+	return history.Request{
+		Since: cmp.Or(q.Get("since"), "30d"), Objective: cmp.Or(q.Get("objective"), history.DefaultObjective),
 		Until: q.Get("until"), Period: q.Get("period"), Policy: q.Get("policy"), Selector: q.Get("selector"), GroupBy: q.Get("group-by"),
 	}
 }
@@ -64,7 +64,7 @@ func (o Options) stateWithRecords(ctx context.Context, s *hubView, namespace str
 	return state, err
 }
 
-func (o Options) buildReport(r *http.Request, s *hubView) (result patchreport.Report, err error) {
+func (o Options) buildReport(r *http.Request, s *hubView) (result history.Report, err error) {
 	if s.simulated != nil {
 		return result, notFound("A simulation has no records.")
 	}
@@ -78,7 +78,7 @@ func (o Options) buildReport(r *http.Request, s *hubView) (result patchreport.Re
 	}
 	options, err := reportRequest(r).Parse(o.Now())
 	if err == nil {
-		result, err = patchreport.Build(state, fleet, options)
+		result, err = history.BuildReport(state, fleet, options)
 	}
 	if err != nil {
 		return result, &requestError{http.StatusBadRequest, "Invalid parameter: " + err.Error() + "."}

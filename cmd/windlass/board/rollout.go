@@ -11,8 +11,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/audit"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/history"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
@@ -22,7 +22,7 @@ const rolloutEntries = 8
 
 // rolloutView is the page of one rollout.
 type rolloutView struct {
-	*report.Rollout
+	*show.Rollout
 
 	ETA    *metav1.Time
 	Shares []share
@@ -68,7 +68,7 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 	page.Stages = stagesOf(ro, reported, clusters)
 	addGates(page.Stages, ro, f, results, b.Now())
 	page.Timeline, page.Chart = b.timelineAndChart(ro, f, s.UpgradesIn(ro))
-	records, err := audit.Rollouts(r.Context(), s.hub, ro.Namespace, ro.Spec.Policy.Name)
+	records, err := history.Rollouts(r.Context(), s.hub, ro.Namespace, ro.Spec.Policy.Name)
 	page.Unread.add(err)
 	page.Earlier = first(slices.DeleteFunc(records, func(other string) bool { return other == ro.Name }), pageSize)
 	return ro.Name, page, nil
@@ -76,7 +76,7 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 
 // hasForecast reports whether predictions apply. A halted rollout has none.
 func hasForecast(ro *fleetv1.Rollout) bool {
-	return ro.Status.EndedAt == nil && !report.Over(string(ro.Status.Phase))
+	return ro.Status.EndedAt == nil && !show.Over(string(ro.Status.Phase))
 }
 
 // problemsOf returns the clusters that have failed or require action, with their next steps.
@@ -99,11 +99,11 @@ func unfinished(clusters []*cluster) []*cluster {
 }
 
 // stepsFor returns the steps that a stopped rollout requires, and the optional ones that it accepts now.
-func (s *hubView) stepsFor(ro *report.Rollout) (steps []advice.Step) {
+func (s *hubView) stepsFor(ro *show.Rollout) (steps []advice.Step) {
 	if len(ro.Required) > 0 && ro.Why.Until == fleetv1.UntilAct && ro.EndedAt == nil {
 		steps = slices.Clone(withoutDryRun(ro.Required[0].Steps))
 	}
-	if ro.EndedAt != nil || report.Over(ro.Phase) && len(steps) > 0 {
+	if ro.EndedAt != nil || show.Over(ro.Phase) && len(steps) > 0 {
 		return steps
 	}
 	of := func(verb string) advice.Step { return advice.Step{Verb: verb, Args: []string{ro.Name}} }
@@ -122,7 +122,7 @@ func (b *board) recordPage(r *http.Request, s *hubView) (string, any, error) {
 	if s.simulated != nil {
 		return "", nil, notFound("A simulation has no records.")
 	}
-	record, err := audit.Load(r.Context(), s.hub, r.PathValue("namespace"), name)
+	record, err := history.LoadRollout(r.Context(), s.hub, r.PathValue("namespace"), name)
 	if err != nil {
 		return "", nil, err
 	}

@@ -17,8 +17,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/visible"
+	"github.com/windlass-dev/windlass/cmd/windlass/history"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 )
 
 //go:embed assets
@@ -43,7 +43,7 @@ func (b *board) newRoutes() http.Handler {
 	routes.HandleFunc("GET /report.html", b.reportFile("html"))
 	routes.HandleFunc("GET /report.csv", b.reportFile("csv"))
 	routes.HandleFunc("GET /report.xlsx", b.reportFile("xlsx"))
-	routes.Handle("GET /report.css", http.FileServerFS(patchreport.Assets))
+	routes.Handle("GET /report.css", http.FileServerFS(history.Assets))
 	routes.HandleFunc("GET /fleet", b.page("fleet.html", b.fleetPage))
 	routes.HandleFunc("GET /rollout/{namespace}/{name}", b.page("rollout.html", b.rolloutPage))
 	routes.HandleFunc("GET /record/{namespace}/{name}", b.page("record.html", b.recordPage))
@@ -177,7 +177,7 @@ func (b *board) page(name string, body func(*http.Request, *hubView) (title stri
 		}
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		w.WriteHeader(status)
-		_, _ = text.WriteTo(visible.Writer{Writer: w})
+		_, _ = text.WriteTo(term.VisibleWriter{Writer: w})
 	}
 }
 

@@ -12,8 +12,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
+	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -21,13 +21,13 @@ import (
 )
 
 // ServeSimulation serves a read-only dashboard of a simulation until the context ends. Only Port, Out and Zone of the options are used.
-func ServeSimulation(ctx context.Context, o Options, course *replay.Replay) error {
+func ServeSimulation(ctx context.Context, o Options, course *forecast.Replay) error {
 	return serve(ctx, Options{Port: o.Port, Out: o.Out, Zone: o.Zone}, func(b *board) { b.simulate(ctx, course) })
 }
 
 // simulation holds a replay and the virtual time that all pages show.
 type simulation struct {
-	course *replay.Replay
+	course *forecast.Replay
 	span   window.Span
 	now    atomic.Pointer[time.Time]
 	// moving serializes changes of the time.
@@ -35,7 +35,7 @@ type simulation struct {
 }
 
 // simulate shows the middle of a simulation.
-func (b *board) simulate(ctx context.Context, course *replay.Replay) {
+func (b *board) simulate(ctx context.Context, course *forecast.Replay) {
 	b.simulation = &simulation{course: course, span: course.Span()}
 	b.Now = func() time.Time { return *b.simulation.now.Load() }
 	b.moveTo(ctx, course.Middle())
@@ -108,7 +108,7 @@ var localPath = regexp.MustCompile(`^/[a-z?]`)
 
 func (b *board) requestedTime(by, exact, position string) (time.Time, error) {
 	if by == "" && exact != "" {
-		return format.Instant("time", exact, b.Zone, time.Time{})
+		return term.Instant("time", exact, b.Zone, time.Time{})
 	}
 	if by != "" {
 		d, err := time.ParseDuration(by)

@@ -9,9 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/simulate"
 	"github.com/windlass-dev/windlass/test/lenient"
@@ -27,7 +26,7 @@ func simulated(t *testing.T) *board {
 		Canaries: fleetv1.Canaries{Names: []string{"mgmt-a/shop/waiting"}}, Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}},
 	}}
 	lenient.Spec(&p.Spec)
-	objects := &files.Objects{
+	objects := &input.Objects{
 		Policies: []*fleetv1.RolloutPolicy{p}, Members: in.State().ManagementClusters[:1], Clusters: in.State().WorkloadClusters[3:5],
 	}
 	objects.Clusters[1].Status.Hold = ""
@@ -35,7 +34,7 @@ func simulated(t *testing.T) *board {
 	if err != nil {
 		t.Fatal(err)
 	}
-	course := &replay.Replay{}
+	course := &forecast.Replay{}
 	events := []simulate.Event{{At: noon, Kind: simulate.MachineFails, Cluster: "mgmt-a/shop/held"}}
 	if _, err := series.Replay(simulate.Input{Brief: true, Events: events}, time.UTC, course); err != nil {
 		t.Fatal(err)

@@ -15,7 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/test/snapshot"
@@ -144,7 +144,7 @@ func BenchmarkStatus(b *testing.B) {
 	hub := readerOf(large(5000, 50, 16), nil)
 	for b.Loop() {
 		s, err := hubstate.Read(b.Context(), hub, hubstate.Scope{Namespace: "fleet", With: hubstate.Rollouts})
-		r, unknown := report.Of(s, "", noon)
+		r, unknown := show.ReportOf(s, "", noon)
 		if err := errors.Join(err, unknown, r.Text(io.Discard, false)); err != nil {
 			b.Fatal(err)
 		}

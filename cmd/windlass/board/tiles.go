@@ -11,7 +11,7 @@ import (
 	"net/url"
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
@@ -141,7 +141,7 @@ func (m *tileMap) drawAggregated(groups []group, of categorize) (size int) {
 	for _, g := range groups {
 		var marks []mark
 		for _, s := range sharesOf(g.clusters, of, g.query) {
-			title := fmt.Sprintf("%s, %s: %s", clip(g.name, maxGroupName), format.Plural(s.Count, "cluster"), s.Label)
+			title := fmt.Sprintf("%s, %s: %s", clip(g.name, maxGroupName), term.Plural(s.Count, "cluster"), s.Label)
 			marks = append(marks, mark{category: s.category, Link: s.Link, Title: title, Extra: (s.Count - 1) / m.Unit})
 		}
 		size += m.add(g, marks)
@@ -174,7 +174,7 @@ func merge(groups []group, keep int, q url.Values) (kept []group) {
 	for _, i := range slices.Sorted(slices.Values(order[:keep])) {
 		kept = append(kept, groups[i])
 	}
-	others := group{name: format.Plural(len(groups)-keep, "other group"), query: q}
+	others := group{name: term.Plural(len(groups)-keep, "other group"), query: q}
 	for _, i := range order[keep:] {
 		others.clusters = append(others.clusters, groups[i].clusters...)
 	}

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/window"
@@ -158,7 +158,7 @@ func (b *board) timelineAndChart(ro *fleetv1.Rollout, f policy.Fleet, upgrades [
 	for _, freeze := range f.Freezes {
 		row := b.freezeTrack(&t.axis, freeze.Name, freeze.Reason, window.Span{Start: policy.Later(freeze.From, freeze.Created), End: freeze.Until})
 		if !freeze.All {
-			row.Name += " for " + format.Plural(len(freeze.Clusters), "cluster")
+			row.Name += " for " + term.Plural(len(freeze.Clusters), "cluster")
 		} else if len(c.Freezes) < maxFreezeRows {
 			c.Freezes = append(c.Freezes, row.Bars...)
 		}

@@ -10,7 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -56,10 +56,10 @@ func approximately(d time.Duration) string {
 		name       string
 	}{{730 * day, 365 * day, "year"}, {75 * day, 730 * time.Hour, "month"}, {2 * day, day, "day"}, {90 * time.Minute, time.Hour, "hour"}, {time.Minute, time.Minute, "minute"}} {
 		if d >= u.from {
-			return format.Plural(int(d.Round(u.size)/u.size), u.name)
+			return term.Plural(int(d.Round(u.size)/u.size), u.name)
 		}
 	}
-	return format.Plural(int(d/time.Second), "second")
+	return term.Plural(int(d/time.Second), "second")
 }
 
 // took is the time between two instants; empty unless both are known.
@@ -99,13 +99,13 @@ func (b *board) phrases(most int, message string) (all []phrase) {
 
 // clip returns a message as a single line, truncated to the given length.
 func clip(message string, most int) string {
-	return fleetv1.BoundTo(most, format.Line(message))
+	return fleetv1.BoundTo(most, term.Line(message))
 }
 
 // clipSentences is clip for a message. It omits a sentence that does not fit, unless that is the first, so that no advice is cut off.
 func clipSentences(message string, most int) string {
 	clipped := clip(message, most)
-	if end := strings.LastIndex(clipped, ". "); end > 0 && clipped != format.Line(message) && strings.HasSuffix(clipped, "…") {
+	if end := strings.LastIndex(clipped, ". "); end > 0 && clipped != term.Line(message) && strings.HasSuffix(clipped, "…") {
 		return clipped[:end] + ". …"
 	}
 	return clipped

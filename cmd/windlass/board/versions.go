@@ -13,9 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
@@ -104,7 +103,7 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 
 // releaseRow is an artifact in one policy.
 type releaseRow struct {
-	releases.Progress
+	show.ReleaseProgress
 	// Name identifies the policy, without its namespace.
 	Name, Values, Tone string
 	// Verified means that the policy has verified the version for its followers. Only a way has it.
@@ -117,8 +116,8 @@ type releaseRow struct {
 var releaseTones = map[string]string{"OnTrial": "busy", "Passed": "good", "Suspended": "warn", "Cancelled": "warn", "Failed": "bad", "Blocked": "bad"}
 
 func (s *hubView) releaseRows(now time.Time) (all []releaseRow) {
-	for _, p := range releases.WithoutSuperseded(s.State, releases.List(s.State, "", now)) {
-		row := releaseRow{Progress: p, Name: p.Policy, Tone: releaseTones[p.State]}
+	for _, p := range show.WithoutSuperseded(s.State, show.ListReleases(s.State, "", now)) {
+		row := releaseRow{ReleaseProgress: p, Name: p.Policy, Tone: releaseTones[p.State]}
 		row.Policy = s.Qualify(p.Namespace, p.Policy)
 		_, row.Values = release.SplitArtifact(p.Artifact)
 		if c := s.fleet().byKey[clusterKey{p.Namespace, p.TriedIn}]; c != nil {
@@ -197,11 +196,11 @@ func (s *hubView) nextVersions() (all []nextVersion) {
 		}
 		for _, step := range steps {
 			next := nextVersion{
-				PolicyStep: releases.WithEarliestStart(step), Policy: s.Qualify(p.Namespace, p.Name), PolicyLink: policyLink(p.Namespace, p.Name),
+				PolicyStep: show.WithEarliestStart(step), Policy: s.Qualify(p.Namespace, p.Name), PolicyLink: policyLink(p.Namespace, p.Name),
 				NextImage: s.imageOf(s.Policy(p.Namespace, p.Name), step.Next),
 			}
 			if ro := s.Rollout(p.Namespace, step.Rollout); ro != nil {
-				next.Link, next.Phase, next.Image = rolloutLink(p.Namespace, step.Rollout), ro.Status.Phase, images.Label(ro.Spec.Target)
+				next.Link, next.Phase, next.Image = rolloutLink(p.Namespace, step.Rollout), ro.Status.Phase, findings.ImageLabel(ro.Spec.Target)
 			}
 			all = append(all, next)
 		}
@@ -210,7 +209,7 @@ func (s *hubView) nextVersions() (all []nextVersion) {
 }
 
 // onlyStep describes a policy without steps like one with them.
-func (s *hubView) onlyStep(p report.Policy) fleetv1.PolicyStep {
+func (s *hubView) onlyStep(p show.Policy) fleetv1.PolicyStep {
 	step := fleetv1.PolicyStep{Rollout: p.Rollout}
 	if ro := s.Rollout(p.Namespace, p.Rollout); ro != nil {
 		step.Minor, step.Version = version.MinorOf(ro.Spec.Target.Version), ro.Spec.Target.Version
@@ -232,5 +231,5 @@ func (s *hubView) imageOf(p *fleetv1.RolloutPolicy, v string) string {
 		return ""
 	}
 	newest, _ := model.Namespace{Catalogs: []*fleetv1.VersionCatalog{c}, Policies: s.Series(p).Stages.Policies}.Series(p).Outlook().Newest(v)
-	return images.Label(newest)
+	return findings.ImageLabel(newest)
 }

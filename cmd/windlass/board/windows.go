@@ -13,7 +13,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/window"
@@ -31,7 +31,7 @@ const (
 // fleetView is the page with the fleet by management cluster or label, and the maintenance windows and freezes ahead.
 type fleetView struct {
 	totals
-	Fleet report.Fleet
+	Fleet show.Fleet
 	// By is the label by which Groups are made; empty for the management cluster.
 	By       string
 	Field    field

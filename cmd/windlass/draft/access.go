@@ -4,18 +4,17 @@
 package draft
 
 import (
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 // registeredInventory omits the access that an inventory without a hub has made up.
-func registeredInventory(objects *files.Objects) model.Inventory {
+func registeredInventory(objects *input.Objects) model.Inventory {
 	inv := model.Inventory{Members: model.ByName(objects.Members), Clusters: objects.Clusters, Repositories: objects.Repositories}
 	for name, mc := range inv.Members {
-		if inventory.IsOffline(mc) { // It allows everything, but may not be registered at all.
+		if input.IsOffline(mc) { // It allows everything, but may not be registered at all.
 			inv.Members[name] = &fleetv1.ManagementCluster{ObjectMeta: mc.ObjectMeta}
 		}
 	}

@@ -14,8 +14,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
@@ -50,7 +50,7 @@ func nextMinor(wc *fleetv1.WorkloadCluster) {
 }
 
 // firstClusters returns who goes first in each rollout of the last policy and of the one that it follows, or the error of the forecast.
-func firstClusters(objects *files.Objects) (first []string) {
+func firstClusters(objects *input.Objects) (first []string) {
 	series, err := forecast.NewSeries(objects, objects.Policies[len(objects.Policies)-1].Name, "windlass-system", now)
 	if err != nil {
 		return []string{err.Error()}
@@ -81,7 +81,7 @@ func TestADraftKeepsCanariesForClustersThatItCannotUpgradeYet(t *testing.T) {
 	// Later is the forecast of the same draft, once gitRepository exists and all clusters are eligible.
 	type forecasts struct{ Now, Later []string }
 	for name, tc := range map[string]struct {
-		hub *files.Objects
+		hub *input.Objects
 		// version is empty for --follow.
 		version string
 		manual  bool

@@ -12,8 +12,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -74,7 +74,7 @@ func variableFor(i int, f fleetv1.ImageField) string {
 	if i == 0 {
 		return imageVariable
 	}
-	return imageVariable + nodeimages.ValueSuffix(strings.ToLower(strings.TrimPrefix(nodeimages.CompanionValue(f), "image")))
+	return imageVariable + findings.ValueSuffix(strings.ToLower(strings.TrimPrefix(findings.CompanionValue(f), "image")))
 }
 
 // classChanges returns Result.ClassChanges.
@@ -96,7 +96,7 @@ func classChanges(clusters []*fleetv1.WorkloadCluster) (all []string) {
 }
 
 func comment(text string, lines []string) string {
-	return format.Wrap(format.Width, "# ", "# ", format.Line(text)) + "#   " + strings.Join(lines, "\n#   ") + "\n"
+	return term.Wrap(term.DefaultWidth, "# ", "# ", term.Line(text)) + "#   " + strings.Join(lines, "\n#   ") + "\n"
 }
 
 // classPatch returns the lines of YAML for a class. They change nothing in a Cluster without the variable.
@@ -125,8 +125,8 @@ func classPatch(clusters []*fleetv1.WorkloadCluster) []string {
 	kind, _, _ := strings.Cut(s.TemplateKind, ".")
 	selector := []string{
 		"patches:", "- name: " + imageVariable, `  enabledIf: "{{ if .` + imageVariable + ` }}true{{ end }}"`, "  definitions:", "  - selector:",
-		"      apiVersion: " + format.Line(cmp.Or(s.TemplateAPIVersion, "<as in the class's references to this kind>")),
-		"      kind: " + format.Line(kind), "      matchResources:",
+		"      apiVersion: " + term.Line(cmp.Or(s.TemplateAPIVersion, "<as in the class's references to this kind>")),
+		"      kind: " + term.Line(kind), "      matchResources:",
 	}
 	return slices.Concat([]string{"variables:"}, variables, selector, slices.Sorted(maps.Keys(resources)), []string{"    jsonPatches:"}, patches)
 }
@@ -141,13 +141,13 @@ func currentValues(clusters []*fleetv1.WorkloadCluster) (lines []string) {
 		variables[general] = append(variables[general], wc.Path())
 		for _, o := range groups {
 			if own := variableEntries(o.KubeletSource); own != general {
-				overrides = append(overrides, format.Line("In variables.overrides of the pool for "+o.Name+" in "+wc.Path()+":"))
+				overrides = append(overrides, term.Line("In variables.overrides of the pool for "+o.Name+" in "+wc.Path()+":"))
 				overrides = append(overrides, strings.Split(own, "\n")...)
 			}
 		}
 	}
 	for _, entries := range slices.Sorted(maps.Keys(variables)) {
-		lines = append(lines, format.Line("In spec.topology.variables of "+strings.Join(variables[entries], ", ")+":"))
+		lines = append(lines, term.Line("In spec.topology.variables of "+strings.Join(variables[entries], ", ")+":"))
 		lines = append(lines, strings.Split(entries, "\n")...)
 	}
 	return append(lines, overrides...)

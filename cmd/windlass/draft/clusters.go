@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/yaml"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -21,7 +21,7 @@ import (
 
 // canary returns the YAML that selects one planned cluster as the canary. It prefers a label that marks exactly one cluster as
 // non-production, and otherwise names a cluster.
-func (d draft) canary(planned []*fleetv1.WorkloadCluster, objects *files.Objects, labels []valueCount) string {
+func (d draft) canary(planned []*fleetv1.WorkloadCluster, objects *input.Objects, labels []valueCount) string {
 	if planned = withoutHosts(planned, objects); len(planned) == 0 {
 		return fallbackCanaries(objects)
 	}
@@ -45,7 +45,7 @@ const (
 
 // fallbackCanaries returns the canaries of a draft that can upgrade only clusters that run Cluster API or the hub. Other clusters may
 // become eligible, so they keep canaries enabled. Naming one of them would block the plan until then.
-func fallbackCanaries(objects *files.Objects) string {
+func fallbackCanaries(objects *input.Objects) string {
 	if len(withoutHosts(objects.Clusters, objects)) > 0 {
 		return futureCanaries
 	}
@@ -55,7 +55,7 @@ func fallbackCanaries(objects *files.Objects) string {
 // hasCanaries reports whether the chosen canaries are enabled.
 func (d draft) hasCanaries() bool { return d.Canaries != onlyHosts }
 
-func withoutHosts(clusters []*fleetv1.WorkloadCluster, objects *files.Objects) []*fleetv1.WorkloadCluster {
+func withoutHosts(clusters []*fleetv1.WorkloadCluster, objects *input.Objects) []*fleetv1.WorkloadCluster {
 	hosts := model.NewHosts(model.ByName(objects.Members))
 	return slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return hosts.Role(wc) != "" })
 }
@@ -73,7 +73,7 @@ func leastCritical(clusters []*fleetv1.WorkloadCluster) *fleetv1.WorkloadCluster
 
 // withoutWorkloadAccess returns the management clusters whose registrations keep checks from reading some of the clusters, even after the
 // draft's register command.
-func withoutWorkloadAccess(objects *files.Objects) (names []string) {
+func withoutWorkloadAccess(objects *input.Objects) (names []string) {
 	members := count(objects.Clusters, memberOf)
 	for _, mc := range objects.Members {
 		hasClusters := slices.ContainsFunc(members, func(m valueCount) bool { return m.name == mc.Name })

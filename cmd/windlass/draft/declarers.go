@@ -6,15 +6,15 @@ package draft
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // preferSelected removes the clusters that the draft omits because a tool keeps applying them, unless that would leave none. The policy
 // selects those as soon as a ClusterRepository declares them, and must have its canary by then.
-func (d draft) preferSelected(clusters []*fleetv1.WorkloadCluster, objects *files.Objects) []*fleetv1.WorkloadCluster {
+func (d draft) preferSelected(clusters []*fleetv1.WorkloadCluster, objects *input.Objects) []*fleetv1.WorkloadCluster {
 	selected := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return d.omits(wc, objects) })
 	if len(selected) == 0 {
 		return clusters
@@ -22,11 +22,11 @@ func (d draft) preferSelected(clusters []*fleetv1.WorkloadCluster, objects *file
 	return selected
 }
 
-func (d draft) omits(wc *fleetv1.WorkloadCluster, objects *files.Objects) bool {
+func (d draft) omits(wc *fleetv1.WorkloadCluster, objects *input.Objects) bool {
 	return d.ReplacesMachines() && wc.Status.DeclaredBy.UndoesWrites() && model.RepositoryOf(objects.Repositories, wc) == nil
 }
 
 // otherClients returns the comment about the other clients that declare the clusters of the drafted policies.
-func (r Request) otherClients(s declarers.Selection) string {
-	return declarers.Text("# ", slices.Concat(s.Files(), s.Omission(), s.Roles(), s.Repositories(r.Namespace, r.HubFlags)))
+func (r Request) otherClients(s findings.DeclaredSelection) string {
+	return findings.DeclarerText("# ", slices.Concat(s.Files(), s.Omission(), s.Roles(), s.Repositories(r.Namespace, r.HubFlags)))
 }

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -25,7 +25,7 @@ type group struct {
 	clusters []*fleetv1.WorkloadCluster
 	// suffix tells the groups of one provider apart. It is empty if the group has the whole distribution.
 	suffix    string
-	selection selection
+	selection clusterSelection
 	// extra means that byNeed has split it from another group.
 	extra bool
 }
@@ -50,7 +50,7 @@ func byDistribution(clusters []*fleetv1.WorkloadCluster) []group {
 		unlabeled := func(wc *fleetv1.WorkloadCluster) bool {
 			return wc.Labels[fleetv1.DistributionLabel] != g.distribution()
 		}
-		all[i].selection = selection{distribution: g.distribution(), ByName: slices.ContainsFunc(g.clusters, unlabeled)}
+		all[i].selection = clusterSelection{distribution: g.distribution(), ByName: slices.ContainsFunc(g.clusters, unlabeled)}
 	}
 	return all
 }
@@ -58,7 +58,7 @@ func byDistribution(clusters []*fleetv1.WorkloadCluster) []group {
 // setsImages reports whether the draft for some clusters sets their node images. Without flags, scripts expect one policy that can
 // be planned at once, so it does only if a variable would keep the old version.
 func (r Request) setsImages(clusters []*fleetv1.WorkloadCluster) bool {
-	return r.Follow || r.Target != "" || slices.ContainsFunc(clusters, nodeimages.HasVersionInVariable)
+	return r.Follow || r.Target != "" || slices.ContainsFunc(clusters, findings.HasVersionInVariable)
 }
 
 // split returns the groups of a distribution.
@@ -68,7 +68,7 @@ func (r Request) split(distribution group) []group {
 	}
 	groups := distribution.bySource()
 	// An entry of images would also apply to a future cluster of another provider, so it always needs a selector.
-	needsSelector := nodeimages.KubeletSource(distribution.clusters[0]) == nodeimages.FromTemplate && len(nodeimages.For(distribution.clusters).Images) > 0
+	needsSelector := findings.KubeletSource(distribution.clusters[0]) == findings.FromTemplate && len(findings.ImageTargetFor(distribution.clusters).Images) > 0
 	if len(groups) == 1 && !needsSelector {
 		groups = []group{distribution}
 	}

@@ -1,8 +1,6 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package draft writes a first RolloutPolicy for the clusters of a hub. A draft has only facts and decisions about the fleet, and never a
-// default. Doubt about one cluster relaxes nothing for the others: that cluster waits, and a warning names it.
 package draft
 
 import (
@@ -19,21 +17,19 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/yaml"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/admit"
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
 //go:embed policy.yaml.tmpl
-var text string
+var templateText string
 
-var policyTemplate = template.Must(template.New("policy").Funcs(template.FuncMap{"scalar": scalar}).Parse(text))
+var policyTemplate = template.Must(template.New("policy").Funcs(template.FuncMap{"scalar": scalar}).Parse(templateText))
 
 // scalar quotes a name unless YAML reads it as the same string in a flow mapping. It would not for 2024 or no.
 func scalar(name string) string {
@@ -58,7 +54,7 @@ type draft struct {
 	// Following is nil for a fixed target.
 	Following *following
 	// Images are set together with the version, and TargetComment explains a target that sets none.
-	Images        nodeimages.Target
+	Images        findings.ImageTarget
 	TargetComment string
 	// OwnImages means that the version selects an image which the user builds, so the catalog lists each release.
 	OwnImages bool
@@ -67,7 +63,7 @@ type draft struct {
 	// Canaries is the YAML of spec.canaries.
 	Canaries string
 	// Clusters is the YAML of Selection. If it is empty, all are selected.
-	Selection selection
+	Selection clusterSelection
 	Clusters  string
 	// prefix tells the default names in a mixed fleet apart.
 	prefix string
@@ -128,7 +124,7 @@ type Result struct {
 type Step struct{ Reason, Command string }
 
 // Generate is Draft with its warnings.
-func (r Request) Generate(objects *files.Objects, now time.Time) (Result, error) {
+func (r Request) Generate(objects *input.Objects, now time.Time) (Result, error) {
 	manifest, calendars, err := r.calendar(objects.Calendars)
 	if err := cmp.Or(err, r.checkCatalog(objects.Catalogs)); err != nil {
 		return Result{}, err
@@ -146,19 +142,19 @@ func (r Request) Generate(objects *files.Objects, now time.Time) (Result, error)
 	result.Warnings = append(result.Warnings, r.zoneWarnings(objects)...)
 	result.ClassChanges = classChanges(objects.Clusters)
 	result.WithoutWorkloadAccess = withoutWorkloadAccess(objects)
-	drafted, err := files.Read(strings.NewReader(result.YAML), files.Stdin)
+	drafted, err := input.Read(strings.NewReader(result.YAML), input.Stdin)
 	if err != nil {
 		return result, err
 	}
 	result.Risks = append(result.Risks, guessedCanaries(drafted.Policies, objects.Clusters)...)
-	selection := declarers.Select(registeredInventory(objects), drafted.Policies...)
+	selection := findings.SelectDeclared(registeredInventory(objects), drafted.Policies...)
 	result.OtherClients = r.otherClients(selection)
 	result.Steps = slices.Concat(r.registrations(drafted.Policies, selection.Declared(), objects.Checks), result.Steps)
 	return result, nil
 }
 
 // policyFor completes the draft for the clusters of one group.
-func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now time.Time) (string, error) {
+func policyFor(objects *input.Objects, provider capi.Provider, d *draft, now time.Time) (string, error) {
 	name, namespace, kubelets := d.Name, d.Namespace, count(objects.Clusters, kubeletsOf)
 	if supported := count(slices.DeleteFunc(slices.Clone(objects.Clusters), unsupported), kubeletsOf); len(supported) > 0 {
 		kubelets = supported
@@ -184,9 +180,9 @@ func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now tim
 	d.Catalog = cmp.Or(d.Catalog, d.Name+"-images")
 	d.TargetComment = d.explainTarget(objects.Clusters)
 	if slices.ContainsFunc(objects.Policies, func(p *fleetv1.RolloutPolicy) bool { return p.Name == d.Name }) {
-		return "", hint.Error(func(flags string) string {
+		return "", term.HubError(func(flags string) string {
 			return fmt.Sprintf("namespace %s already has a RolloutPolicy %s; choose another name: %s", namespace, d.Name,
-				hint.ForHub("windlass", flags)+" policy new <name> -n "+namespace)
+				term.ForHub("windlass", flags)+" policy new <name> -n "+namespace)
 		})
 	}
 	if _, err := d.parse(); err != nil {
@@ -207,14 +203,14 @@ func (d *draft) commonVersion(kubelets []valueCount) (version.Version, error) {
 		invalid = cmp.Or(invalid, err)
 	}
 	switch {
-	case d.Selection != selection{}:
+	case d.Selection != clusterSelection{}:
 		return version.Version{}, errors.New("no machine reports a Kubernetes version yet; draft again once one is running")
 	case invalid != nil:
 		return version.Version{}, fmt.Errorf("the version that most machines run: %w", invalid)
 	}
-	return version.Version{}, hint.Error(func(flags string) string {
+	return version.Version{}, term.HubError(func(flags string) string {
 		return fmt.Sprintf("the hub has not read any machine in namespace %s yet; run %s to find the cause", d.Namespace,
-			hint.ForHub("windlass doctor", flags)+" -n "+d.Namespace)
+			term.ForHub("windlass doctor", flags)+" -n "+d.Namespace)
 	})
 }
 
@@ -248,15 +244,15 @@ func (d draft) parse() (*fleetv1.RolloutPolicy, error) {
 	if err := errors.Join(json.Unmarshal(data, &object), json.Unmarshal(data, p)); err != nil {
 		return nil, err
 	}
-	if rejected, err := admit.Create(object); err != nil || len(rejected) > 0 { // validates the name
+	if rejected, err := input.Admit(object); err != nil || len(rejected) > 0 { // validates the name
 		return nil, errors.Join(err, rejected.ToAggregate())
 	}
 	return p, nil
 }
 
 // plan returns the clusters that the policy would upgrade, in order.
-func (d draft) plan(objects *files.Objects, now time.Time) ([]*fleetv1.WorkloadCluster, error) {
-	d.Images = nodeimages.Target{} // Their values are not published yet.
+func (d draft) plan(objects *input.Objects, now time.Time) ([]*fleetv1.WorkloadCluster, error) {
+	d.Images = findings.ImageTarget{} // Their values are not published yet.
 	p, err := d.parse()
 	if err != nil {
 		return nil, err

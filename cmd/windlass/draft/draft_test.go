@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/golden"
 )
@@ -38,8 +38,8 @@ func cluster(name, kubelet, release string, labels map[string]string) *fleetv1.W
 	}
 }
 
-func hub(clusters ...*fleetv1.WorkloadCluster) *files.Objects {
-	return &files.Objects{
+func hub(clusters ...*fleetv1.WorkloadCluster) *input.Objects {
+	return &input.Objects{
 		Members:  []*fleetv1.ManagementCluster{{Namespace: "fleet", Name: "mgmt-eu"}},
 		Clusters: clusters,
 	}
@@ -53,7 +53,7 @@ func TestDraftCanBePlannedWithoutEdits(t *testing.T) {
 		return map[string]string{"tier": tier, "region": region, "fleet.windlass.dev/management-cluster": "mgmt-eu", "gpu": "true"}
 	}
 	for name, tc := range map[string]struct {
-		hub *files.Objects
+		hub *input.Objects
 		// first is the cluster that goes first.
 		first string
 	}{
@@ -79,7 +79,7 @@ func TestDraftCanBePlannedWithoutEdits(t *testing.T) {
 			}
 			golden.Fits(t, 80, got)
 			golden.Equal(t, "testdata/"+name+".yaml", got)
-			objects, err := files.Read(strings.NewReader(got), files.Stdin)
+			objects, err := input.Read(strings.NewReader(got), input.Stdin)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -110,7 +110,7 @@ func TestPolicyExplainsWhyItCannotCreateADraft(t *testing.T) {
 	taken := hub(cluster("eu-1", "v1.33.4", "unknown", nil))
 	taken.Policies = []*fleetv1.RolloutPolicy{{Namespace: "fleet", Name: "k8s-1-33"}}
 	for name, tc := range map[string]struct {
-		hub            *files.Objects
+		hub            *input.Objects
 		name, wantText string
 	}{
 		"no cluster":           {hub(), "", "windlass doctor -n fleet to find the cause"},
@@ -132,7 +132,7 @@ func TestPolicyExplainsWhyItCannotCreateADraft(t *testing.T) {
 	}
 }
 
-func yamlOf(r draft.Request, objects *files.Objects) (string, error) {
+func yamlOf(r draft.Request, objects *input.Objects) (string, error) {
 	result, err := r.Generate(objects, now)
 	return result.YAML, err
 }

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -48,7 +48,7 @@ type follower struct {
 func (d draft) TimesOut() bool { return d.Following.After != "" && d.hasCanaries() }
 
 // policies drafts one policy for a distribution, or one for each of its stages, and a catalog unless there is one.
-func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *draft, now time.Time) (string, error) {
+func (f *follower) policies(objects *input.Objects, provider capi.Provider, d *draft, now time.Time) (string, error) {
 	base := following{InPlace: slices.ContainsFunc(objects.Clusters, model.SupportsInPlace)}
 	if provider.ChoosesPatch && !base.InPlace {
 		why := cmp.Or(managedScope[provider.Name], "the "+provider.Name+" provider ignores the patch number of a version")
@@ -112,7 +112,7 @@ func minorOf(wc *fleetv1.WorkloadCluster) map[string]int {
 }
 
 // chooseCanaries picks a cluster in each minor version, among the clusters that a future patch could upgrade.
-func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, _ version.Version, _ []valueCount, now time.Time) error {
+func (d *draft) chooseCanaries(objects *input.Objects, provider capi.Provider, _ version.Version, _ []valueCount, now time.Time) error {
 	d.Provider = provider
 	if err := d.findObstacles(objects, now); err != nil {
 		return err

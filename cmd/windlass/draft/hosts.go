@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
@@ -28,7 +28,7 @@ type written struct {
 }
 
 // record adds a complete policy to those of its group.
-func (d draft) record(objects *files.Objects) {
+func (d draft) record(objects *input.Objects) {
 	others := withoutHosts(objects.Clusters, objects)
 	testers := slices.DeleteFunc(slices.Clone(others), func(wc *fleetv1.WorkloadCluster) bool { return !d.canStart(wc) || d.omits(wc, objects) })
 	*d.group = append(*d.group, written{d, objects.Clusters, others, testers})
@@ -91,8 +91,8 @@ func (p written) leaderOf(host *fleetv1.WorkloadCluster, all []written) (name st
 }
 
 // orderHosts returns the leaders by the name of their WorkloadCluster, and warnings about the hosts that go first or wait for a user.
-func orderHosts(all []written, objects *files.Objects) (leaders map[string]string, risks []string) {
-	var found warnings.ByText
+func orderHosts(all []written, objects *input.Objects) (leaders map[string]string, risks []string) {
+	var found findings.WarningsByText
 	hosts := model.NewHosts(model.ByName(objects.Members))
 	leaders = map[string]string{}
 	for _, p := range all {
@@ -141,7 +141,7 @@ func withHostsLast(stages []stage) []stage {
 			if n > 1 {
 				part.Name += strconv.Itoa(n)
 			}
-			part.Selection = selection{ByName: true}
+			part.Selection = clusterSelection{ByName: true}
 			stages[i].except = append(stages[i].except, part.clusters...)
 			added = append(added, part)
 		}

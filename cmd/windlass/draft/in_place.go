@@ -6,7 +6,7 @@ package draft
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -58,5 +58,5 @@ func inPlaceRisks(clusters []*fleetv1.WorkloadCluster) (warnings []string) {
 	if refused := refusedClasses(clusters); refused != "" {
 		warnings = append(warnings, refused)
 	}
-	return slices.Concat(warnings, snaps.Files(clusters), snaps.Unheld(clusters), snaps.OtherChannels(clusters, "${minor}-classic/stable"))
+	return slices.Concat(warnings, findings.SnapFiles(clusters), findings.UnheldSnaps(clusters), findings.OtherChannels(clusters, "${minor}-classic/stable"))
 }

@@ -11,14 +11,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
-func read(t *testing.T, text string) *files.Objects {
+func read(t *testing.T, text string) *input.Objects {
 	t.Helper()
-	objects, err := files.Read(strings.NewReader(text), files.Stdin)
+	objects, err := input.Read(strings.NewReader(text), input.Stdin)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -96,7 +96,7 @@ func TestNamesThatYAMLWouldMisreadAreQuoted(t *testing.T) {
 	}
 }
 
-func hubIn(namespace string, wc *fleetv1.WorkloadCluster) *files.Objects {
+func hubIn(namespace string, wc *fleetv1.WorkloadCluster) *input.Objects {
 	objects := hub(wc)
 	objects.Members[0].Namespace = namespace
 	wc.Namespace = namespace

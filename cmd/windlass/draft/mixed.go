@@ -11,25 +11,25 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
 
 // writeFunc completes a draft for the clusters of the objects, and returns its YAML.
-type writeFunc func(*files.Objects, capi.Provider, *draft, time.Time) (string, error)
+type writeFunc func(*input.Objects, capi.Provider, *draft, time.Time) (string, error)
 
-func (r Request) writer(objects *files.Objects) writeFunc {
+func (r Request) writer(objects *input.Objects) writeFunc {
 	if r.Follow {
 		return (&follower{existing: objects.Catalogs, withValues: imageCatalogs(objects), groups: r.groups(objects)}).policies
 	}
 	return fixedPolicy
 }
 
-func (r Request) groups(objects *files.Objects) (groups []group) {
+func (r Request) groups(objects *input.Objects) (groups []group) {
 	for _, distribution := range byDistribution(objects.Clusters) {
 		groups = append(groups, r.split(distribution)...)
 	}
@@ -37,7 +37,7 @@ func (r Request) groups(objects *files.Objects) (groups []group) {
 }
 
 // orderedPolicies drafts a fleet with hosts twice, since it takes all policies to tell which of them a host can follow.
-func (r Request) orderedPolicies(objects *files.Objects, now time.Time) (Result, error) {
+func (r Request) orderedPolicies(objects *input.Objects, now time.Time) (Result, error) {
 	if len(withoutHosts(objects.Clusters, objects)) == len(objects.Clusters) {
 		return r.policies(objects, nil, now)
 	}
@@ -52,7 +52,7 @@ func (r Request) orderedPolicies(objects *files.Objects, now time.Time) (Result,
 }
 
 // policies drafts the policies of all groups. It fails if none gets one, or if the name that the user expects cannot be used.
-func (r Request) policies(objects *files.Objects, leaders map[string]string, now time.Time) (Result, error) {
+func (r Request) policies(objects *input.Objects, leaders map[string]string, now time.Time) (Result, error) {
 	groups := r.groups(objects)
 	write := r.writer(objects)
 	if len(groups) <= 1 {
@@ -84,7 +84,7 @@ func (r Request) policies(objects *files.Objects, leaders map[string]string, now
 		case qualifier == "":
 			return Result{}, err
 		default:
-			comments.WriteString(format.Wrap(format.Width, "# ", "# ", format.Line(fmt.Sprintf("No policy for %s: %v", g.provider.Name+g.suffix, err))))
+			comments.WriteString(term.Wrap(term.DefaultWidth, "# ", "# ", term.Line(fmt.Sprintf("No policy for %s: %v", g.provider.Name+g.suffix, err))))
 			warnings = append(warnings, fmt.Sprintf("the draft has no policy for %s: %v", paths(g.clusters), err))
 			rejected = cmp.Or(rejected, err)
 		}
@@ -112,7 +112,7 @@ func coverageWarnings(all, listed []*fleetv1.WorkloadCluster) (warnings []string
 
 // qualifiers returns the part that each group adds to the name of its policy. One group of each distribution has the name that it would
 // have without the others, so that a script finds it.
-func (r Request) qualifiers(objects *files.Objects, groups []group, now time.Time) []string {
+func (r Request) qualifiers(objects *input.Objects, groups []group, now time.Time) []string {
 	qualifiers := make([]string, len(groups))
 	mixed := len(byDistribution(objects.Clusters)) > 1
 	for i, g := range groups {
@@ -157,7 +157,7 @@ const (
 	getsCanary
 )
 
-func (r Request) rankOf(objects *files.Objects, g group, now time.Time) rank {
+func (r Request) rankOf(objects *input.Objects, g group, now time.Time) rank {
 	some := g.only(objects)
 	some.Policies = nil // The name is not final.
 	trial := r.draftFor(g, "")
@@ -174,7 +174,7 @@ func (r Request) rankOf(objects *files.Objects, g group, now time.Time) rank {
 func (r Request) draftFor(g group, qualifier string) *draft {
 	d := &draft{Request: r, Selection: g.selection, suffix: g.suffix, group: new([]written)}
 	if r.setsImages(g.clusters) {
-		d.Images = nodeimages.For(g.clusters)
+		d.Images = findings.ImageTargetFor(g.clusters)
 		d.OwnImages = slices.ContainsFunc(g.clusters, awaitsOwnImage)
 	}
 	if qualifier == "" {
@@ -188,7 +188,7 @@ func (r Request) draftFor(g group, qualifier string) *draft {
 }
 
 // only returns the objects without the clusters of other groups.
-func (g group) only(objects *files.Objects) *files.Objects {
+func (g group) only(objects *input.Objects) *input.Objects {
 	some := *objects
 	some.Clusters = g.clusters
 	return &some

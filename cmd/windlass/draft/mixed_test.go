@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -39,7 +39,7 @@ func generate(t *testing.T, r draft.Request, clusters ...*fleetv1.WorkloadCluste
 	if err != nil {
 		t.Fatal(err)
 	}
-	objects, err := files.Read(strings.NewReader(result.YAML), files.Stdin)
+	objects, err := input.Read(strings.NewReader(result.YAML), input.Stdin)
 	if err != nil {
 		t.Fatal(err)
 	}

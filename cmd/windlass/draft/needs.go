@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -18,14 +18,14 @@ var alphanumeric = regexp.MustCompile(`[a-z0-9]+`)
 
 // awaitsOwnImage reports whether the version of a cluster selects an image that its users build, and no value shows that it exists.
 func awaitsOwnImage(wc *fleetv1.WorkloadCluster) bool {
-	isPrivate := nodeimages.AnySource(wc, func(s *fleetv1.KubeletSource) bool { return s.PrivateLookup })
-	return isPrivate && !hasFixedKubelet(wc) && len(nodeimages.For([]*fleetv1.WorkloadCluster{wc}).Values) == 0
+	isPrivate := findings.AnySource(wc, func(s *fleetv1.KubeletSource) bool { return s.PrivateLookup })
+	return isPrivate && !hasFixedKubelet(wc) && len(findings.ImageTargetFor([]*fleetv1.WorkloadCluster{wc}).Values) == 0
 }
 
 // need is equal for clusters with the same label that one policy can upgrade. It is empty if the label shows all that they need.
 func need(wc *fleetv1.WorkloadCluster) string {
-	switch fields, variables := nodeimages.InferredFields(wc), fieldsOf(wc, nodeimages.Variables(wc)); {
-	case nodeimages.KubeletSource(wc) == nodeimages.FromUnknown && hasFixedKubelet(wc):
+	switch fields, variables := findings.InferredFields(wc), fieldsOf(wc, findings.ReleaseVariables(wc)); {
+	case findings.KubeletSource(wc) == findings.FromUnknown && hasFixedKubelet(wc):
 		return "unpatched"
 	case fields != "":
 		return "fields " + fields
@@ -71,14 +71,14 @@ func (g group) partsByNeed() (parts []group) {
 	}
 	providers := groupBy(g.clusters, func(wc *fleetv1.WorkloadCluster) string { return wc.Labels[fleetv1.InfrastructureLabel] })
 	for i, part := range parts {
-		if nodeimages.KubeletSource(part.clusters[0]) != nodeimages.FromUnknown || len(nodeimages.For(part.clusters).Images) == 0 {
+		if findings.KubeletSource(part.clusters[0]) != findings.FromUnknown || len(findings.ImageTargetFor(part.clusters).Images) == 0 {
 			continue
 		}
 		s := part.selection
 		if len(providers[part.infrastructure()]) == len(part.clusters) {
 			s = g.selection // The provider tells it from the other parts.
 		}
-		parts[i].selection = part.withoutClass(s.withLabel(fleetv1.KubeletSourceLabel, nodeimages.FromUnknown), part.infrastructure())
+		parts[i].selection = part.withoutClass(s.withLabel(fleetv1.KubeletSourceLabel, findings.FromUnknown), part.infrastructure())
 	}
 	return parts
 }

@@ -9,11 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -30,7 +27,7 @@ var managedScope = map[string]string{
 
 // catalogAdd returns the command that publishes a release.
 func (d draft) catalogAdd() string {
-	command := hint.ForHub("windlass catalog add", d.HubFlags) + " " + d.Catalog + " " + cmp.Or(d.Version, "<version>") + " -n " + d.Namespace
+	command := term.ForHub("windlass catalog add", d.HubFlags) + " " + d.Catalog + " " + cmp.Or(d.Version, "<version>") + " -n " + d.Namespace
 	words := []string{command}
 	if len(d.Images.Values) > 0 {
 		words = append(words, "--check-version")
@@ -49,26 +46,26 @@ func (d draft) explainTarget(clusters []*fleetv1.WorkloadCluster) string {
 		text = managedScope[d.Provider.Name] + "."
 	case len(d.Images.Images) > 0, len(d.Images.Variables) > 0:
 		return ""
-	case len(nodeimages.For(clusters).Values) > 0:
+	case len(findings.ImageTargetFor(clusters).Values) > 0:
 		text += "They would keep their old node image. To set a new one, draft again with --version or --follow."
 	case slices.ContainsFunc(clusters, hasFixedKubelet):
 		text += "This policy cannot change the image or the script that has their kubelet (docs/platforms/node-images.md#troubleshooting)."
 	case slices.ContainsFunc(clusters, awaitsOwnImage):
 		text += "The version selects one of your own node images. If that does not exist yet, the first cluster fails."
-	case source == nodeimages.FromDownload:
+	case source == findings.FromDownload:
 		text += "They download Kubernetes, and keep their operating system image."
-	case source == nodeimages.FromLookup:
+	case source == findings.FromLookup:
 		text += "Their provider or ClusterClass looks up the image of the version. If there is none, the first cluster fails."
 	default:
 		text += "If Kubernetes is part of your node images, name them here first (docs/platforms/node-images.md)."
 	}
-	return strings.TrimSuffix(format.Wrap(format.Width, "    # ", "    # ", text), "\n")
+	return strings.TrimSuffix(term.Wrap(term.DefaultWidth, "    # ", "    # ", text), "\n")
 }
 
 // commonSource is empty unless all clusters have the same kubelet source.
 func commonSource(clusters []*fleetv1.WorkloadCluster) string {
-	source := nodeimages.KubeletSource(clusters[0])
-	if slices.ContainsFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool { return nodeimages.KubeletSource(wc) != source }) {
+	source := findings.KubeletSource(clusters[0])
+	if slices.ContainsFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool { return findings.KubeletSource(wc) != source }) {
 		return ""
 	}
 	return source
@@ -115,12 +112,12 @@ func (r *Result) addNotes(d *draft, g group) {
 
 // doubtsAboutImages warns of the clusters for which a draft asks for node images, although they may get their kubelet in another way.
 func doubtsAboutImages(clusters []*fleetv1.WorkloadCluster) []string {
-	var found warnings.ByText
+	var found findings.WarningsByText
 	for _, wc := range clusters {
 		groups := model.OwnersOf(wc, policy.ControlPlaneFirst)
 		i := slices.IndexFunc(groups, func(o fleetv1.OwnerStatus) bool {
 			image := o.KubeletSource.Image()
-			return image != "" && o.KubeletSource.Unless != "" && !images.HasVersion(wc, image)
+			return image != "" && o.KubeletSource.Unless != "" && !findings.HasVersion(wc, image)
 		})
 		if i >= 0 && !hasFixedKubelet(wc) {
 			found.Add(wc.Path(), "each release needs a node image, unless "+groups[i].KubeletSource.Unless+", which Windlass cannot tell. If so, "+
@@ -136,7 +133,7 @@ func hasFixedKubelet(wc *fleetv1.WorkloadCluster) bool { return whyFixed(wc) != 
 func whyFixed(wc *fleetv1.WorkloadCluster) string {
 	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
 		s := o.KubeletSource
-		if s == nil || s.FollowedVersion || nodeimages.IsCopied(wc, o) {
+		if s == nil || s.FollowedVersion || findings.IsCopied(wc, o) {
 			continue
 		}
 		place := strings.TrimPrefix(s.Field+" of "+cmp.Or(s.Object, o.Name), " of ")
@@ -145,7 +142,7 @@ func whyFixed(wc *fleetv1.WorkloadCluster) string {
 		case s.Type == fleetv1.KubeletScript:
 			problem = "the Kubernetes version is fixed in " + place
 			fix = scriptFix(wc.Status.ClusterClass)
-		case s.Type != fleetv1.KubeletTemplate, s.Variable != "", nodeimages.KubeletSource(wc) == nodeimages.FromScript:
+		case s.Type != fleetv1.KubeletTemplate, s.Variable != "", findings.KubeletSource(wc) == findings.FromScript:
 			continue
 		case listedVariable(wc) != "":
 			problem = "the node image seems to be in variable " + listedVariable(wc) + ", and the hub cannot set a value inside a list"

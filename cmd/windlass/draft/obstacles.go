@@ -10,12 +10,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	"github.com/windlass-dev/windlass/cmd/windlass/diagnose"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
@@ -32,7 +29,7 @@ type obstacles struct {
 }
 
 // findObstacles checks the upgrade to the fixed target of the draft, or else to the next patch of each cluster.
-func (d *draft) findObstacles(objects *files.Objects, now time.Time) error {
+func (d *draft) findObstacles(objects *input.Objects, now time.Time) error {
 	trial := *d
 	trial.Canaries = onlyHosts // They are not chosen yet.
 	trial.Catalog = cmp.Or(d.Catalog, "images")
@@ -44,8 +41,8 @@ func (d *draft) findObstacles(objects *files.Objects, now time.Time) error {
 	includeWaiting(p)
 	alone := *objects
 	alone.Policies = []*fleetv1.RolloutPolicy{p}
-	fleet := preflight.NewFleet(&alone, now)
-	var found warnings.ByText
+	fleet := diagnose.NewFleet(&alone, now)
+	var found findings.WarningsByText
 	d.obstacles.stopped = map[*fleetv1.WorkloadCluster]bool{}
 	series := model.Namespace{Inventory: model.Inventory{Members: model.ByName(objects.Members), Clusters: objects.Clusters}}.Series(p)
 	for _, wc := range series.WithoutCalendar(objects.Calendars) {
@@ -57,7 +54,7 @@ func (d *draft) findObstacles(objects *files.Objects, now time.Time) error {
 			continue
 		}
 		u := fleet.UpgradeBy(p, wc)
-		findings := model.Obstacles(preflight.Obstacles(wc, u).Findings)
+		findings := model.Obstacles(diagnose.Obstacles(wc, u).Findings)
 		if findings.Certain() != "" || awaitsConsent(wc) {
 			d.obstacles.stopped[wc] = true
 		}
@@ -79,9 +76,9 @@ func (d draft) nextVersion(wc *fleetv1.WorkloadCluster) string {
 	case d.Following == nil:
 		return d.fixedVersion()
 	case d.Following.InPlace:
-		return nextrelease.NextPatch(model.OldestKubelet(wc))
+		return findings.NextPatch(model.OldestKubelet(wc))
 	}
-	return nextrelease.NextPatch(images.Version(wc))
+	return findings.NextPatch(findings.ClusterVersion(wc))
 }
 
 // hasOwnWarning reports whether another note of the draft explains why a cluster is not patched.
@@ -95,7 +92,7 @@ func hasOwnWarning(wc *fleetv1.WorkloadCluster) bool {
 // canStart reports whether nothing is known to keep the policy from upgrading a cluster.
 func (d draft) canStart(wc *fleetv1.WorkloadCluster) bool {
 	isPaused := meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition)
-	mayLackStore := !d.ReplacesMachines() && snaps.InstallsFile(wc)
+	mayLackStore := !d.ReplacesMachines() && findings.InstallsFile(wc)
 	return !d.obstacles.stopped[wc] && !unsupported(wc) && !isPaused && !mayLackStore
 }
 

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -18,8 +18,8 @@ import (
 // indent precedes each field of a selector.
 const indent = "      "
 
-// selection is the draft of spec.clusters. The zero value selects all.
-type selection struct {
+// clusterSelection is the draft of spec.clusters. The zero value selects all.
+type clusterSelection struct {
 	// ByName means that no label selects the clusters. The other fields then have no effect.
 	ByName bool
 
@@ -29,24 +29,24 @@ type selection struct {
 }
 
 // withLabel adds an item to matchLabels.
-func (s selection) withLabel(key, value string) selection {
+func (s clusterSelection) withLabel(key, value string) clusterSelection {
 	s.labels += fmt.Sprintf("%s  %s: %q\n", indent, key, value)
 	return s
 }
 
 // with adds a requirement. The values are YAML.
-func (s selection) with(key, operator string, values []string) selection {
+func (s clusterSelection) with(key, operator string, values []string) clusterSelection {
 	expression := fmt.Sprintf("{key: %q, operator: %s, values: [%s]}", key, operator, strings.Join(values, ", "))
 	if len(values) == 0 {
 		expression = fmt.Sprintf("{key: %q, operator: %s}", key, operator)
 	}
-	width := max(format.Width, len(indent+`  "",`+key)) // A longer word would be cut.
-	s.expressions += format.Wrap(width, indent+"- ", indent+"  ", expression)
+	width := max(term.DefaultWidth, len(indent+`  "",`+key)) // A longer word would be cut.
+	s.expressions += term.Wrap(width, indent+"- ", indent+"  ", expression)
 	return s
 }
 
 // text returns the YAML that selects the clusters; empty if it selects all.
-func (s selection) text(clusters []*fleetv1.WorkloadCluster) string {
+func (s clusterSelection) text(clusters []*fleetv1.WorkloadCluster) string {
 	label := fleetv1.DistributionLabel + ": " + s.distribution
 	switch {
 	case s.ByName:

@@ -11,18 +11,17 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nodeimages"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // bySource splits a distribution by where its clusters get their kubelet. A policy starts only when all its clusters have their
 // values, so this keeps a missing image from delaying clusters that do not need it.
 func (g group) bySource() []group {
-	sources := groupBy(g.clusters, nodeimages.KubeletSource)
+	sources := groupBy(g.clusters, findings.KubeletSource)
 	var own []group
 	var taken []string
-	for _, source := range []string{nodeimages.FromVariable, nodeimages.FromTemplate, nodeimages.FromScript} {
+	for _, source := range []string{findings.FromVariable, findings.FromTemplate, findings.FromScript} {
 		if len(sources[source]) == 0 {
 			continue
 		}
@@ -31,9 +30,9 @@ func (g group) bySource() []group {
 		part.clusters = sources[source]
 		part.selection = g.selection.withLabel(fleetv1.KubeletSourceLabel, source)
 		switch source {
-		case nodeimages.FromVariable:
+		case findings.FromVariable:
 			own = append(own, part.byVariables()...)
-		case nodeimages.FromTemplate:
+		case findings.FromTemplate:
 			own = append(own, part.byInfrastructure()...)
 		default:
 			part.suffix = "-script"
@@ -41,7 +40,7 @@ func (g group) bySource() []group {
 		}
 	}
 	rest := g
-	rest.clusters = slices.DeleteFunc(slices.Clone(g.clusters), func(wc *fleetv1.WorkloadCluster) bool { return slices.Contains(taken, nodeimages.KubeletSource(wc)) })
+	rest.clusters = slices.DeleteFunc(slices.Clone(g.clusters), func(wc *fleetv1.WorkloadCluster) bool { return slices.Contains(taken, findings.KubeletSource(wc)) })
 	if len(taken) > 0 {
 		rest.selection = g.selection.with(fleetv1.KubeletSourceLabel, "NotIn", taken)
 	}
@@ -67,7 +66,7 @@ func (g group) byInfrastructure() (all []group) {
 	for _, name := range slices.Sorted(maps.Keys(groups)) {
 		part := g
 		part.clusters = groups[name]
-		part.suffix = "-" + cmp.Or(alphanumeric.FindString(name), nodeimages.FromTemplate)
+		part.suffix = "-" + cmp.Or(alphanumeric.FindString(name), findings.FromTemplate)
 		part.selection = g.withoutClass(g.selection, name)
 		if name == inClass {
 			part.selection = g.selection.with(fleetv1.ClusterClassLabel, "Exists", nil)
@@ -79,7 +78,7 @@ func (g group) byInfrastructure() (all []group) {
 }
 
 // withoutClass narrows a selection to the clusters whose machine templates can get the same image.
-func (g group) withoutClass(s selection, infrastructure string) selection {
+func (g group) withoutClass(s clusterSelection, infrastructure string) clusterSelection {
 	s = s.with(fleetv1.ClusterClassLabel, "DoesNotExist", nil)
 	s.distribution = g.distribution() // The image of another one has other binaries.
 	if infrastructure == "" {
@@ -109,7 +108,7 @@ var firstWord = regexp.MustCompile(`[a-z]{1,15}`)
 
 // imageFields lists the variables that look like an image, with the provider of the cluster, since no two providers share an image.
 func imageFields(wc *fleetv1.WorkloadCluster) string {
-	return fieldsOf(wc, nodeimages.ChangingVariables(wc, images.Candidates(wc)))
+	return fieldsOf(wc, findings.ChangingVariables(wc, findings.ImageCandidates(wc)))
 }
 
 func fieldsOf(wc *fleetv1.WorkloadCluster, variables []fleetv1.ClusterVariable) string {

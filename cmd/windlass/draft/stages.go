@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -29,7 +29,7 @@ type stage struct {
 
 // stagesOf returns staging and production if a label suggests them, and otherwise one stage. Production has all other clusters, so
 // that one without the label is still patched.
-func stagesOf(objects *files.Objects, d draft, base following) []stage {
+func stagesOf(objects *input.Objects, d draft, base following) []stage {
 	clusters := objects.Clusters
 	key, values := stageLabel(clusters)
 	staging, production, prefix := stage{draft: d}, stage{draft: d}, d.prefix
@@ -91,7 +91,7 @@ func stageLabel(clusters []*fleetv1.WorkloadCluster) (key string, values []strin
 }
 
 // waitFor gives production as much time as the draft of staging can need.
-func (s *stage) waitFor(staging *draft, objects *files.Objects, now time.Time) (err error) {
+func (s *stage) waitFor(staging *draft, objects *input.Objects, now time.Time) (err error) {
 	if s.Following.After != "" && !s.Following.Last {
 		s.Following.AfterTimeout, err = staging.afterTimeout(objects, now)
 	}

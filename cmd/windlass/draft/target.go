@@ -11,14 +11,14 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // chooseTarget chooses a fixed target, derives the policy's name from it, and picks an eligible cluster as the canary.
-func (d *draft) chooseTarget(objects *files.Objects, provider capi.Provider, current version.Version, labels []valueCount, now time.Time) error {
+func (d *draft) chooseTarget(objects *input.Objects, provider capi.Provider, current version.Version, labels []valueCount, now time.Time) error {
 	inPlace, targets := slices.ContainsFunc(objects.Clusters, model.SupportsInPlace), []string{current.Minor(0), current.Minor(1)}
 	switch {
 	case d.Target != "":
@@ -66,7 +66,7 @@ func (d draft) fixedVersion() string {
 
 // newestPatch returns the newest release that a catalog offers or a cluster runs, of the minor version and distribution of another
 // one; empty if there is none.
-func newestPatch(objects *files.Objects, like string, now time.Time) (newest string) {
+func newestPatch(objects *input.Objects, like string, now time.Time) (newest string) {
 	usable := map[string]bool{}
 	for _, wc := range objects.Clusters {
 		if cp := wc.Status.ControlPlane; cp != nil && len(cp.ByKubelet) > 0 && version.Same(cp.ByKubelet[0].Name, cp.Version) {

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	policytext "github.com/windlass-dev/windlass/policy/text"
@@ -61,7 +61,7 @@ func (r Request) calendar(existing []*fleetv1.MaintenanceCalendar) (string, []*f
 	if err := policyTemplate.ExecuteTemplate(&b, "calendar", data); err != nil {
 		return "", nil, err
 	}
-	objects, err := files.Read(strings.NewReader(b.String()), files.Stdin)
+	objects, err := input.Read(strings.NewReader(b.String()), input.Stdin)
 	return b.String(), objects.Calendars, err
 }
 
@@ -110,7 +110,7 @@ func parseDays(input string) (field string, ok bool) {
 }
 
 // zoneWarnings names the clusters for which the requested calendar would be closed.
-func (r Request) zoneWarnings(objects *files.Objects) []string {
+func (r Request) zoneWarnings(objects *input.Objects) []string {
 	members := model.ByName(objects.Members)
 	without := slices.DeleteFunc(slices.Clone(objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool {
 		return model.Zone(wc, members[wc.Spec.ManagementCluster]) != ""
@@ -126,7 +126,7 @@ const anyTime = "anyTime: true"
 
 // windowsField returns the line of a policy with its calendars: the requested one, or else all that have a selector. That includes those
 // which select no cluster now, since the cause may be a mistyped label. Such a cluster waits until that is corrected.
-func (r Request) windowsField(objects *files.Objects) string {
+func (r Request) windowsField(objects *input.Objects) string {
 	if r.calendarName != "" {
 		return "calendars: [" + scalar(r.calendarName) + "]"
 	}
@@ -153,7 +153,7 @@ func (r Request) windowsField(objects *files.Objects) string {
 }
 
 // afterTimeout returns follow.afterTimeout of the policy which follows a drafted one.
-func (d draft) afterTimeout(objects *files.Objects, now time.Time) (string, error) {
+func (d draft) afterTimeout(objects *input.Objects, now time.Time) (string, error) {
 	p, err := d.parse()
 	if err != nil {
 		return "", err
@@ -161,5 +161,5 @@ func (d draft) afterTimeout(objects *files.Objects, now time.Time) (string, erro
 	includeWaiting(p)
 	inv := model.Inventory{Members: model.ByName(objects.Members), Clusters: objects.Clusters}
 	const shortest = 7 * 24 * time.Hour
-	return policytext.Setting(max(shortest, nextrelease.TimeoutFor(nextrelease.TimeToVerify(p, nil, inv, objects.Calendars, now)))), nil
+	return policytext.Setting(max(shortest, findings.TimeoutFor(findings.TimeToVerify(p, nil, inv, objects.Calendars, now)))), nil
 }

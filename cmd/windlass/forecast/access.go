@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
-	offline "github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
@@ -23,7 +23,7 @@ type registrations struct {
 	// optional are the registrations that allow its upgrades, but not all of its rollbacks.
 	optional []Missing
 	// declarers are about the other clients that declare the clusters.
-	declarers []declarers.Note
+	declarers []findings.DeclarerNote
 }
 
 // registrations also covers releases that are not published yet. A command includes the needs of the Siblings, because its flags
@@ -38,7 +38,7 @@ func (s *Series) registrations() (r registrations) {
 	for _, step := range advice.MissingAccess(slices.Concat(s.policies, inNamespaces(s.Siblings, s.chosen().Namespace)), inv, checks) {
 		switch name, command := step.Args[0], step.Command("", s.HubFlags); {
 		case own[name] == "", !s.mayUpgradeIn(name):
-		case offline.IsOffline(inv.Members[name]):
+		case input.IsOffline(inv.Members[name]):
 			r.assumed = append(r.assumed, command)
 		default:
 			r.missing = append(r.missing, Missing{ManagementCluster: name, Message: own[name], Command: command})
@@ -57,7 +57,7 @@ func (s *Series) registrations() (r registrations) {
 			}
 		}
 	}
-	selection := declarers.Select(s.inv, append(patchPolicies(s.chosen(), s.policies), s.chosen())...)
+	selection := findings.SelectDeclared(s.inv, append(patchPolicies(s.chosen(), s.policies), s.chosen())...)
 	r.declarers = slices.Concat(selection.Files(), selection.Omission(), selection.Roles())
 	return r
 }
@@ -66,7 +66,7 @@ func (s *Series) registrations() (r registrations) {
 func unregistered(members map[string]*fleetv1.ManagementCluster) map[string]*fleetv1.ManagementCluster {
 	members = maps.Clone(members)
 	for name, mc := range members {
-		if offline.IsOffline(mc) {
+		if input.IsOffline(mc) {
 			members[name] = &fleetv1.ManagementCluster{ObjectMeta: mc.ObjectMeta, Status: mc.Status}
 		}
 	}
@@ -83,7 +83,7 @@ func (s *Series) mayUpgradeIn(member string) bool {
 // registrations prints the unmet prerequisites of a forecast, and the registrations that it assumes.
 func (p *printer) registrations(r registrations) {
 	for _, note := range r.declarers {
-		p.b.WriteString("\n" + declarers.Text("", []declarers.Note{note}))
+		p.b.WriteString("\n" + findings.DeclarerText("", []findings.DeclarerNote{note}))
 	}
 	p.missing("The hub is not yet allowed to upgrade %s of this plan:", r.missing)
 	p.missing("Warning: rollbacks are limited in %s of this plan:", r.optional)
@@ -93,12 +93,12 @@ func (p *printer) registrations(r registrations) {
 // missing prints a list under a title, into which it formats the number of management clusters.
 func (p *printer) missing(title string, missing []Missing) {
 	if len(missing) > 0 {
-		p.line("\n"+title, format.Plural(len(missing), "management cluster"))
+		p.line("\n"+title, term.Plural(len(missing), "management cluster"))
 	}
 	for _, m := range missing {
 		p.wrapped("  ", "    ", m.ManagementCluster+": "+m.Message)
 		if m.Command != "" {
-			p.b.WriteString(format.Command("    ", m.Command))
+			p.b.WriteString(term.Command("    ", m.Command))
 		}
 	}
 }
@@ -110,7 +110,7 @@ func RegisterText(commands []string) string {
 	}
 	var b strings.Builder
 	for _, command := range slices.Compact(slices.Sorted(slices.Values(commands))) {
-		b.WriteString(format.Command("  ", command))
+		b.WriteString(term.Command("  ", command))
 	}
 	return "\nA hub needs at least this access:\n" + b.String()
 }

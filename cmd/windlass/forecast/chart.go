@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/gantt"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -19,7 +18,7 @@ import (
 )
 
 // Chart returns the timeline of a simulation: a row for each cluster, by wave, then by management cluster.
-func (r *Rollout) Chart(t *Simulation) gantt.Chart {
+func (r *Rollout) Chart(t *Simulation) Chart {
 	return r.chart(t, window.Span{Start: t.from, End: t.lastMachineEnd().Add(chartMargin)})
 }
 
@@ -27,7 +26,7 @@ func (r *Rollout) Chart(t *Simulation) gantt.Chart {
 const chartMargin = 12 * time.Hour
 
 // Chart returns the timeline of all rollouts, one below the other.
-func (o SeriesSummary) Chart(zone *time.Location) gantt.Chart {
+func (o SeriesSummary) Chart(zone *time.Location) Chart {
 	if len(o.Steps) == 1 {
 		return o.Steps[0].Rollout.Chart(o.Steps[0].Result)
 	}
@@ -35,7 +34,7 @@ func (o SeriesSummary) Chart(zone *time.Location) gantt.Chart {
 	for _, step := range o.Steps {
 		end = policy.Later(end, step.Result.lastMachineEnd())
 	}
-	chart := gantt.Chart{
+	chart := Chart{
 		Title: o.Policy, Subtitle: fmt.Sprintf("%s (times are %s)", text.Count(len(o.Steps), "rollout"), zone), Zone: zone,
 		Span: window.Span{Start: o.From, End: end.Add(chartMargin)},
 	}
@@ -64,8 +63,8 @@ func (t *Simulation) lastMachineEnd() time.Time {
 	return end
 }
 
-func (r *Rollout) chart(t *Simulation, span window.Span) gantt.Chart {
-	chart := gantt.Chart{
+func (r *Rollout) chart(t *Simulation, span window.Span) Chart {
+	chart := Chart{
 		Title: fmt.Sprintf("%s: %s", r.Policy.Name, model.Text(r.Hub.Rollout.Spec.Target)), Zone: t.zone,
 		Subtitle: fmt.Sprintf("%s in %s, %s: %s (times are %s)", text.Count(len(t.Clusters), "cluster"), text.Count(r.members(), "management cluster"), t.Phase,
 			t.Message, t.zone),
@@ -86,10 +85,10 @@ func (r *Rollout) chart(t *Simulation, span window.Span) gantt.Chart {
 		return cmp.Or(cmp.Compare(a.Member, b.Member), cmp.Compare(keys[a.ID], keys[b.ID]), a.Began.Compare(b.Began))
 	})
 	for _, w := range t.Waves {
-		group := gantt.Group{Name: w.Name, Note: fmt.Sprintf("%d of %d done", w.State.Succeeded, w.State.Planned)}
+		group := ChartGroup{Name: w.Name, Note: fmt.Sprintf("%d of %d done", w.State.Succeeded, w.State.Planned)}
 		for _, c := range clusters {
 			if key := keys[c.ID]; c.Wave == w.Name {
-				row := gantt.Row{Label: c.Path, Part: c.Member, Key: key, Hours: hours[key], Bars: t.bars(c)}
+				row := ChartRow{Label: c.Path, Part: c.Member, Key: key, Hours: hours[key], Bars: t.bars(c)}
 				group.Rows = append(group.Rows, row)
 			}
 		}
@@ -99,22 +98,22 @@ func (r *Rollout) chart(t *Simulation, span window.Span) gantt.Chart {
 	}
 	for _, f := range r.Fleet.Freezes {
 		until := cmp.Or(f.Until, chart.Span.End)
-		chart.Freezes = append(chart.Freezes, gantt.Freeze{Span: window.Span{Start: f.From, End: until}, Name: "Freeze " + f.Name})
+		chart.Freezes = append(chart.Freezes, ChartFreeze{Span: window.Span{Start: f.From, End: until}, Name: "Freeze " + f.Name})
 	}
 	return chart
 }
 
 // bars returns the periods in which a cluster's machines were upgraded, and a marker for each deferral.
-func (t *Simulation) bars(c simulate.ClusterResult) []gantt.Bar {
-	ended := map[policy.ClusterPhase]gantt.Kind{policy.Succeeded: gantt.Done, policy.Failed: gantt.Failed}
-	kind := cmp.Or(ended[c.Phase], gantt.Active)
-	list := make([]gantt.Bar, 0, len(c.Spans))
+func (t *Simulation) bars(c simulate.ClusterResult) []Bar {
+	ended := map[policy.ClusterPhase]BarKind{policy.Succeeded: BarDone, policy.Failed: BarFailed}
+	kind := cmp.Or(ended[c.Phase], BarActive)
+	list := make([]Bar, 0, len(c.Spans))
 	for _, s := range c.Spans {
-		list = append(list, gantt.Bar{Span: s, Kind: kind})
+		list = append(list, Bar{Span: s, Kind: kind})
 	}
 	for _, at := range t.waits.deferredAt[c.ID] {
 		const mark = 3 * time.Hour // wide enough to be seen
-		list = append(list, gantt.Bar{Span: window.Span{Start: at, End: at.Add(mark)}, Kind: gantt.Deferred})
+		list = append(list, Bar{Span: window.Span{Start: at, End: at.Add(mark)}, Kind: BarDeferred})
 	}
 	return list
 }

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	offline "github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/inventory"
 	"github.com/windlass-dev/windlass/policy"
@@ -34,7 +34,7 @@ func (r *Rollout) checkWarnings() (warnings []string) {
 			}
 		}
 		if len(lacking) > 0 {
-			register := hint.ForHub("windlass register", r.HubFlags) + " <name> -n " + r.Hub.Rollout.Namespace +
+			register := term.ForHub("windlass register", r.HubFlags) + " <name> -n " + r.Hub.Rollout.Namespace +
 				" --member-context=… --workload-access=" + string(needs) + " --namespaces=…"
 			warnings = append(warnings, fmt.Sprintf("Check %s cannot run in the clusters of %s, so those that need it do not start until you run %s",
 				rule.Name, policy.JoinNames(slices.Sorted(maps.Keys(lacking))), register))
@@ -52,7 +52,7 @@ func (r *Rollout) withoutWorkloadAccess() []string {
 	lacking := map[string]bool{}
 	for _, cu := range r.Hub.Upgrades {
 		mc := r.Hub.Members[cu.Spec.ManagementCluster]
-		if cu.Spec.Ineligible != nil || mc == nil || offline.IsOffline(mc) {
+		if cu.Spec.Ineligible != nil || mc == nil || input.IsOffline(mc) {
 			continue
 		}
 		if mc.Spec.Access == fleetv1.AccessUpgrade && mc.Spec.WorkloadAccess == "" {

@@ -10,9 +10,8 @@ import (
 
 	"k8s.io/utils/ptr"
 
-	offline "github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -65,7 +64,7 @@ type Edit struct {
 }
 
 // ReadRepository returns the content of a repository. An error ends the forecast.
-type ReadRepository func(*fleetv1.ClusterRepository) (repositories.Content, error)
+type ReadRepository func(*fleetv1.ClusterRepository) (findings.RepositoryContent, error)
 
 // AddCommits adds the commits to the plans that Simulate has returned. Each step sees the commits of the earlier ones.
 func (s *Series) AddCommits(o SeriesSummary, read ReadRepository) error {
@@ -104,18 +103,18 @@ type committer struct {
 	declared map[string]model.Declaration
 	markers  map[string]markedFiles
 	members  map[string]*fleetv1.ManagementCluster
-	branches map[branch][]repositories.Declared
+	branches map[branch][]findings.DeclaredCluster
 }
 
 type branch struct{ url, name string }
 
 func branchOf(r *fleetv1.ClusterRepository) branch { return branch{r.Spec.URL, r.Spec.Branch} }
 
-func branchesOf(clusters []*fleetv1.WorkloadCluster, declared map[string]model.Declaration) map[branch][]repositories.Declared {
-	all := map[branch][]repositories.Declared{}
+func branchesOf(clusters []*fleetv1.WorkloadCluster, declared map[string]model.Declaration) map[branch][]findings.DeclaredCluster {
+	all := map[branch][]findings.DeclaredCluster{}
 	for _, wc := range clusters {
 		if d := declared[wc.Name]; d.Repository != nil && d.Problem == "" {
-			all[branchOf(d.Repository)] = append(all[branchOf(d.Repository)], repositories.Declared{Cluster: wc, Path: d.Path})
+			all[branchOf(d.Repository)] = append(all[branchOf(d.Repository)], findings.DeclaredCluster{Cluster: wc, Path: d.Path})
 		}
 	}
 	return all
@@ -133,7 +132,7 @@ type markedFiles struct {
 func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) (err error) {
 	d := c.declared[wc.Name]
 	var repo *Repository
-	var content repositories.Content
+	var content findings.RepositoryContent
 	switch {
 	case d.Repository != nil:
 		if content, err = c.read(d.Repository); err != nil {
@@ -153,7 +152,7 @@ func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Wo
 	switch {
 	case cu.Status.Commit != nil:
 		commit.Started, commit.Hash = true, cu.Status.Commit.Hash
-		commit.Branch = repositories.Branch(cu)
+		commit.Branch = findings.ProposalBranch(cu)
 	case d.Problem != "", refusal != "":
 		commit.Reason, commit.Message = policy.ReasonCommitRefused, cmp.Or(d.Problem, refusal)
 	case d.Repository == nil || cu.Spec.Repository == nil || cu.Spec.Repository.Name != d.Repository.Name:
@@ -172,7 +171,7 @@ func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Wo
 	case warning != "":
 		commit.Warnings = append(commit.Warnings, warning)
 	}
-	commit.Warnings = append(commit.Warnings, warnings.Unreviewed("its ClusterRepository", d.Repository)...)
+	commit.Warnings = append(commit.Warnings, findings.Unreviewed("its ClusterRepository", d.Repository)...)
 	repo.Commits = append(repo.Commits, commit)
 	return nil
 }
@@ -184,12 +183,12 @@ func (c committer) skipsApplication(wc *fleetv1.WorkloadCluster) bool {
 		return false
 	}
 	mc := c.members[wc.Spec.ManagementCluster]
-	withoutHub := mc != nil && offline.IsOffline(mc)
+	withoutHub := mc != nil && input.IsOffline(mc)
 	return withoutHub || tool.URL != ""
 }
 
 // addEdits returns why the hub would refuse the commit.
-func (c committer) addEdits(commit *Commit, files repositories.Content, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) error {
+func (c committer) addEdits(commit *Commit, files findings.RepositoryContent, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) error {
 	d := c.declared[wc.Name]
 	current, found := c.markers[wc.Name]
 	if !found {
@@ -206,7 +205,7 @@ func (c committer) addEdits(commit *Commit, files repositories.Content, cu *flee
 	}
 	commit.Warnings = current.Warnings(edits)
 	if files.Render != nil && len(edits) > 0 {
-		r := files.Render(repositories.Prediction{
+		r := files.Render(findings.CommitPrediction{
 			Cluster: wc, Path: d.Path, Earlier: current.committed, Edits: edits, Others: c.branches[branchOf(d.Repository)],
 		})
 		commit.Rendered = r.Source

@@ -13,8 +13,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"sigs.k8s.io/yaml"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -75,7 +75,7 @@ func TestEachFieldOfAPolicyIsInTheDigestOrExempt(t *testing.T) {
 
 func digestWith(t *testing.T, edit string) string {
 	t.Helper()
-	objects, err := files.Read(nil, "../dryrun/testdata/fleet.yaml")
+	objects, err := input.Read(nil, "testdata/fleet.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,9 +16,8 @@ import (
 
 	kjson "sigs.k8s.io/json"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/manifest"
-	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -49,7 +48,7 @@ type eventFields struct {
 // cluster or management cluster that is not in the rollout is an error, too.
 func (r *Rollout) ReadEvents(path string) ([]simulate.Event, error) {
 	var events []simulate.Event
-	err := (&manifest.Reader{Stdin: os.Stdin}).Read(func(d manifest.Document) error {
+	err := (&input.ManifestReader{Stdin: os.Stdin}).Read(func(d input.Document) error {
 		list, is := d.Value.([]any)
 		if !is {
 			return fmt.Errorf("%s: not a list of events; write, for example, [{at: 2026-12-07T18:00:00Z, kind: MemberSilent, member: mgmt-a}]",
@@ -112,7 +111,7 @@ func (r *Rollout) event(data []byte) (simulate.Event, error) {
 	}
 	for _, item := range unknown {
 		if field := kjson.FieldError(nil); errors.As(item, &field) {
-			return simulate.Event{}, errors.New(spelling.Field(&h, field.FieldPath()))
+			return simulate.Event{}, errors.New(term.SuggestField(&h, field.FieldPath()))
 		}
 	}
 	e := simulate.Event{
@@ -129,7 +128,7 @@ func (r *Rollout) event(data []byte) (simulate.Event, error) {
 
 // parseTime parses a date or a time, as for --from. An empty field leaves it zero.
 func (r *Rollout) parseTime(into *time.Time, field, text string) (err error) {
-	*into, err = format.Instant(field+":", text, cmp.Or(r.zone, time.UTC), time.Time{})
+	*into, err = term.Instant(field+":", text, cmp.Or(r.zone, time.UTC), time.Time{})
 	return err
 }
 

@@ -6,7 +6,7 @@ package forecast
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -31,7 +31,7 @@ func finishedGroups(cu *fleetv1.ClusterUpgrade, result simulate.ClusterResult) [
 // afterFailedVersion returns a cluster in which the failed node group specifies the new version. Later ones have not changed.
 func afterFailedVersion(before *fleetv1.WorkloadCluster, cu *fleetv1.ClusterUpgrade, result simulate.ClusterResult) *fleetv1.WorkloadCluster {
 	wc := before.DeepCopy()
-	images.Apply(cu, wc)
+	findings.ApplyImages(cu, wc)
 	finished := len(finishedGroups(cu, result))
 	for i, o := range cu.Spec.Owners {
 		group := nodeGroup(wc, o)

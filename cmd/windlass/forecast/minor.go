@@ -8,8 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
@@ -55,7 +54,7 @@ func addEarlierPasses(s *Series, r *Rollout) {
 
 // missingDrain warns of the upgrades that wait for the permission to drain.
 func (r *Rollout) missingDrain() []string {
-	var found warnings.ByText
+	var found findings.WarningsByText
 	for i := range r.Fleet.Clusters {
 		if c := &r.Fleet.Clusters[i]; c.Reason == policy.ReasonDrainNotPermitted {
 			found.Add(c.Path, "the upgrade waits, because "+c.Message)
@@ -71,7 +70,7 @@ func outrunByChannel(s model.Series, calendars []*fleetv1.MaintenanceCalendar, n
 		return nil
 	}
 	interval, published, cause := expectedRevisions(s, waiting[0], now)
-	route := nextrelease.NewRoute(s, waiting, calendars)
+	route := findings.NewRoute(s, waiting, calendars)
 	var longest time.Duration
 	for _, at := range published {
 		longest = max(longest, route.Takes(at))

@@ -8,16 +8,15 @@ import (
 	"slices"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// findings are the results of the table of obstacles for one cluster.
-type findings struct {
+// clusterObstacles are the results of the table of obstacles for one cluster.
+type clusterObstacles struct {
 	model.Obstacles
 
 	refusals model.Obstacles
@@ -25,8 +24,8 @@ type findings struct {
 }
 
 // obstacles returns the findings for each cluster of the fleet that has not started. The simulation, which may be nil, has their start times.
-func (r *Rollout) obstacles(t *Simulation) []findings {
-	all, clusters := make([]findings, len(r.Fleet.Clusters)), model.ByName(r.Hub.WorkloadClusters)
+func (r *Rollout) obstacles(t *Simulation) []clusterObstacles {
+	all, clusters := make([]clusterObstacles, len(r.Fleet.Clusters)), model.ByName(r.Hub.WorkloadClusters)
 	for i := range all {
 		cu := r.Hub.Upgrades[i]
 		wc := clusters[cu.Spec.WorkloadCluster.Name]
@@ -38,7 +37,7 @@ func (r *Rollout) obstacles(t *Simulation) []findings {
 		if t != nil {
 			u.Start = t.Clusters[i].Began
 		}
-		all[i] = findings{refusals: u.Refusals(), addOns: u.AddOns()}
+		all[i] = clusterObstacles{refusals: u.Refusals(), addOns: u.AddOns()}
 		if !model.Bypasses(cu, fleetv1.BypassObstacles, r.At) {
 			all[i].Obstacles = model.FindObstacles(u)
 		}
@@ -59,7 +58,7 @@ func (r *Rollout) awaitObstacles(at time.Time) {
 }
 
 // certainWait returns why the hub would not start a planned upgrade. The reason is empty if it would.
-func certainWait(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, found findings) policy.Waiting {
+func certainWait(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, found clusterObstacles) policy.Waiting {
 	if certain := found.Certain(); certain != "" {
 		return policy.Waiting{Reason: policy.ReasonKnownObstacle, Message: certain}
 	}
@@ -89,7 +88,7 @@ func unreadImage(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) string
 
 // overviewOf is Overview with the warnings that need the expected times.
 func (r *Rollout) overviewOf(t *Simulation) Overview {
-	var found warnings.ByText
+	var found findings.WarningsByText
 	hosts, clusters := model.NewHosts(r.Hub.Members), model.ByName(r.Hub.WorkloadClusters)
 	for i, obstacles := range r.obstacles(t) {
 		cu := r.Hub.Upgrades[i]
@@ -123,9 +122,9 @@ func (s *Series) upcoming() []string {
 	if isMinorPolicy(s.chosen()) { // It patches nothing.
 		others = nil
 	}
-	found := nextrelease.Obstacles(series, others, s.now)
+	found := findings.Obstacles(series, others, s.now)
 	if len(planned) == 0 {
-		found = append(found, nextrelease.Merges(series)...)
+		found = append(found, findings.Merges(series)...)
 	}
 	return append(found, unheldSnaps(s.chosen(), series.Selected())...)
 }

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
@@ -157,7 +157,7 @@ func (s *seriesStep) afterUpgrade(n int, before *fleetv1.WorkloadCluster, now ti
 	}
 	if result.Phase == policy.Failed {
 		wc := before.DeepCopy()
-		images.Apply(s.Hub.Upgrades[n], wc)
+		findings.ApplyImages(s.Hub.Upgrades[n], wc)
 		if len(s.Hub.Upgrades[n].Spec.Variables) > 0 { // Otherwise its kubelets show which machines are left.
 			for _, o := range s.Hub.Upgrades[n].Spec.Owners {
 				group := nodeGroup(wc, o)
@@ -170,7 +170,7 @@ func (s *seriesStep) afterUpgrade(n int, before *fleetv1.WorkloadCluster, now ti
 	if cu := s.Hub.Upgrades[n]; cu.Spec.Partial {
 		wc = afterPartial(before, cu)
 	}
-	images.Apply(s.Hub.Upgrades[n], wc)
+	findings.ApplyImages(s.Hub.Upgrades[n], wc)
 	meta.RemoveStatusCondition(&wc.Status.Conditions, fleetv1.StableCondition)
 	meta.SetStatusCondition(&wc.Status.Conditions, metav1.Condition{ // an upgrade succeeds only in a healthy cluster
 		Type: fleetv1.HealthyCondition, Status: metav1.ConditionTrue, Reason: "Simulated", LastTransitionTime: metav1.NewTime(now),

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
@@ -77,7 +77,7 @@ type Overview struct {
 	// Register has the commands that grant a hub the access, if the inventory is not that of a hub.
 	Register []string `json:"register,omitempty"`
 	// Declarers name the other clients that declare versions, the clusters that are omitted for that, and the Roles that the hub lacks.
-	Declarers []declarers.Note `json:"declarers,omitempty"`
+	Declarers []findings.DeclarerNote `json:"declarers,omitempty"`
 }
 
 // Terms are the rules of a wave.
@@ -148,7 +148,7 @@ func (r *Rollout) Overview() Overview {
 		h.Terms = append(h.Terms, Terms{
 			Name: w.Name, Canary: w.Canary, Planned: w.Planned, Selected: w.Selected, TakenBefore: w.TakenBefore,
 			MaxConcurrency: w.MaxConcurrency, MaxFailures: w.MaxFailures, Approvals: rules.ApprovalsNeeded(),
-			Soak: format.Duration(r.Fleet.Expedite.Shorten(rules.Soak)), Deadline: format.Duration(rules.Deadline),
+			Soak: term.Duration(r.Fleet.Expedite.Shorten(rules.Soak)), Deadline: term.Duration(rules.Deadline),
 		})
 	}
 	for _, l := range r.Fleet.Limits {

@@ -6,7 +6,7 @@ package forecast
 import (
 	"cmp"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -83,5 +83,5 @@ func (p *printer) reviewTime(r *Reviews) {
 	if r.Time != "" {
 		when = "after " + r.Time
 	}
-	p.line("For %s, the hub proposes the upgrade. Each proposal is merged %s (--review-time).", format.Plural(r.Clusters, "cluster"), when)
+	p.line("For %s, the hub proposes the upgrade. Each proposal is merged %s (--review-time).", term.Plural(r.Clusters, "cluster"), when)
 }

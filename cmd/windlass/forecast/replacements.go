@@ -7,9 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -44,7 +43,7 @@ func (r *Rollout) replaced() (all []replacement) {
 	}
 	for _, wc := range r.Hub.WorkloadClusters {
 		if cu := planned[wc.Name]; cu != nil {
-			all = append(all, replacement{wc, cu, images.Target(cu, r.Hub.Rollout.Spec.Target)})
+			all = append(all, replacement{wc, cu, findings.UpgradeTarget(cu, r.Hub.Rollout.Spec.Target)})
 		}
 	}
 	return all
@@ -93,7 +92,7 @@ func (p *printer) templates(changes []TemplateChange) {
 		p.wrapped("  ", "    ", fmt.Sprintf("%s %s changes to %s in %s.", kind, c.From, c.To, policy.JoinNames(c.Objects)))
 	}
 	if more := len(changes) - maxListed; more > 0 {
-		p.line("  Use -o json to see %s.", format.Plural(more, "more template change"))
+		p.line("  Use -o json to see %s.", term.Plural(more, "more template change"))
 	}
 }
 
@@ -129,7 +128,7 @@ func (r *Rollout) warnings() []string {
 	var direct []*fleetv1.WorkloadCluster
 	for _, replaced := range r.writtenDirectly() {
 		direct = append(direct, replaced.cluster)
-		if warning := declarers.Undone(replaced.cluster); warning != "" {
+		if warning := findings.UndoneByDeclarer(replaced.cluster); warning != "" {
 			all = append(all, warning)
 		}
 	}

@@ -6,15 +6,14 @@ package forecast
 import (
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
 // Replay is like Simulate, but also records the simulation in dst.
-func (s *Series) Replay(in simulate.Input, zone *time.Location, dst *replay.Replay) (SeriesSummary, error) {
+func (s *Series) Replay(in simulate.Input, zone *time.Location, dst *Replay) (SeriesSummary, error) {
 	namespace := s.policies[0].Namespace
 	in.From, s.recording = s.now, dst
 	*dst = newReplay(s.objects, namespace, in)
@@ -30,8 +29,8 @@ func (s *Series) Replay(in simulate.Input, zone *time.Location, dst *replay.Repl
 	return o, nil
 }
 
-func newReplay(objects *files.Objects, namespace string, in simulate.Input) replay.Replay {
-	return replay.Replay{Namespace: namespace, From: in.From, Until: in.Until, Events: in.Events, Inventory: files.Objects{
+func newReplay(objects *input.Objects, namespace string, in simulate.Input) Replay {
+	return Replay{Namespace: namespace, From: in.From, Until: in.Until, Events: in.Events, Inventory: input.Objects{
 		Members: inNamespaces(objects.Members, namespace), Clusters: inNamespaces(objects.Clusters, namespace),
 		Calendars: inNamespaces(objects.Calendars, namespace), Checks: inNamespaces(objects.Checks, namespace),
 		Repositories: inNamespaces(objects.Repositories, namespace),
@@ -40,7 +39,7 @@ func newReplay(objects *files.Objects, namespace string, in simulate.Input) repl
 
 // record returns an input whose steps are also recorded.
 func (t *Simulation) record(r *Rollout, in simulate.Input) simulate.Input {
-	t.recording = replay.NewRecording(r.Hub, r.Fleet, in.From)
+	t.recording = NewRecording(r.Hub, r.Fleet, in.From)
 	watch := in.Watch
 	in.Watch = func(step simulate.Step) {
 		if t.recording.Watch(step); watch != nil {
@@ -51,7 +50,7 @@ func (t *Simulation) record(r *Rollout, in simulate.Input) simulate.Input {
 }
 
 // catalogsAt returns copies of the catalogs of a namespace, with their listed versions in the status.
-func catalogsAt(objects *files.Objects, namespace string, at time.Time) (all []*fleetv1.VersionCatalog) {
+func catalogsAt(objects *input.Objects, namespace string, at time.Time) (all []*fleetv1.VersionCatalog) {
 	for _, c := range inNamespaces(objects.Catalogs, namespace) {
 		c = c.DeepCopy()
 		c.Status.Versions, c.Status.Source = model.WithListed(c, nil, at), c.Spec.Source

@@ -11,7 +11,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
@@ -115,7 +114,7 @@ func (s *Series) applyRollbacks(p *fleetv1.RolloutPolicy) {
 		h.Members = s.inv.Members
 		h.WorkloadClusters = s.inv.Clusters
 		h.CheckRuns = runs
-		replay.AwaitNextImage(h, s.now)
+		AwaitNextImage(h, s.now)
 		if w := ro.Status.Waiting; w != nil && w.Reason == policy.ReasonRolledBack {
 			step.rolledBackAt = cmp.Or(step.rolledBackAt, s.now)
 		}

@@ -1,8 +1,6 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package forecast plans a policy for an inventory as the hub would, and simulates the rollout in virtual time. It
-// writes nothing.
 package forecast
 
 import (
@@ -15,9 +13,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
@@ -69,7 +66,7 @@ type Missing struct {
 
 // New plans a new rollout of a policy at a point in time. The name may be empty if there is only one policy. The Freezes
 // of hubNamespace apply to all namespaces. The errors are those that the hub would show on the policy.
-func New(objects *files.Objects, name, hubNamespace string, at time.Time) (*Rollout, error) {
+func New(objects *input.Objects, name, hubNamespace string, at time.Time) (*Rollout, error) {
 	s, err := NewSeries(withoutRollouts(objects), name, hubNamespace, at)
 	if err != nil {
 		return nil, err
@@ -80,7 +77,7 @@ func New(objects *files.Objects, name, hubNamespace string, at time.Time) (*Roll
 	return s.steps[0].Rollout, nil
 }
 
-func withoutRollouts(objects *files.Objects) *files.Objects {
+func withoutRollouts(objects *input.Objects) *input.Objects {
 	others := *objects
 	others.Rollouts, others.Upgrades = nil, nil
 	return &others
@@ -168,7 +165,7 @@ func assumeUpgradeAccess(members map[string]policy.Member, hub model.Hub) []Miss
 
 // policyIn returns the chosen policy in the namespace of the inventory. A policy without a namespace gets the one of the
 // inventory, if there is only one.
-func policyIn(objects *files.Objects, name string) (*fleetv1.RolloutPolicy, error) {
+func policyIn(objects *input.Objects, name string) (*fleetv1.RolloutPolicy, error) {
 	p, err := selectPolicy(objects.Policies, name)
 	if err != nil {
 		return nil, err
@@ -181,8 +178,8 @@ func policyIn(objects *files.Objects, name string) (*fleetv1.RolloutPolicy, erro
 	namespaces = slices.Compact(namespaces)
 	switch {
 	case len(namespaces) == 0:
-		return nil, hint.Error(func(flags string) string {
-			return "the inventory has no ManagementCluster; add the output of " + hint.ForHub("kubectl get", flags) + " mc,wc,cal,fz,vc,checks,crepo -n fleet -o yaml with -f"
+		return nil, term.HubError(func(flags string) string {
+			return "the inventory has no ManagementCluster; add the output of " + term.ForHub("kubectl get", flags) + " mc,wc,cal,fz,vc,checks,crepo -n fleet -o yaml with -f"
 		})
 	case slices.Contains(namespaces, p.Namespace):
 		return p, nil
@@ -206,7 +203,7 @@ type Simulation struct {
 	// rolledBack is the message of the wait RolledBack, without its reason.
 	rolledBack string
 	// recording is nil unless the simulation is replayed.
-	recording *replay.Recording
+	recording *Recording
 }
 
 // prepare completes the input of a simulation.
@@ -274,7 +271,7 @@ func selectPolicy(policies []*fleetv1.RolloutPolicy, name string) (*fleetv1.Roll
 }
 
 // inventoryOf returns the clusters that a policy of this namespace can select.
-func inventoryOf(objects *files.Objects, namespace string) model.Inventory {
+func inventoryOf(objects *input.Objects, namespace string) model.Inventory {
 	inv := model.Inventory{
 		Members: map[string]*fleetv1.ManagementCluster{}, Clusters: inNamespaces(objects.Clusters, namespace),
 		Repositories: inNamespaces(objects.Repositories, namespace),

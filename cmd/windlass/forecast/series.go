@@ -12,8 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -32,7 +31,7 @@ type Series struct {
 	// Siblings are the policies that are applied together with this one.
 	Siblings []*fleetv1.RolloutPolicy
 
-	objects      *files.Objects
+	objects      *input.Objects
 	hubNamespace string
 	// policies are copies, those that are followed first.
 	policies []*fleetv1.RolloutPolicy
@@ -52,7 +51,7 @@ type Series struct {
 	zone        *time.Location
 	now         time.Time
 	// recording is nil unless the simulation is recorded.
-	recording *replay.Replay
+	recording *Replay
 }
 
 // seriesStep is one simulated Rollout.
@@ -75,13 +74,13 @@ type seriesStep struct {
 }
 
 // HasSteps reports whether the chosen policy has several versions.
-func HasSteps(objects *files.Objects, name string) bool {
+func HasSteps(objects *input.Objects, name string) bool {
 	p, err := selectPolicy(objects.Policies, name)
 	return err == nil && p.Spec.Target.HasSteps()
 }
 
 // NewSeries prepares the simulation of a policy with one version or several. It continues the Rollouts among the objects.
-func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) (*Series, error) {
+func NewSeries(objects *input.Objects, name, hubNamespace string, at time.Time) (*Series, error) {
 	p, err := policyIn(objects, name)
 	if err != nil {
 		return nil, err
@@ -143,7 +142,7 @@ func (s *Series) note(text string) {
 }
 
 // Rollouts returns the rollouts of a policy, which has one unless it has several versions. Like New, it ignores running rollouts.
-func Rollouts(objects *files.Objects, name, hubNamespace string, at time.Time) (all []*Rollout, err error) {
+func Rollouts(objects *input.Objects, name, hubNamespace string, at time.Time) (all []*Rollout, err error) {
 	if !HasSteps(objects, name) {
 		r, err := New(objects, name, hubNamespace, at)
 		return []*Rollout{r}, err

@@ -14,10 +14,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
@@ -48,7 +46,7 @@ type SeriesSummary struct {
 	Optional []Missing `json:"optional,omitempty"`
 	Register []string  `json:"register,omitempty"`
 	// Declarers is as in Overview.
-	Declarers []declarers.Note `json:"declarers,omitempty"`
+	Declarers []findings.DeclarerNote `json:"declarers,omitempty"`
 
 	// blocked is why the policy does not start the rollout of its next version.
 	blocked string
@@ -96,7 +94,7 @@ func (s *Series) summary() SeriesSummary {
 		item := StepSummary{
 			Policy: step.Policy.Name, Version: step.Hub.Rollout.Spec.Target.Version, Planned: step.Plan.Patch + step.Plan.Minor, StartedAt: step.At,
 			Name: step.Hub.Rollout.Name, EndedAt: t.EndedAt, Phase: string(t.Phase), Message: cmp.Or(t.Stopped, t.Message), Rollout: step.Rollout, Result: t,
-			Image: images.Label(step.Hub.Rollout.Spec.Target),
+			Image: findings.ImageLabel(step.Hub.Rollout.Spec.Target),
 		}
 		if undo := step.Hub.Rollout.Spec.Rollback; undo != nil {
 			item.RollbackOf = undo.Rollout
@@ -238,7 +236,7 @@ func (s StepSummary) Text(w io.Writer, zone *time.Location) error {
 func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	p, rows := &printer{zone: zone, from: o.From}, [][]any{{"STEP", "POLICY", "VERSION", "UPGRADED", "START", "END", "RESULT"}}
 	for i, s := range o.Steps {
-		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.cell(s.StartedAt), p.cell(s.EndedAt), plain.Words(s.Phase)})
+		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.cell(s.StartedAt), p.cell(s.EndedAt), term.PlainWords(s.Phase)})
 		if s.Plan == nil && s.Simulation == nil {
 			continue
 		}
@@ -250,7 +248,7 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 		_ = step.Text(&p.b, zone) // A strings.Builder does not fail.
 		p.line("")
 	}
-	p.line("RolloutPolicy %s: %s from %s; all times are in %s.", o.Policy, format.Plural(len(o.Steps), "rollout"), p.formatTime(o.From), zone)
+	p.line("RolloutPolicy %s: %s from %s; all times are in %s.", o.Policy, term.Plural(len(o.Steps), "rollout"), p.formatTime(o.From), zone)
 	if len(o.Steps) > 0 {
 		p.line("")
 		p.table(rows)
@@ -267,7 +265,7 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	p.list("WAITING AT THE END", o.Waiting)
 	p.list("INELIGIBLE", o.Ineligible)
 	for _, v := range slices.SortedFunc(maps.Keys(o.Versions), version.CompareReleases) {
-		versions = append(versions, fmt.Sprintf("%s (%d)", format.Line(v), o.Versions[v]))
+		versions = append(versions, fmt.Sprintf("%s (%d)", term.Line(v), o.Versions[v]))
 	}
 	p.line("")
 	p.wrapped("", "  ", "Clusters by version at the end: "+strings.Join(versions, ", ")+".")
@@ -281,6 +279,6 @@ func (p *printer) list(title string, lines []string) {
 		p.line("\n%s", title)
 	}
 	for _, line := range lines {
-		p.wrapped("  ", "    ", format.Line(plain.Text(line)))
+		p.wrapped("  ", "    ", term.Line(term.PlainText(line)))
 	}
 }

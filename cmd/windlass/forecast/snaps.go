@@ -7,8 +7,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
@@ -26,11 +25,11 @@ func (r *Rollout) inPlace(yield func(*fleetv1.ClusterUpgrade, *fleetv1.WorkloadC
 
 // snapWarnings describes the machines that get another snap than the target. A Series warns of unheld snaps once for all of its steps.
 func (r *Rollout) snapWarnings() []string {
-	var found warnings.ByText
+	var found findings.WarningsByText
 	var planned []*fleetv1.WorkloadCluster
 	for cu, wc := range r.inPlace {
 		planned = append(planned, wc)
-		c := snaps.Cluster{WorkloadCluster: wc, Registration: r.Hub.Members[wc.Spec.ManagementCluster]}
+		c := findings.SnapCluster{WorkloadCluster: wc, Registration: r.Hub.Members[wc.Spec.ManagementCluster]}
 		c.Declared = model.RepositoryOf(r.repositories, wc) != nil
 		found.Add(wc.Path(), c.RefusedMachine())
 		found.Add(wc.Path(), c.AfterUpgrade(cu)...)
@@ -46,7 +45,7 @@ func unheldSnaps(p *fleetv1.RolloutPolicy, clusters []*fleetv1.WorkloadCluster) 
 	if t := p.Spec.Target; !model.Target(t).Traits().InstallsSnap || t.LocalPath != nil {
 		return nil
 	}
-	return snaps.Unheld(clusters)
+	return findings.UnheldSnaps(clusters)
 }
 
 // refreshes states which clusters are refreshed by revision, and why the others are not. Only a followed channel has that choice.
@@ -56,7 +55,7 @@ func (r *Rollout) refreshes() []string {
 	}
 	stages := model.Stages{Policies: r.Hub.Policies, Catalogs: r.Hub.Catalogs}.With(r.Hub.Catalog)
 	v := r.Hub.Rollout.Spec.Target.Version
-	var found warnings.ByText
+	var found findings.WarningsByText
 	for cu, wc := range r.inPlace {
 		cause := ""
 		switch {
@@ -77,13 +76,13 @@ func (s *Series) nextRefreshes() []string {
 		return nil
 	}
 	stages := s.seriesOf(p).Stages
-	var found warnings.ByText
+	var found findings.WarningsByText
 	for _, wc := range s.seriesOf(p).Selected() {
 		if model.SupportsInPlace(wc) {
 			found.Add(wc.Path(), describeRefresh(stages.WhyByChannel(p, "", wc)))
 		}
 	}
-	return append(found.Lines(), snaps.OtherChannels(s.seriesOf(p).Selected(), *p.Spec.Target.Channel)...)
+	return append(found.Lines(), findings.OtherChannels(s.seriesOf(p).Selected(), *p.Spec.Target.Channel)...)
 }
 
 func followsChannel(t fleetv1.Target) bool { return t.Follow != nil && t.Channel != nil }

@@ -10,8 +10,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/next"
@@ -23,7 +22,7 @@ import (
 // surprises collects the warnings about the clusters of a simulated Series.
 type surprises struct {
 	*Series
-	found warnings.ByText
+	found findings.WarningsByText
 }
 
 // AddSurprises adds to the result of a Series what a user may not expect of the windows, the deferrals and the other policies.
@@ -51,7 +50,7 @@ func (o *SeriesSummary) AddSurprises(of *Series) {
 		}
 	}
 	s.addEarlierUpgrades(selected)
-	o.warn(p, slices.Concat(nextrelease.Windows(series, calendars, o.From), outrunByChannel(series, calendars, o.From), s.found.Lines()))
+	o.warn(p, slices.Concat(findings.Windows(series, calendars, o.From), outrunByChannel(series, calendars, o.From), s.found.Lines()))
 }
 
 // warn adds warnings about a policy as a whole.

@@ -11,8 +11,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -51,7 +50,7 @@ func (p *printer) waves(o Summary) {
 	p.table(rows)
 	for _, w := range o.Waves {
 		if w.Waiting != "" {
-			p.wrapped("", "  ", "Wave "+w.Name+": "+plain.Text(w.Waiting))
+			p.wrapped("", "  ", "Wave "+w.Name+": "+term.PlainText(w.Waiting))
 		}
 	}
 	p.line("")
@@ -89,7 +88,7 @@ func (p *printer) days(all []Day) {
 func (w Wait) text() string {
 	subject := "wave " + w.Wave
 	if w.Clusters > 0 {
-		subject = format.Plural(w.Clusters, "cluster") + " of " + subject
+		subject = term.Plural(w.Clusters, "cluster") + " of " + subject
 	}
 	if w.Clusters > 1 && w.More {
 		subject = "at least " + subject
@@ -99,14 +98,14 @@ func (w Wait) text() string {
 
 func (p *printer) end(o Summary) {
 	if o.EndedAt.IsZero() {
-		p.wrapped("", "  ", "The rollout does not end: "+plain.Text(o.Stopped))
+		p.wrapped("", "  ", "The rollout does not end: "+term.PlainText(o.Stopped))
 		if o.Reason == policy.ReasonAwaitingApproval {
 			p.line("  Use --approve to approve every wave automatically.")
 		}
 		return
 	}
-	p.wrapped("", "  ", fmt.Sprintf("%s on %s, after %s, at most %s at once: %s", plain.Words(o.Phase), p.formatTime(o.EndedAt),
-		days(o.EndedAt.Sub(o.From)), text.Count(o.Peak, "cluster"), plain.Text(o.Message)))
+	p.wrapped("", "  ", fmt.Sprintf("%s on %s, after %s, at most %s at once: %s", term.PlainWords(o.Phase), p.formatTime(o.EndedAt),
+		days(o.EndedAt.Sub(o.From)), text.Count(o.Peak, "cluster"), term.PlainText(o.Message)))
 }
 
 // printer builds the human-readable output.
@@ -132,7 +131,7 @@ func (p *printer) cell(t time.Time) string {
 	if t.IsZero() {
 		return "-"
 	}
-	return plain.Start(t.In(p.zone), p.from)
+	return term.StartTime(t.In(p.zone), p.from)
 }
 
 // table prints rows with aligned columns.
@@ -151,7 +150,7 @@ func (p *printer) table(rows [][]any) {
 // wrapped breaks a text into lines, with one indent for the first line and another for the others.
 func (p *printer) wrapped(first, others, line string) {
 	const widest = 118
-	p.b.WriteString(format.Wrap(widest, first, others, text.WithTimes(line, p.from.In(cmp.Or(p.zone, time.UTC)))))
+	p.b.WriteString(term.Wrap(widest, first, others, text.WithTimes(line, p.from.In(cmp.Or(p.zone, time.UTC)))))
 }
 
 // clusters prints a list of clusters with their reasons and messages.
@@ -216,7 +215,7 @@ func (c Cluster) text() string {
 func days(d time.Duration) string {
 	const day = 24 * time.Hour
 	if d < 2*day {
-		return cmp.Or(format.Duration(d.Round(time.Minute)), "less than a minute")
+		return cmp.Or(term.Duration(d.Round(time.Minute)), "less than a minute")
 	}
 	return fmt.Sprintf("%d days", int(d/day))
 }

@@ -8,9 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -31,7 +30,7 @@ func (p *printer) repository(r Repository) {
 	for _, c := range r.Commits {
 		switch {
 		case c.Reason == policy.ReasonRepositoryRefused:
-			refused, refusal = append(refused, c.Cluster), plain.Cause(c.Reason, c.Message)
+			refused, refusal = append(refused, c.Cluster), term.PlainCause(c.Reason, c.Message)
 		case r.Unread != "" && c.Reason == "" && !c.Started:
 			unread = append(unread, c.Cluster)
 		default:
@@ -45,7 +44,7 @@ func (p *printer) repository(r Repository) {
 		p.wrapped("  ", "    ", "The files of "+policy.JoinNames(unread)+" are not checked: "+r.Unread+".")
 		p.wrapped("  ", "    ", "To see the changes, clone branch "+r.Branch+" and add --checkout "+r.Name+"=DIR.")
 	}
-	var found, notes warnings.ByText
+	var found, notes findings.WarningsByText
 	for _, c := range r.Commits {
 		found.Add(c.Cluster, c.Warnings...)
 		notes.Add(c.Cluster, c.Notes...)
@@ -63,7 +62,7 @@ func (p *printer) commit(c Commit) {
 	line := c.Cluster
 	switch {
 	case c.Reason != "":
-		line += ": " + plain.Cause(c.Reason, c.Message)
+		line += ": " + term.PlainCause(c.Reason, c.Message)
 	case c.Hash != "":
 		line += fmt.Sprintf(": already committed as %.12s", c.Hash)
 	case c.Branch != "":
@@ -78,7 +77,7 @@ func (p *printer) commit(c Commit) {
 		p.line("    %s:%d: %s -> %s", literal(e.File), e.Line, literal(e.From), literal(e.To))
 	}
 	if c.Rendered != "" {
-		p.wrapped("    ", "      ", "rendered from "+format.Line(c.Rendered))
+		p.wrapped("    ", "      ", "rendered from "+term.Line(c.Rendered))
 	}
 }
 
@@ -100,6 +99,6 @@ func (p *printer) refusals(all []Repository) {
 		}
 	}
 	if n > 0 {
-		p.line("The hub would refuse %s: see IN GIT. The times assume that you fix the causes first.", format.Plural(n, "cluster"))
+		p.line("The hub would refuse %s: see IN GIT. The times assume that you fix the causes first.", term.Plural(n, "cluster"))
 	}
 }

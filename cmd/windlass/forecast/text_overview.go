@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 )
 
 // overview prints the overview.
@@ -18,24 +18,24 @@ func (p *printer) overview(h Overview) {
 		name = h.Namespace + "/" + name
 	}
 	if h.Repair != "" {
-		p.line("RolloutPolicy %s: %s.", name, format.Line(h.Repair))
+		p.line("RolloutPolicy %s: %s.", name, term.Line(h.Repair))
 	} else {
-		p.line("RolloutPolicy %s: upgrade to %s; the minimum kubelet version is %s.", name, images.DescribeTarget(h.Target, h.Values), h.Version)
+		p.line("RolloutPolicy %s: upgrade to %s; the minimum kubelet version is %s.", name, findings.DescribeTarget(h.Target, h.Values), h.Version)
 	}
 	p.wrapped("", "  ", fmt.Sprintf("It selects %s in %s: %d to upgrade (%d patch, %d minor), %d at the target, %d ineligible.",
-		format.Plural(h.Selected, "cluster"), format.Plural(h.Members, "management cluster"), h.Planned, h.Patch, h.Minor, h.AtTarget, h.Ineligible))
+		term.Plural(h.Selected, "cluster"), term.Plural(h.Members, "management cluster"), h.Planned, h.Patch, h.Minor, h.AtTarget, h.Ineligible))
 	if h.Continues != "" {
-		p.line("The forecast continues Rollout %s with its committed plan.", format.Line(h.Continues))
+		p.line("The forecast continues Rollout %s with its committed plan.", term.Line(h.Continues))
 	}
 	rows := make([][]any, 0, len(h.Terms))
 	for _, t := range h.Terms {
-		rows = append(rows, []any{"  " + t.Name, format.Plural(t.Planned, "cluster"), t})
+		rows = append(rows, []any{"  " + t.Name, term.Plural(t.Planned, "cluster"), t})
 	}
 	p.table(rows)
 	for _, t := range h.Terms {
 		if t.TakenBefore > 0 {
 			p.line("  Wave %s also matches %s that an earlier wave already contains.", t.Name,
-				format.Plural(t.TakenBefore, "cluster"))
+				term.Plural(t.TakenBefore, "cluster"))
 		}
 	}
 	p.trials(h)
@@ -49,7 +49,7 @@ func (p *printer) overview(h Overview) {
 	p.checks(h.Checks)
 	p.uncheckedWorkloads(h.WithoutWorkloadAccess)
 	if len(h.Values) > 0 {
-		p.wrapped("  ", "    ", "The release has "+strings.Join(images.Values(h.Values), ", ")+".")
+		p.wrapped("  ", "    ", "The release has "+strings.Join(findings.ImageValues(h.Values), ", ")+".")
 	}
 	p.templates(h.Templates)
 	p.variables(h.Variables)
@@ -77,7 +77,7 @@ func (t Terms) String() string {
 		words = append(words, fmt.Sprintf("%d may fail", t.MaxFailures))
 	}
 	if t.Approvals > 0 {
-		words = append(words, "starts after "+format.Plural(t.Approvals, "approval"))
+		words = append(words, "starts after "+term.Plural(t.Approvals, "approval"))
 	}
 	if t.Deadline != "" {
 		words = append(words, "must finish within "+t.Deadline)
@@ -109,7 +109,7 @@ func (p *printer) limits(h Overview) {
 }
 
 func (p *printer) calendar(c Calendar) {
-	text := fmt.Sprintf("  Calendar %s applies to %s", c.Name, format.Plural(c.Clusters, "cluster"))
+	text := fmt.Sprintf("  Calendar %s applies to %s", c.Name, term.Plural(c.Clusters, "cluster"))
 	if c.Own {
 		text += " by the selector of the calendar"
 	}
@@ -128,7 +128,7 @@ func (p *printer) freeze(f Freeze) {
 		effect = "no cluster starts"
 	}
 	if f.Clusters > 0 {
-		scope = format.Plural(f.Clusters, "cluster")
+		scope = term.Plural(f.Clusters, "cluster")
 	}
 	span := ""
 	if !f.From.IsZero() {

@@ -10,8 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/plain"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -54,10 +53,10 @@ func (p *printer) previewEnd(v Preview) {
 	}
 	p.refusals(v.Repositories)
 	if v.Untold > 0 {
-		p.line("The time of %s is not known: WINDOW shows the reason.", format.Plural(v.Untold, "cluster"))
+		p.line("The time of %s is not known: WINDOW shows the reason.", term.Plural(v.Untold, "cluster"))
 	}
 	if v.Stopped != "" {
-		p.wrapped("", "  ", "The rollout does not end: "+plain.Text(v.Stopped))
+		p.wrapped("", "  ", "The rollout does not end: "+term.PlainText(v.Stopped))
 	}
 }
 
@@ -67,15 +66,15 @@ func (p *printer) previewWave(wave PreviewWave) {
 		p.line("%s: no cluster", wave.Name)
 		return
 	case wave.Begins.IsZero():
-		p.line("%s: %s", wave.Name, format.Plural(len(wave.Clusters), "cluster"))
+		p.line("%s: %s", wave.Name, term.Plural(len(wave.Clusters), "cluster"))
 	default:
-		p.line("%s: %s, from %s until %s", wave.Name, format.Plural(len(wave.Clusters), "cluster"), p.cell(wave.Begins), p.cell(wave.Ends))
+		p.line("%s: %s, from %s until %s", wave.Name, term.Plural(len(wave.Clusters), "cluster"), p.cell(wave.Begins), p.cell(wave.Ends))
 	}
 	rows := [][]any{{"  POS", "CLUSTER", "MACHINES", "START", "END", "WINDOW"}}
 	for _, c := range wave.Clusters {
 		rows = append(rows, []any{
 			fmt.Sprintf("  %d", c.Position), c.Path, c.machines(), p.cell(c.Start), p.cell(c.End),
-			cmp.Or(format.Line(policy.Phrase(c.Reason)), c.window()),
+			cmp.Or(term.Line(policy.Phrase(c.Reason)), c.window()),
 		})
 	}
 	p.table(rows)

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -36,7 +36,7 @@ func (r *Rollout) trials(t *Simulation) (all []Trial) {
 		if wave := &r.Fleet.Waves[c.Wave]; result.Trial || wave.Canary {
 			all = append(all, Trial{
 				Artifact: c.Artifact, Lookup: r.distinctLookup(c), Cluster: c.Path, Wave: wave.Name,
-				Approvals: max(wave.ApprovalsNeeded(), r.Fleet.Trials.Approvals), Soak: format.Duration(r.Fleet.Expedite.Shorten(r.Fleet.Trials.Soak)),
+				Approvals: max(wave.ApprovalsNeeded(), r.Fleet.Trials.Approvals), Soak: term.Duration(r.Fleet.Expedite.Shorten(r.Fleet.Trials.Soak)),
 			})
 		}
 	}
@@ -70,16 +70,16 @@ func (p *printer) trials(h Overview) {
 	for _, t := range h.Trials {
 		switch tried := policy.WithLookup(t.Artifact, t.Lookup); {
 		case t.Wave != fleetv1.WaveCanaries:
-			p.wrapped("  ", "    ", format.Line(fmt.Sprintf("%s tries %s first, in wave %s%s.", t.Cluster, tried, t.Wave, t.gates(h.Checks))))
+			p.wrapped("  ", "    ", term.Line(fmt.Sprintf("%s tries %s first, in wave %s%s.", t.Cluster, tried, t.Wave, t.gates(h.Checks))))
 		case tried != h.Version:
-			p.wrapped("  ", "    ", format.Line(fmt.Sprintf("Canary %s tries %s.", t.Cluster, tried)))
+			p.wrapped("  ", "    ", term.Line(fmt.Sprintf("Canary %s tries %s.", t.Cluster, tried)))
 		}
 	}
 }
 
 func (t Trial) gates(checks []fleetv1.PolicyCheck) (text string) {
 	if t.Approvals > 0 {
-		text += ", after " + format.Plural(t.Approvals, "approval")
+		text += ", after " + term.Plural(t.Approvals, "approval")
 	}
 	if slices.ContainsFunc(checks, func(c fleetv1.PolicyCheck) bool { return c.AppliesTo(fleetv1.WaveCanaries) }) {
 		text += ", with the checks of the canaries"

@@ -7,9 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
@@ -39,31 +38,31 @@ func checkInventory(inv model.Inventory) error {
 }
 
 // Notes returns the warnings about the input of a finished simulation, including the objects of the files that had no effect.
-func (s *Series) Notes(fromFiles *files.Objects) []string {
+func (s *Series) Notes(fromFiles *input.Objects) []string {
 	notes := slices.Concat(s.notes, s.omissions(), unused(s.chosen(), s.steps, fromFiles, s.hubNamespace), s.unusedRepositories(fromFiles))
 	for _, c := range inNamespaces(s.objects.Catalogs, s.chosen().Namespace) {
 		if s.chosen().Spec.Target.Follow != nil && c.Spec.Source != "" && len(c.Status.Versions) == 0 && len(s.in.Events) == 0 {
 			notes = append(notes, "VersionCatalog "+c.Name+": its source is not read here; use the catalog of the hub, or list releases in spec.versions")
 		}
 		if c.Name == s.chosen().Spec.Target.Catalog() {
-			notes = append(notes, images.Unreached(c, s.objects)...)
+			notes = append(notes, findings.Unreached(c, s.objects)...)
 		}
 	}
-	return append(notes, images.UnmatchedEntries(s.chosen(), s.objects)...)
+	return append(notes, findings.UnmatchedEntries(s.chosen(), s.objects)...)
 }
 
-func (s *Series) unusedRepositories(fromFiles *files.Objects) (notes []string) {
+func (s *Series) unusedRepositories(fromFiles *input.Objects) (notes []string) {
 	for _, repo := range fromFiles.Repositories {
 		if namespace := s.chosen().Namespace; repo.Namespace != "" && repo.Namespace != namespace {
 			notes = append(notes, fmt.Sprintf("ClusterRepository %s does not apply: it is in namespace %s, and the policy is in %s", repo.Name, repo.Namespace, namespace))
-		} else if !repositories.MatchesAny(repo, s.inv.Clusters) {
+		} else if !findings.MatchesAny(repo, s.inv.Clusters) {
 			notes = append(notes, "ClusterRepository "+repo.Name+" does not apply: spec.clusters matches no cluster")
 		}
 	}
 	return notes
 }
 
-func unused(p *fleetv1.RolloutPolicy, steps []*seriesStep, objects *files.Objects, hubNamespace string) []string {
+func unused(p *fleetv1.RolloutPolicy, steps []*seriesStep, objects *input.Objects, hubNamespace string) []string {
 	var notes []string
 	namespace := p.Namespace
 	for _, f := range objects.Freezes {

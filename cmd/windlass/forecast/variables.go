@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -33,7 +33,7 @@ func (r *Rollout) variableChanges() (all []VariableChange) {
 	}
 	index := map[key]int{}
 	for _, replaced := range r.replaced() {
-		for _, c := range images.Planned(replaced.upgrade, replaced.cluster) {
+		for _, c := range findings.PlannedImages(replaced.upgrade, replaced.cluster) {
 			k := key{c, replaced.cluster.Status.ClusterClass == ""}
 			if _, found := index[k]; !found {
 				index[k] = len(all)
@@ -52,18 +52,18 @@ func (p *printer) variables(changes []VariableChange) {
 		if c.InTemplate {
 			subject = "Image field"
 		}
-		p.wrapped("  ", "    ", format.Line(fmt.Sprintf("%s %s changes from %s to %s in %s.",
+		p.wrapped("  ", "    ", term.Line(fmt.Sprintf("%s %s changes from %s to %s in %s.",
 			subject, c.Label(), cmp.Or(c.From, "an unknown value"), c.To, policy.JoinNames(c.Clusters))))
 	}
 	if more := len(changes) - maxListed; more > 0 {
-		p.line("  Use -o json to see %s.", format.Plural(more, "more change"))
+		p.line("  Use -o json to see %s.", term.Plural(more, "more change"))
 	}
 }
 
 // markerCanSet reports whether a commit can give a variable a new value although the policy does not name it.
 func (r replacement) markerCanSet(v fleetv1.ClusterVariable) bool {
 	repo := r.upgrade.Spec.Repository
-	return repo != nil && (len(repo.Values) > 0 || images.HasVersion(r.cluster, v.Value))
+	return repo != nil && (len(repo.Values) > 0 || findings.HasVersion(r.cluster, v.Value))
 }
 
 // unsetVariables warns about each variable that may keep an old node image.
@@ -71,8 +71,8 @@ func unsetVariables(clusters []replacement) (warnings []string) {
 	paths := map[string][]string{}
 	for _, replaced := range clusters {
 		seen := slices.Clone(replaced.upgrade.Spec.ClusterAPI.VariableList())
-		for _, v := range append(images.Variables(replaced.cluster), images.Hidden(replaced.cluster)...) {
-			if images.Has(seen, v.Field()) || replaced.markerCanSet(v) || isStockImage(replaced.cluster, v) {
+		for _, v := range append(findings.ImageVariables(replaced.cluster), findings.HiddenVariables(replaced.cluster)...) {
+			if findings.HasImage(seen, v.Field()) || replaced.markerCanSet(v) || isStockImage(replaced.cluster, v) {
 				continue
 			}
 			finding := describeUnset(replaced.cluster, v)
@@ -80,7 +80,7 @@ func unsetVariables(clusters []replacement) (warnings []string) {
 		}
 	}
 	for _, finding := range slices.Sorted(maps.Keys(paths)) {
-		warnings = append(warnings, format.Line(policy.JoinNames(paths[finding])+": "+finding))
+		warnings = append(warnings, term.Line(policy.JoinNames(paths[finding])+": "+finding))
 	}
 	return warnings
 }
@@ -88,7 +88,7 @@ func unsetVariables(clusters []replacement) (warnings []string) {
 // isStockImage reports whether a variable can keep its value, because all nodes download their kubelet.
 func isStockImage(wc *fleetv1.WorkloadCluster, v fleetv1.ClusterVariable) bool {
 	downloads := strings.EqualFold(wc.Labels[fleetv1.KubeletSourceLabel], string(fleetv1.KubeletDownload))
-	return downloads && !images.HasVersion(wc, v.Value)
+	return downloads && !findings.HasVersion(wc, v.Value)
 }
 
 func describeUnset(wc *fleetv1.WorkloadCluster, v fleetv1.ClusterVariable) string {
@@ -97,7 +97,7 @@ func describeUnset(wc *fleetv1.WorkloadCluster, v fleetv1.ClusterVariable) strin
 	case v.Value == "":
 		finding = "contains the current version or looks like a node image"
 		advice += ", which can set a plain name or an integer up to six keys deep and outside lists, or let the ClusterClass derive it"
-	case images.HasVersion(wc, v.Value):
+	case findings.HasVersion(wc, v.Value):
 		finding = "contains the current version"
 	}
 	return fmt.Sprintf("variable %s %s, and the policy does not set it, so new machines may get the old image; %s", v.Field(), finding, advice)

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -96,7 +96,7 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 						needed = append(needed, r.String()+r.name+" in "+namespace)
 					}
 				}
-				allowed := allowedBy(t, register.Registration{Name: "a", Spec: c.spec, Drain: c.drain})
+				allowed := allowedBy(t, setup.Registration{Name: "a", Spec: c.spec, Drain: c.drain})
 				slices.Sort(needed)
 				slices.Sort(allowed)
 				allowed = slices.Compact(allowed) // Two roles may grant the same permission.
@@ -115,7 +115,7 @@ var optionalEverywhere = []string{
 
 // allowedBy lists the permissions that a registration grants the hub, each with its namespace ("" for
 // cluster-wide).
-func allowedBy(t *testing.T, r register.Registration) []string {
+func allowedBy(t *testing.T, r setup.Registration) []string {
 	t.Helper()
 	objects, err := r.MemberObjects()
 	if err != nil {

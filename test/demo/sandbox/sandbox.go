@@ -20,7 +20,7 @@ import (
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/test/capistack"
@@ -110,12 +110,12 @@ func (s *Sandbox) runHub(ctx context.Context, clusters int) error {
 }
 
 // Status returns the report that windlass status shows.
-func (s *Sandbox) Status(ctx context.Context) (report.Report, error) {
+func (s *Sandbox) Status(ctx context.Context) (show.Report, error) {
 	in, err := hubstate.Read(ctx, s.Hub, hubstate.Scope{Namespace: env.HubNamespace, With: hubstate.Rollouts})
 	if err != nil {
-		return report.Report{}, err
+		return show.Report{}, err
 	}
-	return report.Of(in, "", time.Now())
+	return show.ReportOf(in, "", time.Now())
 }
 
 // HubLog returns the path of the hub's log, which Close removes.

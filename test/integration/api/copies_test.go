@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -46,7 +46,7 @@ func tryCreate(ctx context.Context, c client.Client, o *unstructured.Unstructure
 // registerCopies applies the objects of windlass register --copy-templates, and returns the client of that registration.
 func registerCopies(ctx context.Context, name string, kinds ...schema.GroupVersionKind) client.Client {
 	GinkgoHelper()
-	r := register.Registration{Name: name, Identity: register.Identity{Suffix: "-" + name}, Spec: fleetv1.ManagementClusterSpec{
+	r := setup.Registration{Name: name, Identity: setup.Identity{Suffix: "-" + name}, Spec: fleetv1.ManagementClusterSpec{
 		Access: fleetv1.AccessUpgrade, ClusterAPI: true, Namespaces: []string{versionedNamespace},
 	}}
 	for _, kind := range kinds {

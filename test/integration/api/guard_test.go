@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
@@ -124,8 +124,8 @@ func (c withoutDryRun) Patch(ctx context.Context, o client.Object, p client.Patc
 	return c.Client.Patch(ctx, o, p, client.FieldOwner(new(client.PatchOptions).ApplyOptions(options).FieldManager))
 }
 
-func guardRegistration(name string, namespaces ...string) register.Registration {
-	return register.Registration{Name: name, Identity: register.Identity{Suffix: "-" + name}, Spec: fleetv1.ManagementClusterSpec{
+func guardRegistration(name string, namespaces ...string) setup.Registration {
+	return setup.Registration{Name: name, Identity: setup.Identity{Suffix: "-" + name}, Spec: fleetv1.ManagementClusterSpec{
 		Access: fleetv1.AccessUpgrade, ClusterAPI: true, RollbackPatches: true, GuardVersions: true, Namespaces: namespaces,
 	}}
 }

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/admit"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/env"
 )
@@ -135,7 +135,7 @@ func offlineErrors(o client.Object) (all field.ErrorList, ours bool) {
 	Expect(err).NotTo(HaveOccurred())
 	values := map[string]any{}
 	Expect(json.Unmarshal(data, &values)).To(Succeed())
-	errs, err := admit.Create(values)
+	errs, err := input.Admit(values)
 	Expect(err).NotTo(HaveOccurred())
 	return errs, true
 }

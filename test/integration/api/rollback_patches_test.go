@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -28,7 +28,7 @@ const (
 // registerRollbacks applies the objects of windlass register --rollback-patches, and returns the client of that registration.
 func registerRollbacks(ctx context.Context, name string, engine fleetv1.Engine) client.Client {
 	GinkgoHelper()
-	c := allow(ctx, register.Registration{Name: name, Identity: register.Identity{Suffix: "-" + name}, Spec: fleetv1.ManagementClusterSpec{
+	c := allow(ctx, setup.Registration{Name: name, Identity: setup.Identity{Suffix: "-" + name}, Spec: fleetv1.ManagementClusterSpec{
 		Access: fleetv1.AccessUpgrade, Engine: engine, ClusterAPI: true, RollbackPatches: true, Namespaces: []string{versionedNamespace},
 	}})
 	o := createVersioned(ctx, poolKind, "v1.33.10")

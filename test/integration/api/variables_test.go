@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -86,7 +86,7 @@ func registerVariables(ctx context.Context, name string, variables ...string) cl
 
 func registerFields(ctx context.Context, name string, variables, webhookFields []string) client.Client {
 	GinkgoHelper()
-	r := register.Registration{Name: name, Identity: register.Identity{Suffix: "-" + name}, Spec: fleetv1.ManagementClusterSpec{
+	r := setup.Registration{Name: name, Identity: setup.Identity{Suffix: "-" + name}, Spec: fleetv1.ManagementClusterSpec{
 		Access: fleetv1.AccessUpgrade, ClusterAPI: true, Namespaces: []string{versionedNamespace}, Variables: variables, WebhookFields: webhookFields,
 	}}
 	c, o := allow(ctx, r), createTopology(ctx, topology)
@@ -95,12 +95,12 @@ func registerFields(ctx context.Context, name string, variables, webhookFields [
 }
 
 // allow applies the objects of a registration until the end of the spec, and returns its client.
-func allow(ctx context.Context, r register.Registration) client.Client {
+func allow(ctx context.Context, r setup.Registration) client.Client {
 	GinkgoHelper()
-	Expect(register.Member{Client: hub}.Allow(ctx, r)).To(Succeed())
+	Expect(setup.Member{Client: hub}.Allow(ctx, r)).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) error { // This removes its admission policies.
 		r.Spec.Access = fleetv1.AccessReadOnly
-		return register.Member{Client: hub}.Allow(ctx, r)
+		return setup.Member{Client: hub}.Allow(ctx, r)
 	})
 	return as(memberAccount + r.Identity.Suffix)
 }

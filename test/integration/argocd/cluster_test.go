@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/test/argocd"
@@ -187,7 +187,7 @@ func requiredActions(ctx context.Context) ([]advice.Item, error) {
 	if err != nil {
 		return nil, err
 	}
-	var status report.Report
+	var status show.Report
 	err = json.Unmarshal(out, &status)
 	return status.Required, err
 }

@@ -19,7 +19,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -54,7 +54,7 @@ var _ = It("windlass inventory uses an exec plugin and matches the hub's invento
 		out, _ := command.Output()
 		g.Expect(command.ProcessState.ExitCode()).To(Equal(1))
 		g.Expect(errs.String()).To(HavePrefix("Error: context expired: "))
-		read, err := files.Read(bytes.NewReader(out), files.Stdin)
+		read, err := input.Read(bytes.NewReader(out), input.Stdin)
 		g.Expect(err).NotTo(HaveOccurred())
 
 		list := &fleetv1.WorkloadClusterList{}

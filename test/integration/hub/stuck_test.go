@@ -26,7 +26,7 @@ import (
 	restclient "k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/doctor"
+	"github.com/windlass-dev/windlass/cmd/windlass/diagnose"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/test/env"
@@ -82,7 +82,7 @@ var _ = Describe("a hub with faults around it", Ordered, ContinueOnFailure, func
 	}, NodeTimeout(5*time.Minute))
 
 	It("has worked beside a Rollout that cannot be decoded, which doctor names", func(ctx SpecContext) {
-		seen, err := doctor.Collect(ctx, world.Hub, "default")
+		seen, err := diagnose.Collect(ctx, world.Hub, "default")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(advice.Undecodable(seen.Fleet)).To(ConsistOf(And(
 			HaveField("What", "Rollout bad in namespace default cannot be decoded"),

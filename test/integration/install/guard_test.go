@@ -26,7 +26,7 @@ import (
 	cmdutil "k8s.io/kubectl/pkg/cmd/util"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/env"
@@ -86,7 +86,7 @@ func startGuarded(ctx context.Context, apiVersion string) guardedCluster {
 		env.RemoveDescriptions(crd)
 		Expect(s.Client.Create(ctx, crd)).To(Succeed())
 	}
-	Expect(register.Member{Client: s.Client}.Allow(ctx, register.Registration{Name: "guarded", Spec: fleetv1.ManagementClusterSpec{
+	Expect(setup.Member{Client: s.Client}.Allow(ctx, setup.Registration{Name: "guarded", Spec: fleetv1.ManagementClusterSpec{
 		Access: fleetv1.AccessUpgrade, ClusterAPI: true, GuardVersions: true, Namespaces: []string{config.Namespace},
 	}})).To(Succeed())
 	c := guardedCluster{s, apiVersion, filepath.Join(GinkgoT().TempDir(), "kubeconfig")}

@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/build"
@@ -63,8 +63,8 @@ var _ = Describe("a hub that lacks permissions in a management cluster", func() 
 func allow(ctx context.Context, drain bool) {
 	GinkgoHelper()
 	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade}
-	member := register.Member{Client: testEnv.Members[through].Client}
-	Expect(member.Allow(ctx, register.Registration{Name: through, Spec: spec, Drain: drain})).To(Succeed())
+	member := setup.Member{Client: testEnv.Members[through].Client}
+	Expect(member.Allow(ctx, setup.Registration{Name: through, Spec: spec, Drain: drain})).To(Succeed())
 }
 
 // comparePermissions compares the permissions of the hub's user in the management cluster "through" with its

@@ -24,7 +24,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/approval"
 	"github.com/windlass-dev/windlass/fleet/kube"
@@ -137,8 +137,8 @@ func allowRenewal(ctx context.Context) *fleetv1.ManagementCluster {
 	mc, server := &fleetv1.ManagementCluster{}, world.Members[member].Server
 	Expect(world.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: member}, mc)).To(Succeed())
 	mc.Spec.RenewToken = true
-	there := register.Member{Client: server.Client, Config: server.Config, Server: server.Config.Host}
-	Expect(there.Allow(ctx, register.Registration{Name: member, Spec: mc.Spec})).To(Succeed())
+	there := setup.Member{Client: server.Client, Config: server.Config, Server: server.Config.Host}
+	Expect(there.Allow(ctx, setup.Registration{Name: member, Spec: mc.Spec})).To(Succeed())
 	Expect(world.Hub.Update(ctx, mc)).To(Succeed())
 	return mc
 }

@@ -31,7 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/inventory"
@@ -137,12 +137,12 @@ func (h *hub) createClusters(namespaces, clusters int) {
 			return meta.IsStatusConditionTrue(c.Status.Conditions, clusterv1.AvailableCondition)
 		})
 	}
-	admin := register.Member{Client: h.api.Client, Config: h.api.Config}
+	admin := setup.Member{Client: h.api.Client, Config: h.api.Config}
 	access := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: h.clusterAPI, WorkloadAccess: h.workloadAccess}
 	if h.workloadAccess != "" { // That is granted only for named namespaces.
 		access.Namespaces = []string{name(0)}
 	}
-	must(tb, admin.Allow(ctx, register.Registration{Name: "members", Spec: access}))
+	must(tb, admin.Allow(ctx, setup.Registration{Name: "members", Spec: access}))
 }
 
 // run starts a hub of this build, which is measured from then on.
@@ -192,11 +192,11 @@ func (h *hub) register(namespace string) *fleetv1.ManagementCluster {
 	proxy, err := h.api.world.Proxy(h.api.Server, name(len(h.members)))
 	must(h.tb, err)
 	h.members = append(h.members, proxy)
-	admin := register.Member{Client: h.api.Client, Config: h.api.Config, Server: proxy.Config.Host}
+	admin := setup.Member{Client: h.api.Client, Config: h.api.Config, Server: proxy.Config.Host}
 	credential, _, err := admin.Credential(ctx, proxy.Name, 30*24*time.Hour)
 	must(h.tb, err)
 	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: h.clusterAPI, WorkloadAccess: h.workloadAccess, Namespaces: []string{namespace}}
-	secret, mc := register.Registration{Name: proxy.Name, Spec: spec}.HubObjects(env.HubNamespace, "test", credential)
+	secret, mc := setup.Registration{Name: proxy.Name, Spec: spec}.HubObjects(env.HubNamespace, "test", credential)
 	must(h.tb, h.Hub.Create(ctx, secret))
 	must(h.tb, h.Hub.Create(ctx, mc))
 	return mc

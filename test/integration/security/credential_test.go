@@ -26,7 +26,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/inventory"
@@ -39,20 +39,20 @@ import (
 var _ = Describe("A registration", Ordered, func() {
 	const name, identity = "depot", "-82c16a9511efd9fd"
 	var member *env.Management
-	var hub register.Hub
+	var hub setup.Hub
 
 	// registrar returns the client that registers the management cluster, and its ManagementCluster.
-	registrar := func(ctx context.Context, suffix string) (*register.Registrar, *fleetv1.ManagementCluster) {
+	registrar := func(ctx context.Context, suffix string) (*setup.Registrar, *fleetv1.ManagementCluster) {
 		GinkgoHelper()
 		mc, err := hub.Find(ctx, name)
 		Expect(err).NotTo(HaveOccurred())
-		return &register.Registrar{
-			Hub: hub, Member: &register.Member{Client: member.Client, Config: member.Config}, Out: io.Discard, Suffix: suffix, Program: "windlass",
+		return &setup.Registrar{
+			Hub: hub, Member: &setup.Member{Client: member.Client, Config: member.Config}, Out: io.Discard, Suffix: suffix, Program: "windlass",
 			Connect: func(c *rest.Config) (client.WithWatch, error) { return client.NewWithWatch(c, client.Options{}) },
 		}, mc
 	}
-	with := func(s register.Settings) register.Options {
-		return register.Options{Settings: s, TokenDuration: time.Hour, Timeout: time.Minute}
+	with := func(s setup.Settings) setup.Options {
+		return setup.Options{Settings: s, TokenDuration: time.Hour, Timeout: time.Minute}
 	}
 	secrets := func(ctx context.Context) []string {
 		return remainingNames(ctx, testEnv.Hub, &corev1.SecretList{}, client.InNamespace(env.HubNamespace))
@@ -69,10 +69,10 @@ var _ = Describe("A registration", Ordered, func() {
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(member.Stop)
 		Expect(member.Cluster(ctx, build.Cluster("shop", "fr-1").ControlPlane(3))).Error().NotTo(HaveOccurred())
-		hub = register.Hub{Client: userClient(ctx, "registrar", "windlass-registrar", "windlass-viewer"), Namespace: env.HubNamespace}
+		hub = setup.Hub{Client: userClient(ctx, "registrar", "windlass-registrar", "windlass-viewer"), Namespace: env.HubNamespace}
 		p, mc := registrar(ctx, "a")
 		p.Member.Server = member.Config.Host
-		Expect(p.Register(ctx, mc, with(register.Settings{Access: "Upgrade", WorkloadAccess: "None"}))).To(Succeed())
+		Expect(p.Register(ctx, mc, with(setup.Settings{Access: "Upgrade", WorkloadAccess: "None"}))).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) error {
 			p, mc := registrar(ctx, "")
 			return p.Unregister(ctx, mc, true)
@@ -86,11 +86,11 @@ var _ = Describe("A registration", Ordered, func() {
 		DeferCleanup(gateway.Close)
 		p, mc := registrar(ctx, "b")
 		p.Member.Server = gateway.URL
-		Expect(p.Register(ctx, mc, with(register.Settings{}))).To(MatchError(ContainSubstring("--member-certificate-authority")))
+		Expect(p.Register(ctx, mc, with(setup.Settings{}))).To(MatchError(ContainSubstring("--member-certificate-authority")))
 
 		p, mc = registrar(ctx, "c")
 		p.Member.Server, p.Connect = gateway.URL, nil // --skip-verify
-		Expect(p.Register(ctx, mc, register.Options{TokenDuration: time.Hour, Timeout: 2 * time.Second})).
+		Expect(p.Register(ctx, mc, setup.Options{TokenDuration: time.Hour, Timeout: 2 * time.Second})).
 			To(MatchError(ContainSubstring("the hub keeps the previous one")))
 		Expect(secrets(ctx)).To(And(ContainElement("depot-kubeconfig-a"), Not(ContainElement(MatchRegexp("depot-kubeconfig-[bc]")))))
 		Eventually(ctx, current).Should(isReady)
@@ -99,13 +99,13 @@ var _ = Describe("A registration", Ordered, func() {
 	It("keeps its server when it is renewed from the context of a gateway", func(ctx SpecContext) {
 		p, mc := registrar(ctx, "d")
 		p.Member.Config = &rest.Config{Host: "https://gateway.invalid/k8s/clusters/c-1"}
-		Expect(p.Register(ctx, mc, with(register.Settings{}))).To(Succeed())
+		Expect(p.Register(ctx, mc, with(setup.Settings{}))).To(Succeed())
 		Expect(secrets(ctx)).To(And(ContainElement("depot-kubeconfig-d"), Not(ContainElement("depot-kubeconfig-a"))))
 	}, NodeTimeout(time.Minute))
 
 	It("lets the hub renew its own token with --renew-token, and no other", func(ctx SpecContext) {
 		p, mc := registrar(ctx, "e")
-		Expect(p.Register(ctx, mc, with(register.Settings{RenewToken: new(true)}))).To(Succeed())
+		Expect(p.Register(ctx, mc, with(setup.Settings{RenewToken: new(true)}))).To(Succeed())
 		renewed := &corev1.Secret{}
 		Eventually(ctx, testEnv.Hub.Get).WithArguments(client.ObjectKey{Namespace: mc.Namespace, Name: mc.RenewedTokenSecret()}, renewed).Should(Succeed())
 		Eventually(ctx, current).Should(And(isReady, HaveField("Status.Conditions", Not(ContainElement(HaveField("Type", fleetv1.CredentialExpiresCondition))))))
@@ -122,7 +122,7 @@ var _ = Describe("A registration", Ordered, func() {
 		Expect(token("windlass-engine")).To(MatchError(ContainSubstring("forbidden")))
 
 		p, mc = registrar(ctx, "f")
-		Expect(p.Register(ctx, mc, with(register.Settings{RenewToken: new(false)}))).To(Succeed())
+		Expect(p.Register(ctx, mc, with(setup.Settings{RenewToken: new(false)}))).To(Succeed())
 		Expect(secrets(ctx)).NotTo(ContainElement(mc.RenewedTokenSecret()))
 		Eventually(ctx, func() error { return token("windlass-member" + identity) }).Should(MatchError(ContainSubstring("forbidden")))
 	}, NodeTimeout(time.Minute))
@@ -146,7 +146,7 @@ var _ = Describe("A registration", Ordered, func() {
 		Eventually(ctx, upgrades).Should(ConsistOf(ContainSubstring(policy.ReasonProviderAbsent)))
 
 		p, mc := registrar(ctx, "g")
-		Expect(p.Register(ctx, mc, with(register.Settings{Refresh: "K8sd", Namespaces: []string{"shop"}}))).To(Succeed())
+		Expect(p.Register(ctx, mc, with(setup.Settings{Refresh: "K8sd", Namespaces: []string{"shop"}}))).To(Succeed())
 		Eventually(ctx, upgrades).Should(ConsistOf(HavePrefix("Succeeded ")))
 	}, NodeTimeout(2*time.Minute))
 
@@ -178,7 +178,7 @@ var _ = Describe("A registration", Ordered, func() {
 		Eventually(ctx, current).Should(And(isReady, HaveField("Status.MachinePoolsUnread", true)))
 
 		p, mc := registrar(ctx, "h")
-		Expect(p.Register(ctx, mc, with(register.Settings{}))).To(Succeed())
+		Expect(p.Register(ctx, mc, with(setup.Settings{}))).To(Succeed())
 		Expect(current(ctx)).To(HaveField("Status.MachinePoolsUnread", false))
 	}, NodeTimeout(time.Minute))
 })

@@ -18,7 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
@@ -38,9 +38,9 @@ var _ = It("connects with 100 namespaces and the optional permissions, and finds
 	_, err = member.Cluster(ctx, build.Cluster(last, "de-1"))
 	Expect(err).NotTo(HaveOccurred())
 
-	p := &register.Registrar{
-		Hub:    register.Hub{Client: testEnv.Hub, Namespace: env.HubNamespace},
-		Member: &register.Member{Client: member.Client, Config: member.Config, Server: member.Config.Host},
+	p := &setup.Registrar{
+		Hub:    setup.Hub{Client: testEnv.Hub, Namespace: env.HubNamespace},
+		Member: &setup.Member{Client: member.Client, Config: member.Config, Server: member.Config.Host},
 		Out:    io.Discard, Suffix: "a", Program: "windlass",
 	}
 	current := func() *fleetv1.ManagementCluster {
@@ -54,7 +54,7 @@ var _ = It("connects with 100 namespaces and the optional permissions, and finds
 		Expect(err).NotTo(HaveOccurred())
 		return p.Unregister(ctx, mc, false)
 	})
-	Expect(p.Register(ctx, current(), register.Options{
+	Expect(p.Register(ctx, current(), setup.Options{
 		Namespaces: namespaces, Access: "Upgrade", Refresh: "K8sd", WorkloadAccess: "RunJobs",
 		ClusterAPI: new(true), RollbackPatches: new(true), GuardVersions: new(true), SetWorkerRelease: new(true), RenewToken: new(true),
 		TokenDuration: time.Hour, Timeout: 3 * time.Minute,

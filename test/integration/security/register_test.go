@@ -19,7 +19,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/version"
 	"github.com/windlass-dev/windlass/test/build"
@@ -40,47 +40,47 @@ var _ = It("registers a management cluster, revokes permissions, and leaves noth
 		Expect(err).NotTo(HaveOccurred())
 	}
 
-	hub := register.Hub{Client: userClient(ctx, "rita", "windlass-registrar"), Namespace: env.HubNamespace}
+	hub := setup.Hub{Client: userClient(ctx, "rita", "windlass-registrar"), Namespace: env.HubNamespace}
 	said := &bytes.Buffer{}
-	rita := func(suffix string) (*register.Registrar, *fleetv1.ManagementCluster) {
+	rita := func(suffix string) (*setup.Registrar, *fleetv1.ManagementCluster) {
 		said.Reset()
 		mc, err := hub.Find(ctx, name)
 		Expect(err).NotTo(HaveOccurred())
-		return &register.Registrar{
-			Hub: hub, Member: &register.Member{Client: member.Client, Config: member.Config, Server: member.Config.Host},
+		return &setup.Registrar{
+			Hub: hub, Member: &setup.Member{Client: member.Client, Config: member.Config, Server: member.Config.Host},
 			Out: said, Suffix: suffix, Program: "windlass",
 		}, mc
 	}
-	again := func(suffix string, s register.Settings) string {
+	again := func(suffix string, s setup.Settings) string {
 		GinkgoHelper()
 		p, mc := rita(suffix)
-		Expect(p.Register(ctx, mc, register.Options{Settings: s, TokenDuration: time.Hour, Timeout: time.Minute})).To(Succeed())
+		Expect(p.Register(ctx, mc, setup.Options{Settings: s, TokenDuration: time.Hour, Timeout: time.Minute})).To(Succeed())
 		return strings.Join(strings.Fields(said.String()), " ")
 	}
 
-	Expect(again("a", register.Settings{Namespaces: []string{"shop"}})).To(ContainSubstring("The hub has read-only access"))
+	Expect(again("a", setup.Settings{Namespaces: []string{"shop"}})).To(ContainSubstring("The hub has read-only access"))
 	expectReadOnlyPlan(ctx, name, member)
 
-	text := again("b", register.Settings{Access: "Upgrade"})
+	text := again("b", setup.Settings{Access: "Upgrade"})
 	Expect(text).To(And(ContainSubstring("1 cluster, 2 machines (v1."), ContainSubstring("The Canonical Kubernetes providers are not running")))
 	Expect(text).NotTo(ContainSubstring("Warning"))
 	Expect(remainingNames(ctx, member.Client, &rbacv1.RoleBindingList{})).To(ContainElement("windlass-member-secrets" + officeSuffix))
 
 	Eventually(tryWorkerRelease).WithArguments(ctx, member).Should(MatchError(ContainSubstring("may change only annotations")))
-	Expect(again("r", register.Settings{SetWorkerRelease: new(true)})).To(ContainSubstring("may set the snap of new workers"))
+	Expect(again("r", setup.Settings{SetWorkerRelease: new(true)})).To(ContainSubstring("may set the snap of new workers"))
 	Eventually(tryWorkerRelease).WithArguments(ctx, member).Should(Succeed())
 
-	Expect(again("s", register.Settings{ClusterAPI: new(true), RollbackPatches: new(false), GuardVersions: new(false)})).NotTo(ContainSubstring("earlier patch"))
+	Expect(again("s", setup.Settings{ClusterAPI: new(true), RollbackPatches: new(false), GuardVersions: new(false)})).NotTo(ContainSubstring("earlier patch"))
 	Eventually(tryEarlierPatch).WithArguments(ctx, member).Should(MatchError(HaveSuffix("with --rollback-patches")))
-	Expect(again("t", register.Settings{RollbackPatches: new(true)})).To(And(ContainSubstring("to an earlier patch"), Not(ContainSubstring("Warning"))))
+	Expect(again("t", setup.Settings{RollbackPatches: new(true)})).To(And(ContainSubstring("to an earlier patch"), Not(ContainSubstring("Warning"))))
 	Eventually(tryEarlierPatch).WithArguments(ctx, member).Should(Succeed())
-	Expect(again("u", register.Settings{GuardVersions: new(true), MinApprovals: new(int32(1))})).To(And(ContainSubstring("keeps other clients"), Not(ContainSubstring("Warning"))))
-	Expect(again("v", register.Settings{})).To(ContainSubstring("keeps other clients"))
+	Expect(again("u", setup.Settings{GuardVersions: new(true), MinApprovals: new(int32(1))})).To(And(ContainSubstring("keeps other clients"), Not(ContainSubstring("Warning"))))
+	Expect(again("v", setup.Settings{})).To(ContainSubstring("keeps other clients"))
 	_, registered := rita("")
 	Expect(registered.Spec.MinApprovals).To(BeEquivalentTo(1))
 	Expect(meta.IsStatusConditionTrue(registered.Status.Conditions, fleetv1.WriteConfinedCondition)).To(BeTrue(), "%+v", registered.Status.Conditions)
 
-	Expect(again("c", register.Settings{Access: "ReadOnly"})).To(ContainSubstring("The hub has read-only access"))
+	Expect(again("c", setup.Settings{Access: "ReadOnly"})).To(ContainSubstring("The hub has read-only access"))
 	Expect(remainingNames(ctx, member.Client, &rbacv1.RoleBindingList{})).To(ConsistOf("windlass-member-read" + officeSuffix))
 	Expect(remainingNames(ctx, testEnv.Hub, &corev1.SecretList{}, client.InNamespace(env.HubNamespace))).To(
 		And(ContainElement("office-kubeconfig-c"), Not(ContainElement("office-kubeconfig-b"))))

@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/env"
 )
@@ -87,15 +87,15 @@ var _ = Describe("a registrar", func() {
 
 	It("is refused before anything is written if a custom role cannot list the clusters", func(ctx SpecContext) {
 		write := rbacv1.PolicyRule{APIGroups: []string{fleetv1.GroupVersion.Group}, Resources: []string{"managementclusters"}, Verbs: []string{"*"}}
-		hub := register.Hub{Client: userClient(ctx, "custom", roleFor(ctx, write, onSecrets("create"))), Namespace: env.HubNamespace}
+		hub := setup.Hub{Client: userClient(ctx, "custom", roleFor(ctx, write, onSecrets("create"))), Namespace: env.HubNamespace}
 		mc, err := hub.Find(ctx, "custom")
 		Expect(err).NotTo(HaveOccurred())
 		member, err := testEnv.World.Management(ctx, "custom")
 		Expect(err).NotTo(HaveOccurred())
-		p := &register.Registrar{
-			Hub: hub, Member: &register.Member{Client: member.Client, Config: member.Config, Server: member.Config.Host}, Out: io.Discard, Suffix: "a",
+		p := &setup.Registrar{
+			Hub: hub, Member: &setup.Member{Client: member.Client, Config: member.Config, Server: member.Config.Host}, Out: io.Discard, Suffix: "a",
 		}
-		Expect(p.Register(ctx, mc, register.Options{TokenDuration: time.Hour, Timeout: time.Minute})).To(MatchError(ContainSubstring("Nothing was changed; ask for")))
+		Expect(p.Register(ctx, mc, setup.Options{TokenDuration: time.Hour, Timeout: time.Minute})).To(MatchError(ContainSubstring("Nothing was changed; ask for")))
 		Expect(remainingNames(ctx, testEnv.Hub, &fleetv1.ManagementClusterList{}, client.InNamespace(env.HubNamespace))).NotTo(ContainElement("custom"))
 	}, SpecTimeout(2*time.Minute))
 })

@@ -18,7 +18,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
@@ -30,21 +30,21 @@ var _ = Describe("Tenants that share a management cluster", Ordered, func() {
 	const red, blue = "red", "blue"
 	var member *env.Management
 	var original []string
-	hubs := map[string]register.Hub{}
+	hubs := map[string]setup.Hub{}
 
-	registrar := func(ctx context.Context, tenant string) (*register.Registrar, *fleetv1.ManagementCluster) {
+	registrar := func(ctx context.Context, tenant string) (*setup.Registrar, *fleetv1.ManagementCluster) {
 		GinkgoHelper()
 		mc, err := hubs[tenant].Find(ctx, bank)
 		Expect(err).NotTo(HaveOccurred())
-		return &register.Registrar{
-			Hub: hubs[tenant], Member: &register.Member{Client: member.Client, Config: member.Config, Server: member.Config.Host},
+		return &setup.Registrar{
+			Hub: hubs[tenant], Member: &setup.Member{Client: member.Client, Config: member.Config, Server: member.Config.Host},
 			Out: GinkgoWriter, Suffix: strconv.FormatInt(mc.Generation, 10), Program: "windlass", HubAddress: testEnv.Server.Config.Host,
 		}, mc
 	}
-	registers := func(ctx context.Context, tenant string, s register.Settings) {
+	registers := func(ctx context.Context, tenant string, s setup.Settings) {
 		GinkgoHelper()
 		p, mc := registrar(ctx, tenant)
-		Expect(p.Register(ctx, mc, register.Options{Settings: s, TokenDuration: 24 * time.Hour, Timeout: time.Minute})).To(Succeed())
+		Expect(p.Register(ctx, mc, setup.Options{Settings: s, TokenDuration: 24 * time.Hour, Timeout: time.Minute})).To(Succeed())
 	}
 	unregisters := func(ctx context.Context, tenant string) {
 		GinkgoHelper()
@@ -94,11 +94,11 @@ var _ = Describe("Tenants that share a management cluster", Ordered, func() {
 			})).To(Succeed())
 		}
 		for _, tenant := range []string{env.HubNamespace, red, blue} {
-			hubs[tenant] = register.Hub{Client: userClientIn(ctx, tenant, tenant, "windlass-registrar", "windlass-viewer"), Namespace: tenant}
+			hubs[tenant] = setup.Hub{Client: userClientIn(ctx, tenant, tenant, "windlass-registrar", "windlass-viewer"), Namespace: tenant}
 		}
 		original = objects(ctx)
 		for _, tenant := range []string{red, blue} {
-			registers(ctx, tenant, register.Settings{Access: "Upgrade", WorkloadAccess: "None", Namespaces: []string{tenant}, RenewToken: new(true)})
+			registers(ctx, tenant, setup.Settings{Access: "Upgrade", WorkloadAccess: "None", Namespaces: []string{tenant}, RenewToken: new(true)})
 		}
 	}, NodeTimeout(3*time.Minute))
 
@@ -135,11 +135,11 @@ var _ = Describe("Tenants that share a management cluster", Ordered, func() {
 		Expect(hubs[red].Patch(ctx, mc, merge(`{"spec":{"namespaces":["red","blue"],"workloadAccess":"Read"}}`))).To(Succeed())
 		before := objects(ctx)
 		p, mc := registrar(ctx, red)
-		Expect(p.Register(ctx, mc, register.Options{TokenDuration: 24 * time.Hour, Timeout: time.Minute})).
+		Expect(p.Register(ctx, mc, setup.Options{TokenDuration: 24 * time.Hour, Timeout: time.Minute})).
 			To(MatchError(ContainSubstring("add --namespaces=red,blue --workload-access=Read;")))
 		Expect(objects(ctx)).To(Equal(before))
-		registers(ctx, red, register.Settings{Namespaces: []string{red}, WorkloadAccess: "None"})
-		registers(ctx, red, register.Settings{})
+		registers(ctx, red, setup.Settings{Namespaces: []string{red}, WorkloadAccess: "None"})
+		registers(ctx, red, setup.Settings{})
 		Expect(claimable(ctx, credential(ctx, red))).To(ConsistOf(red))
 	})
 
@@ -154,7 +154,7 @@ var _ = Describe("Tenants that share a management cluster", Ordered, func() {
 	})
 
 	It("keep the legacy identity when they renew it", func(ctx SpecContext) {
-		registers(ctx, env.HubNamespace, register.Settings{})
+		registers(ctx, env.HubNamespace, setup.Settings{})
 		Expect(objects(ctx)).To(Equal(original))
 		Expect(claimable(ctx, credential(ctx, env.HubNamespace))).To(ConsistOf("shop"))
 	})

@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package checkout
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// This file, with the other files marking*.go, adds the markers of a ClusterRepository to the files of a checkout. It never writes
+// them.
+//
+// Text alone does not show whose line a version is, so each candidate is changed and rendered. A cluster is marked as a whole or not
+// at all: its markers must change nothing now, and a trial release that the hub's own code writes must change only its versions, its
+// node images and the names of its templates.
+
+// ClusterToMark is a cluster to mark.
+type ClusterToMark struct {
+	Inventory *fleetv1.WorkloadCluster
+	// Source renders its objects, and may render those of other clusters too.
+	Source Source
+}
+
+// Marking is the proposed change of a checkout.
+type Marking struct {
+	// Files are the edited files, sorted by path.
+	Files []MarkedFile
+	// Clusters has the order of the argument of Mark.
+	Clusters []MarkOutcome
+}
+
+// MarkedFile is the new content of a file, with its path from the root of the checkout.
+type MarkedFile struct {
+	Path string
+	Data []byte
+}
+
+// MarkOutcome describes one cluster.
+type MarkOutcome struct {
+	Cluster *fleetv1.WorkloadCluster
+	// Path is the directory or the file with all its markers. It is empty if there is a Problem.
+	Path string
+	// Files have its markers, and are sorted.
+	Files []string
+	// Values are those that its markers need from each release, sorted by name.
+	Values []MarkedValue
+	// Markers counts all its markers, and Added the new ones.
+	Markers, Added int
+	// Kept are the templates that get the annotation against pruning, each as its kind and name.
+	Kept []string
+	// Problem is why the cluster is not marked. Nothing is edited for it then.
+	Problem string
+	// Unsure are the lines that may belong to a release, and get no marker.
+	Unsure []MarkedLine
+	// Patch gives a cluster that inherits its version or its image values of its own. It is among the edits, unless there is a Problem.
+	Patch    *Patch
+	Warnings []string
+}
+
+func (o *MarkOutcome) warn(warning string) {
+	if !slices.Contains(o.Warnings, warning) {
+		o.Warnings = append(o.Warnings, warning)
+	}
+}
+
+// MarkedValue is a value of a release, with the text that the cluster has now. That is empty if an existing marker does not show it.
+type MarkedValue struct{ Name, Current string }
+
+// MarkedLine is a line without a marker.
+type MarkedLine struct {
+	Path   string
+	Number int
+	Why    string
+}
+
+// String returns the place of the line, and why it has no marker.
+func (l MarkedLine) String() string { return fmt.Sprintf("%s:%d: %s", l.Path, l.Number, l.Why) }
+
+// Patch has items for the list "patches" in the file Path.
+type Patch struct{ Path, Text string }
+
+// Mark returns the edits for the clusters of a checkout, whose root is dir.
+func Mark(checkout *Checkout, dir string, clusters []ClusterToMark) Marking {
+	w := newWorkspace(checkout, dir, clusters)
+	var jobs []*job
+	for i := range clusters {
+		j := newJob(w, i)
+		err := j.run()
+		j.outcome.Unsure = j.unsureLines()
+		if err != nil {
+			j.fail(err)
+		}
+		jobs = append(jobs, j)
+	}
+	refuseOverlaps(jobs)
+
+	var result Marking
+	var insertions []edit
+	for _, j := range jobs {
+		insertions = append(insertions, j.edits...)
+		result.Clusters = append(result.Clusters, j.outcome)
+	}
+	edited := w.apply(insertions)
+	for _, path := range slices.Sorted(maps.Keys(edited)) {
+		result.Files = append(result.Files, MarkedFile{path, edited[path]})
+	}
+	return result
+}
+
+// refuseOverlaps fails the clusters whose path has the markers of another one, since the hub would write both.
+func refuseOverlaps(jobs []*job) {
+	problems := map[*job]string{}
+	for _, j := range jobs {
+		for _, other := range jobs {
+			own, theirs := j.outcome.Path, other.outcome.Path
+			if j == other || own == "" || theirs == "" {
+				continue
+			}
+			if isWithin(own, theirs) || isWithin(theirs, own) {
+				problems[j] = cmp.Or(problems[j], fmt.Sprintf("its markers would be in %s, and those of %s in %s; give each cluster its own file or directory",
+					own, other.wc.Path(), theirs))
+			}
+		}
+	}
+	for j, problem := range problems {
+		j.fail(errors.New(problem))
+	}
+}
+
+// isWithin reports whether a path is root, or below it.
+func isWithin(path, root string) bool {
+	return root == "." || path == root || strings.HasPrefix(path, root+"/")
+}

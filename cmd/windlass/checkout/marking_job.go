@@ -1,0 +1,168 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package checkout
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// job marks one cluster.
+type job struct {
+	*workspace
+	graph
+
+	index int
+	wc    *fleetv1.WorkloadCluster
+	id    ObjectID
+	// targets are its versions, followed by its images.
+	targets []target
+	// reached are the fields that a marker changes, and chosen those for which the user has written that marker.
+	reached, chosen map[field]bool
+	// values maps the names in its markers to their current text.
+	values map[string]string
+	// marked are the lines that have or get a marker of this cluster, and markedFiles their files.
+	marked      map[line]bool
+	markedFiles []string
+	// inherited are the fields that a base or a shared file sets.
+	inherited map[field]bool
+	doubts    []doubt
+	edits     []edit
+	outcome   MarkOutcome
+}
+
+func newJob(w *workspace, index int) *job {
+	wc := w.clusters[index].Inventory
+	return &job{
+		workspace: w, index: index, wc: wc, outcome: MarkOutcome{Cluster: wc},
+		reached: map[field]bool{}, chosen: map[field]bool{}, inherited: map[field]bool{}, values: map[string]string{}, marked: map[line]bool{},
+	}
+}
+
+func (j *job) run() error {
+	if err := j.findTargets(); err != nil {
+		return err
+	}
+	j.readMarkers()
+	j.markTargets()
+	if err := j.patchInherited(); err != nil {
+		return err
+	}
+	if err := j.renameTemplates(); err != nil {
+		return err
+	}
+	if err := j.keepTemplates(); err != nil {
+		return err
+	}
+	return j.prove()
+}
+
+// fail withdraws all edits, because half of a cluster's markers can replace its machines with a wrong image.
+func (j *job) fail(err error) {
+	j.edits = nil
+	j.outcome = MarkOutcome{Cluster: j.wc, Problem: err.Error(), Unsure: j.outcome.Unsure}
+	if inherits, is := errors.AsType[*inheritanceError](err); is {
+		j.outcome.Patch = inherits.patch
+	}
+}
+
+func (j *job) baseline() Rendering { return j.baselines[j.index] }
+
+func (j *job) owns(id ObjectID) bool { return slices.Contains(j.owners[id], j.id) }
+
+// findTargets finds the cluster's objects, and the fields in them that a release has to change.
+func (j *job) findTargets() error {
+	if err := j.failures[j.index]; err != nil {
+		return fmt.Errorf("its files cannot be rendered: %w", err)
+	}
+	if j.wc.Status.ControlPlane == nil {
+		return errors.New("it has no control plane whose version could be compared with Git")
+	}
+	j.graph = newGraph(j.baseline().Objects)
+	ref := j.wc.Spec.Cluster
+	j.id = ObjectID{Kind: "Cluster", Namespace: ref.Namespace, Name: ref.Name}
+	if cluster, found := j.find("Cluster", ref.Namespace, ref.Name); found {
+		j.id = cluster.ID()
+	}
+	groups := nodeGroups(j.wc)
+	if j.wc.Status.ClusterClass != "" {
+		groups = []fleetv1.OwnerStatus{{Kind: "Cluster", Name: ref.Name, Version: groups[0].Version}}
+	}
+	for _, group := range groups {
+		if err := j.addVersion(group); err != nil {
+			return err
+		}
+	}
+	return j.addImages()
+}
+
+func (j *job) addVersion(group fleetv1.OwnerStatus) error {
+	o, found := j.find(group.Kind, j.wc.Spec.Cluster.Namespace, group.Name)
+	if !found && len(j.baseline().Failures) > 0 {
+		return fmt.Errorf("%s %s is not among the rendered objects: %w", group.Kind, group.Name, j.baseline().Failures[0])
+	}
+	if !found {
+		source := j.clusters[j.index].Source
+		return fmt.Errorf("%s %s is not among the objects that %s renders", group.Kind, group.Name, cmp.Or(source.Name, source.Path))
+	}
+	j.adopt(j.id, o.ID())
+	spec := specOf(o)
+	for _, path := range versionPaths {
+		if spec[path] != "" {
+			j.targets = append(j.targets, target{field: field{o.ID(), path}, object: o, current: spec[path]})
+			return nil
+		}
+	}
+	return fmt.Errorf("%s %s has no Kubernetes version in Git", group.Kind, group.Name)
+}
+
+// addImages uses the values of a drafted policy, because the hub refuses a marker whose value the policy lacks.
+func (j *job) addImages() error {
+	names := findings.ValueNames(j.wc)
+	for _, o := range j.objects {
+		if !j.owns(o.ID()) {
+			continue
+		}
+		spec := specOf(o)
+		for _, path := range slices.Sorted(maps.Keys(spec)) {
+			holdsImages := j.isMachineTemplate(o.ID()) || variablePath.MatchString(path)
+			if name := names[spec[path]]; name != "" && holdsImages && j.mayBeImage(o.ID(), path) {
+				j.targets = append(j.targets, target{field{o.ID(), path}, o, spec[path], name})
+			}
+		}
+	}
+	for _, image := range slices.Sorted(maps.Keys(names)) {
+		if !slices.ContainsFunc(j.targets, func(t target) bool { return t.current == image }) {
+			return fmt.Errorf("it runs with %s, which its objects in Git do not have; sync the cluster or correct the files", image)
+		}
+	}
+	return nil
+}
+
+func (g graph) isMachineTemplate(id ObjectID) bool {
+	for from, to := range g.references {
+		if to == id && isTemplate(id) && strings.Contains(from.path, ".infrastructure") {
+			return true
+		}
+	}
+	return false
+}
+
+// mayBeImage excludes the fields of a template that only happen to equal an image, as a disk size can equal the ID of one.
+func (j *job) mayBeImage(id ObjectID, path string) bool {
+	if !isTemplate(id) {
+		return true
+	}
+	return slices.ContainsFunc(nodeGroups(j.wc), func(group fleetv1.OwnerStatus) bool {
+		return group.KubeletSource != nil &&
+			slices.ContainsFunc(group.KubeletSource.Images, func(f fleetv1.ImageField) bool { return path == "spec.template.spec."+f.Field })
+	})
+}

@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package checkout
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// effect is what some edited files do to the rendered objects.
+type effect struct {
+	// changes are those in the cluster's Source, without those of objects that only pass values on.
+	changes []change
+	// other is another cluster that changes, if any.
+	other string
+	err   error
+}
+
+func (j *job) effectOf(files map[string][]byte) effect {
+	all, err := j.changes(j.index, files)
+	e := effect{err: err}
+	for _, c := range all {
+		if j.passesOn(c.object) {
+			continue
+		}
+		e.changes = append(e.changes, c)
+		for _, owner := range j.owners[c.object.ID()] {
+			if owner != j.id && !isPruneChange(c) {
+				e.other = owner.Name
+			}
+		}
+	}
+	if e.other == "" && len(e.changes) > 0 {
+		e.other = j.otherSourceChanged(files)
+	}
+	return e
+}
+
+// passesOn reports whether an object is an input of the rendering, such as a HelmRelease, or a ConfigMap with its values.
+func (g graph) passesOn(o Object) bool {
+	if g.isCarrier(o.ID()) {
+		return true
+	}
+	if kind := o.GetKind(); kind != "ConfigMap" && kind != "Secret" {
+		return false
+	}
+	return slices.ContainsFunc(g.objects, func(user Object) bool {
+		if !g.isCarrier(user.ID()) {
+			return false
+		}
+		for path, name := range specOf(user) {
+			if name == o.GetName() && inputPath.MatchString(path) {
+				return true
+			}
+		}
+		return false
+	})
+}
+
+var inputPath = regexp.MustCompile(`\.(?:valuesFrom|substituteFrom)\[\d+\]\.name$`)
+
+// otherSourceChanged returns a cluster with another Source whose objects change with some files.
+func (j *job) otherSourceChanged(files map[string][]byte) string {
+	for i, c := range j.clusters {
+		reads := slices.ContainsFunc(j.baselines[i].Files, func(path string) bool { return files[path] != nil })
+		if !reads || j.sameSource[i] == j.sameSource[j.index] {
+			continue
+		}
+		changes, err := j.changes(i, files)
+		// One Source can include another, and then renders this cluster too.
+		isForeign := func(change change) bool {
+			isOwn := j.owns(change.object.ID()) && c.Inventory.Spec.Cluster != j.wc.Spec.Cluster
+			return !isOwn && !isPruneChange(change) && !j.passesOn(change.object)
+		}
+		if err != nil || slices.ContainsFunc(changes, isForeign) {
+			return c.Inventory.Spec.Cluster.Name
+		}
+	}
+	return ""
+}
+
+func (j *job) probe(edits ...edit) effect { return j.effectOf(j.apply(edits)) }
+
+func (e effect) has(f field) bool {
+	return slices.ContainsFunc(e.changes, func(c change) bool { return c.field() == f })
+}
+
+// stray returns the first change that is not a part of a release of this cluster.
+func (j *job) stray(e effect) (change, bool) {
+	for _, c := range e.changes {
+		if !j.chosen[c.field()] && !j.belongsToRelease(c) {
+			return c, true
+		}
+	}
+	return change{}, false
+}
+
+func (j *job) belongsToRelease(c change) bool {
+	id := c.object.ID()
+	switch {
+	case !j.owns(id):
+		return false
+	case isTemplate(id) && strings.HasPrefix(c.Path, "metadata."): // Charts also put a checksum into an annotation.
+		return c.Path != "metadata.namespace"
+	case isTemplate(j.references[c.field()]):
+		return true
+	}
+	// One variable often sets the version in a label or a bootstrap command too.
+	return slices.ContainsFunc(j.targets, func(t target) bool {
+		isGroup := isTemplate(id) || slices.ContainsFunc(j.targets, func(other target) bool { return other.id == id })
+		repeatsTarget := isGroup && c.Path != namePath && hasWord(c.Before, t.word())
+		return t.field == c.field() || repeatsTarget
+	})
+}
+
+// word returns the text to search for. A version may be written without its v.
+func (t target) word() string {
+	if t.value == "" {
+		return strings.TrimPrefix(t.current, "v")
+	}
+	return t.current
+}
+
+func (c change) String() string {
+	return fmt.Sprintf("%s of %s %s", c.Path, c.object.GetKind(), c.object.GetName())
+}
+
+// isBase reports whether a file is meant for several clusters, although this checkout may show only one of them: a kustomization
+// elsewhere includes it, and its path does not name the cluster.
+func (j *job) isBase(file string) bool {
+	if hasWord(file, j.wc.Spec.Cluster.Name) {
+		return false
+	}
+	for _, k := range j.baseline().Files {
+		if !isKustomization(k) || isWithin(file, path.Dir(k)) {
+			continue
+		}
+		for _, l := range j.linesOf(k) {
+			for _, up := range parentPath.FindAllString(l.code(), -1) {
+				if isWithin(file, path.Join(path.Dir(k), up)) {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
+var parentPath = regexp.MustCompile(`\.\./[^\s,\]}"']*`)
+
+func isKustomization(file string) bool {
+	return slices.Contains([]string{"kustomization.yaml", "kustomization.yml", "Kustomization"}, path.Base(file))
+}
+
+// allLines returns the lines of the files that the cluster's Source reads.
+func (j *job) allLines() (all []line) {
+	for _, file := range j.baseline().Files {
+		all = append(all, j.linesOf(file)...)
+	}
+	return all
+}

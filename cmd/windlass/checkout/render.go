@@ -1,0 +1,267 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package checkout
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+const (
+	// maxDepth and maxSources end a chain of sources that generate each other.
+	maxDepth   = 10
+	maxSources = 10_000
+	// keptBuilds is how many builds of one source are cached beside the first, which usually is that of the unchanged files.
+	keptBuilds = 3
+)
+
+// Render returns the objects of a source, with the files in replaced instead of those of the checkout. The error is an *Error.
+func (c *Checkout) Render(source Source, replaced map[string][]byte) (Rendering, error) {
+	r := &rendering{view: c.view(replaced), objects: map[ObjectID]*unstructured.Unstructured{}, started: map[string]bool{}}
+	for _, known := range source.Known {
+		r.objects[idOf(known)] = known
+	}
+	source.Path = clean(source.Path)
+	source.Name = cmp.Or(source.Name, source.Path)
+	if failure := r.render(nested{Source: source}); failure != nil {
+		return Rendering{}, failure
+	}
+	for len(r.queue) > 0 {
+		// One source can render the ConfigMap that another reads, so those that lack an input go last.
+		i := max(0, slices.IndexFunc(r.queue, func(n nested) bool { return r.hasInputs(n.Source) }))
+		next := r.queue[i]
+		r.queue = slices.Delete(r.queue, i, i+1)
+		if failure := r.render(next); failure != nil {
+			r.result.Failures = append(r.result.Failures, failure)
+		}
+	}
+	slices.Sort(r.result.Files)
+	slices.Sort(r.result.Missing)
+	r.result.Files = slices.Compact(r.result.Files)
+	r.result.Missing = slices.Compact(r.result.Missing)
+	return r.result, nil
+}
+
+// rendering is one call of Render.
+type rendering struct {
+	view    *view
+	queue   []nested
+	started map[string]bool
+	// objects has what references can name.
+	objects map[ObjectID]*unstructured.Unstructured
+	result  Rendering
+}
+
+// nested is a source with the names of those that have led to it.
+type nested struct {
+	Source
+	parents []string
+}
+
+// render adds the objects of one source to the result, and queues the sources among them.
+func (r *rendering) render(n nested) *RenderError {
+	if len(n.parents) > maxDepth || len(r.started) > maxSources {
+		return failureOf(n.Name, unsupported("too many sources lead to it"))
+	}
+	if err := r.inCheckout(n); err != nil {
+		return failureOf(n.Name, err)
+	}
+	in := r.inputsOf(n.Source)
+	key, err := json.Marshal(in)
+	if err != nil {
+		return failureOf(n.Name, err)
+	}
+	if r.started[string(key)] {
+		return nil
+	}
+	r.started[string(key)] = true
+	b := r.view.cached(string(key), in)
+	r.result.Files = slices.AppendSeq(r.result.Files, maps.Keys(b.seen))
+	r.result.Missing = append(r.result.Missing, b.missing...)
+	if b.failure != nil {
+		return b.failure
+	}
+
+	sources, failures := r.sourcesAmong(b)
+	// A bootstrapped directory has the Kustomization that applies it, which knows better how.
+	if i := slices.IndexFunc(sources, func(s Source) bool { return s.Path == n.Path && s.Tool != "" }); i >= 0 && n.Tool == "" {
+		return r.render(nested{Source: sources[i], parents: n.parents})
+	}
+	r.result.Objects = append(r.result.Objects, b.objects...)
+	r.result.Failures = append(r.result.Failures, failures...)
+	parents := append(slices.Clone(n.parents), n.Name)
+	for _, source := range sources {
+		if !slices.Contains(parents, source.Name) {
+			r.queue = append(r.queue, nested{Source: source, parents: parents})
+		}
+	}
+	return nil
+}
+
+func (r *rendering) sourcesAmong(b *build) (sources []Source, failures []*RenderError) {
+	sources = slices.Clone(b.below)
+	for _, object := range b.objects {
+		r.objects[object.ID()] = object.Unstructured
+		found, err := r.view.SourcesOf(object.Unstructured)
+		if err != nil {
+			failures = append(failures, failureOf(object.ID().String(), err))
+		}
+		sources = append(sources, found...)
+	}
+	return sources, failures
+}
+
+// inCheckout returns an error for a source whose files are elsewhere.
+func (r *rendering) inCheckout(n nested) error {
+	if repository := r.objects[n.repository]; repository != nil {
+		if url, _, _ := unstructured.NestedString(repository.Object, "spec", "url"); r.view.isOther(url) {
+			return unsupported("its files are in another repository")
+		}
+	}
+	probe := r.view.fresh()
+	if exists, _ := probe.stat(n.Path); exists {
+		return nil
+	}
+	if probe.refusal != nil {
+		return probe.refusal
+	}
+	return unsupported("%s is not in the checkout", n.Path)
+}
+
+func failureOf(source string, err error) *RenderError {
+	if failure, is := errors.AsType[*RenderError](err); is {
+		return &RenderError{Source: source, Broken: failure.Broken, Cause: failure.Cause}
+	}
+	return &RenderError{Source: source, Broken: true, Cause: strings.Join(strings.Fields(err.Error()), " ")}
+}
+
+// build is the output of one source, without that of the sources in it.
+type build struct {
+	objects []Object
+	// below are the kustomizations and charts in a directory that no known tool reads.
+	below   []Source
+	missing []string
+	failure *RenderError
+	// seen and added are the files on which the output depends.
+	seen  map[string][]byte
+	added []string
+}
+
+// cached returns the build of a source, and repeats it only if a file that it has read differs.
+func (v *view) cached(key string, in inputs) *build {
+	builds := v.builds[key]
+	if i := slices.IndexFunc(builds, v.matches); i >= 0 {
+		return builds[i]
+	}
+	if len(builds) > keptBuilds {
+		builds = slices.Delete(builds, 1, 2)
+	}
+	b := v.fresh().build(in)
+	v.builds[key] = append(builds, b)
+	return b
+}
+
+func (v *view) matches(b *build) bool {
+	for name, seen := range b.seen {
+		now, replaced := v.replaced[name]
+		if !replaced {
+			now = v.files[name]
+		}
+		if !bytes.Equal(now, seen) {
+			return false
+		}
+	}
+	return slices.Equal(v.added, b.added)
+}
+
+func (v *view) build(in inputs) *build {
+	b := &build{seen: v.seen, added: v.added, missing: slices.Clone(in.Missing)}
+	err := v.fill(b, in)
+	if err == nil && in.PostBuild != nil {
+		b.objects, err = substituteAll(b.objects, in)
+	}
+	switch {
+	case v.refusal != nil:
+		b.failure = failureOf(in.Name, v.refusal)
+	case err != nil:
+		b.failure = failureOf(in.Name, err)
+	}
+	for i, object := range b.objects {
+		b.objects[i] = in.adopt(object)
+	}
+	return b
+}
+
+// fill chooses how to read the source's path, as its tool does.
+func (v *view) fill(b *build, in inputs) (err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			err = unsupported("its files crash the renderer: %v", cause)
+		}
+	}()
+	switch {
+	case in.Tool == ArgoCD && v.isFile(path.Join(in.Path, ".argocd-source.yaml")):
+		return unsupported(".argocd-source.yaml overrides its settings")
+	case in.Helm != nil, in.Tool != Flux && v.isChart(in.Path):
+		err = v.chart(b, in)
+	case v.isFile(in.Path):
+		b.objects, err = v.manifests(in.Path, false)
+	case v.kustomizationIn(in.Path) != "":
+		b.objects, err = v.kustomize(in.Source, nil)
+	case in.Tool == Flux:
+		b.objects, err = v.fluxDirectory(in.Source)
+	case in.Tool == ArgoCD:
+		b.objects, err = v.argoDirectory(in.Source)
+	default:
+		b.objects, b.below, err = v.anyDirectory(in.Path)
+	}
+	if err != nil {
+		return err
+	}
+	for _, object := range b.objects {
+		if object.GetName() == "" && in.Tool == Flux {
+			return fmt.Errorf("a %s in %s has no name", object.GetKind(), object.File)
+		}
+	}
+	return nil
+}
+
+// adopt adds what the source says about one of its objects.
+func (s Source) adopt(o Object) Object {
+	if s.Namespace != "" && o.GetNamespace() == "" && !clusterScoped(o) {
+		o.Unstructured = o.DeepCopy()
+		o.SetNamespace(s.Namespace)
+	}
+	o.Source = s.Name
+	o.Tool = s.Tool
+	o.Pruned = s.Prune && !s.keeps(o)
+	return o
+}
+
+// keeps reports whether an object tells the source's tool not to delete it.
+func (s Source) keeps(o Object) bool {
+	annotations := o.GetAnnotations()
+	switch {
+	case s.Tool == ArgoCD:
+		options := strings.Split(strings.ReplaceAll(annotations["argocd.argoproj.io/sync-options"], " ", ""), ",")
+		return slices.Contains(options, "Prune=false") || slices.Contains(options, "Prune=confirm")
+	case s.Helm != nil:
+		return annotations["helm.sh/resource-policy"] == "keep"
+	}
+	return o.disables("kustomize.toolkit.fluxcd.io/prune") || o.disables("kustomize.toolkit.fluxcd.io/reconcile")
+}
+
+// disables reports whether the object has a setting of Flux as "disabled", which can be an annotation or a label.
+func (o Object) disables(key string) bool {
+	return strings.EqualFold(o.GetAnnotations()[key], "disabled") || strings.EqualFold(o.GetLabels()[key], "disabled")
+}

@@ -1,0 +1,179 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	"github.com/windlass-dev/windlass/cmd/windlass/input"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	"github.com/windlass-dev/windlass/config"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// planOptions holds the options of the plan command.
+type planOptions struct {
+	*options
+	plan                            forecast.PlanCommand
+	checkouts, contexts, namespaces []string
+	failOn                          string
+	findings                        []string
+	kubeconfig                      string
+	servers                         findings.RepositoryReader
+}
+
+// planCommand plans a policy for the clusters of the hub.
+func planCommand(o *options) *cobra.Command {
+	p := &planOptions{options: o}
+	command := &cobra.Command{
+		Use:   "plan [policy | -f policy.yaml]",
+		Short: "Preview the order and times of a rollout",
+		Long: "plan prints which clusters a policy selects, in which wave and order, and when each is expected to be upgraded.\n" +
+			"It reads the inventory from the hub, from --member-context, or from the files if they contain one. Nothing is created.\n" +
+			"If the files contain several policies and none is named, it prints the plan of each.\n" +
+			"A running rollout of the policy is continued. Upgrades of other policies are not counted.\n" +
+			"For a cluster that a ClusterRepository declares, it prints the changes in Git, or why the hub would refuse them. It fetches\n" +
+			"the branch with the repository's Secret if you may read that. With --checkout it connects to no Git server,\n" +
+			"and renders each commit with Kustomize and Helm.",
+		Example: "  windlass plan production\n  windlass plan -f policy.yaml\n  windlass plan -f policy.yaml -f inventory.yaml -o json\n" +
+			"  windlass plan -f policy.yaml -f repository.yaml --member-context mgmt-eu --checkout ./clusters\n" +
+			"  windlass plan -f hub -f inventory.yaml --checkout . --fail-on refused",
+		Args: onePolicy, ValidArgsFunction: o.completePolicies,
+		RunE: func(c *cobra.Command, args []string) error {
+			attach(c, &p.plan.CommonOptions)
+			p.plan.Policy = cmp.Or(strings.Join(args, ""), p.plan.Policy)
+			return p.print(c)
+		},
+	}
+	flags := command.Flags()
+	commonFlags(flags, &p.plan.CommonOptions)
+	flags.StringArrayVar(&p.checkouts, "checkout", nil, "Local clone to read instead of the Git server: DIR, or NAME=DIR for one ClusterRepository; can be repeated")
+	flags.StringVar(&p.failOn, "fail-on", "", "Exit with code 2 if a commit is refused or its files were not read (refused), or also if it has a warning or the policy names a missing cluster (warning)")
+	flags.StringArrayVar(&p.contexts, "member-context", nil, "Context of your kubeconfig for a management cluster to read instead of the hub; can be repeated")
+	flags.StringVar(&p.kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: as for kubectl")
+	flags.StringSliceVar(&p.namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
+	return command
+}
+
+func (p *planOptions) print(c *cobra.Command) error {
+	checkouts, err := findings.ParseCheckouts(p.checkouts)
+	switch {
+	case err != nil:
+		return err
+	case len(p.contexts) == 0 && (len(p.namespaces) > 0 || p.kubeconfig != ""):
+		return errors.New("--namespaces and --member-kubeconfig require --member-context")
+	case p.failOn == "refused", p.failOn == "warning":
+		p.plan.Inspect = p.addFindings
+	case p.failOn != "":
+		return fmt.Errorf("--fail-on: %q is not valid; use refused or warning", p.failOn)
+	}
+	renderer := newCheckoutRenderer(p)
+	defer renderer.close()
+	p.plan.Repositories = func(repo *fleetv1.ClusterRepository) (findings.RepositoryContent, error) {
+		if len(p.checkouts) > 0 {
+			return renderer.read(c.Context(), checkouts, repo)
+		}
+		return p.servers.Fetch(c.Context(), repo), nil
+	}
+	read := p.throughHub
+	if p.plan.Direct = len(p.contexts) > 0; p.plan.Direct {
+		read = p.direct
+	}
+	if err := p.plan.Run(c.OutOrStdout(), p.Now(), func(namespace string) (*input.Objects, error) { return read(c, namespace) }); err != nil {
+		return err
+	}
+	warn(c.ErrOrStderr(), checkouts.Unused())
+	if len(p.findings) > 0 {
+		return &findingError{"--fail-on: " + policy.JoinNames(slices.Compact(slices.Sorted(slices.Values(p.findings))))}
+	}
+	return nil
+}
+
+func (p *planOptions) addFindings(o forecast.SeriesSummary) {
+	if p.failOn == "warning" && o.DoubtfulNames {
+		p.findings = append(p.findings, "policy "+o.Policy+" has a name that matches no cluster")
+	}
+	for _, step := range o.Steps {
+		p.addCommitFindings(step.Plan.Repositories)
+	}
+}
+
+func (p *planOptions) addCommitFindings(all []forecast.Repository) {
+	for _, repo := range all {
+		for _, c := range repo.Commits {
+			switch {
+			case c.Reason != "":
+				p.findings = append(p.findings, c.Cluster+" is refused")
+			case repo.Unread != "" && !c.Started:
+				p.findings = append(p.findings, c.Cluster+" is not checked")
+			case p.failOn == "warning" && len(c.Warnings) > 0:
+				p.findings = append(p.findings, c.Cluster+" has a warning")
+			}
+		}
+	}
+}
+
+func (p *planOptions) throughHub(c *cobra.Command, namespace string) (*input.Objects, error) {
+	objects, err := p.inventoryWith(c.Context(), c.ErrOrStderr(), namespace, p.plan.HubNamespace, hubstate.Rollouts)
+	if err != nil {
+		return nil, err
+	}
+	p.servers.Stored, p.servers.Open = objects.Repositories, p.openBranch
+	p.servers.Hub, _, err = p.hub()
+	return objects, err
+}
+
+func (p *planOptions) direct(c *cobra.Command, namespace string) (*input.Objects, error) {
+	sources := p.contextSources(p.contexts, p.kubeconfig, p.namespaces)
+	objects, err := input.CollectInventory(c.Context(), sources, cmp.Or(namespace, *p.flags.Namespace, config.FleetNamespace), p.Now())
+	warn(c.ErrOrStderr(), objects.Notes)
+	return objects, err
+}
+
+// inventory reads the objects of a namespace, and the Freezes of the hub's own namespace.
+func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, hubNamespace string) (*input.Objects, error) {
+	return o.inventoryWith(ctx, warnings, namespace, hubNamespace, 0)
+}
+
+// inventoryWith also reads optional kinds, if the user may list them.
+func (o *options) inventoryWith(ctx context.Context, warnings io.Writer, namespace, hubNamespace string, with hubstate.Kinds) (*input.Objects, error) {
+	hub, given, err := o.hub()
+	if err != nil {
+		return nil, err
+	}
+	namespace = cmp.Or(namespace, given)
+	s, err := hubstate.Read(ctx, hub, hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace, With: with})
+	if with != 0 && apierrors.IsForbidden(err) { // the forecast warns if it lacks a Rollout
+		s, err = hubstate.Read(ctx, hub, hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace})
+	}
+	if err = cmp.Or(err, s.Unread["MaintenanceCalendar"], s.Unread["Freeze"]); err != nil {
+		return nil, withAdvice(fmt.Errorf("reading namespace %q: %w", namespace, err))
+	}
+	if len(s.ManagementClusters) == 0 {
+		return nil, term.HubError(func(flags string) string {
+			return fmt.Sprintf("namespace %q of the hub has no ManagementCluster; register one with %s, or choose another namespace with --namespace "+
+				"or in the policy's metadata", namespace, term.ForHub("windlass register", flags)+" mgmt-eu -n "+namespace+" --member-context=…")
+		})
+	}
+	for _, warning := range s.Warnings() {
+		_, err = io.WriteString(warnings, term.Wrap(term.DefaultWidth, "", "  ", "Warning: "+warning))
+	}
+	return &input.Objects{
+		Policies: s.Policies, Members: s.ManagementClusters, Clusters: s.WorkloadClusters, Calendars: s.Calendars, Checks: s.Checks, Catalogs: s.Catalogs, Freezes: s.Freezes,
+		Rollouts: s.Rollouts, Upgrades: s.ClusterUpgrades, Approvals: s.Approvals, Repositories: s.Repositories,
+	}, err
+}

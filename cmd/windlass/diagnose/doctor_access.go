@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package diagnose
+
+import (
+	"maps"
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+const readOnlyMessage = "the hub has read-only access to management cluster "
+
+// missingAccess has the command for each management cluster whose registration lacks something that a policy needs.
+type missingAccess map[*fleetv1.ManagementCluster]advice.Step
+
+func policiesByNamespace(s *hubstate.State) map[string][]*fleetv1.RolloutPolicy {
+	byNamespace := map[string][]*fleetv1.RolloutPolicy{}
+	for _, p := range s.Policies {
+		byNamespace[p.Namespace] = append(byNamespace[p.Namespace], p)
+	}
+	return byNamespace
+}
+
+// rollbackAccess warns of the registrations that allow the upgrades of a policy, but not all of its rollbacks.
+func (d *Diagnosis) rollbackAccess(s *hubstate.State, hubFlags string) {
+	policies := policiesByNamespace(s)
+	for _, namespace := range slices.Sorted(maps.Keys(policies)) {
+		for _, step := range advice.RollbackAccess(policies[namespace], s.Inventory(namespace), s.ChecksIn(namespace)) {
+			d.Suggestions = append(d.Suggestions, Finding{
+				Message: "management cluster " + step.Args[0] + ": " + step.When + ". To allow that, run", Command: step.Command("", hubFlags),
+			})
+		}
+	}
+}
+
+// outdatedGuards warns of the registrations whose guard is that of an earlier release.
+func (d *Diagnosis) outdatedGuards(s *hubstate.State, hubFlags string) {
+	for _, mc := range s.ManagementClusters {
+		if mc.Spec.GuardVersions && mc.Status.GuardOutdated {
+			step := advice.Step{Verb: "register", Args: []string{mc.Name}, Namespace: mc.Namespace, Flags: []string{"--member-context=…", "--guard-versions"}}
+			d.Suggestions = append(d.Suggestions, Finding{
+				Message: "management cluster " + mc.Name + ": its guard lets an old manifest revert the image of a cluster with a ClusterClass. To update it, run",
+				Command: step.Command("", hubFlags),
+			})
+		}
+	}
+}
+
+func findMissingAccess(s *hubstate.State) missingAccess {
+	missing := missingAccess{}
+	for namespace, policies := range policiesByNamespace(s) {
+		for _, step := range advice.MissingAccess(policies, s.Inventory(namespace), s.ChecksIn(namespace)) {
+			missing[s.ManagementCluster(namespace, step.Args[0])] = step
+		}
+	}
+	return missing
+}
+
+// reason returns why the registration keeps the policies of a cluster from upgrading it. The reason is empty if it does not.
+func (m missingAccess) reason(s *hubstate.State, wc *fleetv1.WorkloadCluster, policies []*fleetv1.RolloutPolicy, hubFlags string) Clusters {
+	mc := s.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster)
+	step, found := m[mc]
+	if !found {
+		return Clusters{}
+	}
+	own := model.Inventory{Members: map[string]*fleetv1.ManagementCluster{mc.Name: mc}, Clusters: []*fleetv1.WorkloadCluster{wc}}
+	if repo := s.RepositoryOf(wc); repo != nil {
+		own.Repositories = append(own.Repositories, repo)
+	}
+	if len(advice.MissingAccess(policies, own, s.ChecksIn(wc.Namespace))) == 0 {
+		return Clusters{}
+	}
+	message := "management cluster " + mc.Name + ": " + step.When
+	if mc.Spec.Access != fleetv1.AccessUpgrade {
+		message = readOnlyMessage + mc.Name
+	}
+	return Clusters{Reason: policy.ReasonAccessReadOnly, Message: message, Command: step.Command("", hubFlags)}
+}

@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package history
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// Records have the names of the API, such as AfterCluster, and RFC 3339 times in their messages. This file words them for people.
+
+var wordStart = regexp.MustCompile(`([a-z])([A-Z])`)
+
+// Words spells a phase, a verb or a kind as words, such as "Completed with failures".
+func Words[T ~string](name T) string {
+	return text.Capitalize(strings.ToLower(wordStart.ReplaceAllString(string(name), "$1 $2")))
+}
+
+// RecordedTime formats a time in UTC for a report, which may be read much later. It is empty for nil.
+func RecordedTime(t *metav1.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return text.Time(t.UTC())
+}
+
+// RecordedMessage rewrites the times in a message of the hub. Each has its day and its year, since none is near the zero time.
+func RecordedMessage(message string) string { return text.WithTimes(message, time.Time{}) }
+
+// RecordedReason returns a message, or else the phrase of its reason.
+func RecordedReason(reason, message string) string {
+	return cmp.Or(RecordedMessage(message), policy.Phrase(reason))
+}
+
+// Bypassed lists what an upgrade has not waited for, such as "calendar, wave order".
+func Bypassed(all []fleetv1.Bypass) string {
+	var words []string
+	for _, b := range all {
+		words = append(words, strings.ToLower(Words(b)))
+	}
+	return text.List(words)
+}
+
+// CheckPoint says when a check runs, such as "after the upgrade".
+func CheckPoint(at fleetv1.CheckPoint) string {
+	phrases := map[fleetv1.CheckPoint]string{
+		fleetv1.BeforeCluster: "before the upgrade", fleetv1.AfterMachine: "after each machine", fleetv1.AfterCluster: "after the upgrade",
+		fleetv1.BeforeWave: "before the wave", fleetv1.Soak: "during the soak", fleetv1.Finally: "at the end", fleetv1.Manual: "on request",
+	}
+	return cmp.Or(phrases[at], strings.ToLower(Words(at)))
+}
+
+// DescribeCheck describes a result without its message, such as "check errors passed during the soak".
+func DescribeCheck(c fleetv1.RecordedCheck) string {
+	result := "had no result"
+	if c.Result == fleetv1.CheckPassed || c.Result == fleetv1.CheckFailed {
+		result = strings.ToLower(string(c.Result))
+	}
+	return "check " + c.Name + " " + result + " " + CheckPoint(c.At)
+}
+
+// CheckFailure describes an occasion on which a check did not pass, and what came of it.
+func CheckFailure(f fleetv1.CheckFailure) string {
+	words := cmp.Or(f.Cluster, "a wave") + ": " + DescribeCheck(f.RecordedCheck) + ": " + cmp.Or(RecordedMessage(f.Message), "no message")
+	switch {
+	case f.PassedLater:
+		return words + "; it passed later"
+	case f.AcceptedBy != "":
+		return words + "; counted as verified by " + f.AcceptedBy
+	}
+	return words
+}
+
+// WithdrawnAt returns when the author of a rejection next approved its wave, which withdraws it. It is nil if they never have.
+// The approvals are those of one record, the oldest first.
+func WithdrawnAt(rejection fleetv1.RecordedApproval, approvals []fleetv1.RecordedApproval) *metav1.Time {
+	for _, a := range approvals {
+		isOfSameReview := a.By == rejection.By && a.Wave == rejection.Wave
+		isVerifiedApproval := a.Decision != fleetv1.DecisionRejected && a.Valid != fleetv1.AuthorUnverifiedReason
+		if isOfSameReview && isVerifiedApproval && rejection.At.Before(a.At) {
+			return a.At
+		}
+	}
+	return nil
+}

@@ -1,0 +1,219 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package show
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// Change is a difference from the previous report.
+type Change struct {
+	// Time of the report that shows it.
+	Time time.Time
+	// Subject is the path of a cluster, or a kind and a name.
+	Subject string
+	// Phase is the subject's current phase, or the state of its Ready condition.
+	Phase string
+	// Why is one line with the progress and its cause, and says whether action is required.
+	Why string
+}
+
+// String formats the time, subject, phase and cause, and wraps long lines.
+func (c Change) String() string {
+	at := text.When(c.Time.UTC(), c.Time) + "  "
+	line := text.WithTimes(c.Subject+": "+join(spelled(c.Phase), c.Why), c.Time.UTC())
+	return strings.TrimSuffix(wrap(at, strings.Repeat(" ", len(at)), line), "\n")
+}
+
+// Changes lists the differences between two reports, in this order: management clusters, policies, rollouts, waves, and
+// clusters in plan order. It omits queued clusters and new clusters that are already done.
+func Changes(before, after Report) []Change {
+	old := map[string]line{}
+	for _, c := range lines(before) {
+		old[c.id] = c
+	}
+	var list []Change
+	for _, c := range lines(after) {
+		previous, known := old[c.id]
+		same := known && previous.Phase == c.Phase && (previous.Why == c.Why || previous.uneventful && c.uneventful)
+		if same || !known && c.uneventful {
+			continue
+		}
+		list = append(list, c.Change)
+	}
+	return list
+}
+
+// Milestones is Changes for a log: it omits the progress of machines and counts, and at the start whatever is ready.
+func Milestones(before, after Report) []Change {
+	old := map[string]string{}
+	for _, c := range lines(before) {
+		old[c.id] = c.state
+	}
+	var list []Change
+	for _, c := range lines(after) {
+		state, known := old[c.id]
+		isQuietStart := !known && c.isQuiet
+		if state != c.state && !isQuietStart {
+			list = append(list, c.Change)
+		}
+	}
+	return list
+}
+
+// line is the state of one subject. Equal lines in two reports mean that nothing changed.
+type line struct {
+	Change
+	id         string
+	uneventful bool
+	// state has only the phase and the reason. isQuiet means that a log need not start with it.
+	state   string
+	isQuiet bool
+}
+
+// stateOf returns line.state.
+func stateOf(phase string, why *Why) string {
+	if why == nil {
+		return phase
+	}
+	return fmt.Sprint(phase, " ", why.Reason, " ", why.requiresAction())
+}
+
+// state is the same while machines are upgraded, checked and verified, unless one is retried or action is required.
+func (c Cluster) state() string {
+	switch {
+	case c.isQueued():
+		return "queued"
+	case c.running() && !c.Why.requiresAction():
+		return fmt.Sprint("running ", max(1, c.Attempts))
+	}
+	return stateOf(c.Phase, c.Why.own())
+}
+
+func lines(r Report) []line {
+	var list []line
+	put := func(id string, c Change, uneventful bool, state string) {
+		c.Time = r.Time.Time
+		isIdle := c.Phase == readyWord(string(metav1.ConditionTrue)) || c.Phase == string(fleetv1.WaveWaiting) || c.Phase == string(fleetv1.WaveEmpty)
+		list = append(list, line{Change: c, id: id, uneventful: uneventful, state: state, isQuiet: uneventful || isIdle})
+	}
+	if problem := r.Hub.Problem(); problem != "" {
+		put("hub", Change{Subject: "hub", Phase: "NotRunning", Why: problem}, false, "NotRunning")
+	} else {
+		put("hub", Change{Subject: "hub", Phase: "Running"}, true, "Running")
+	}
+	for _, mc := range r.ManagementClusters {
+		name := r.name(mc.Namespace, mc.Name)
+		put("mc/"+name, Change{Subject: "management cluster " + name, Phase: readyWord(mc.Ready), Why: mc.Why.cause()}, false, stateOf(mc.Ready, mc.Why))
+	}
+	for _, p := range r.Policies {
+		name := r.name(p.Namespace, p.Name)
+		put("policy/"+name, Change{Subject: "policy " + name, Phase: readyWord(p.Ready), Why: p.Why.cause()}, false, stateOf(p.Ready, p.Why))
+	}
+	for _, ro := range r.Rollouts {
+		name := r.name(ro.Namespace, ro.Name)
+		put("rollout/"+name, Change{
+			Subject: "rollout " + name, Phase: ro.Phase, Why: ro.line(),
+		}, false, fmt.Sprint(ro.Phase, " ", ro.Why.requiresAction()))
+		for _, w := range ro.Waves {
+			put("wave/"+name+"/"+w.Name, Change{
+				Subject: "wave " + w.Name + " of " + name, Phase: w.Phase,
+				Why: withCause(w.upgrades().String(), w.Why.own()),
+			}, false, w.state())
+			for _, c := range w.Clusters {
+				put("cluster/"+name+"/"+c.Name, Change{
+					Subject: r.name(c.Namespace, c.Name), Phase: c.Phase, Why: c.line(),
+				}, c.uneventful(), c.state())
+			}
+		}
+	}
+	return list
+}
+
+// name writes the name of an object on the hub, with its namespace where several are shown.
+func (r Report) name(namespace, name string) string {
+	if r.Namespace != "" {
+		return name
+	}
+	return namespace + "/" + name
+}
+
+func readyWord(status string) string {
+	switch status {
+	case "True":
+		return "Ready"
+	case "False":
+		return "NotReady"
+	}
+	return "Unknown"
+}
+
+func (w Wave) upgrades() Upgrades {
+	return Upgrades{Done: w.Succeeded, Total: w.Planned, Active: w.Active, Failed: w.Failed, Deferred: w.Deferred, Proposed: w.Proposed}
+}
+
+// own returns the reason, or nil if it is inherited from the wave or rollout.
+func (w *Why) own() *Why {
+	if w == nil || w.Of != "" {
+		return nil
+	}
+	return w
+}
+
+// line formats the reason. It omits times, which would make every report look like a change.
+func (w *Why) line() string {
+	if w == nil {
+		return ""
+	}
+	text := w.Reason
+	if w.Message != "" {
+		text += ": " + term.Line(w.Message)
+	}
+	if w.Until == fleetv1.UntilAct {
+		text += " (action required)"
+	}
+	return text
+}
+
+// Done counts the machines of a cluster that are done.
+func (c Cluster) Done() Ratio {
+	return Ratio{c.ControlPlane.Done + c.Workers.Done, c.ControlPlane.Total + c.Workers.Total}
+}
+
+// isQueued reports whether a cluster has not started and is only queued behind others.
+func (c Cluster) isQueued() bool {
+	why := c.Why.own()
+	return c.Phase == string(fleetv1.UpgradePending) && (why == nil || why.Reason == policy.ReasonWaiting)
+}
+
+// uneventful reports whether a cluster is omitted from the overview and from the start of a watch.
+func (c Cluster) uneventful() bool {
+	quiet := []fleetv1.UpgradePhase{fleetv1.UpgradeSucceeded, fleetv1.UpgradeIneligible, fleetv1.UpgradeSkipped, fleetv1.UpgradeRemoved}
+	return c.isQueued() || slices.Contains(quiet, fleetv1.UpgradePhase(c.Phase))
+}
+
+// String formats the ratio as done/total.
+func (r Ratio) String() string { return fmt.Sprintf("%d/%d", r.Done, r.Total) }
+
+func join(parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ", ")
+}
+
+// state omits the waits for a slot, which come and go with each cluster.
+func (w Wave) state() string {
+	if why := w.Why.own(); why != nil && w.Active == 0 && why.Reason != policy.ReasonWaitingForWave {
+		return stateOf(w.Phase, why)
+	}
+	return w.Phase
+}

@@ -1,0 +1,275 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package show
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	"github.com/windlass-dev/windlass/engine/protocol"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// fromUpgrade builds the report of a cluster in a rollout. Its machines come from the ClusterUpgrade, and its counts from the inventory.
+func (x *index) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
+	s, wc := &cu.Status, x.ClusterOf(cu)
+	c := x.fromInventory(key{cu.Namespace, cu.Spec.ManagementCluster}, wc)
+	c.Name, c.Wave, c.Position = cu.Path(), cu.Spec.Wave, int(cu.Spec.Position)
+	c.Phase = cmp.Or(string(s.Phase), string(fleetv1.UpgradePending))
+	c.Why = upgradeWhy(cu, ofWave)
+	if cu.Spec.Ineligible != nil {
+		c.Phase = string(fleetv1.UpgradeIneligible)
+	}
+	c.Deleted = s.Phase == fleetv1.UpgradeRemoved || wc == nil && policy.ClusterPhase(c.Phase).Ended()
+	c.setRepair(x.Rollout(cu.Namespace, cu.Spec.RolledBackBy))
+	c.Attempts, c.MaxAttempts = int(s.Attempts), int(cu.Spec.Upgrade.Machine.MaxAttempts)
+	c.Machine, c.LastError = s.CurrentMachine, s.LastError
+	if p := s.AwaitedProposal(); p != nil {
+		c.Branch = p.Branch
+	}
+	c.StartedAt, c.EndedAt = s.StartedAt, s.EndedAt
+	c.Owners = owners(cu, c.Owners)
+	c.Machines = machines(cu, c.Owners)
+	hasChanged := s.Phase == fleetv1.UpgradeSucceeded && wc != nil && !hubstate.Reached(cu, wc)
+	if hasChanged || c.Repaired != "" {
+		c.Machines = []Machine{} // some machines have been replaced since, so the upgrade's list is stale
+	}
+	c.countMachines(cu.Spec.Partial)
+	all := c.Done()
+	c.PartiallyUpgraded = model.Traits(cu).InstallsSnap && c.ControlPlane.Done > 0 && all.Done < all.Total && !c.running()
+	c.MachinesLeftOff = max(0, all.Total-len(c.Machines))
+	return c
+}
+
+// setRepair records a rollback that has ended. ro may be nil.
+func (c *Cluster) setRepair(ro *fleetv1.Rollout) {
+	if ro == nil || !ro.IsRollback() || ro.Status.EndedAt == nil || ro.Status.Done+ro.Status.Failed == 0 {
+		return
+	}
+	c.Corrected = ro.Spec.Rollback.Correction
+	c.RolledBack = !c.Corrected
+	c.Repaired = ro.Spec.Rollback.Result()
+	if c.Why.requiresAction() && c.Why.own() != nil { // It cannot be retried. An incident shows whether it is still broken.
+		c.Why.Until = ""
+	}
+}
+
+// upgradeWhy returns an upgrade's own reason, or that of its wave while it is queued.
+func upgradeWhy(cu *fleetv1.ClusterUpgrade, ofWave *Why) *Why {
+	if no := cu.Spec.Ineligible; no != nil {
+		return &Why{Reason: no.Reason, Message: no.Message}
+	}
+	s := cu.Status
+	if cu.Spec.RolledBackBy != "" {
+		s.Message = cluster.WithoutUnfinished(s.Message)
+	}
+	turn := s.Reason == "" || s.Reason == policy.ReasonWaiting
+	pending := s.Phase == "" || s.Phase == fleetv1.UpgradePending
+	if turn && pending && ofWave != nil {
+		return ofWave.inheritedFrom(OfWave)
+	}
+	reason := string(s.Phase)
+	if pending {
+		reason = policy.ReasonWaiting
+	}
+	return &Why{Reason: cmp.Or(s.Reason, reason), Message: s.Message, Since: s.Since, Until: s.Until}
+}
+
+// fromInventory builds the report of a cluster from the inventory. State that cannot currently be observed is Unknown (invariant
+// "Unknown is never success").
+func (x *index) fromInventory(member key, wc *fleetv1.WorkloadCluster) Cluster {
+	unknown := string(metav1.ConditionUnknown)
+	c := Cluster{
+		Namespace: member.namespace, ManagementCluster: member.name, Healthy: unknown, Reachable: unknown,
+		Owners: []Owner{}, Machines: []Machine{},
+	}
+	if mc := x.ManagementCluster(member.namespace, member.name); mc != nil {
+		c.Reachable, _ = condition(mc.Status.Conditions, fleetv1.ReachableCondition)
+		if wc != nil && slices.Contains(mc.Status.ForbiddenNamespaces, wc.Spec.Cluster.Namespace) {
+			c.Reachable = string(metav1.ConditionFalse)
+		}
+	}
+	if wc == nil {
+		return c
+	}
+	if c.Reachable == string(metav1.ConditionTrue) {
+		c.Healthy, _ = condition(wc.Status.Conditions, fleetv1.HealthyCondition)
+	}
+	c.Paused = meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition)
+	c.ClaimedBy = wc.Status.ClaimedBy
+	own := x.status.Cluster(wc.Namespace, wc.Path())
+	c.Health = own.Health
+	if fault := own.Fault; fault != nil {
+		c.Broken = fault.Breaks
+		c.Suspected = fault.Suspected
+	}
+	if cp := wc.Status.ControlPlane; cp != nil {
+		c.Owners = append(c.Owners, ownerOf(*cp, fleetv1.RoleControlPlane))
+	}
+	for _, pool := range wc.Status.Pools {
+		c.Owners = append(c.Owners, ownerOf(pool, fleetv1.RoleWorkers))
+	}
+	return c
+}
+
+func ownerOf(o fleetv1.OwnerStatus, role fleetv1.OwnerRole) Owner {
+	owner := Owner{
+		Kind: o.Kind, Name: o.Name, Role: string(role), ByRelease: counts(o.ByRelease), ByKubelet: counts(o.ByKubelet),
+	}
+	if o.Snap != nil {
+		owner.RefreshedOutside = o.Snap.RefreshedOutside
+	}
+	for _, c := range owner.ByKubelet {
+		owner.Total += c.Count
+	}
+	return owner
+}
+
+func counts(list []fleetv1.VersionCount) []Count {
+	all := []Count{}
+	for _, c := range list {
+		all = append(all, Count{Name: c.Name, Count: int(c.Count)})
+	}
+	return all
+}
+
+// owners merges the progress of an upgrade into the node groups of the inventory. It adds node groups that the inventory lacks.
+func owners(cu *fleetv1.ClusterUpgrade, counted []Owner) []Owner {
+	list := slices.Clone(counted)
+	find := func(kind, name, role string) *Owner {
+		if i := slices.IndexFunc(list, func(o Owner) bool { return o.Kind == kind && o.Name == name }); i >= 0 {
+			return &list[i]
+		}
+		list = append(list, Owner{Kind: kind, Name: name, Role: role, ByRelease: []Count{}, ByKubelet: []Count{}})
+		return &list[len(list)-1]
+	}
+	for _, o := range cu.Spec.Owners {
+		find(o.Kind, o.Name, string(o.Role)).Target = o.Target
+	}
+	for _, p := range cu.Status.Owners {
+		o := find(p.Kind, p.Name, string(p.Role))
+		o.Done, o.Total = int(p.Done), int(p.Total)
+	}
+	return list
+}
+
+// machines lists the machines in the status of a ClusterUpgrade, sorted by node group and name.
+func machines(cu *fleetv1.ClusterUpgrade, of []Owner) []Machine {
+	list := []Machine{}
+	rank := map[string]int{}
+	for i, o := range of {
+		rank[o.Name] = i
+	}
+	for _, m := range cu.Status.Machines {
+		row := Machine{
+			Name: m.Name, Owner: m.Owner, Release: m.Release, Kubelet: m.Kubelet, Architecture: m.Architecture,
+			Attempts: int(m.Attempts), LastError: m.LastError,
+			StartedAt: m.StartedAt, EndedAt: m.EndedAt,
+		}
+		want := ""
+		if i, known := rank[m.Owner]; known {
+			row.Role, want = of[i].Role, of[i].Target
+		}
+		row.State = machineState(m, want, cu)
+		list = append(list, row)
+	}
+	slices.SortFunc(list, func(a, b Machine) int {
+		return cmp.Or(cmp.Compare(rank[a.Owner], rank[b.Owner]), cmp.Compare(a.Owner, b.Owner), cmp.Compare(a.Name, b.Name))
+	})
+	return list
+}
+
+// machineState returns the state of a machine. A machine is quarantined if it finished without the requested release, or
+// caused its cluster to fail.
+func machineState(m fleetv1.MachineProgress, want string, cu *fleetv1.ClusterUpgrade) string {
+	switch {
+	case cu.GaveUp(m):
+		return MachineQuarantined
+	case m.EndedAt != nil && want != "":
+		return MachineDone
+	case m.State == "":
+		return MachineUnknown
+	case m.State == string(protocol.Idle) && m.StartedAt == nil:
+		return MachineWaiting
+	case m.State == string(protocol.Idle) && !model.Traits(cu).InstallsSnap:
+		return string(protocol.InProgress) // Cluster API writes no state
+	}
+	return m.State
+}
+
+// Clusters iterates over the clusters of all waves, in plan order.
+func (ro Rollout) Clusters(yield func(*Cluster) bool) {
+	for _, w := range ro.Waves {
+		for i := range w.Clusters {
+			if !yield(&w.Clusters[i]) {
+				return
+			}
+		}
+	}
+}
+
+// whyWithError returns the reason of a cluster, and adds the last error from k8sd if the message lacks it. That error
+// either failed the cluster or belongs to the machine that is being retried.
+func (c Cluster) whyWithError() *Why {
+	if c.Why.own() == nil {
+		return c.Why
+	}
+	why, last := *c.Why, ""
+	if c.Phase == string(fleetv1.UpgradeFailed) {
+		last = term.Line(c.LastError)
+	}
+	for _, m := range c.Machines {
+		if c.running() && m.Name == c.Machine && m.State != MachineDone && m.Attempts > 1 {
+			why.Message = join(why.Message, fmt.Sprintf("attempt %d of %d", m.Attempts, c.MaxAttempts))
+			last = term.Line(m.LastError)
+		}
+	}
+	if text.Unrepeated(term.Line(why.Message), last) != "" {
+		why.Message = strings.TrimPrefix(why.Message+"; last error: "+last, "; ")
+	}
+	return &why
+}
+
+// brief optionally removes the message from a reason, for pages that show the message elsewhere.
+func (w *Why) brief(is bool) *Why {
+	if w == nil || !is {
+		return w
+	}
+	brief := *w
+	brief.Message = ""
+	return &brief
+}
+
+// requiresAction reports whether only a user's action can end the wait.
+func (w *Why) requiresAction() bool { return w != nil && w.Until == fleetv1.UntilAct }
+
+// same reports whether other already conveys this reason.
+func (w *Why) same(other *Why) bool {
+	return w.own() == nil || other != nil && w.Reason == other.Reason
+}
+
+// countMachines adds up the node groups by role. A partial upgrade omits those that it does not change.
+func (c *Cluster) countMachines(partial bool) {
+	for _, o := range c.Owners {
+		if partial && o.Target == "" {
+			continue
+		}
+		of := &c.Workers
+		if o.Role == string(fleetv1.RoleControlPlane) {
+			of = &c.ControlPlane
+		}
+		of.Done, of.Total = of.Done+o.Done, of.Total+o.Total
+	}
+}

@@ -1,0 +1,108 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package show
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/next"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// AddNextUpgrades sets NextUpgrades. That can take a simulation for each policy, so a report that is redrawn on each change omits it.
+func (r *Report) AddNextUpgrades(s *hubstate.State) {
+	if r.Hub.Problem() != "" {
+		return
+	}
+	finder, x := next.NewFinder(s, r.Time.Time), &index{State: s, policy: r.Policy}
+	selected := map[*fleetv1.WorkloadCluster]bool{}
+	for _, wc := range x.selected() {
+		selected[wc] = true
+	}
+	for _, wc := range s.WorkloadClusters {
+		switch u := finder.Of(wc); {
+		case u == nil:
+		case selected[wc], u.Policy == r.Policy:
+			r.NextUpgrades = append(r.NextUpgrades, *u)
+		}
+	}
+	slices.SortFunc(r.NextUpgrades, func(a, b next.Upgrade) int {
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster))
+	})
+}
+
+// showOwnWindows corrects the clusters that have the wait of their wave, since that is for the first window of any of them.
+func (x *index) showOwnWindows(ro *fleetv1.Rollout, r Rollout, now time.Time) {
+	waiting := map[string]*Cluster{}
+	for c := range r.Clusters {
+		if c.Why != nil && c.Why.Of == OfWave && policy.ReasonIs(c.Why.Reason, policy.ForWindow) {
+			waiting[c.Name] = c
+		}
+	}
+	if len(waiting) == 0 || len(x.Calendars) == 0 {
+		return
+	}
+	f := x.Fleet(ro)
+	timetable := policy.NewTimetable(f, now)
+	for i := range f.Clusters {
+		c := waiting[f.Clusters[i].Path]
+		if c == nil {
+			continue
+		}
+		own := timetable.Closed(&f.Clusters[i])
+		if own == nil {
+			c.Why = &Why{Reason: policy.ReasonWaiting, Since: c.Why.Since}
+		} else if until := fleetv1.UntilText(fleetv1.WholeSeconds(own.Until)); until != c.Why.Until {
+			c.Why = &Why{Reason: own.Reason, Message: own.Message, Since: c.Why.Since, Until: until}
+		}
+	}
+}
+
+// nextUpgrades prints a row for each cluster that has not started.
+func (p *page) nextUpgrades() {
+	var rows []term.Row
+	for _, u := range p.NextUpgrades {
+		if u.Started {
+			continue
+		}
+		earliest := "now"
+		if u.NotBefore.IsZero() {
+			earliest = none
+		} else if u.NotBefore.After(p.Time.Time) {
+			earliest = p.instant(u.NotBefore)
+		}
+		what := u.Release
+		if timing := u.Timing(p.Time.Time); timing != "" {
+			what += " " + timing
+		}
+		if len(u.Delays) > 0 {
+			what += "; waits for " + u.Waits()
+		}
+		rows = append(rows, term.Row{Cells: []string{p.name(u.Namespace, u.Cluster), earliest, term.Line(what)}})
+	}
+	p.table("NEXT UPGRADES", "CLUSTER EARLIEST EXPECTED", rows)
+}
+
+// surprises returns the warnings of the next upgrades.
+func (p *page) surprises() (all []string) {
+	count := 0
+	for _, u := range p.NextUpgrades {
+		for _, w := range u.Warnings {
+			if count++; count <= shown {
+				warning := p.wrapped("", "  ", "Warning: "+p.name(u.Namespace, u.Cluster)+": "+term.Line(w.Message)+".")
+				all = append(all, warning+term.Steps("  ", "", w.Steps, p.HubFlags))
+			}
+		}
+	}
+	if count > shown {
+		all = append(all, wrap("", "", fmt.Sprintf("The next upgrades have %s; -o json lists all.", term.Plural(count-shown, "more warning"))))
+	}
+	return all
+}

@@ -1,0 +1,109 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package show
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// NextVersion is the next step for one minor version of a policy with several versions.
+type NextVersion struct {
+	Policy string
+	fleetv1.PolicyStep
+}
+
+// NextVersions returns the steps that have a next version, or that get none although they need one.
+func (r Report) NextVersions() (all []NextVersion) {
+	for _, p := range r.Policies {
+		for _, step := range p.Steps {
+			if step.Next != "" || step.Reason == policy.ReasonStepCancelled || step.Reason == policy.ReasonReleaseFailed {
+				all = append(all, NextVersion{r.name(p.Namespace, p.Name), WithEarliestStart(step)})
+			}
+		}
+	}
+	return all
+}
+
+// HasPendingStep reports whether a step starts as soon as the running ones have ended.
+func (p Policy) HasPendingStep() bool {
+	return slices.ContainsFunc(p.Steps, func(s fleetv1.PolicyStep) bool { return s.Reason == policy.ReasonWaitingForStep })
+}
+
+func (p *page) nextVersions() {
+	var rows []term.Row
+	for _, n := range p.NextVersions() {
+		start := none
+		if n.NotBefore != nil {
+			start = p.instant(n.NotBefore.Time)
+		}
+		rows = append(rows, term.Row{Cells: []string{n.Policy, cmp.Or(n.Next, n.Version, n.Minor), start, term.Line(n.Message)}})
+	}
+	p.table("NEXT VERSIONS", "POLICY VERSION EARLIEST WHY", rows)
+	p.text.WriteString(strings.Join(p.remainingClusters(), ""))
+	p.warnings()
+}
+
+func (p *page) warnings() {
+	for _, warning := range slices.Concat(p.dangers(), p.warningTexts()) {
+		p.text.WriteString("\n" + warning)
+	}
+}
+
+// dangers returns a paragraph for each warning that a reader must not miss, with its steps.
+func (p *page) dangers() (all []string) {
+	for _, warning := range p.Dangers {
+		all = append(all, p.wrapped("", "  ", "Warning: "+term.Line(warning)+"."))
+	}
+	for _, item := range p.Suspected[:min(len(p.Suspected), shown)] {
+		all = append(all, p.wrapped("", "  ", "Warning: "+term.Line(item.What)+".")+term.Steps("  ", "", item.Steps, p.HubFlags))
+	}
+	if more := len(p.Suspected) - shown; more > 0 {
+		all = append(all, wrap("", "", fmt.Sprintf("Such a warning also applies to %s; -o json lists all.", term.Plural(more, "other cluster"))))
+	}
+	return all
+}
+
+// warningTexts returns a paragraph for each other warning.
+func (p *page) warningTexts() (all []string) {
+	for _, warning := range p.Warnings {
+		if !slices.Contains(p.Dangers, warning) {
+			all = append(all, p.wrapped("", "  ", "Warning: "+term.Line(warning)+"."))
+		}
+	}
+	all = append(all, p.surprises()...)
+	for _, entry := range p.Policies {
+		if ineligible := entry.Ineligible; ineligible != nil {
+			count := term.Plural(int(ineligible.Count), "selected cluster")
+			lines := []string{wrap("", "", "Policy "+p.name(entry.Namespace, entry.Name)+" cannot upgrade "+count+":")}
+			for _, message := range ineligible.Messages {
+				lines = append(lines, p.wrapped("  ", "    ", term.Line(message)))
+			}
+			all = append(all, strings.Join(lines, ""))
+		}
+	}
+	return all
+}
+
+// stepOf returns the text that distinguishes the rollouts of a policy with several versions or images.
+func (p *page) stepOf(ro Rollout) string {
+	switch {
+	case ro.Correction:
+		return " correction"
+	case ro.RollbackOf != "": // Its version may be that of one pool.
+		return " rollback"
+	case ro.Image != "":
+		return " " + ro.Version + " " + ro.Image
+	}
+	if slices.ContainsFunc(p.Policies, func(of Policy) bool { return of.Namespace == ro.Namespace && of.Name == ro.Policy && len(of.Steps) > 0 }) {
+		return " " + ro.Version
+	}
+	return ""
+}

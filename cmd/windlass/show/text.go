@@ -1,0 +1,356 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package show
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+const (
+	// none is the text of an empty cell.
+	none = "-"
+	// shown is how many clusters with the same reason are listed without --all.
+	shown = 10
+)
+
+// Text writes the report for people. That of a fleet is a summary that fits a terminal, unless all is set. That of one policy lists every
+// cluster and machine. Only all adds the names of reasons.
+func (r Report) Text(w io.Writer, all bool) error {
+	p := &page{Report: r, all: all}
+	p.head()
+	for _, line := range r.Expedited() {
+		p.wrap("\n", "  ", line)
+	}
+	p.requiredActions()
+	switch {
+	case len(r.Policies)+len(r.Rollouts) == 0:
+		p.freezes()
+		p.wrap("\n", "", "There is no RolloutPolicy here: apply one, or choose another namespace with --namespace or --all-namespaces.")
+		p.warnings()
+		p.everything()
+	case all, r.Policy != "":
+		p.details()
+	default:
+		summary{p}.print()
+	}
+	_, err := io.WriteString(w, p.text.String())
+	return err
+}
+
+// details prints all that is known about the fleet or about one policy.
+func (p *page) details() {
+	p.incidents()
+	p.freezes()
+	if p.all {
+		p.recoveries()
+	}
+	p.text.WriteString(p.proposals())
+	switch {
+	case p.Policy == "":
+		p.overview()
+	case len(p.Rollouts) == 0:
+		p.wrap("\n", "", "Policy "+p.Policy+" has no rollout.")
+	default:
+		for _, ro := range p.Rollouts {
+			p.rollout(ro)
+		}
+	}
+	p.nextVersions()
+	if p.Policy == "" {
+		p.everything()
+	}
+	p.nextUpgrades()
+	p.wrap("\n", "", "As of "+text.Time(p.Time.UTC())+".")
+}
+
+// page accumulates the text of a report.
+type page struct {
+	Report
+	all  bool
+	text strings.Builder
+}
+
+func (p *page) wrap(first, others, words string) {
+	p.text.WriteString(p.wrapped(first, others, words))
+}
+
+// wrapped breaks a text into lines, and converts the times in it.
+func (p *page) wrapped(first, others, words string) string {
+	return wrap(first, others, text.WithTimes(words, p.Time.UTC()))
+}
+
+func wrap(first, others, words string) string {
+	return term.Wrap(term.Width(), first, others, words)
+}
+
+// table writes a title and a table, if there are rows.
+func (p *page) table(title, header string, rows []term.Row) {
+	if len(rows) > 0 {
+		p.text.WriteString("\n" + title + "\n" + p.tabulated("  ", header, rows))
+	}
+}
+
+// tabulated formats a table, and converts the times in the sentences of its last column.
+func (p *page) tabulated(indent, header string, rows []term.Row) string {
+	for _, row := range rows {
+		if last := len(row.Cells) - 1; last >= 0 {
+			row.Cells[last] = text.WithTimes(row.Cells[last], p.Time.UTC())
+		}
+	}
+	return term.Table(indent, header, rows)
+}
+
+// head writes the harm and whether action is required, and then the states of the clusters.
+func (p *page) head() {
+	sentences := p.Headline(p.instant)
+	if p.Hub.Problem() != "" {
+		sentences = slices.Insert(sentences, 0, "The hub is not running.")
+	}
+	// A broken cluster for which the hub waits has a sentence that says what follows.
+	hubWaits := slices.ContainsFunc(p.Broken, func(c BrokenCluster) bool { return !c.WaitsUntil.IsZero() })
+	if len(p.Required) > 0 || !hubWaits {
+		sentences = append(sentences, term.ActionSummary(len(p.Required)))
+	}
+	if p.all || p.Policy != "" { // The summary has a row for each policy instead.
+		sentences = append(sentences, p.progress())
+	}
+	symbol := term.StateSymbol(p.worstState())
+	indent := strings.Repeat(" ", utf8.RuneCountInString(symbol))
+	p.wrap(symbol, indent, strings.Join(sentences, " "))
+	p.wrap(indent, indent, p.states())
+	p.omittedClusters()
+}
+
+// worstState chooses the symbol of the headline.
+func (p *page) worstState() status.State {
+	switch {
+	case len(p.Broken) > 0:
+		return status.StateBroken
+	case len(p.Required) > 0:
+		return status.StateNeedsAction
+	case len(p.Blocked) > 0:
+		return status.StateBehind
+	}
+	return status.StateUpToDate
+}
+
+// states counts the clusters by state, and adds the longest patch lag if that is at least a day.
+func (p *page) states() string {
+	where := " in all namespaces"
+	if p.Namespace != "" {
+		where = " in namespace " + p.Namespace
+	}
+	var counts []Count
+	for _, state := range status.States {
+		label := strings.ToLower(state.Label())
+		if state == status.StateNeedsAction && p.States[state] > 1 {
+			label = "need action"
+		}
+		counts = append(counts, Count{label, p.States[state]})
+	}
+	line := strings.TrimSuffix(term.Plural(len(p.Clusters), "cluster")+where+": "+counted(counts...), ": ")
+	var lag time.Duration
+	for _, c := range p.Clusters {
+		lag = max(lag, c.Lag)
+	}
+	if days := int(lag.Hours() / 24); days > 0 {
+		line += "; longest patch lag " + term.Plural(days, "day")
+	}
+	return line
+}
+
+func (p *page) requiredActions() {
+	if len(p.Required) > 0 {
+		p.wrap("\n", "  ", "ACTION REQUIRED (in the runbook: "+strings.Join(reasonsOf(p.Required), ", ")+")")
+	}
+	for i, n := range p.Required {
+		if i > 0 {
+			p.text.WriteString("\n")
+		}
+		p.wrap("  ", "  ", n.What)
+		n.Causes = withoutRepeats(n.Causes)
+		for _, of := range n.Causes[:min(len(n.Causes), shown)] {
+			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.cause((*Why)(of.Why)), ": "))
+		}
+		if more := max(0, len(n.Causes)-shown) + n.More; more > 0 {
+			p.wrap("    ", "    ", fmt.Sprintf("and %d more", more))
+		}
+		for _, contact := range n.Contacts[:min(len(n.Contacts), namesInHeadline)] {
+			p.wrap("    ", "      ", "Contact for "+text.Abbreviate(contact.Clusters, namesInHeadline)+": "+term.Line(contact.Name))
+		}
+		p.text.WriteString(term.Steps("    ", "", n.Steps, p.HubFlags))
+	}
+}
+
+func reasonsOf(items []advice.Item) (reasons []string) {
+	for _, item := range items {
+		if !slices.Contains(reasons, item.Reason) {
+			reasons = append(reasons, item.Reason)
+		}
+	}
+	return reasons
+}
+
+// withoutRepeats omits the cluster that the wait of its rollout already shows, with the same reason.
+func withoutRepeats(causes []advice.Cause) []advice.Cause {
+	if len(causes) != 2 || causes[0].Why == nil || causes[1].Why == nil {
+		return causes
+	}
+	wait, cluster := causes[0].Why, causes[1]
+	if cluster.Why.Reason == wait.Reason && cluster.Why.Message == "" && strings.Contains(wait.Message, cluster.Cluster+": ") {
+		return causes[:1]
+	}
+	return causes
+}
+
+// cause formats a cause of a required action. A message states its cause by itself.
+func (p *page) cause(why *Why) string {
+	if why == nil || p.all {
+		return p.formatReason(why)
+	}
+	cause := cmp.Or(term.Line(why.Message), policy.Phrase(why.Reason))
+	if why.Since.IsZero() {
+		return cause
+	}
+	return cause + " (for " + p.age(why.Since) + ")"
+}
+
+// reason returns the name of a reason with --all, and otherwise its phrase.
+func (p *page) reason(name string) string {
+	if p.all {
+		return name
+	}
+	return policy.Phrase(name)
+}
+
+// line is Why.line with the reason as this page prints it.
+func (p *page) line(why *Why) string {
+	if why == nil {
+		return ""
+	}
+	worded := *why
+	worded.Reason = p.reason(why.Reason)
+	return worded.line()
+}
+
+// formatReason formats a reason with its start, end and message.
+func (p *page) formatReason(why *Why) string {
+	if why == nil {
+		return "not at the target"
+	}
+	var times []string
+	if !why.Since.IsZero() {
+		times = append(times, "for "+p.age(why.Since))
+	}
+	switch why.Until {
+	case "":
+	case fleetv1.UntilAct:
+		times = append(times, "action required")
+	default:
+		times = append(times, "until "+p.until(why))
+	}
+	line := p.reason(why.Reason)
+	switch {
+	case len(times) == 0:
+	case p.all && why.Since.IsZero():
+		line = join(line, join(times...))
+	case p.all:
+		line += " " + join(times...)
+	default:
+		line += " (" + join(times...) + ")"
+	}
+	return strings.TrimSuffix(line+": "+term.Line(why.Message), ": ")
+}
+
+func (p *page) recoveries() {
+	for _, ro := range p.Rollouts {
+		for _, a := range ro.Recoveries {
+			p.wrap("\n", "  ", fmt.Sprintf("Automatic recovery in rollout %s: %s; %s.", p.name(ro.Namespace, ro.Name), a.Reason, a.Message))
+		}
+	}
+}
+
+func (ro Rollout) ended() bool { return outcome.Ended(fleetv1.RolloutPhase(ro.Phase)) }
+
+// stopping reports whether a cancelled or superseded rollout still waits for a machine or a commit.
+func (ro Rollout) stopping() bool {
+	return ro.ended() && ro.EndedAt == nil && ro.Upgrades.Active+ro.Upgrades.Proposed > 0
+}
+
+// running reports whether machines of a cluster are being upgraded.
+func (c Cluster) running() bool {
+	return c.Branch == "" && (c.Phase == string(fleetv1.UpgradeProgressing) || c.Phase == string(fleetv1.UpgradeVerifying))
+}
+
+// isHolding reports whether an upgrade has started but is not starting further machines.
+func (c Cluster) isHolding() bool { return c.Phase == string(fleetv1.UpgradeHolding) }
+
+// waiting reports whether a cluster is waiting for a reason of its own that requires no action.
+func (c Cluster) waiting() bool {
+	return !c.uneventful() && !c.running() && !c.settled() && c.Phase != string(fleetv1.UpgradeFailed) && !c.Why.requiresAction()
+}
+
+func (p *page) since(why *Why) string {
+	if why == nil {
+		return none
+	}
+	return p.age(why.Since)
+}
+
+func (p *page) age(t *metav1.Time) string {
+	if t.IsZero() {
+		return none
+	}
+	return duration.HumanDuration(max(0, p.Time.Sub(t.Time)))
+}
+
+// until formats the end of a wait in a sentence: a time, or the event that is expected.
+func (p *page) until(why *Why) string {
+	if at, err := time.Parse(time.RFC3339, why.Until); err == nil {
+		return p.instant(at)
+	}
+	if why.Until == "" || why.Until == fleetv1.UntilEvent {
+		return eventOf(why.Reason)
+	}
+	return why.Until
+}
+
+// end is the cell for the end of a wait. It has only times.
+func (p *page) end(why *Why) string {
+	at, err := time.Parse(time.RFC3339, cmp.Or(why, &Why{}).Until)
+	if err != nil {
+		return none
+	}
+	return p.instant(at)
+}
+
+func (p *page) instant(at time.Time) string { return text.When(at.UTC(), p.Time.Time) }
+
+func countsText(counts []Count) string {
+	if len(counts) == 1 {
+		return counts[0].Name
+	}
+	texts := make([]string, 0, len(counts))
+	for _, c := range counts {
+		texts = append(texts, fmt.Sprintf("%s (%d)", c.Name, c.Count))
+	}
+	return cmp.Or(strings.Join(texts, ", "), none)
+}

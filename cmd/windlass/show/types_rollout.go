@@ -1,0 +1,233 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package show
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
+)
+
+// Rollout is one execution of a policy.
+type Rollout struct {
+	// Namespace and Name of the object on the hub.
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	// Policy is the name of the policy. Number is the sequence number of this rollout.
+	Policy string `json:"policy"`
+	Number int64  `json:"number"`
+	// Current means that this is the policy's current rollout.
+	Current bool `json:"current"`
+	// Target has the format of the upgrade annotation. Version is the version of an upgraded cluster.
+	Target  string `json:"target"`
+	Version string `json:"version,omitempty"`
+	// Image distinguishes the rollouts of one version, and Values lists what the target uses from the release.
+	Image  string                 `json:"image,omitempty"`
+	Values []fleetv1.ReleaseValue `json:"values,omitempty"`
+	// RollbackOf is the name of the rollout whose upgrade of one cluster it undoes or corrects. It is empty for other rollouts.
+	RollbackOf string `json:"rollbackOf,omitempty"`
+	// Correction means that this cluster cannot go back, and gets other values for the same version.
+	Correction bool `json:"correction,omitempty"`
+	// Repair describes that, such as "rollback to v1.33.4 in eu-1-md". Other node groups than those that it names do not get Version.
+	Repair string `json:"repair,omitempty"`
+	// RepairBy is the user who has requested it. It is empty if the hub has started it.
+	RepairBy string `json:"repairBy,omitempty"`
+	// Digest identifies the plan that an approval covers.
+	Digest string `json:"digest,omitempty"`
+	// Phase is the phase of the rollout, and Wave is its current wave.
+	Phase string `json:"phase"`
+	Wave  string `json:"wave,omitempty"`
+	// Upgrades counts its clusters.
+	Upgrades Upgrades `json:"upgrades"`
+	// Plan holds the counts of the plan. It is nil until the plan is committed.
+	Plan *Plan `json:"plan,omitempty"`
+	// Why explains the phase, or why no further upgrade starts.
+	Why *Why `json:"why,omitempty"`
+	// Proven lists the kubelet version of each architecture that a canary or a trial verified, or a resume accepted.
+	Proven []Proven `json:"proven,omitempty"`
+	// StartedAt and EndedAt are when the rollout started and finished.
+	StartedAt *metav1.Time `json:"startedAt,omitempty"`
+	EndedAt   *metav1.Time `json:"endedAt,omitempty"`
+	// Required are its items of Report.Required.
+	Required []advice.Item `json:"-"`
+	// Recoveries are the actions that the hub has taken by itself.
+	Recoveries []fleetv1.RecordedAction `json:"recoveries,omitempty"`
+	// Behind are the selected clusters that wait for a later rollout without requiring action.
+	Behind []advice.Cause `json:"-"`
+	// Waves lists the waves in order, starting with the canaries.
+	Waves []Wave `json:"waves"`
+}
+
+// Plan counts the clusters that a committed plan covers.
+type Plan struct {
+	// CommittedAt is when membership was frozen.
+	CommittedAt metav1.Time `json:"committedAt"`
+	// Total counts the clusters to upgrade, divided into Patch and Minor upgrades. It excludes AtTarget clusters, which need
+	// no upgrade, and Ineligible clusters, which cannot be upgraded to the target.
+	Total      int `json:"total"`
+	Patch      int `json:"patch"`
+	Minor      int `json:"minor"`
+	AtTarget   int `json:"atTarget"`
+	Ineligible int `json:"ineligible"`
+}
+
+// Proven is a version that is verified on one architecture.
+type Proven struct {
+	// Architecture and Version are, for example, amd64 and v1.33.9.
+	Architecture string `json:"architecture"`
+	Version      string `json:"version"`
+}
+
+// Wave is one ordered group of clusters.
+type Wave struct {
+	// Name is the name of the wave. Canary is true for the canary wave.
+	Name   string `json:"name"`
+	Canary bool   `json:"canary,omitempty"`
+	// Phase of the wave.
+	Phase string `json:"phase"`
+	// Planned counts the clusters of the wave. The next fields count them by progress.
+	Planned   int `json:"planned"`
+	Succeeded int `json:"succeeded"`
+	Failed    int `json:"failed"`
+	Active    int `json:"active"`
+	Pending   int `json:"pending"`
+	Skipped   int `json:"skipped"`
+	Deferred  int `json:"deferred"`
+	Proposed  int `json:"proposed,omitempty"`
+	// MaxConcurrency and MaxFailures are numbers of clusters.
+	MaxConcurrency int `json:"maxConcurrency"`
+	MaxFailures    int `json:"maxFailures"`
+	// Why explains why the next cluster does not start. It is nil if no cluster is waiting.
+	Why *Why `json:"why,omitempty"`
+	// StartedAt and CompletedAt are when the wave started and completed.
+	StartedAt   *metav1.Time `json:"startedAt,omitempty"`
+	CompletedAt *metav1.Time `json:"completedAt,omitempty"`
+	// Clusters is in plan order.
+	Clusters []Cluster `json:"clusters"`
+}
+
+// Cluster is one workload cluster.
+type Cluster struct {
+	// Namespace of its objects on the hub.
+	Namespace string `json:"namespace"`
+	// Name has the form <management cluster>/<namespace>/<name>.
+	Name string `json:"name"`
+	// ManagementCluster is the name of the cluster's management cluster.
+	ManagementCluster string `json:"managementCluster"`
+	// Wave and Position locate the cluster in the plan, and Phase is the phase of its upgrade. They are empty outside a rollout.
+	Wave     string `json:"wave,omitempty"`
+	Position int    `json:"position"`
+	Phase    string `json:"phase,omitempty"`
+	// Healthy and Reachable are True, False or Unknown. An unreachable cluster is shown as it was last observed.
+	Healthy   string `json:"healthy"`
+	Reachable string `json:"reachable"`
+	// Broken means that an upgrade has left it with a fault that has not been seen to end. Its machines may be healthy.
+	Broken bool `json:"broken,omitempty"`
+	// Health combines Healthy and Broken: it is Healthy, Unhealthy, Broken or Unknown.
+	Health status.Health `json:"health,omitempty"`
+	// Suspected means that Report.Suspected has an item for the cluster.
+	Suspected bool `json:"suspected,omitempty"`
+	// RolledBack means that a rollback has undone this upgrade, in all node groups or in some. Corrected means that a correction has
+	// replaced it. Repaired describes either, such as "rolled back to v1.33.4 in eu-1-md".
+	RolledBack bool   `json:"rolledBack,omitempty"`
+	Corrected  bool   `json:"corrected,omitempty"`
+	Repaired   string `json:"repaired,omitempty"`
+	// AtTarget means that the upgrade did not succeed, but the cluster is now healthy at the target or a newer version.
+	AtTarget bool `json:"atTarget,omitempty"`
+	// PartiallyUpgraded means that an in-place upgrade is waiting or has ended between its first control plane node and its last node.
+	PartiallyUpgraded bool `json:"partiallyUpgraded,omitempty"`
+	// Deleted means that the cluster no longer exists.
+	Deleted bool `json:"deleted,omitempty"`
+	// Paused means that the Cluster is paused in its management cluster.
+	Paused bool `json:"paused"`
+	// ClaimedBy is the rollout that upgrades it: <hub>/<namespace>/<rollout>; empty if there is none.
+	ClaimedBy string `json:"claimedBy,omitempty"`
+	// ControlPlane and Workers count the upgraded machines.
+	ControlPlane Ratio `json:"controlPlane"`
+	Workers      Ratio `json:"workers"`
+	// Attempts is the highest number of attempts of any machine. MaxAttempts is the limit.
+	Attempts    int `json:"attempts"`
+	MaxAttempts int `json:"maxAttempts"`
+	// Why explains the phase or the wait.
+	Why *Why `json:"why,omitempty"`
+	// Branch holds the cluster's proposal, while that awaits a merge.
+	Branch string `json:"branch,omitempty"`
+	// Machine is the machine that is in progress or has failed. LastError is the last error from k8sd.
+	Machine   string `json:"machine,omitempty"`
+	LastError string `json:"lastError,omitempty"`
+	// StartedAt and EndedAt are when the upgrade started and finished.
+	StartedAt *metav1.Time `json:"startedAt,omitempty"`
+	EndedAt   *metav1.Time `json:"endedAt,omitempty"`
+	// Owners lists the node groups, starting with the control plane.
+	Owners []Owner `json:"owners"`
+	// Machines lists the individually known machines. MachinesLeftOff counts the rest, which Owners counts by release and kubelet version.
+	Machines        []Machine `json:"machines"`
+	MachinesLeftOff int       `json:"machinesLeftOff"`
+}
+
+// Ratio is the number of finished items out of a total.
+type Ratio struct {
+	Done  int `json:"done"`
+	Total int `json:"total"`
+}
+
+// Owner is a node group, such as a control plane or a MachineDeployment.
+type Owner struct {
+	// Kind and Name identify the node group. Role is ControlPlane or Workers.
+	Kind string `json:"kind"`
+	Name string `json:"name"`
+	Role string `json:"role"`
+	// Target is the target of its machines. It is empty outside a rollout.
+	Target string `json:"target,omitempty"`
+	// Done counts the machines that are verified at the target.
+	Done  int `json:"done"`
+	Total int `json:"total"`
+	// ByRelease and ByKubelet count its machines in descending order.
+	ByRelease []Count `json:"byRelease"`
+	ByKubelet []Count `json:"byKubelet"`
+	// RefreshedOutside names up to 20 machines whose snap was refreshed outside a rollout.
+	RefreshedOutside []string `json:"refreshedOutside,omitempty"`
+}
+
+// Machine is one machine.
+type Machine struct {
+	// Name is the name of the Machine. Owner and Role describe its node group.
+	Name  string `json:"name"`
+	Owner string `json:"owner"`
+	Role  string `json:"role,omitempty"`
+	// State is Done, Quarantined, Waiting, Unknown, or a state of the annotation protocol such as InProgress.
+	State string `json:"state"`
+	// Release is the release of the last refresh. Kubelet and Architecture are reported by the node.
+	Release      string `json:"release,omitempty"`
+	Kubelet      string `json:"kubelet,omitempty"`
+	Architecture string `json:"architecture,omitempty"`
+	// Attempts counts the attempts so far. LastError is the last error from k8sd.
+	Attempts  int    `json:"attempts"`
+	LastError string `json:"lastError,omitempty"`
+	// StartedAt is when the first attempt started. EndedAt is when the machine was verified or its last attempt failed.
+	StartedAt *metav1.Time `json:"startedAt,omitempty"`
+	EndedAt   *metav1.Time `json:"endedAt,omitempty"`
+}
+
+// States of a Machine beside those of the annotation protocol.
+const (
+	// MachineDone means that the machine is verified at the target.
+	MachineDone = "Done"
+	// MachineQuarantined means that all attempts failed.
+	MachineQuarantined = "Quarantined"
+	// MachineWaiting means that no upgrade has been requested yet.
+	MachineWaiting = "Waiting"
+	// MachineUnknown means that the machine's state is not known.
+	MachineUnknown = "Unknown"
+)
+
+// Values of Why.Of.
+const (
+	// OfWave marks a reason that a cluster inherits from its wave.
+	OfWave = "wave"
+	// OfRollout marks a reason that a wave or a cluster inherits from the rollout.
+	OfRollout = "rollout"
+)

@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package term_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/jedib0t/go-pretty/v6/text"
+	"pgregory.net/rapid"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
+)
+
+func TestTablePutsLongNamesOnTheirOwnLine(t *testing.T) {
+	const long = "mgmt-eu-central/team-with-a-long-name/cluster-with-a-long-name"
+	got := term.Table("  ", "CLUSTER SINCE WHY", []term.Row{
+		{Cells: []string{"mgmt-a/shop/eu-1", "3m", "Upgrading: eu-1-cp-1 is being refreshed, and this goes on for a while"}},
+		{Above: "of another wave\n", Cells: []string{long, "10m", "Frozen"}},
+		{Above: "nothing else\n"},
+	})
+	want := strings.Join([]string{
+		"  CLUSTER           SINCE  WHY",
+		"  mgmt-a/shop/eu-1  3m     Upgrading: eu-1-cp-1 is being refreshed, and this",
+		"                           goes on for a while",
+		"of another wave",
+		"  " + long,
+		"                    10m    Frozen",
+		"nothing else", "",
+	}, "\n")
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestOutputFitsTheTerminalWithoutLosingText(t *testing.T) {
+	words := rapid.SliceOfN(rapid.StringMatching(`[a-zA-Zé生/."'{}:-]{1,200}|[a-z/]{1,12}`), 0, 12)
+	rapid.Check(t, func(t *rapid.T) {
+		given := words.Draw(t, "words")
+		name, told := strings.Join(given, ""), strings.Join(given, " ")
+		command := term.Command("    ", told)
+		for form, page := range map[string]string{
+			"text": term.Wrap(term.DefaultWidth, "  ", "    ", told), "command": command,
+			"table": term.Table("  ", "A B C", []term.Row{{Cells: []string{name, "12/12", told}}}),
+		} {
+			for line := range strings.Lines(page) {
+				if n := text.StringWidth(strings.TrimSuffix(line, "\n")); n > term.DefaultWidth {
+					t.Fatalf("a line of the %s has %d columns: %s", form, n, line)
+				}
+			}
+			plain := strings.NewReplacer("\\\n", "", "\n", "", " ", "").Replace(page)
+			if form != "command" && !strings.Contains(plain, name) {
+				t.Fatalf("the %s lacks something of %q:\n%s", form, given, page)
+			}
+		}
+		if read := shellArguments(command + " "); !slices.Equal(read, shellArguments(told+"\n ")) {
+			t.Fatalf("a shell reads %q in\n%s", read, command)
+		}
+	})
+}
+
+// shellArguments reads quotes, spaces and continued lines as a POSIX shell does. An argument with an open quote ends with the text.
+func shellArguments(command string) []string {
+	args := []string{""}
+	var quote byte
+	for i := 0; i < len(command); i++ {
+		switch c := command[i]; {
+		case quote != '\'' && strings.HasPrefix(command[i:], "\\\n"):
+			i++
+		case c == quote, quote == 0 && (c == '\'' || c == '"'):
+			quote ^= c
+		case quote == 0 && (c == ' ' || c == '\n'):
+			args = append(args, "")
+		default:
+			args[len(args)-1] += command[i : i+1]
+		}
+	}
+	return slices.DeleteFunc(args, func(arg string) bool { return arg == "" })
+}
+
+func TestControlCharactersAreRemoved(t *testing.T) {
+	if got := term.Wrap(term.DefaultWidth, "", "", "red \x1b[31malert\x07\nagain"); got != "red [31malert again\n" {
+		t.Errorf("%q", got)
+	}
+}

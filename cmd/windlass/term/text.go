@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package term
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// Wrap breaks a text into lines of at most width columns, with one indent for the first line and another for the others. A word
+// that is longer than a line is broken, too, so that nothing is lost.
+func Wrap(width int, first, others, text string) string {
+	var b strings.Builder
+	line, space := first, ""
+	next := func() {
+		b.WriteString(strings.TrimRight(line, " ") + "\n")
+		line, space = others, ""
+	}
+	for word := range strings.FieldsSeq(printable(text)) {
+		if space != "" && columns(line+space+word) > width {
+			next()
+		}
+		for columns(line+space+word) > width {
+			head, tail := cut(word, width-columns(line))
+			line, word = line+head, tail
+			next()
+		}
+		line, space = line+space+word, " "
+	}
+	next()
+	return b.String()
+}
+
+// Plural formats a count with its noun, such as "1 cluster" or "2 clusters".
+func Plural(n int, noun string) string {
+	return text.Count(n, noun)
+}
+
+// Duration formats a duration as it is written in a policy, such as 2h. It returns an empty string for zero.
+func Duration(d time.Duration) string {
+	if d == 0 {
+		return ""
+	}
+	return text.Setting(d)
+}
+
+// Instant reads the date or time of a flag, also in the formats that the CLI prints; an empty value means the default.
+func Instant(flag, value string, zone *time.Location, fallback time.Time) (time.Time, error) {
+	if value == "" {
+		return fallback, nil
+	}
+	t, err := text.ParseInstant(value, zone)
+	if err != nil {
+		return time.Time{}, fmt.Errorf("%s %w", flag, err)
+	}
+	return t, nil
+}
+
+// Clip shortens a line to a width. It omits a later sentence that does not fit, and otherwise marks the cut with an ellipsis.
+func Clip(line string, width int) string {
+	if columns(line) <= width {
+		return line
+	}
+	head, tail := cut(line, width-1)
+	if end := strings.LastIndex(head, ". "); end > 0 {
+		return head[:end]
+	}
+	if end := strings.LastIndex(head, " "); end > 0 && !strings.HasPrefix(tail, " ") {
+		head = head[:end]
+	}
+	return strings.TrimRight(head, " .,:;") + "…"
+}
