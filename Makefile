@@ -37,11 +37,11 @@ generate: $(CONTROLLER_GEN) ## Generate deep copies, CRDs, admission policies, t
 	$(CONTROLLER_GEN) object:headerFile=cmd/tools/external/boilerplate.go.txt paths=./fleet/api/...
 	$(CONTROLLER_GEN) crd paths=./fleet/api/... output:crd:dir=config/chart/templates/crds
 	$(CONTROLLER_GEN) rbac:roleName=windlass-hub paths=./fleet/... paths=./cmd/internal/... output:rbac:dir=config/chart/templates/roles
-	go run ./cmd/tools/admission
+	go run ./cmd/tools/dev admission
 	go test -count=1 ./cmd/internal/program -run TestFingerprintIsCurrent -update
-	go run ./cmd/tools/kustomize
-	go run ./cmd/tools/schemas
-	go run ./cmd/tools/specpages
+	go run ./cmd/tools/dev kustomize
+	go run ./cmd/tools/dev schemas
+	go run ./cmd/tools/dev pages
 
 .PHONY: build
 build: ## Build the three programs into bin/.
@@ -56,7 +56,7 @@ install: ## Build the windlass CLI and put it on the PATH, or into BINDIR.
 # ARGS are passed to windlass init by deploy, and to windlass-hub by run.
 ARGS ?=
 REQUIRE_IMAGES = if [ '$(origin IMAGES)' = file ]; then echo 'IMAGES is required, for example: make $@ IMAGES=registry.example.com/windlass' >&2; exit 1; fi
-PUSH = go run ./cmd/tools/release/cmd/deploy -images '$(IMAGES)' -platforms '$(if $(filter file,$(origin PLATFORMS)),,$(PLATFORMS))'
+PUSH = go run ./cmd/tools/dev deploy -images '$(IMAGES)' -platforms '$(if $(filter file,$(origin PLATFORMS)),,$(PLATFORMS))'
 
 .PHONY: deploy
 deploy: ## Build the images, push them to IMAGES=<registry>, and install the hub in the current context.
@@ -270,7 +270,7 @@ verify-tidy:
 # With another version of one module, Go compiles all packages that import it again: for golang.org/x/time, most of Kubernetes.
 .PHONY: verify-versions
 verify-versions:
-	@go run ./cmd/tools/modversions go.mod $(addsuffix /go.mod,$(TEST_MODULES))
+	@go run ./cmd/tools/dev modversions go.mod $(addsuffix /go.mod,$(TEST_MODULES))
 
 .PHONY: verify-generate
 verify-generate: $(CONTROLLER_GEN)
@@ -300,7 +300,7 @@ URL := https://example.com/windlass/$(VERSION)
 PLATFORMS := linux/amd64,linux/arm64,darwin/amd64,darwin/arm64,windows/amd64,windows/arm64
 .PHONY: release
 release: $(CYCLONEDX_GOMOD) ## Make the files of a release in dist/: VERSION=v0.1.0 IMAGES=… URL=… (docs/development/publishing-a-release.md).
-	@go run ./cmd/tools/release/cmd/release -version '$(VERSION)' -images '$(IMAGES)' -url '$(URL)' -platforms '$(PLATFORMS)' \
+	@go run ./cmd/tools/dev release -version '$(VERSION)' -images '$(IMAGES)' -url '$(URL)' -platforms '$(PLATFORMS)' \
 		-cyclonedx-gomod $(CYCLONEDX_GOMOD)
 	@cat dist/checksums.txt
 

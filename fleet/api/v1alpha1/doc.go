@@ -6,7 +6,7 @@
 // no webhook is required.
 //
 // Two rules apply to every field. Omitting it never selects more clusters, more concurrency or any time. And no field is
-// accepted and ignored: unknown fields are preserved so that they can be rejected by name (cmd/tools/admission, Unknown).
+// accepted and ignored: unknown fields are preserved so that they can be rejected by name (cmd/tools/dev admission, Unknown).
 //
 // +kubebuilder:object:generate=true
 // +groupName=fleet.windlass.dev

@@ -260,7 +260,7 @@ func TestTheRemovedFlagsAreFromReleasesUpToTheNewestKnownVersion(t *testing.T) {
 		released = v.Minor(-1)
 	}
 	if last := lines[len(lines)-1]; released != newestKnown || !strings.HasPrefix(last, v.Minor(0)+" ") {
-		t.Errorf("the list is from %s and ends with %q, but newestKnown is %s: go run ./cmd/tools/removedflags <release>", lines[0], last, newestKnown)
+		t.Errorf("the list is from %s and ends with %q, but newestKnown is %s: go run ./cmd/tools/dev removedflags <release>", lines[0], last, newestKnown)
 	}
 }
 

@@ -106,12 +106,12 @@ var rules = [...]rule{
 	{from: []string{"v1.37.0"}, fact: oldClusterAPI, releases: []string{"v1.13.6", "v1.14.1"}, effect: untested, fix: upgradeCAPI, source: supportMatrix},
 	{
 		fact: removedFlags, certain: true, effect: "so that component does not start with ${target}", fix: "remove it from ${fix}", fixReplaces: true,
-		source: "https://github.com/kubernetes/kubernetes, through cmd/tools/removedflags",
+		source: "https://github.com/kubernetes/kubernetes, through cmd/tools/dev removedflags",
 	},
 	{
 		// kubeadm join does not validate its feature gates, so this rule and the next do not stop an upgrade.
 		fact: removedGatesOfKubeadm, effect: "so kubeadm ${target} ignores it in an upgrade, and refuses it in a new cluster",
-		fix: "remove it from ${fix}", fixReplaces: true, source: "https://github.com/kubernetes/kubernetes, through cmd/tools/removedflags",
+		fix: "remove it from ${fix}", fixReplaces: true, source: "https://github.com/kubernetes/kubernetes, through cmd/tools/dev removedflags",
 	},
 	{
 		from: []string{"v1.36.0"}, fact: withKubeadm(oldClusterAPI), releases: []string{"v1.12.2"},

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command schemas generates config/schemas: a JSON schema for each kind that users write, for editors and linters.
 package main
 
 import (
@@ -19,16 +18,17 @@ var plurals = []string{
 	"versioncatalogs",
 }
 
-func main() {
+// schemasCommand generates config/schemas: a JSON schema for each kind that users write, for editors and linters.
+func schemasCommand([]string) error {
 	for _, plural := range plurals {
-		if err := write(plural); err != nil {
-			fmt.Fprintln(os.Stderr, plural+":", err)
-			os.Exit(1)
+		if err := writeSchema(plural); err != nil {
+			return fmt.Errorf("%s: %w", plural, err)
 		}
 	}
+	return nil
 }
 
-func write(plural string) error {
+func writeSchema(plural string) error {
 	data, err := os.ReadFile("config/chart/templates/crds/fleet.windlass.dev_" + plural + ".yaml")
 	if err != nil {
 		return err

@@ -1,8 +1,6 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command specpages generates the reference tables of the docs from the code: API fields, reasons, start conditions, annotations,
-// chart values and metrics. Text outside the markers is kept.
 package main
 
 import (
@@ -20,14 +18,18 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-func main() {
-	err := errors.Join(run("config/chart/templates/crds", "docs/reference/api"), writeReasons("docs/status.md"), writeValues("docs/reference/values.md"),
-		writeConstants("docs/status.md", "docs/reference/annotations.md"), writeMetrics("docs/operations/monitoring.md"), writeProviders("docs/reference/control-planes.md"),
-		writeGates("docs/reference/start-conditions.md"))
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		os.Exit(1)
-	}
+// pagesCommand generates the reference tables of the docs from the code: API fields, reasons, start conditions, annotations,
+// chart values and metrics. Text outside the markers is kept.
+func pagesCommand([]string) error {
+	return errors.Join(
+		writeAPIPages("config/chart/templates/crds", "docs/reference/api"),
+		writeReasons("docs/status.md"),
+		writeValues("docs/reference/values.md"),
+		writeConstants("docs/status.md", "docs/reference/annotations.md"),
+		writeMetrics("docs/operations/monitoring.md"),
+		writeProviders("docs/reference/control-planes.md"),
+		writeGates("docs/reference/start-conditions.md"),
+	)
 }
 
 // writeReasons writes a table for each subject that has reasons.
@@ -94,8 +96,8 @@ func writeValues(file string) error {
 	return os.WriteFile(file, []byte(page), 0o644)
 }
 
-// run writes the page of each CRD: <plural>.md.
-func run(crds, pages string) error {
+// writeAPIPages writes the page of each CRD: <plural>.md.
+func writeAPIPages(crds, pages string) error {
 	files, err := filepath.Glob(filepath.Join(crds, "*.yaml"))
 	if err != nil {
 		return err

@@ -72,8 +72,8 @@ func TestUpdateKeepsEarlierVersions(t *testing.T) {
 		"a gap":                    {table: earlier, release: "v1.39.0"},
 		"an earlier version":       {table: earlier, release: "v1.36.0"},
 	} {
-		got, err := update(fmt.Sprintf(header, "v1.37.0")+c.table, version.MustParseSemantic(c.release), []string{"New"}, c.added)
-		if diff := cmp.Diff(c.want, strings.TrimPrefix(got, fmt.Sprintf(header, c.release))); diff != "" || (err != nil) != (c.want == "") {
+		got, err := update(fmt.Sprintf(removedFlagsHeader, "v1.37.0")+c.table, version.MustParseSemantic(c.release), []string{"New"}, c.added)
+		if diff := cmp.Diff(c.want, strings.TrimPrefix(got, fmt.Sprintf(removedFlagsHeader, c.release))); diff != "" || (err != nil) != (c.want == "") {
 			t.Errorf("%s: %v (-want +got):\n%s", name, err, diff)
 		}
 	}

@@ -23,7 +23,7 @@ func TestSharedModulesMustHaveTheSameVersion(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := fstest.MapFS{"go.mod": {Data: []byte("require example.com/a v1.2.0")}, "b/go.mod": {Data: []byte(c.other)}}
-			if diff := cmp.Diff(c.want, fmt.Sprint(check(dir, []string{"go.mod", "b/go.mod"}))); diff != "" {
+			if diff := cmp.Diff(c.want, fmt.Sprint(checkVersions(dir, []string{"go.mod", "b/go.mod"}))); diff != "" {
 				t.Errorf("the error (-want +got):\n%s", diff)
 			}
 		})

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command modversions checks that go.mod files use the versions of the first one for all modules that they share with it.
 package main
 
 import (
@@ -15,14 +14,10 @@ import (
 	"golang.org/x/mod/modfile"
 )
 
-func main() {
-	if err := check(os.DirFS("."), os.Args[1:]); err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		os.Exit(1)
-	}
-}
+// modVersionsCommand checks that go.mod files use the versions of the first one for all modules that they share with it.
+func modVersionsCommand(files []string) error { return checkVersions(os.DirFS("."), files) }
 
-func check(dir fs.FS, files []string) error {
+func checkVersions(dir fs.FS, files []string) error {
 	if len(files) < 2 {
 		return errors.New("usage: modversions <go.mod> <other go.mod>")
 	}

@@ -1,8 +1,6 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command deploy builds the images of the checkout, pushes them, and runs the windlass init that its arguments name with the hub's image.
-// Without arguments, it only pushes.
 package main
 
 import (
@@ -28,18 +26,20 @@ import (
 	"github.com/windlass-dev/windlass/cmd/tools/release"
 )
 
-func main() {
+// deployCommand builds the images of the checkout, pushes them, and runs the windlass init that its arguments name with the hub's image.
+// Without arguments, it only pushes.
+func deployCommand(args []string) error {
+	flags := flag.NewFlagSet("deploy", flag.ExitOnError)
 	r := release.Release{Version: "v0.0.0", Root: ".", Log: os.Stdout}
-	flag.StringVar(&r.Images, "images", "", "registry and path to push to")
-	platforms := flag.String("platforms", "", "platforms, for example linux/amd64; default: those of the cluster's nodes")
-	flag.Parse()
-	if err := run(context.Background(), r, *platforms, flag.Args()); err != nil {
-		fmt.Fprintln(os.Stderr, "deploy:", err)
-		os.Exit(1)
+	flags.StringVar(&r.Images, "images", "", "registry and path to push to")
+	platforms := flags.String("platforms", "", "platforms, for example linux/amd64; default: those of the cluster's nodes")
+	if err := flags.Parse(args); err != nil {
+		return err
 	}
+	return deploy(context.Background(), r, *platforms, flags.Args())
 }
 
-func run(ctx context.Context, r release.Release, names string, install []string) error {
+func deploy(ctx context.Context, r release.Release, names string, install []string) error {
 	r.Images = strings.TrimSuffix(r.Images, "/")
 	if _, err := name.NewRepository(r.Images+"/windlass-hub", name.StrictValidation); err != nil {
 		return fmt.Errorf("IMAGES %q is not a registry; write it like registry.example.com/windlass", r.Images)
