@@ -14,6 +14,8 @@ import (
 
 	"github.com/windlass-dev/windlass/fleet/controller/approval"
 	"github.com/windlass-dev/windlass/fleet/controller/calendar"
+	"github.com/windlass-dev/windlass/fleet/controller/catalog"
+	"github.com/windlass-dev/windlass/fleet/controller/check"
 	"github.com/windlass-dev/windlass/fleet/controller/freeze"
 	"github.com/windlass-dev/windlass/fleet/controller/inventory"
 	"github.com/windlass-dev/windlass/fleet/controller/rollout"
@@ -29,11 +31,11 @@ type Set struct {
 	Freezes         *freeze.Reconciler
 	Approvals       *approval.Reconciler
 	Policies        *rollout.PolicyReconciler
-	Catalogs        *rollout.Catalogs
+	Catalogs        *catalog.Reconciler
 	Rollouts        *rollout.Reconciler
 	Records         *rollout.GarbageCollector
 	Upgrades        *upgrade.Reconciler
-	Checks          *upgrade.Checks
+	Checks          *check.Reconciler
 	Orphans         *upgrade.Orphans
 	Failures        *upgrade.FailureRecorder
 	Announcements   *notify.Announcer
@@ -70,11 +72,11 @@ func New(o Options) (*Set, error) {
 			Hub: o.Hub, Live: o.Live, Clock: o.Clock, SnapFolders: o.SnapFolders, HubNamespace: o.HubNamespace, Events: o.Events,
 			UnverifiedAction: authors.UnverifiedAction,
 		},
-		Catalogs: &rollout.Catalogs{Hub: o.Hub, Live: o.Live, Clock: o.Clock, Outbound: o.Outbound},
+		Catalogs: &catalog.Reconciler{Hub: o.Hub, Live: o.Live, Clock: o.Clock, Outbound: o.Outbound},
 		Rollouts: rollouts,
 		Records:  &rollout.GarbageCollector{Hub: o.Hub, Clock: o.Clock, KeepRecords: o.KeepRecords},
 		Upgrades: upgrades,
-		Checks: &upgrade.Checks{
+		Checks: &check.Reconciler{
 			Hub: o.Hub, Live: o.Live, Members: o.Members, Clock: o.Clock, Events: o.Events, MayWrite: o.MayWrite, Outbound: o.Outbound,
 		},
 		Orphans:  &upgrade.Orphans{Upgrades: upgrades, Live: o.Live, HubNamespace: o.HubNamespace},

@@ -15,14 +15,11 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// PlannedUpgrade is the input of the table of known obstacles.
-type PlannedUpgrade = obstacle.Upgrade
-
 // Obstacles are what is known to break an upgrade. Each is a warning unless the failure is certain.
 type Obstacles []fleetv1.Finding
 
 // FindObstacles evaluates the table, except for PlannedUpgrade.Refusals.
-func FindObstacles(u PlannedUpgrade) Obstacles { return obstacle.Find(u) }
+func FindObstacles(u obstacle.Upgrade) Obstacles { return obstacle.Find(u) }
 
 // Certain describes the obstacles that make a cluster wait; empty if there is none.
 func (all Obstacles) Certain() string { return strings.Join(all.texts(false), "; ") }
@@ -40,8 +37,8 @@ func (all Obstacles) texts(warnings bool) (texts []string) {
 }
 
 // UpgradeOf describes the upgrade of a cluster. Without a ClusterUpgrade it has no target, and is in place if that is possible.
-func UpgradeOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, cu *fleetv1.ClusterUpgrade, now time.Time) PlannedUpgrade {
-	u := PlannedUpgrade{
+func UpgradeOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, cu *fleetv1.ClusterUpgrade, now time.Time) obstacle.Upgrade {
+	u := obstacle.Upgrade{
 		Cluster: &wc.Status, Management: cmp.Or(mc, &fleetv1.ManagementCluster{}), Groups: OwnersOf(wc, policy.ControlPlaneFirst), Now: now,
 		InPlace: wc.Status.NotInPlace == "", Name: wc.Spec.Cluster.Name,
 	}

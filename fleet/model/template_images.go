@@ -42,11 +42,8 @@ func ImageChanges(t *fleetv1.ClusterAPITarget, wc *fleetv1.WorkloadCluster) ([]f
 	return nodeimage.Recorded(changes, len(groups)), nil
 }
 
-// ErrImageUnread is wrapped by the error of ImageChanges if the inventory lacks a template or a field. The upgrade reads them itself.
-var ErrImageUnread = nodeimage.ErrUnread
-
 func imageRefusal(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) policy.Waiting {
-	if _, err := ImageChanges(t, wc); err != nil && !errors.Is(err, ErrImageUnread) {
+	if _, err := ImageChanges(t, wc); err != nil && !errors.Is(err, nodeimage.ErrUnread) {
 		return refusal(policy.ReasonVariableRefused, "%v", err)
 	}
 	return policy.Waiting{}

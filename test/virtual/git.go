@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
 // The URL of the only repository, and the name of its ClusterRepository and Secret.
@@ -37,7 +37,7 @@ type Git struct {
 	// OnProposal is called when Windlass has created a branch, if it is set. A fork does not have it.
 	OnProposal func(GitBranch)
 	// Open replaces this model with a real server, if it is set. The test must then apply the commits itself.
-	Open func(url, branch string) upgrade.Branch
+	Open func(url, branch string) git.Branch
 	// Requests counts the fetches and pushes of Windlass.
 	Requests int
 	// SyncDelay is how long the GitOps tool takes to apply each later commit.
@@ -84,7 +84,7 @@ func (g *Git) fork() Git {
 func (c GitCommit) isFromWindlass() bool { return c.Email != "" && !c.takesBack || c.Merges != "" }
 
 // child returns the commit that makes a change.
-func (c GitCommit) child(change upgrade.Commit, now time.Time) GitCommit {
+func (c GitCommit) child(change git.Commit, now time.Time) GitCommit {
 	files := maps.Clone(c.files)
 	for _, f := range change.Files {
 		if files[f.Path] = string(f.Data); len(f.Data) == 0 {
@@ -124,7 +124,7 @@ func (g *Git) Pushed() []GitCommit {
 // CommitFile pushes a commit of another author. Empty content deletes the file.
 func (e *Env) CommitFile(path, content string) {
 	head := e.Git.head()
-	commit := head.child(upgrade.Commit{Files: []upgrade.File{{Path: path, Data: []byte(content)}}, Message: "Edit " + path}, e.Clock.Now())
+	commit := head.child(git.Commit{Files: []git.File{{Path: path, Data: []byte(content)}}, Message: "Edit " + path}, e.Clock.Now())
 	for _, b := range e.Git.Branches() {
 		if b.isContainedIn(commit) && !b.isContainedIn(head) {
 			commit.Merges = b.Name
@@ -150,7 +150,7 @@ type branch struct {
 }
 
 // OpenBranch implements upgrade.Reconciler.OpenBranch.
-func (p *Process) OpenBranch(url, name string) upgrade.Branch {
+func (p *Process) OpenBranch(url, name string) git.Branch {
 	if open := p.env.Git.Open; open != nil {
 		return open(url, name)
 	}
@@ -168,9 +168,9 @@ func (b *branch) request() error {
 	case server.Unreachable != "":
 		return errors.New(server.Unreachable)
 	case b.password != Password:
-		return &upgrade.RefusedError{Message: "invalid credentials"}
+		return &git.RefusedError{Message: "invalid credentials"}
 	case b.name != "main":
-		return &upgrade.RefusedError{Message: "there is no branch " + b.name}
+		return &git.RefusedError{Message: "there is no branch " + b.name}
 	}
 	return nil
 }
@@ -189,20 +189,20 @@ func (b *branch) Fetch(_ context.Context, secret map[string][]byte) (string, err
 // CheckPush implements git.Branch.
 func (b *branch) CheckPush(context.Context) error {
 	if b.process.env.Git.ReadOnly {
-		return &upgrade.RefusedError{Message: "the credentials are read-only"}
+		return &git.RefusedError{Message: "the credentials are read-only"}
 	}
 	return nil
 }
 
 // Read implements upgrade.Branch.
-func (b *branch) Read(path string) (all []upgrade.File, err error) {
+func (b *branch) Read(path string) (all []git.File, err error) {
 	for _, name := range slices.Sorted(maps.Keys(b.fetched.head().files)) {
 		if name == path || strings.HasPrefix(name, path+"/") {
-			all = append(all, upgrade.File{Path: name, Data: []byte(b.fetched.File(name))})
+			all = append(all, git.File{Path: name, Data: []byte(b.fetched.File(name))})
 		}
 	}
 	if len(all) == 0 {
-		return nil, &upgrade.RefusedError{Message: path + " does not exist"}
+		return nil, &git.RefusedError{Message: path + " does not exist"}
 	}
 	return all, nil
 }
@@ -224,7 +224,7 @@ func (b *branch) Find(_ context.Context, base, line string) (string, error) {
 }
 
 // Push implements upgrade.Branch. The process can be killed before and after it.
-func (b *branch) Push(_ context.Context, c upgrade.Commit) (string, error) {
+func (b *branch) Push(_ context.Context, c git.Commit) (string, error) {
 	if err := b.request(); err != nil {
 		return "", err
 	}
@@ -237,15 +237,15 @@ func (b *branch) Push(_ context.Context, c upgrade.Commit) (string, error) {
 }
 
 // receive adds a commit of Windlass if its parent is still the head.
-func (e *Env) receive(parent string, c upgrade.Commit) error {
+func (e *Env) receive(parent string, c git.Commit) error {
 	if e.Git.BeforePush != nil {
 		e.Git.BeforePush()
 	}
 	switch {
 	case e.Git.head().Hash != parent:
-		return upgrade.ErrMoved
+		return git.ErrMoved
 	case e.Git.Protected != "":
-		return &upgrade.RefusedError{Message: e.Git.Protected}
+		return &git.RefusedError{Message: e.Git.Protected}
 	}
 	commit := e.Git.head().child(c, e.Clock.Now())
 	cluster := e.clusterOf(c)

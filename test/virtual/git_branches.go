@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
 // GitBranch is a branch that Windlass has created.
@@ -88,7 +88,7 @@ func (b *branch) Tips(prefix string) map[string]string {
 }
 
 // Propose implements git.Branch. The process can be killed before and after it.
-func (b *branch) Propose(_ context.Context, name, tip string, c upgrade.Commit) (string, error) {
+func (b *branch) Propose(_ context.Context, name, tip string, c git.Commit) (string, error) {
 	if err := b.request(); err != nil {
 		return "", err
 	}
@@ -110,9 +110,9 @@ func (e *Env) receiveProposal(next GitBranch, tip string) error {
 	previous, exists := e.Git.branches[next.Name]
 	switch {
 	case previous.Tip.Hash != tip:
-		return upgrade.ErrMoved
+		return git.ErrMoved
 	case e.Git.RejectsProposals != "":
-		return &upgrade.RefusedError{Message: e.Git.RejectsProposals}
+		return &git.RefusedError{Message: e.Git.RejectsProposals}
 	case exists:
 		next.CreatedAt = previous.CreatedAt
 		next.Rewrites = previous.Rewrites + 1
@@ -150,9 +150,9 @@ func (e *Env) receiveDeletion(name, tip string) error {
 	case !exists:
 		return nil
 	case b.Tip.Hash != tip:
-		return upgrade.ErrMoved
+		return git.ErrMoved
 	case e.Git.RejectsDeletions != "":
-		return &upgrade.RefusedError{Message: e.Git.RejectsDeletions}
+		return &git.RefusedError{Message: e.Git.RejectsDeletions}
 	}
 	e.judgeDeletion(e.Git.branches[name])
 	return e.respond(func() {
@@ -163,7 +163,7 @@ func (e *Env) receiveDeletion(name, tip string) error {
 }
 
 // clusterOf returns the cluster whose file a commit of Windlass changes.
-func (e *Env) clusterOf(c upgrade.Commit) key {
+func (e *Env) clusterOf(c git.Commit) key {
 	for k := range e.Git.applied {
 		if len(c.Files) == 1 && c.Files[0].Path == FileOf(k.name) {
 			return k
@@ -176,7 +176,7 @@ func (e *Env) clusterOf(c upgrade.Commit) key {
 // CheckPrefix implements git.Branch. A branch with the name of the prefix prevents those below it.
 func (b *branch) CheckPrefix(prefix string) error {
 	if _, exists := b.fetched.branches[prefix]; exists {
-		return &upgrade.RefusedError{Message: "the branch " + prefix + " prevents all branches below it"}
+		return &git.RefusedError{Message: "the branch " + prefix + " prevents all branches below it"}
 	}
 	return nil
 }

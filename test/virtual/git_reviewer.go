@@ -9,7 +9,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
 // MergeMethod is how a reviewer brings a proposal to the main branch.
@@ -53,7 +53,7 @@ func (e *Env) Merge(name string, method MergeMethod) error {
 		merge = copyValues
 	}
 	head := e.Git.head()
-	change := upgrade.Commit{Message: fmt.Sprintf("Upgrade %s (%s)", b.Cluster, method)}
+	change := git.Commit{Message: fmt.Sprintf("Upgrade %s (%s)", b.Cluster, method)}
 	for _, path := range slices.Sorted(maps.Keys(b.Tip.files)) {
 		if b.File(path) == b.base.files[path] {
 			continue
@@ -62,7 +62,7 @@ func (e *Env) Merge(name string, method MergeMethod) error {
 		if !clean {
 			return fmt.Errorf("%w in %s", ErrConflict, path)
 		}
-		change.Files = append(change.Files, upgrade.File{Path: path, Data: []byte(merged)})
+		change.Files = append(change.Files, git.File{Path: path, Data: []byte(merged)})
 	}
 	if method == Rebase {
 		change.Message = b.proposed.Message
@@ -91,7 +91,7 @@ func (e *Env) EditBranch(name, path, content string) {
 	if !found {
 		e.t.Fatalf("there is no branch %q", name)
 	}
-	b.Tip = b.Tip.child(upgrade.Commit{Files: []upgrade.File{{Path: path, Data: []byte(content)}}, Message: "Edit " + path}, e.Clock.Now())
+	b.Tip = b.Tip.child(git.Commit{Files: []git.File{{Path: path, Data: []byte(content)}}, Message: "Edit " + path}, e.Clock.Now())
 	b.Edited = true
 	e.setBranch(b)
 }

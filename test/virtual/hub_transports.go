@@ -15,7 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 	"github.com/windlass-dev/windlass/fleet"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/check"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
@@ -31,7 +31,7 @@ func (h *Hub) newControllers() *fleet.Set {
 	set.Upgrades.Connect = h.connectVersions
 	set.Upgrades.OpenBranch = h.OpenBranch
 	set.Checks.Connect = h.connectWorkloads
-	set.Inventory.Workloads.Connect = func(managementCluster string, cluster types.NamespacedName) (*upgrade.CheckedCluster, error) {
+	set.Inventory.Workloads.Connect = func(managementCluster string, cluster types.NamespacedName) (*check.Cluster, error) {
 		return h.env.connect(h.Process, managementCluster, cluster.Name)
 	}
 	return set

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
 func (c clusterView) owner() Owner { return c.env.Owner(c.server, c.name) }
@@ -95,7 +95,7 @@ func (c clusterView) gitObstacle() string {
 }
 
 // judgePush shows the judges a push that reaches the server. The result must be called when the commit is added, which may be later.
-func (e *Env) judgePush(c upgrade.Commit) (landed func()) {
+func (e *Env) judgePush(c git.Commit) (landed func()) {
 	name := e.clusterOf(c).name
 	if j := e.judgeOf(name); j != nil {
 		return j.push(j.view(name), e.Git.File(FileOf(name)), string(c.Files[0].Data))

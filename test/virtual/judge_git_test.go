@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -24,8 +24,8 @@ func (f forger) push(from, to string) {
 	if _, err := branch.Fetch(f.t.Context(), map[string][]byte{"password": []byte(virtual.Password)}); err != nil {
 		f.t.Fatal(err)
 	}
-	files := []upgrade.File{{Path: file, Data: []byte(strings.Replace(f.Git.File(file), from, to, 1))}}
-	if _, err := branch.Push(f.t.Context(), upgrade.Commit{Files: files, Email: "hub@example.com"}); err != nil && !errors.Is(err, context.DeadlineExceeded) {
+	files := []git.File{{Path: file, Data: []byte(strings.Replace(f.Git.File(file), from, to, 1))}}
+	if _, err := branch.Push(f.t.Context(), git.Commit{Files: files, Email: "hub@example.com"}); err != nil && !errors.Is(err, context.DeadlineExceeded) {
 		f.t.Fatal(err)
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -20,7 +20,7 @@ const forgedBranch = "windlass/mgmt/shop/eu/v1.33.9-0a1b"
 
 // proposer is the part of git.Branch that a forger uses.
 type proposer interface {
-	Propose(ctx context.Context, branch, tip string, c upgrade.Commit) (string, error)
+	Propose(ctx context.Context, branch, tip string, c git.Commit) (string, error)
 	Delete(ctx context.Context, branch, tip string) error
 }
 
@@ -44,8 +44,8 @@ func (f forger) fetch(name string) (repository proposer, tip string) {
 func (f forger) proposeOn(name, from, to string) {
 	f.t.Helper()
 	repository, tip := f.fetch(name)
-	files := []upgrade.File{{Path: virtual.FileOf("eu"), Data: []byte(strings.Replace(f.Git.File(virtual.FileOf("eu")), from, to, 1))}}
-	if _, err := repository.Propose(f.t.Context(), name, tip, upgrade.Commit{Files: files, Email: "hub@example.com"}); err != nil {
+	files := []git.File{{Path: virtual.FileOf("eu"), Data: []byte(strings.Replace(f.Git.File(virtual.FileOf("eu")), from, to, 1))}}
+	if _, err := repository.Propose(f.t.Context(), name, tip, git.Commit{Files: files, Email: "hub@example.com"}); err != nil {
 		f.t.Fatal(err)
 	}
 }

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/check"
 )
 
 // APIServer is the name under which ReportInWorkload sets the result of /version.
@@ -39,12 +39,12 @@ func nodeObject(name, kubelet string) *corev1.Node {
 }
 
 // connectVersions implements upgrade.Reconciler.Connect.
-func (h *Hub) connectVersions(cu *fleetv1.ClusterUpgrade) (*upgrade.CheckedCluster, error) {
+func (h *Hub) connectVersions(cu *fleetv1.ClusterUpgrade) (*check.Cluster, error) {
 	return h.env.connect(h.Process, cu.Spec.ManagementCluster, cu.Spec.Cluster.Name)
 }
 
 // ConnectWorkload returns a user's connection to a workload cluster, with its Upgrades and the Nodes that it has at this instant.
-func (e *Env) ConnectWorkload(managementCluster, cluster string) (*upgrade.CheckedCluster, error) {
+func (e *Env) ConnectWorkload(managementCluster, cluster string) (*check.Cluster, error) {
 	return e.connect(nil, managementCluster, cluster)
 }
 
@@ -74,7 +74,7 @@ func (g *group) nodeOf(name string) *corev1.Node {
 }
 
 // connect reaches the API server of the oldest control plane machine that has booted.
-func (e *Env) connect(p *Process, managementCluster, name string) (*upgrade.CheckedCluster, error) {
+func (e *Env) connect(p *Process, managementCluster, name string) (*check.Cluster, error) {
 	cluster := key{managementCluster, "Cluster", ClusterNamespace, name}
 	server := cluster.server + "/" + cluster.name
 	if e.workloadsOn(server) == WorkloadsUnreachable {
@@ -108,7 +108,7 @@ func (e *Env) connect(p *Process, managementCluster, name string) (*upgrade.Chec
 	if e.snapClusters[name] != nil && e.objects.get(cluster) != nil {
 		nodes.lease = k8sdModel{e, cluster}.lease
 	}
-	return &upgrade.CheckedCluster{Client: nodes, Version: func(context.Context) (string, error) { return apiServer, nil }, Close: func() {}}, nil
+	return &check.Cluster{Client: nodes, Version: func(context.Context) (string, error) { return apiServer, nil }, Close: func() {}}, nil
 }
 
 // nodeLister adds lists of Nodes and their Pods to the client of a workload cluster.

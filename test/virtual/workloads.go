@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/controller/check"
 )
 
 // Workloads is the state inside a workload cluster, which has Deployment shop/web and CronJob ops/smoke.
@@ -89,17 +89,17 @@ func (e *Env) workloadsOn(server string) Workloads {
 }
 
 // connectWorkloads implements upgrade.Checks.Connect.
-func (h *Hub) connectWorkloads(wc *fleetv1.WorkloadCluster, in fleetv1.CheckLocation) (*upgrade.CheckedCluster, error) {
+func (h *Hub) connectWorkloads(wc *fleetv1.WorkloadCluster, in fleetv1.CheckLocation) (*check.Cluster, error) {
 	cluster := key{wc.Spec.ManagementCluster, "Cluster", ClusterNamespace, wc.Spec.Cluster.Name}
 	connection := hooks{env: h.env, server: cluster.server, process: h.Process}
 	if in == fleetv1.InManagement {
-		return &upgrade.CheckedCluster{Client: newClient(connection), Close: func() {}}, nil
+		return &check.Cluster{Client: newClient(connection), Close: func() {}}, nil
 	}
 	connection.server += "/" + cluster.name
 	if h.env.workloadsOn(connection.server) == WorkloadsUnreachable {
 		return nil, errors.New("the workload cluster is unreachable")
 	}
-	return &upgrade.CheckedCluster{Client: workloadClient{newClient(connection), connection, cluster}, Close: func() {}}, nil
+	return &check.Cluster{Client: workloadClient{newClient(connection), connection, cluster}, Close: func() {}}, nil
 }
 
 // triggerJobs is the model of the Job and TTL controllers, the garbage collector and a kubelet.

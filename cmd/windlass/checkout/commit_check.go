@@ -12,7 +12,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/commit"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
 // This file, with the other files commit_check*.go, renders the commits that a plan predicts. The hub only edits marked lines, so it
@@ -50,23 +51,23 @@ func NewCommitChecker(dir, url string) (*CommitChecker, error) {
 func (c *CommitChecker) Close() error { return c.checkout.Close() }
 
 // Check renders the files of a cluster before and after a commit, and those of other clusters that read an edited file.
-func (c *CommitChecker) Check(commit findings.CommitPrediction) findings.Rendering {
+func (c *CommitChecker) Check(predicted findings.CommitPrediction) findings.Rendering {
 	if c.spent > budget {
 		return notRendered(errors.New("rendering has used up its two minutes; plan fewer clusters at a time"))
 	}
 	start := c.Now()
 	defer func() { c.spent += c.Now().Sub(start) }()
 
-	own := c.buildOf(commit.DeclaredCluster)
-	result := c.compare(own, commit)
+	own := c.buildOf(predicted.DeclaredCluster)
+	result := c.compare(own, predicted)
 	if own.unread != nil {
 		result.Notes = append(result.Notes, fmt.Sprintf("rendering has used only the checkout, and not the objects of its GitOps tool: %.400s", own.unread))
 	}
 	return result
 }
 
-func (c *CommitChecker) compare(own *appliedBuild, commit findings.CommitPrediction) findings.Rendering {
-	oldFiles, newFiles := c.edited(commit.Earlier), c.edited(slices.Concat(commit.Earlier, commit.Edits))
+func (c *CommitChecker) compare(own *appliedBuild, predicted findings.CommitPrediction) findings.Rendering {
+	oldFiles, newFiles := c.edited(predicted.Earlier), c.edited(slices.Concat(predicted.Earlier, predicted.Edits))
 	before, err := c.render(own.sources, oldFiles)
 	if err != nil {
 		return notRendered(fmt.Errorf("without the commit, %w", err))
@@ -79,22 +80,22 @@ func (c *CommitChecker) compare(own *appliedBuild, commit findings.CommitPredict
 	}
 	switch {
 	case IsBroken(err):
-		result.Warnings = []string{brokenBuild(err, commit.Edits)}
-		addPruning(&result, commit.Cluster, before.Objects, renamedBy(commit.Edits, before.Objects))
+		result.Warnings = []string{brokenBuild(err, predicted.Edits)}
+		addPruning(&result, predicted.Cluster, before.Objects, renamedBy(predicted.Edits, before.Objects))
 		return result
 	case err != nil:
 		return notRendered(err)
 	}
 
-	e := newEffect(commit, before, after, diff)
+	e := newEffect(predicted, before, after, diff)
 	if len(e.changes) == 0 {
 		result = notRendered(whyUnchanged(before, diff))
 	} else {
 		e.addFindings(&result)
 		result.Source = cmp.Or(e.changes[0].Before.Source, e.changes[0].After.Source)
 	}
-	for _, other := range commit.Others {
-		if warning := c.changeOf(other, commit, e, oldFiles, newFiles); warning != "" {
+	for _, other := range predicted.Others {
+		if warning := c.changeOf(other, predicted, e, oldFiles, newFiles); warning != "" {
 			result.Warnings = append(result.Warnings, warning)
 		}
 	}
@@ -105,7 +106,7 @@ func notRendered(cause error) findings.Rendering {
 	return findings.Rendering{Notes: []string{fmt.Sprintf("the commit is not rendered: %.400s", cause)}}
 }
 
-func brokenBuild(err error, edits []upgrade.Edit) string {
+func brokenBuild(err error, edits []commit.Edit) string {
 	warning := fmt.Sprintf("after the commit, %.400s", err)
 	if slices.ContainsFunc(edits, renamesTemplate) {
 		warning += ". If the marked name is in a Kustomize patch, that has lost its target; only a JSON patch of /metadata/name can " +
@@ -131,13 +132,13 @@ func whyUnchanged(before Rendering, diff Diff) error {
 }
 
 // changeOf returns a warning if the commit reaches another cluster that is built on its own.
-func (c *CommitChecker) changeOf(other findings.DeclaredCluster, commit findings.CommitPrediction, own commitEffect, oldFiles, newFiles map[string][]byte) string {
-	if other.Cluster.Name == commit.Cluster.Name {
+func (c *CommitChecker) changeOf(other findings.DeclaredCluster, predicted findings.CommitPrediction, own commitEffect, oldFiles, newFiles map[string][]byte) string {
+	if other.Cluster.Name == predicted.Cluster.Name {
 		return ""
 	}
 	b := c.buildOf(other)
-	reads := slices.ContainsFunc(commit.Edits, func(e upgrade.Edit) bool { return slices.Contains(c.filesOf(b), e.Path) })
-	if !reads || b.name == c.buildOf(commit.DeclaredCluster).name {
+	reads := slices.ContainsFunc(predicted.Edits, func(e commit.Edit) bool { return slices.Contains(c.filesOf(b), e.Path) })
+	if !reads || b.name == c.buildOf(predicted.DeclaredCluster).name {
 		return ""
 	}
 	before, err := c.render(b.sources, oldFiles)
@@ -152,7 +153,7 @@ func (c *CommitChecker) changeOf(other findings.DeclaredCluster, commit findings
 		return ""
 	}
 	name := other.Cluster.Spec.Cluster.Name
-	e := newEffect(commit, before, after, Compare(before, after))
+	e := newEffect(predicted, before, after, Compare(before, after))
 	for _, change := range e.changes {
 		if id := change.id(); slices.Contains(e.owners[id], name) && !own.has(id) {
 			return reachesCluster(other.Cluster.Path(), change)
@@ -163,22 +164,22 @@ func (c *CommitChecker) changeOf(other findings.DeclaredCluster, commit findings
 
 // edited returns the files that some edits change. A later edit of a line replaces an earlier one, whose marker has the position
 // in the checkout.
-func (c *CommitChecker) edited(edits []upgrade.Edit) map[string][]byte {
-	var merged []upgrade.Edit
-	var files []upgrade.File
+func (c *CommitChecker) edited(edits []commit.Edit) map[string][]byte {
+	var merged []commit.Edit
+	var files []git.File
 	for _, e := range edits {
-		if i := slices.IndexFunc(merged, func(first upgrade.Edit) bool { return first.Path == e.Path && first.Line == e.Line }); i >= 0 {
+		if i := slices.IndexFunc(merged, func(first commit.Edit) bool { return first.Path == e.Path && first.Line == e.Line }); i >= 0 {
 			merged[i].To = e.To
 			continue
 		}
 		merged = append(merged, e)
 		data, err := c.checkout.ReadFile(e.Path) // After an error, the build fails to read it too.
-		if err == nil && !slices.ContainsFunc(files, func(f upgrade.File) bool { return f.Path == e.Path }) {
-			files = append(files, upgrade.File{Path: e.Path, Data: data})
+		if err == nil && !slices.ContainsFunc(files, func(f git.File) bool { return f.Path == e.Path }) {
+			files = append(files, git.File{Path: e.Path, Data: data})
 		}
 	}
 	replaced := map[string][]byte{}
-	for _, f := range upgrade.Apply(files, merged) {
+	for _, f := range commit.ApplyEdits(files, merged) {
 		replaced[f.Path] = f.Data
 	}
 	return replaced

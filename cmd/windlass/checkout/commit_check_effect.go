@@ -12,8 +12,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/remote/commit"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -130,7 +130,7 @@ var releaseField = regexp.MustCompile(`(?i)version|image|\bami|Ref\.name$|^metad
 // extrasOf describes the parts of a change that are neither marked themselves nor expected of a release.
 func (e commitEffect) extrasOf(c objectChange) (all []string) {
 	o := c.object()
-	isMarked := slices.ContainsFunc(e.commit.Edits, func(edit upgrade.Edit) bool { return edit.Document.Kind == o.GetKind() })
+	isMarked := slices.ContainsFunc(e.commit.Edits, func(edit commit.Edit) bool { return edit.Document.Kind == o.GetKind() })
 	isOfCluster := len(e.owners[c.id()]) > 0 || isTemplateKind(o.GetKind())
 	switch {
 	case c.isAdded() && isTemplateKind(o.GetKind()):
@@ -139,7 +139,7 @@ func (e commitEffect) extrasOf(c objectChange) (all []string) {
 		return []string{c.String()}
 	}
 	for _, f := range c.Fields {
-		hasValue := slices.ContainsFunc(e.commit.Edits, func(edit upgrade.Edit) bool {
+		hasValue := slices.ContainsFunc(e.commit.Edits, func(edit commit.Edit) bool {
 			return strings.Contains(f.Before, strings.TrimPrefix(edit.Bare(), "v"))
 		})
 		if !hasValue && !releaseField.MatchString(f.Path) {
@@ -165,7 +165,7 @@ func (e commitEffect) staleReferences(renamed []Object) (all []string) {
 func (e commitEffect) staleScripts() (all []string) {
 	for _, group := range model.OwnersOf(e.commit.Cluster, policy.ControlPlaneFirst) {
 		source, number := group.KubeletSource, strings.TrimPrefix(group.Version, "v")
-		isReplaced := slices.ContainsFunc(e.commit.Edits, func(edit upgrade.Edit) bool { return edit.Version() == group.Version })
+		isReplaced := slices.ContainsFunc(e.commit.Edits, func(edit commit.Edit) bool { return edit.Version() == group.Version })
 		if source == nil || source.Type != fleetv1.KubeletScript || !isReplaced {
 			continue
 		}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/commit"
 )
 
 // A held pool makes its machines from the template that it had before the commit. Flux and Helm delete a template that is no longer
@@ -22,14 +22,14 @@ const (
 	resourcePolicyKey = "helm.sh/resource-policy"
 )
 
-func renamesTemplate(e upgrade.Edit) bool {
+func renamesTemplate(e commit.Edit) bool {
 	return isTemplateKind(e.Document.Kind) && e.Field == "/metadata/name"
 }
 
 // renamedBy returns the templates whose names are edited, for a commit whose result cannot be rendered.
-func renamedBy(edits []upgrade.Edit, objects []Object) (renamed []Object) {
+func renamedBy(edits []commit.Edit, objects []Object) (renamed []Object) {
 	for _, o := range objects {
-		if slices.ContainsFunc(edits, func(e upgrade.Edit) bool {
+		if slices.ContainsFunc(edits, func(e commit.Edit) bool {
 			return renamesTemplate(e) && e.Document.Kind == o.GetKind() && strings.Contains(o.GetName(), e.Value) // It may get a prefix.
 		}) {
 			renamed = append(renamed, o)

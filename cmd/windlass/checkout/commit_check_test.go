@@ -20,6 +20,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/commit"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
 const (
@@ -79,12 +81,12 @@ func open(t *testing.T, content files, tool string) (*checkout.CommitChecker, fi
 	}
 	must(t, os.CopyFS(dir, tree))
 	eu := declared("eu", tool)
-	commit := findings.CommitPrediction{DeclaredCluster: eu, Others: []findings.DeclaredCluster{eu, declared("us", "")}}
-	own, err := upgrade.ReadCheckout(dir, "eu")
+	predicted := findings.CommitPrediction{DeclaredCluster: eu, Others: []findings.DeclaredCluster{eu, declared("us", "")}}
+	own, err := git.ReadCheckout(dir, "eu")
 	must(t, err)
-	scanned, err := upgrade.NewScanner(nil, nil).Scan(eu.Cluster, "eu", own)
+	scanned, err := commit.NewScanner(nil, nil).Scan(eu.Cluster, "eu", own)
 	must(t, err)
-	commit.Edits, err = upgrade.Edits(scanned.Markers, &fleetv1.ClusterUpgrade{Spec: fleetv1.ClusterUpgradeSpec{
+	predicted.Edits, err = upgrade.Edits(scanned.Markers, &fleetv1.ClusterUpgrade{Spec: fleetv1.ClusterUpgradeSpec{
 		Owners: []fleetv1.UpgradeOwner{{Version: "v1.33.5"}}, ClusterAPI: &fleetv1.ClusterAPITarget{},
 		Repository: &fleetv1.UpgradeRepository{Values: map[string]string{"image": "2"}},
 	}}, eu.Cluster)
@@ -94,7 +96,7 @@ func open(t *testing.T, content files, tool string) (*checkout.CommitChecker, fi
 	t.Cleanup(func() { _ = c.Close() })
 	c.Now = func() time.Time { return time.Time{} }
 	c.Chain = func(*fleetv1.WorkloadCluster) ([]checkout.Applier, error) { return nil, nil }
-	return c, commit
+	return c, predicted
 }
 
 func must(t *testing.T, err error) {
@@ -209,39 +211,39 @@ func TestARenderedCommitIsJudged(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c, commit := open(t, tc.files, tc.tool)
-			wantRendering(t, c.Check(commit), tc.want...)
+			c, predicted := open(t, tc.files, tc.tool)
+			wantRendering(t, c.Check(predicted), tc.want...)
 		})
 	}
 }
 
 func TestTheObjectInTheManagementClusterDecides(t *testing.T) {
-	c, commit := open(t, files{"eu/all.yaml": pool("eu", markVersion, markName) + template(markName)}, byFlux)
+	c, predicted := open(t, files{"eu/all.yaml": pool("eu", markVersion, markName) + template(markName)}, byFlux)
 	object := &unstructured.Unstructured{}
 	must(t, yaml.Unmarshal([]byte(kustomization("eu", "prune: true\n  postBuild: {substituteFrom: [{kind: Secret, name: site}]}")), object))
 	c.Chain = func(*fleetv1.WorkloadCluster) ([]checkout.Applier, error) {
 		return []checkout.Applier{{Object: object, Origins: []checkout.Origin{{URL: "ssh://git@git.example.com/fleet"}}}}, nil
 	}
 	const missing = "the commit is rendered without Secret flux/site"
-	wantRendering(t, c.Check(commit), byFlux, "warning: "+byFlux+" deletes", missing)
+	wantRendering(t, c.Check(predicted), byFlux, "warning: "+byFlux+" deletes", missing)
 
-	commit.Cluster.Status.GitOps.Read = true // The hub has its own warning.
-	wantRendering(t, c.Check(commit), byFlux, missing)
+	predicted.Cluster.Status.GitOps.Read = true // The hub has its own warning.
+	wantRendering(t, c.Check(predicted), byFlux, missing)
 }
 
 func TestAnUnreadToolIsNoted(t *testing.T) {
-	c, commit := open(t, files{"eu/all.yaml": pool("eu", markVersion, "os")}, byFlux)
+	c, predicted := open(t, files{"eu/all.yaml": pool("eu", markVersion, "os")}, byFlux)
 	c.Chain = func(*fleetv1.WorkloadCluster) ([]checkout.Applier, error) { return nil, errors.New("forbidden") }
-	wantRendering(t, c.Check(commit), "eu", "rendering has used only the checkout, and not the objects of its GitOps tool: forbidden")
+	wantRendering(t, c.Check(predicted), "eu", "rendering has used only the checkout, and not the objects of its GitOps tool: forbidden")
 }
 
 func TestAStepIsRenderedOnTopOfTheEarlierOnes(t *testing.T) {
-	c, commit := open(t, files{"eu/all.yaml": pool("eu", markVersion, markName) + template(markName)}, byFlux)
-	commit.Earlier, commit.Edits = commit.Edits, nil
-	for _, e := range commit.Earlier {
-		commit.Edits = append(commit.Edits, upgrade.Edit{Marker: e.After(""), To: e.To + "0"})
+	c, predicted := open(t, files{"eu/all.yaml": pool("eu", markVersion, markName) + template(markName)}, byFlux)
+	predicted.Earlier, predicted.Edits = predicted.Edits, nil
+	for _, e := range predicted.Earlier {
+		predicted.Edits = append(predicted.Edits, commit.Edit{Marker: e.After(""), To: e.To + "0"})
 	}
-	wantRendering(t, c.Check(commit), "eu", "with prune: true, "+byFlux+" deletes the old RackMachineTemplate os-2,")
+	wantRendering(t, c.Check(predicted), "eu", "with prune: true, "+byFlux+" deletes the old RackMachineTemplate os-2,")
 }
 
 func TestAScriptInABaseMustChange(t *testing.T) {
@@ -257,21 +259,21 @@ func TestAScriptInABaseMustChange(t *testing.T) {
 		script + markVersion: {"eu"},
 	} {
 		maps.Copy(content, files{"eu/patch.yaml": controlPlane + "  version: " + markVersion + "\n" + more})
-		c, commit := open(t, content, "")
-		commit.Cluster.Status.ControlPlane.KubeletSource = &fleetv1.KubeletSource{
+		c, predicted := open(t, content, "")
+		predicted.Cluster.Status.ControlPlane.KubeletSource = &fleetv1.KubeletSource{
 			Type: fleetv1.KubeletScript, Object: "KubeadmControlPlane/eu", Field: "spec.kubeadmConfigSpec.preKubeadmCommands[0]",
 		}
-		wantRendering(t, c.Check(commit), want...)
+		wantRendering(t, c.Check(predicted), want...)
 	}
 }
 
 func TestRenderingEndsWithItsBudget(t *testing.T) {
-	c, commit := open(t, files{"eu/all.yaml": pool("eu", markVersion, "os")}, "")
+	c, predicted := open(t, files{"eu/all.yaml": pool("eu", markVersion, "os")}, "")
 	var now time.Time
 	c.Now = func() time.Time {
 		now = now.Add(3 * time.Minute)
 		return now
 	}
-	wantRendering(t, c.Check(commit), "eu")
-	wantRendering(t, c.Check(commit), "", "the commit is not rendered: rendering has used up")
+	wantRendering(t, c.Check(predicted), "eu")
+	wantRendering(t, c.Check(predicted), "", "the commit is not rendered: rendering has used up")
 }

@@ -13,6 +13,8 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/commit"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
 // prove checks the edits as a whole, and completes the outcome.
@@ -51,7 +53,7 @@ func (j *job) markerPath() string {
 
 // writeTrial changes files as the hub would for the next patch, with a new text for each value.
 func (j *job) writeTrial(files map[string][]byte) error {
-	atPath, err := upgrade.ReadCheckout(j.dir, j.outcome.Path)
+	atPath, err := git.ReadCheckout(j.dir, j.outcome.Path)
 	if err != nil {
 		return err
 	}
@@ -64,7 +66,7 @@ func (j *job) writeTrial(files map[string][]byte) error {
 	for _, c := range j.clusters {
 		inventory = append(inventory, c.Inventory)
 	}
-	content, err := upgrade.NewScanner(inventory, nil).Scan(j.wc, j.outcome.Path, atPath)
+	content, err := commit.NewScanner(inventory, nil).Scan(j.wc, j.outcome.Path, atPath)
 	if err != nil {
 		return err
 	}
@@ -84,7 +86,7 @@ func (j *job) writeTrial(files map[string][]byte) error {
 		ClusterAPI: &fleetv1.ClusterAPITarget{},
 		Repository: &fleetv1.UpgradeRepository{Values: values},
 	}}, j.wc)
-	for _, f := range upgrade.Apply(atPath, edits) {
+	for _, f := range commit.ApplyEdits(atPath, edits) {
 		files[f.Path] = f.Data
 	}
 	return err

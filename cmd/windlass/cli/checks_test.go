@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/golden"
@@ -34,7 +34,7 @@ type session struct {
 	transcript strings.Builder
 	// hub replaces the client of the operator, and openBranch connects to Git servers, if they are set.
 	hub        client.WithWatch
-	openBranch func(url, branch string) upgrade.Branch
+	openBranch func(url, branch string) git.Branch
 }
 
 func newSession(t *testing.T, e *virtual.Env) *session {

@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/gitserver"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -73,13 +73,13 @@ func sampleFiles(t *testing.T) map[string]string {
 func (s *gitSession) serve() {
 	s.server = gitserver.Start(s.t, sampleFiles(s.t))
 	s.use(s.server.SSH)
-	s.openBranch = func(url, branch string) upgrade.Branch {
+	s.openBranch = func(url, branch string) git.Branch {
 		return countedBranch{findings.OpenBranch(url, branch), &s.fetches}
 	}
 }
 
 type countedBranch struct {
-	upgrade.Branch
+	git.Branch
 	fetches *int
 }
 

@@ -28,7 +28,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
 // Exit codes.
@@ -51,7 +51,7 @@ type Dependencies struct {
 	Connect func(*rest.Config) (client.WithWatch, error)
 	Now     func() time.Time
 	// openBranch connects to Git servers.
-	openBranch func(url, branch string) upgrade.Branch
+	openBranch func(url, branch string) git.Branch
 	// Suffix makes the name of a new object unique.
 	Suffix func() string
 	// hubClient replaces the hub client from the kubeconfig if it is set.

@@ -17,6 +17,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/remote/commit"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
@@ -27,12 +29,12 @@ const maxRefusals = 10
 type fetchedRepository struct {
 	*fleetv1.ClusterRepository
 	content  findings.RepositoryContent
-	scanner  upgrade.Scanner
+	scanner  commit.Scanner
 	warnings *findings.WarningsByText
 }
 
 // FetchRepositories adds the content of the ClusterRepositories to the result of Collect.
-func (s *Seen) FetchRepositories(ctx context.Context, hub client.Reader, open func(url, branch string) upgrade.Branch) {
+func (s *Seen) FetchRepositories(ctx context.Context, hub client.Reader, open func(url, branch string) git.Branch) {
 	if s.Fleet == nil {
 		return
 	}
@@ -48,12 +50,12 @@ func (s *Seen) FetchRepositories(ctx context.Context, hub client.Reader, open fu
 
 // repositories checks the access to each repository, and the files of its clusters.
 func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hubFlags string) {
-	declared, scanners := map[string]map[string]model.Declaration{}, map[string]upgrade.Scanner{}
+	declared, scanners := map[string]map[string]model.Declaration{}, map[string]commit.Scanner{}
 	for _, r := range all {
 		clusters, name := findings.InNamespace(in.WorkloadClusters, r.Namespace), "ClusterRepository "+in.Qualify(r.Namespace, r.Name)
 		if declared[r.Namespace] == nil {
 			declared[r.Namespace] = model.Declarations(findings.InNamespace(in.Repositories, r.Namespace), clusters)
-			scanners[r.Namespace] = upgrade.NewScanner(clusters, findings.InNamespace(in.Catalogs, r.Namespace)).WithDeclarations(declared[r.Namespace])
+			scanners[r.Namespace] = commit.NewScanner(clusters, findings.InNamespace(in.Catalogs, r.Namespace)).WithDeclarations(declared[r.Namespace])
 		}
 		r.scanner, r.warnings = scanners[r.Namespace], &findings.WarningsByText{}
 		if !findings.MatchesAny(r.ClusterRepository, clusters) {
@@ -142,7 +144,7 @@ func (r fetchedRepository) check(in *hubstate.State, wc *fleetv1.WorkloadCluster
 	return checkMarkers(in, wc, content.Markers)
 }
 
-func checkMarkers(in *hubstate.State, wc *fleetv1.WorkloadCluster, markers []upgrade.Marker) error {
+func checkMarkers(in *hubstate.State, wc *fleetv1.WorkloadCluster, markers []commit.Marker) error {
 	for _, p := range in.Policies {
 		if model.Target(p.Spec.Target).Traits().WritesVersion && in.Selects(p, wc) {
 			if err := upgrade.CheckValues(markers, p.Spec.Target.ClusterAPI); err != nil {

@@ -43,7 +43,7 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (map[string]Upgrade, error)
 		// There is nothing to install today, so the check is for the patch that comes next.
 		case len(rollouts) == 0:
 			patch := findings.Upgrade(f.hub.Series(p), wc, f.now)
-			u = Upgrade{PlannedUpgrade: patch, ineligible: whyIneligible(patch), Budgets: f.budgetsOf(p)}
+			u = Upgrade{Upgrade: patch, ineligible: whyIneligible(patch), Budgets: f.budgetsOf(p)}
 		default:
 			continue
 		}
@@ -60,8 +60,8 @@ func (f Fleet) planned(rollouts []*forecast.Rollout) map[string]Upgrade {
 		for _, cu := range r.Hub.Upgrades {
 			wc, omitted := clusters[cu.Spec.WorkloadCluster.Name], cu.Spec.Ineligible
 			u := Upgrade{
-				PlannedUpgrade: model.UpgradeOf(wc, f.hub.Inventory.Members[wc.Spec.ManagementCluster], cu, f.now),
-				NoDrain:        model.NoDrain(cu), Budgets: budgetsCheck(checks, cu.Spec.Wave),
+				Upgrade: model.UpgradeOf(wc, f.hub.Inventory.Members[wc.Spec.ManagementCluster], cu, f.now),
+				NoDrain: model.NoDrain(cu), Budgets: budgetsCheck(checks, cu.Spec.Wave),
 			}
 			switch _, hasEarlier := upgrades[wc.Name]; {
 			case cu.Spec.Recheck && len(r.Hub.Policy.Spec.PatchedBy) > 0: // It only soaks.

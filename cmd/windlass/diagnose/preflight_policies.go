@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/obstacle"
 	"github.com/windlass-dev/windlass/fleet/controller/inventory"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
@@ -21,7 +22,7 @@ import (
 
 // Upgrade is the upgrade for which a cluster is checked.
 type Upgrade struct {
-	model.PlannedUpgrade
+	obstacle.Upgrade
 
 	// NoDrain means that no Pod is evicted. Budgets names a Check whose exemptions apply, or is empty.
 	NoDrain bool
@@ -97,7 +98,7 @@ func (f Fleet) Upgrade(wc *fleetv1.WorkloadCluster) Upgrade {
 			source.Unless = cmp.Or(source.Unless, "the upgrade also changes that image")
 		}
 	}
-	return Upgrade{PlannedUpgrade: u, ineligible: whyIneligible(u)}
+	return Upgrade{Upgrade: u, ineligible: whyIneligible(u)}
 }
 
 // UpgradeBy returns the upgrade of a cluster to To with the settings of a policy.
@@ -110,12 +111,12 @@ func (f Fleet) upgradeBy(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, 
 	series := f.hub.Series(p)
 	to = forProvider(wc, cmp.Or(newestRelease(series.Catalog, to), to))
 	planned, missing := findings.UpgradeTo(series, wc, to, f.now)
-	u := Upgrade{PlannedUpgrade: planned, ineligible: whyIneligible(planned), Budgets: f.budgetsOf(p)}
+	u := Upgrade{Upgrade: planned, ineligible: whyIneligible(planned), Budgets: f.budgetsOf(p)}
 	if cu := f.planOf(series, to)[wc.Name]; cu != nil && len(missing) == 0 {
 		if omitted := cu.Spec.Ineligible; omitted != nil {
 			u.ineligible = policy.Waiting{Reason: omitted.Reason, Message: omitted.Message}
 		} else {
-			u.PlannedUpgrade = model.UpgradeOf(wc, u.Management, cu, f.now)
+			u.Upgrade = model.UpgradeOf(wc, u.Management, cu, f.now)
 		}
 	}
 	runs := model.OldestKubelet(wc)
@@ -163,7 +164,7 @@ func newestRelease(catalog *fleetv1.VersionCatalog, minor string) (newest string
 }
 
 // whyIneligible applies the rules of the planner that hold in any policy.
-func whyIneligible(u model.PlannedUpgrade) policy.Waiting {
+func whyIneligible(u obstacle.Upgrade) policy.Waiting {
 	move := version.Move{Target: u.Target, AllowMinor: true}
 	if cp := u.Cluster.ControlPlane; cp != nil {
 		move.ControlPlane = kubelets(*cp)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -151,7 +152,7 @@ func describeTemplates(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget)
 	model.ApplyImages(t, upgraded)
 	s := ImageStatus{Image: join(templateImages(wc)), Newest: join(templateImages(upgraded))}
 	switch _, refusal := model.ImageChanges(t, wc); {
-	case errors.Is(refusal, model.ErrImageUnread):
+	case errors.Is(refusal, nodeimage.ErrUnread):
 		s.Unknown = true
 	case refusal != nil:
 		s.Newest = join(wantedValues(&fleetv1.ClusterAPITarget{Images: t.Images}))

@@ -14,6 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -186,7 +187,7 @@ func (u ImageUsage) Refusal(release string) string {
 // CheckValues returns why the hub would not write the values of a target to a cluster, such as a name to an integer.
 func CheckValues(t fleetv1.Target, wc *fleetv1.WorkloadCluster) error {
 	if filled, missing := model.ClusterTarget(t, wc); len(missing) == 0 {
-		if _, err := model.ImageChanges(filled.ClusterAPI, wc); err != nil && !errors.Is(err, model.ErrImageUnread) {
+		if _, err := model.ImageChanges(filled.ClusterAPI, wc); err != nil && !errors.Is(err, nodeimage.ErrUnread) {
 			return err
 		}
 		if err := checkPlainNames(filled.ClusterAPI, wc); err != nil {

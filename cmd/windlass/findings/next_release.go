@@ -14,6 +14,7 @@ import (
 	utilversion "k8s.io/apimachinery/pkg/util/version"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/obstacle"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -48,7 +49,7 @@ func WithExampleValues(t fleetv1.Target, clusters ...*fleetv1.WorkloadCluster) f
 }
 
 // Upgrade describes how a policy would upgrade a cluster to its next patch, or with patchedBy to its next minor version.
-func Upgrade(s model.Series, wc *fleetv1.WorkloadCluster, now time.Time) model.PlannedUpgrade {
+func Upgrade(s model.Series, wc *fleetv1.WorkloadCluster, now time.Time) obstacle.Upgrade {
 	current := model.OldestKubelet(wc)
 	if model.Target(s.Policy.Spec.Target).Traits().WritesVersion {
 		current = ClusterVersion(wc)
@@ -59,7 +60,7 @@ func Upgrade(s model.Series, wc *fleetv1.WorkloadCluster, now time.Time) model.P
 
 // UpgradeTo describes how a policy would upgrade a cluster to a version. If the catalog lacks values of that version, it returns their
 // names, and assumes a new image that fits.
-func UpgradeTo(s model.Series, wc *fleetv1.WorkloadCluster, version string, now time.Time) (u model.PlannedUpgrade, missing []string) {
+func UpgradeTo(s model.Series, wc *fleetv1.WorkloadCluster, version string, now time.Time) (u obstacle.Upgrade, missing []string) {
 	settings := s.Policy.Spec.Settings()
 	u = model.UpgradeOf(wc, s.Inventory.Members[wc.Spec.ManagementCluster], nil, now)
 	u.Target = version
@@ -115,7 +116,7 @@ func Obstacles(s model.Series, clusters []*fleetv1.WorkloadCluster, now time.Tim
 }
 
 // causedByTarget omits the obstacles that a cluster also has without an upgrade.
-func causedByTarget(u model.PlannedUpgrade) model.Obstacles {
+func causedByTarget(u obstacle.Upgrade) model.Obstacles {
 	all := model.FindObstacles(u)
 	u.Target = ""
 	anyway := model.FindObstacles(u)

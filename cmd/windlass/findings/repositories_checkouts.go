@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
 // Checkouts are local directories by the name of their ClusterRepository. The empty name stands for the other repositories.
@@ -59,7 +59,7 @@ func (c *Checkouts) Read(repo *fleetv1.ClusterRepository) (RepositoryContent, er
 		}
 	}
 	c.used[name] = true
-	return RepositoryContent{Checkout: c.dirs[name], read: func(path string) ([]upgrade.File, error) { return upgrade.ReadCheckout(c.dirs[name], path) }}, nil
+	return RepositoryContent{Checkout: c.dirs[name], read: func(path string) ([]git.File, error) { return git.ReadCheckout(c.dirs[name], path) }}, nil
 }
 
 // Unused returns a note for each checkout that was not read.

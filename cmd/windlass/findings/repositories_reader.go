@@ -18,8 +18,9 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/remote/commit"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
 // This file, with the other files repositories*.go, reads ClusterRepositories for the CLI, from their servers or from local
@@ -38,24 +39,24 @@ type RepositoryContent struct {
 	// Render is nil unless commits can be rendered, which needs a checkout.
 	Render func(CommitPrediction) Rendering
 
-	read func(path string) ([]upgrade.File, error)
+	read func(path string) ([]git.File, error)
 }
 
 // HasFiles reports whether Scan may be called.
 func (c RepositoryContent) HasFiles() bool { return c.read != nil }
 
 // Scan reads the files at the path of a cluster.
-func (c RepositoryContent) Scan(s upgrade.Scanner, wc *fleetv1.WorkloadCluster, path string) (upgrade.Content, error) {
+func (c RepositoryContent) Scan(s commit.Scanner, wc *fleetv1.WorkloadCluster, path string) (commit.Content, error) {
 	files, err := c.read(path)
 	if err != nil {
-		return upgrade.Content{}, err
+		return commit.Content{}, err
 	}
 	return s.Scan(wc, path, files)
 }
 
 // OpenBranch is the RepositoryReader.Open of the CLI. It allows loopback addresses, because a workstation may reach the server through a tunnel.
-func OpenBranch(url, branch string) upgrade.Branch {
-	return upgrade.OpenBranch(url, branch, outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")}})
+func OpenBranch(url, branch string) git.Branch {
+	return git.Open(url, branch, outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")}})
 }
 
 // RepositoryReader fetches each branch at most once.
@@ -64,7 +65,7 @@ type RepositoryReader struct {
 	Hub    client.Reader
 	Stored []*fleetv1.ClusterRepository
 	// Open connects to Git servers. Without it nothing is fetched.
-	Open func(url, branch string) upgrade.Branch
+	Open func(url, branch string) git.Branch
 
 	fetched map[source]RepositoryContent
 	// unreachable servers are tried once, because a fleet may have a repository for each cluster.
@@ -108,7 +109,7 @@ func (r *RepositoryReader) fetch(ctx context.Context, from source) RepositoryCon
 	case err != nil:
 		return RepositoryContent{Unread: fmt.Sprintf("reading Secret %s: %v", from.secret.Name, err)}
 	}
-	credentials, err := upgrade.Credentials(secret, from.url)
+	credentials, err := commit.Credentials(secret, from.url)
 	if err != nil {
 		return RepositoryContent{Refused: err.Error()}
 	}
@@ -125,7 +126,7 @@ func (r *RepositoryReader) fetch(ctx context.Context, from source) RepositoryCon
 	if err == nil && from.pushBranch != "" {
 		err = branch.CheckPrefix(from.pushBranch)
 	}
-	if _, refused := errors.AsType[*upgrade.RefusedError](err); refused {
+	if _, refused := errors.AsType[*git.RefusedError](err); refused {
 		return RepositoryContent{Refused: err.Error()}
 	}
 	if err != nil {

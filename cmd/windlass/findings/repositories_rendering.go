@@ -5,7 +5,7 @@ package findings
 
 import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/commit"
 )
 
 // DeclaredCluster is a cluster with the path of its files.
@@ -19,7 +19,7 @@ type CommitPrediction struct {
 	DeclaredCluster
 
 	// Earlier are the edits of the previous steps for this cluster, in order.
-	Earlier, Edits []upgrade.Edit
+	Earlier, Edits []commit.Edit
 	// Others are all clusters that are declared on the same branch.
 	Others []DeclaredCluster
 }

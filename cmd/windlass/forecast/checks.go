@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/inventory"
+	"github.com/windlass-dev/windlass/fleet/controller/check"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -82,9 +82,9 @@ func (s *Series) unusableChecks() (problems []string) {
 }
 
 func invalidChecks(checks []*fleetv1.Check) (warnings []string) {
-	for _, check := range checks {
-		for _, problem := range inventory.CheckProblems(&check.Spec) {
-			warnings = append(warnings, fmt.Sprintf("Check %s is invalid, so it cannot pass: %s", check.Name, problem))
+	for _, c := range checks {
+		for _, problem := range check.Problems(&c.Spec) {
+			warnings = append(warnings, fmt.Sprintf("Check %s is invalid, so it cannot pass: %s", c.Name, problem))
 		}
 	}
 	return warnings

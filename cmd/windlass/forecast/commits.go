@@ -15,6 +15,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/remote/commit"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -72,7 +73,7 @@ func (s *Series) AddCommits(o SeriesSummary, read ReadRepository) error {
 	c.members = s.inv.Members
 	c.branches = branchesOf(s.inv.Clusters, c.declared)
 	if len(c.declared) > 0 {
-		c.scanner = upgrade.NewScanner(s.inv.Clusters, inNamespaces(s.objects.Catalogs, s.chosen().Namespace)).WithDeclarations(c.declared)
+		c.scanner = commit.NewScanner(s.inv.Clusters, inNamespaces(s.objects.Catalogs, s.chosen().Namespace)).WithDeclarations(c.declared)
 	}
 	for _, step := range o.Steps {
 		clusters := model.ByName(step.Rollout.Hub.WorkloadClusters)
@@ -99,7 +100,7 @@ func mayCommit(cu *fleetv1.ClusterUpgrade, before policy.Cluster) bool {
 // committer simulates the commits of a series. Its maps are keyed by the name of the WorkloadCluster.
 type committer struct {
 	read     ReadRepository
-	scanner  upgrade.Scanner
+	scanner  commit.Scanner
 	declared map[string]model.Declaration
 	markers  map[string]markedFiles
 	members  map[string]*fleetv1.ManagementCluster
@@ -122,10 +123,10 @@ func branchesOf(clusters []*fleetv1.WorkloadCluster, declared map[string]model.D
 
 // markedFiles are the markers of a cluster after the earlier steps, or the first refusal, which also stops the later steps.
 type markedFiles struct {
-	upgrade.Content
+	commit.Content
 
 	// committed are the edits of the earlier steps.
-	committed []upgrade.Edit
+	committed []commit.Edit
 	err       error
 }
 
@@ -147,32 +148,32 @@ func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Wo
 	default:
 		return nil
 	}
-	commit := Commit{Cluster: wc.Path(), Path: d.Path}
+	predicted := Commit{Cluster: wc.Path(), Path: d.Path}
 	refusal, warning := model.ToolFindings(wc)
 	switch {
 	case cu.Status.Commit != nil:
-		commit.Started, commit.Hash = true, cu.Status.Commit.Hash
-		commit.Branch = findings.ProposalBranch(cu)
+		predicted.Started, predicted.Hash = true, cu.Status.Commit.Hash
+		predicted.Branch = findings.ProposalBranch(cu)
 	case d.Problem != "", refusal != "":
-		commit.Reason, commit.Message = policy.ReasonCommitRefused, cmp.Or(d.Problem, refusal)
+		predicted.Reason, predicted.Message = policy.ReasonCommitRefused, cmp.Or(d.Problem, refusal)
 	case d.Repository == nil || cu.Spec.Repository == nil || cu.Spec.Repository.Name != d.Repository.Name:
-		commit.Reason, commit.Message = policy.ReasonCommitRefused, "it has joined or left a ClusterRepository since the rollout was planned; cancel and restart the rollout"
+		predicted.Reason, predicted.Message = policy.ReasonCommitRefused, "it has joined or left a ClusterRepository since the rollout was planned; cancel and restart the rollout"
 	case content.Refused != "":
-		commit.Reason, commit.Message = policy.ReasonRepositoryRefused, content.Refused
+		predicted.Reason, predicted.Message = policy.ReasonRepositoryRefused, content.Refused
 	case content.HasFiles():
-		if err := c.addEdits(&commit, content, cu, wc, succeeds); err != nil {
-			commit.Reason, commit.Message = policy.ReasonCommitRefused, err.Error()
+		if err := c.addEdits(&predicted, content, cu, wc, succeeds); err != nil {
+			predicted.Reason, predicted.Message = policy.ReasonCommitRefused, err.Error()
 		}
 	}
 	switch {
 	case c.skipsApplication(wc):
-		commit.Notes = append(commit.Notes, "the settings of its Application are not checked, which the hub does once it has the ClusterRepository; "+
+		predicted.Notes = append(predicted.Notes, "the settings of its Application are not checked, which the hub does once it has the ClusterRepository; "+
 			"check that it syncs the branch automatically (docs/platforms/gitops.md#argo-cd)")
 	case warning != "":
-		commit.Warnings = append(commit.Warnings, warning)
+		predicted.Warnings = append(predicted.Warnings, warning)
 	}
-	commit.Warnings = append(commit.Warnings, findings.Unreviewed("its ClusterRepository", d.Repository)...)
-	repo.Commits = append(repo.Commits, commit)
+	predicted.Warnings = append(predicted.Warnings, findings.Unreviewed("its ClusterRepository", d.Repository)...)
+	repo.Commits = append(repo.Commits, predicted)
 	return nil
 }
 
@@ -188,13 +189,13 @@ func (c committer) skipsApplication(wc *fleetv1.WorkloadCluster) bool {
 }
 
 // addEdits returns why the hub would refuse the commit.
-func (c committer) addEdits(commit *Commit, files findings.RepositoryContent, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) error {
+func (c committer) addEdits(predicted *Commit, files findings.RepositoryContent, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) error {
 	d := c.declared[wc.Name]
 	current, found := c.markers[wc.Name]
 	if !found {
 		current.Content, current.err = files.Scan(c.scanner, wc, d.Path)
 	}
-	var edits []upgrade.Edit
+	var edits []commit.Edit
 	if current.err == nil {
 		edits, current.err = upgrade.Edits(current.Markers, cu, wc)
 	}
@@ -203,17 +204,17 @@ func (c committer) addEdits(commit *Commit, files findings.RepositoryContent, cu
 			edits = nil
 		}
 	}
-	commit.Warnings = current.Warnings(edits)
+	predicted.Warnings = current.Warnings(edits)
 	if files.Render != nil && len(edits) > 0 {
 		r := files.Render(findings.CommitPrediction{
 			Cluster: wc, Path: d.Path, Earlier: current.committed, Edits: edits, Others: c.branches[branchOf(d.Repository)],
 		})
-		commit.Rendered = r.Source
-		commit.Warnings = append(commit.Warnings, r.Warnings...)
-		commit.Notes = r.Notes
+		predicted.Rendered = r.Source
+		predicted.Warnings = append(predicted.Warnings, r.Warnings...)
+		predicted.Notes = r.Notes
 	}
 	for _, e := range edits {
-		commit.Edits = append(commit.Edits, Edit{File: e.Path, Line: e.Line, From: e.Value, To: e.To})
+		predicted.Edits = append(predicted.Edits, Edit{File: e.Path, Line: e.Line, From: e.Value, To: e.To})
 		if succeeds {
 			current.Markers[slices.Index(current.Markers, e.Marker)] = e.After(cu.Spec.Owners[0].Version)
 			current.committed = append(current.committed, e)

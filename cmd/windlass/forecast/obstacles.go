@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -80,7 +81,7 @@ func unreadImage(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) string
 	if wc == nil || cu.Spec.Ineligible != nil {
 		return ""
 	}
-	if _, err := model.ImageChanges(cu.Spec.ClusterAPI, wc); errors.Is(err, model.ErrImageUnread) {
+	if _, err := model.ImageChanges(cu.Spec.ClusterAPI, wc); errors.Is(err, nodeimage.ErrUnread) {
 		return "unless the inventory is only incomplete, " + err.Error()
 	}
 	return ""

@@ -65,7 +65,7 @@ type Report struct {
 	// HubFlags select the hub in the commands of Text. They may be empty.
 	HubFlags string `json:"-"`
 	// Holds lists the holds that upgrades have deliberately left in place.
-	Holds []Hold `json:"holds,omitempty"`
+	Holds []advice.Hold `json:"holds,omitempty"`
 	// Warnings may need no action.
 	Warnings []string `json:"warnings,omitempty"`
 	// Dangers are those of Warnings about an upgrade that may do harm soon. A summary never omits them.
@@ -121,9 +121,6 @@ type Incident struct {
 	// Why has the state of the incident as its reason. Its message has the fault, and what happens next.
 	Why *Why `json:"why"`
 }
-
-// Hold keeps Cluster API from replacing machines.
-type Hold = advice.Hold
 
 // Fleet holds the totals of a report that Totals and States lack.
 type Fleet struct {

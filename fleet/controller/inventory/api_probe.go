@@ -20,6 +20,7 @@ import (
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/controller/check"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
@@ -62,7 +63,7 @@ func (a *apiProbes) forget(req mcreconcile.Request) {
 
 // probeAPI returns the condition APIReached unless the stored one still applies, and when to call it again; 0 for never.
 func (r *Reconciler) probeAPI(
-	ctx context.Context, req mcreconcile.Request, m member.Member, mc *fleetv1.ManagementCluster, w *member.World,
+	ctx context.Context, req mcreconcile.Request, m member.Member, mc *fleetv1.ManagementCluster, w *workload.ClusterState,
 ) ([]metav1.Condition, time.Duration) {
 	// A cluster that its management cluster cannot reach either, such as a new one, shows nothing about the hub's route.
 	isUp := w.Present && w.Cluster.Health().Good()

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -16,7 +16,7 @@ import (
 // must still wait. This file finds such clusters from their machines.
 
 // changingUntil returns until when a cluster counts as changing without further progress. That is in the past if it is at rest or stuck.
-func changingUntil(w *member.World) (until time.Time) {
+func changingUntil(w *workload.ClusterState) (until time.Time) {
 	if w.Cluster.IsPaused() {
 		return until
 	}
@@ -34,7 +34,7 @@ func changingUntil(w *member.World) (until time.Time) {
 }
 
 // lastProgress returns when a replacement has created a machine or started to delete it, or zero.
-func lastProgress(g member.Owner, m capi.Machine) time.Time {
+func lastProgress(g workload.NodeGroup, m capi.Machine) time.Time {
 	if g.Outdated(m) {
 		return m.DeletedAt
 	}

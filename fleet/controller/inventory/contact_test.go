@@ -10,8 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/controller/inventory"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 func TestTheContactIsOneBoundedLine(t *testing.T) {
@@ -23,7 +23,7 @@ func TestTheContactIsOneBoundedLine(t *testing.T) {
 		"more than the limit": {strings.Repeat("ü", 129), strings.Repeat("ü", 127) + "…"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
+			s := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
 				w.Cluster.Annotations = map[string]string{fleetv1.ContactAnnotation: tc.annotation}
 			}))
 			if diff := cmp.Diff(tc.want, s.Contact); diff != "" {

@@ -16,7 +16,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 // The hub watches no objects of GitOps tools. It reads them periodically, so that plan and doctor can report a setting before a rollout
@@ -41,7 +40,7 @@ type toolContext struct {
 }
 
 // readTool returns the tool of a cluster. An error must not stop the inventory, so the tool then counts as unread.
-func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Member, mc *fleetv1.ManagementCluster, w *member.World) toolReading {
+func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Member, mc *fleetv1.ManagementCluster, w *workload.ClusterState) toolReading {
 	c, now := w.Cluster, r.Clock.Now()
 	ref := workload.ToolRefOf(c.Labels, c.Annotations)
 	if ref == (workload.ToolRef{}) {
@@ -88,7 +87,7 @@ func awaitsRejection(c capi.Cluster, tool *fleetv1.GitOpsStatus) bool {
 }
 
 // writtenFields returns the versions and the template references that a direct upgrade changes.
-func writtenFields(w *member.World) (fields []workload.ToolField) {
+func writtenFields(w *workload.ClusterState) (fields []workload.ToolField) {
 	if c := w.Cluster; c.Class != "" {
 		return []workload.ToolField{{Group: capi.Group, Kind: "Cluster", Name: c.Name, Path: capi.VersionField("Cluster")}}
 	}

@@ -24,6 +24,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
@@ -77,7 +78,7 @@ func (c *certificates) put(req mcreconcile.Request, reading certificateReading) 
 
 // pollCertificate returns the certificate of a cluster, and when to call it again; 0 for never.
 func (r *Reconciler) pollCertificate(
-	ctx context.Context, req mcreconcile.Request, m member.Member, mc *fleetv1.ManagementCluster, w *member.World,
+	ctx context.Context, req mcreconcile.Request, m member.Member, mc *fleetv1.ManagementCluster, w *workload.ClusterState,
 ) (certificate, time.Duration) {
 	reading := r.certificates.take(req)
 	isSimulated := r.Workloads == nil || r.Workloads.Connect != nil
@@ -110,7 +111,7 @@ func (r *Reconciler) pollCertificate(
 }
 
 // usesKubeconfig reports whether the hub connects to a cluster. If an edited policy could change that, it also returns when to check again.
-func (r *Reconciler) usesKubeconfig(ctx context.Context, mc *fleetv1.ManagementCluster, w *member.World) (used bool, recheck time.Duration) {
+func (r *Reconciler) usesKubeconfig(ctx context.Context, mc *fleetv1.ManagementCluster, w *workload.ClusterState) (used bool, recheck time.Duration) {
 	switch {
 	case w.WorkloadAccess:
 		return true, 0

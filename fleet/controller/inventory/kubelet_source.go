@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -80,7 +80,7 @@ func keepSources(next, previous *fleetv1.WorkloadClusterStatus, topologyApplied 
 
 // keepSourceTypes keeps the labels of a cluster while node groups refer to templates that do not exist yet. Such a group gets the type
 // that it had before, or a new one that of another group. Its image stays unknown.
-func keepSourceTypes(w *member.World, missing map[capi.Ref]bool, previous fleetv1.WorkloadClusterStatus) {
+func keepSourceTypes(w *workload.ClusterState, missing map[capi.Ref]bool, previous fleetv1.WorkloadClusterStatus) {
 	for _, g := range w.Owners {
 		lacksTemplate := missing[cmp.Or(g.Template.Ref, g.InfrastructurePool)] || missing[g.Kubeadm]
 		isStated := cmp.Or(g.Annotations[fleetv1.KubeletSourceAnnotation], w.Cluster.Annotations[fleetv1.KubeletSourceAnnotation]) != ""

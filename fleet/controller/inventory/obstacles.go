@@ -12,11 +12,11 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/obstacle"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/policy"
 )
 
-func removedFlags(g member.Owner) []fleetv1.RemovedFlag {
+func removedFlags(g workload.NodeGroup) []fleetv1.RemovedFlag {
 	if g.ControlPlane {
 		return obstacle.Removed(g.ID(), g.Flags, g.Version)
 	}
@@ -24,7 +24,7 @@ func removedFlags(g member.Owner) []fleetv1.RemovedFlag {
 }
 
 // withObstacleFacts adds the fields that package obstacle reads.
-func withObstacleFacts(w *member.World, g member.Owner, s fleetv1.OwnerStatus) fleetv1.OwnerStatus {
+func withObstacleFacts(w *workload.ClusterState, g workload.NodeGroup, s fleetv1.OwnerStatus) fleetv1.OwnerStatus {
 	s.RemovedFlags, s.FlagsUnread = removedFlags(g), g.FlagsUnread()
 	s.Settings = boundSettings(g.Settings)
 	mayBeRejected := len(s.RemovedFlags) > 0 || s.Settings.EtcdTag != ""
@@ -60,7 +60,7 @@ func boundSettings(s capi.Settings) fleetv1.ProviderSettings {
 }
 
 // classVersions omits the versions before the current one. Cluster API requires the list to be sorted.
-func classVersions(w *member.World) (all []string) {
+func classVersions(w *workload.ClusterState) (all []string) {
 	for _, v := range w.ClassVersions[max(0, slices.Index(w.ClassVersions, w.Cluster.TopologyVersion)):] {
 		all = append(all, fleetv1.BoundTo(fleetv1.MaxText, v))
 	}

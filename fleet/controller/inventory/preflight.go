@@ -17,9 +17,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/controller/check"
 )
 
-// CheckProblems validates a Check without a hub. It returns the errors that the hub would report in its Ready condition.
-func CheckProblems(spec *fleetv1.CheckSpec) []string { return check.Problems(spec) }
-
 // Preflight evaluates a built-in check without a hub. It reads the kubeconfig of spec.Cluster from its management cluster. That may
 // point to the loopback interface, as those of local test clusters do. It uses the proxy of the connection, if that has one.
 func Preflight(

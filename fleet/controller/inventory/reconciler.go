@@ -26,6 +26,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/policy"
@@ -150,7 +151,7 @@ func (r *Reconciler) isOverLimit(
 
 // record creates the WorkloadCluster or updates it if it has changed.
 func (r *Reconciler) record(
-	ctx context.Context, mc *fleetv1.ManagementCluster, w member.World, tool *fleetv1.GitOpsStatus, snaps *snapHistory, kubeconfig certificate,
+	ctx context.Context, mc *fleetv1.ManagementCluster, w workload.ClusterState, tool *fleetv1.GitOpsStatus, snaps *snapHistory, kubeconfig certificate,
 	reached []metav1.Condition, read liveReader,
 ) (wrote bool, later time.Duration, err error) {
 	want, status := newWorkloadCluster(mc, w.Cluster), Status(mc.Name, w)
@@ -215,7 +216,7 @@ func (r *Reconciler) getOrCreate(ctx context.Context, want *fleetv1.WorkloadClus
 }
 
 // nextMetadata returns the metadata of a WorkloadCluster with these labels, and with the annotations that describe its variables.
-func nextMetadata(wc *fleetv1.WorkloadCluster, labels map[string]string, w *member.World, variables []fleetv1.ClusterVariable) *metav1.ObjectMeta {
+func nextMetadata(wc *fleetv1.WorkloadCluster, labels map[string]string, w *workload.ClusterState, variables []fleetv1.ClusterVariable) *metav1.ObjectMeta {
 	metadata := wc.ObjectMeta.DeepCopy()
 	metadata.Labels = labels
 	nodeimage.RecordIgnored(metadata, w.IgnoredVariables())

@@ -23,7 +23,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/cluster/evidence"
 	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
@@ -76,7 +75,7 @@ func Labels(managementCluster string, c capi.Cluster) map[string]string {
 
 // Status returns the status of a WorkloadCluster without its timestamps, which change only together with other
 // fields.
-func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterStatus {
+func Status(managementCluster string, w workload.ClusterState) fleetv1.WorkloadClusterStatus {
 	machines, kubelets := countKubelets(w)
 	s := fleetv1.WorkloadClusterStatus{
 		Path:        managementCluster + "/" + w.Cluster.Namespace + "/" + w.Cluster.Name,
@@ -143,7 +142,7 @@ const maxPinned = 128
 
 // holds returns the objects on which Windlass has a hold. Those of an upgrade in progress are omitted because they
 // are transient.
-func holds(w member.World) []fleetv1.Hold {
+func holds(w workload.ClusterState) []fleetv1.Hold {
 	if _, claimed, _ := drive.ClaimOf(w.Cluster); claimed {
 		return nil
 	}
@@ -154,7 +153,7 @@ func holds(w member.World) []fleetv1.Hold {
 			all = append(all, fleetv1.Hold{APIVersion: g.GVK.GroupVersion().String(), Kind: g.GVK.Kind, Name: g.Name, PendingCommit: pending})
 		}
 	}
-	if i := slices.IndexFunc(w.Owners, func(g member.Owner) bool { return w.HoldOn(g).Deferred }); i >= 0 {
+	if i := slices.IndexFunc(w.Owners, func(g workload.NodeGroup) bool { return w.HoldOn(g).Deferred }); i >= 0 {
 		all = append(all, fleetv1.Hold{APIVersion: w.Owners[i].GVK.GroupVersion().String(), Kind: "Cluster", Name: w.Cluster.Name, PendingCommit: pending})
 	}
 	return all
@@ -186,7 +185,7 @@ func TimeZone(mc *fleetv1.ManagementCluster, c capi.Cluster) string {
 	return fleetv1.BoundTo(longest, zone)
 }
 
-func ownerStatus(w *member.World, o member.Owner) fleetv1.OwnerStatus {
+func ownerStatus(w *workload.ClusterState, o workload.NodeGroup) fleetv1.OwnerStatus {
 	release, kubelet, architecture := map[string]int32{}, map[string]int32{}, map[string]int32{}
 	outdated := w.Behind(o)
 	for runs, n := range w.Kubelets(o) {
@@ -229,7 +228,7 @@ func counts(of map[string]int32) []fleetv1.VersionCount {
 	return list[:min(len(list), fleetv1.MaxVersionCounts)]
 }
 
-func healthy(w member.World) metav1.Condition {
+func healthy(w workload.ClusterState) metav1.Condition {
 	v := w.Health()
 	c := metav1.Condition{
 		Type: fleetv1.HealthyCondition, Status: metav1.ConditionStatus(v.Status), Reason: fleetv1.HealthyReason,
@@ -245,7 +244,7 @@ func healthy(w member.World) metav1.Condition {
 	return c
 }
 
-func paused(w member.World) metav1.Condition {
+func paused(w workload.ClusterState) metav1.Condition {
 	if w.Cluster.IsPaused() {
 		return metav1.Condition{
 			Type: fleetv1.PausedCondition, Status: metav1.ConditionTrue, Reason: fleetv1.PausedReason,

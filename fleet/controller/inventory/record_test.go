@@ -20,9 +20,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/controller/inventory"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 // A cluster with another identity gets another name, so it inherits nothing (invariant "Identity").
@@ -114,10 +114,10 @@ func machine(name, pool, kubelet, release string) capi.Machine {
 }
 
 // healthyState returns a healthy cluster with a control plane and one pool.
-func healthyState(change func(*member.World)) member.World {
-	w := member.World{
+func healthyState(change func(*workload.ClusterState)) workload.ClusterState {
+	w := workload.ClusterState{
 		Present: true, Cluster: capi.Cluster{Meta: capi.Meta{Namespace: "shop", Name: "eu-1", UID: "u1"}},
-		Owners: []member.Owner{
+		Owners: []workload.NodeGroup{
 			{
 				Name: "eu-1-cp", GVK: schema.GroupVersionKind{Kind: "CK8sControlPlane"},
 				ControlPlane: true, InPlace: true, Version: "v1.33.4", Replicas: new(int32(2)), ReadyReplicas: 2, Health: capi.Verdict{Status: capi.True},
@@ -137,7 +137,7 @@ func healthyState(change func(*member.World)) member.World {
 }
 
 func TestStatusCountsMachinesByReportedValues(t *testing.T) {
-	got := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
+	got := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
 		w.Cluster.Class, w.Owners[0].Template.Name = "quick-start", "ubuntu"
 	}))
 	amd64 := func(n int32) []fleetv1.VersionCount { return []fleetv1.VersionCount{{Name: "amd64", Count: n}} }
@@ -167,7 +167,7 @@ func TestStatusCountsMachinesByReportedValues(t *testing.T) {
 }
 
 func TestClusterThatCannotBeUpgradedInPlaceIsStillHealthy(t *testing.T) {
-	got := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
+	got := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
 		w.Owners[0].GVK.Kind, w.Owners[0].InPlace = "KubeadmControlPlane", false
 	}))
 	const want = "machines of a KubeadmControlPlane cannot be upgraded in place, only replaced by Cluster API (target.clusterAPI)"
@@ -178,32 +178,34 @@ func TestClusterThatCannotBeUpgradedInPlaceIsStillHealthy(t *testing.T) {
 
 func TestStatusReportsHealth(t *testing.T) {
 	cases := map[string]struct {
-		change func(*member.World)
+		change func(*workload.ClusterState)
 		status metav1.ConditionStatus
 		reason string
 	}{
-		"everything is healthy": {func(*member.World) {}, metav1.ConditionTrue, fleetv1.HealthyReason},
+		"everything is healthy": {func(*workload.ClusterState) {}, metav1.ConditionTrue, fleetv1.HealthyReason},
 		"a machine whose node is not ready": {
-			func(w *member.World) { w.Machines[2].NodeReady = capi.False }, metav1.ConditionFalse, fleetv1.UnhealthyReason,
+			func(w *workload.ClusterState) { w.Machines[2].NodeReady = capi.False }, metav1.ConditionFalse, fleetv1.UnhealthyReason,
 		},
 		"a machine whose health is not reported": {
-			func(w *member.World) { w.Machines[2].NodeReady = capi.Unknown }, metav1.ConditionUnknown, fleetv1.NotObservedReason,
+			func(w *workload.ClusterState) { w.Machines[2].NodeReady = capi.Unknown }, metav1.ConditionUnknown, fleetv1.NotObservedReason,
 		},
 		"one is not ready, and one is not known": {
-			func(w *member.World) { w.Machines[0].NodeReady, w.Machines[2].NodeReady = capi.Unknown, capi.False },
+			func(w *workload.ClusterState) {
+				w.Machines[0].NodeReady, w.Machines[2].NodeReady = capi.Unknown, capi.False
+			},
 			metav1.ConditionFalse, fleetv1.UnhealthyReason,
 		},
 		"a control plane with a missing machine": {
-			func(w *member.World) {
+			func(w *workload.ClusterState) {
 				w.Owners[0].Health = capi.Verdict{Status: capi.False, Message: "1 of 2 replicas ready"}
 			},
 			metav1.ConditionFalse, fleetv1.UnhealthyReason,
 		},
 		"the connection probe fails": {
-			func(w *member.World) { w.Cluster.Connected = capi.False }, metav1.ConditionFalse, fleetv1.UnhealthyReason,
+			func(w *workload.ClusterState) { w.Cluster.Connected = capi.False }, metav1.ConditionFalse, fleetv1.UnhealthyReason,
 		},
 		"workers without a known node group": {
-			func(w *member.World) { w.Owners = w.Owners[:1] }, metav1.ConditionFalse, fleetv1.UnhealthyReason,
+			func(w *workload.ClusterState) { w.Owners = w.Owners[:1] }, metav1.ConditionFalse, fleetv1.UnhealthyReason,
 		},
 	}
 	for name, c := range cases {
@@ -217,7 +219,7 @@ func TestStatusReportsHealth(t *testing.T) {
 }
 
 func TestStatusReportsClaimAndPause(t *testing.T) {
-	got := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
+	got := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
 		w.Cluster.SpecPaused = true
 		w.Cluster.Annotations = map[string]string{
 			drive.ClaimKey: `{"v":1,"hub":"hub-2","rollout":"fleet/k8s-x","uid":"cu-1","cluster":"u1"}`,
@@ -233,7 +235,7 @@ func TestStatusReportsClaimAndPause(t *testing.T) {
 	if got.Unsupported != "machine md-1 belongs to no MachineDeployment or MachinePool" {
 		t.Errorf("unsupported: %q", got.Unsupported)
 	}
-	void := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
+	void := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
 		w.Cluster.Annotations = map[string]string{
 			drive.ClaimKey: `{"v":1,"hub":"hub-2","rollout":"fleet/k8s-x","uid":"cu-1","cluster":"another"}`,
 		}
@@ -241,7 +243,7 @@ func TestStatusReportsClaimAndPause(t *testing.T) {
 	if void.ClaimedBy != "" {
 		t.Errorf("a void claim: claimed by %q", void.ClaimedBy)
 	}
-	unread := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
+	unread := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
 		w.Cluster.Annotations = map[string]string{drive.ClaimKey: strings.Repeat("ä", 5000)}
 	}))
 	if n := utf8.RuneCountInString(unread.ClaimedBy); n == 0 || n > 512 {
@@ -251,7 +253,7 @@ func TestStatusReportsClaimAndPause(t *testing.T) {
 
 // No list grows without limit (invariant "Bounded objects and writes"), and the most frequent versions are kept.
 func TestStatusIsBounded(t *testing.T) {
-	got := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
+	got := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
 		for i := range 300 {
 			pool := w.Owners[1]
 			pool.Name = fmt.Sprintf("pool-%03d", i)
@@ -263,7 +265,7 @@ func TestStatusIsBounded(t *testing.T) {
 	if len(got.Pools) != fleetv1.MaxPools || got.Machines != 303 {
 		t.Errorf("%d pools, %d machines", len(got.Pools), got.Machines)
 	}
-	long := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
+	long := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
 		w.Machines = []capi.Machine{
 			machine("a", "", "v1", strings.Repeat("x", 600)+"a"),
 			machine("b", "", "v1", strings.Repeat("x", 600)+"b"),
@@ -308,7 +310,7 @@ func TestStatusReportsTheClusterOwnersRequests(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := inventory.Status("mgmt-a", healthyState(func(w *member.World) { w.Cluster.Annotations = c.marks }))
+			s := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) { w.Cluster.Annotations = c.marks }))
 			if diff := cmp.Diff(c.want, shown{s.DeferUntil, s.DeferReason, s.Hold, s.SingleControlPlaneAllowed}); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
@@ -340,15 +342,15 @@ func TestTheTimeZoneIsThatOfTheClusterOrElseOfItsManagementCluster(t *testing.T)
 func zone(name string) map[string]string { return map[string]string{fleetv1.TimeZoneAnnotation: name} }
 
 func TestUnsupportedClusters(t *testing.T) {
-	counted := func(workers int32, unread bool) func(*member.World) {
-		return func(w *member.World) { w.Cluster.DesiredWorkers, w.MachinePoolsUnread = workers, unread }
+	counted := func(workers int32, unread bool) func(*workload.ClusterState) {
+		return func(w *workload.ClusterState) { w.Cluster.DesiredWorkers, w.MachinePoolsUnread = workers, unread }
 	}
 	for name, c := range map[string]struct {
-		change func(*member.World)
+		change func(*workload.ClusterState)
 		want   string
 	}{
 		"a MachinePool of the topology that the hub may not list": {
-			func(w *member.World) {
+			func(w *workload.ClusterState) {
 				w.Cluster.Pools, w.MachinePoolsUnread = []capi.TopologyPool{{Name: "spot", MachinePool: true}}, true
 			},
 			"spot in the Cluster's spec.topology is a MachinePool, and the hub may not list MachinePools: register the management cluster again",
@@ -359,13 +361,13 @@ func TestUnsupportedClusters(t *testing.T) {
 		"as many":                          {counted(1, true), ""},
 		"an old count, and no MachinePool": {counted(5, false), ""},
 		"two pools of one name": {
-			func(w *member.World) {
+			func(w *workload.ClusterState) {
 				w.Owners = append(w.Owners, w.Owners[1])
 				w.Owners[2].GVK.Kind = capi.MachinePoolKind
 			},
 			"a MachineDeployment and a MachinePool are both named eu-1-md, which is not supported",
 		},
-		"machines without a template that the hub can read": {func(w *member.World) { w.Owners[0].InPlace = false }, ""},
+		"machines without a template that the hub can read": {func(w *workload.ClusterState) { w.Owners[0].InPlace = false }, ""},
 	} {
 		if got := inventory.Status("mgmt-a", healthyState(c.change)).Unsupported; got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
@@ -374,7 +376,7 @@ func TestUnsupportedClusters(t *testing.T) {
 }
 
 func TestMachinesOfAnEarlierBuildAreOutdated(t *testing.T) {
-	s := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
+	s := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
 		w.Owners[0].Version, w.Machines[0].Version, w.Machines[1].Version = "v1.33.9+k3s2", "v1.33.9+k3s1", "v1.33.9+k3s2"
 	}))
 	if s.ControlPlane.Outdated != 1 || s.Pools[0].Outdated != 0 {

@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/model/stored"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
@@ -25,7 +26,7 @@ import (
 // liveReader returns an object of a cluster with its managed fields, which the cache drops. It returns an empty one after an error.
 type liveReader func(stored.Object) *unstructured.Unstructured
 
-func newLiveReader(ctx context.Context, m member.Member, w *member.World) liveReader {
+func newLiveReader(ctx context.Context, m member.Member, w *workload.ClusterState) liveReader {
 	return func(of stored.Object) *unstructured.Unstructured {
 		o := capi.Object(m.Kinds.Cluster)
 		if g, found := w.Group(of.Kind + "/" + of.Name); found {
@@ -39,7 +40,7 @@ func newLiveReader(ctx context.Context, m member.Member, w *member.World) liveRe
 }
 
 // addVerified sets status.verified.
-func (r *Reconciler) addVerified(next, last *fleetv1.WorkloadClusterStatus, w *member.World, upgrades []*fleetv1.ClusterUpgrade, read liveReader) {
+func (r *Reconciler) addVerified(next, last *fleetv1.WorkloadClusterStatus, w *workload.ClusterState, upgrades []*fleetv1.ClusterUpgrade, read liveReader) {
 	upgrades = slices.DeleteFunc(slices.Clone(upgrades), func(cu *fleetv1.ClusterUpgrade) bool { return !model.Traits(cu).WritesVersion })
 	if last.Verified == nil && len(upgrades) == 0 {
 		return
@@ -60,7 +61,7 @@ func (r *Reconciler) addVerified(next, last *fleetv1.WorkloadClusterStatus, w *m
 }
 
 // revertibleObjects returns the objects to which an upgrade writes.
-func revertibleObjects(w *member.World, s *fleetv1.WorkloadClusterStatus) (all []stored.Object) {
+func revertibleObjects(w *workload.ClusterState, s *fleetv1.WorkloadClusterStatus) (all []stored.Object) {
 	if c := w.Cluster; c.Class != "" {
 		return []stored.Object{stored.ClusterObject(c, s.Variables)}
 	}

@@ -11,12 +11,12 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 )
 
 // shortPools returns the held MachineDeployments that lack a working machine. It counts their Machines, because Cluster API does not update
 // the status of a paused one. It omits those that another client has paused too, which a release would not help.
-func shortPools(w *member.World, last []fleetv1.ShortPool, now time.Time) (all []fleetv1.ShortPool) {
+func shortPools(w *workload.ClusterState, last []fleetv1.ShortPool, now time.Time) (all []fleetv1.ShortPool) {
 	if w.Cluster.IsPaused() || w.Cluster.Deleting {
 		return nil
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -23,10 +23,10 @@ const (
 	maxRevision     = 10
 )
 
-func isCanonical(w *member.World) bool { return len(w.Owners) > 0 && w.Owners[0].InPlace }
+func isCanonical(w *workload.ClusterState) bool { return len(w.Owners) > 0 && w.Owners[0].InPlace }
 
 // snapStatus describes the snap of a node group as its management cluster shows it. It returns nil for other distributions.
-func snapStatus(w *member.World, g member.Owner) *fleetv1.SnapStatus {
+func snapStatus(w *workload.ClusterState, g workload.NodeGroup) *fleetv1.SnapStatus {
 	if !isCanonical(w) || g.Summary != nil {
 		return nil
 	}
@@ -38,7 +38,7 @@ func snapStatus(w *member.World, g member.Owner) *fleetv1.SnapStatus {
 }
 
 // snapOfNewMachine follows the precedence of the bootstrap provider. Both results are empty if they depend on an unread configuration.
-func snapOfNewMachine(g member.Owner) (string, fleetv1.SnapSource) {
+func snapOfNewMachine(g workload.NodeGroup) (string, fleetv1.SnapSource) {
 	switch {
 	case g.TemplateRelease != "":
 		return g.TemplateRelease, fleetv1.SnapFromAnnotation

@@ -14,8 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/evidence"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 // maxRefreshedOutside is the limit of SnapStatus.RefreshedOutside.
@@ -67,7 +67,7 @@ func (m *machineSnap) isRequested(now time.Time) bool {
 }
 
 // observeMachines updates the history from the management cluster. It reports whether the last read of the Nodes is outdated by that.
-func (h *snapHistory) observeMachines(w *member.World, now time.Time) (changed bool) {
+func (h *snapHistory) observeMachines(w *workload.ClusterState, now time.Time) (changed bool) {
 	_, claimed, err := drive.ClaimOf(w.Cluster)
 	claimed = claimed || err != nil
 	inRollout := claimed || h.claimed
@@ -107,7 +107,7 @@ func (h *snapHistory) observeMachines(w *member.World, now time.Time) (changed b
 }
 
 // observeNodes updates the history from the workload cluster.
-func (h *snapHistory) observeNodes(w *member.World, state evidence.SnapState, now time.Time) {
+func (h *snapHistory) observeNodes(w *workload.ClusterState, state evidence.SnapState, now time.Time) {
 	h.revisionsReported = false
 	for _, m := range w.Machines {
 		seen, known := h.machines[m.UID]
@@ -132,7 +132,7 @@ func (h *snapHistory) observeNodes(w *member.World, state evidence.SnapState, no
 
 // addTo adds the history to the next status of a cluster. After a restart of the hub, the previous status takes the place of the Nodes
 // until they are read, for as long as nothing shows that they have changed.
-func (h *snapHistory) addTo(next, previous *fleetv1.WorkloadClusterStatus, w *member.World) {
+func (h *snapHistory) addTo(next, previous *fleetv1.WorkloadClusterStatus, w *workload.ClusterState) {
 	read := w.WorkloadAccess && h.nodesRead
 	keep := w.WorkloadAccess && !h.nodesRead && !h.claimedSinceRead && previous.ClaimedBy == ""
 	if read {

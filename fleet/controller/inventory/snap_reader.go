@@ -15,6 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 	"github.com/windlass-dev/windlass/fleet/cluster/evidence"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/controller/check"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/policy"
@@ -111,7 +112,7 @@ func (s *snapReader) start(read func() nodeResult) <-chan nodeResult {
 }
 
 // readSnaps returns the history of a cluster's snaps, and when to call it again; 0 for never.
-func (r *Reconciler) readSnaps(ctx context.Context, req mcreconcile.Request, m member.Member, w *member.World) (*snapHistory, time.Duration) {
+func (r *Reconciler) readSnaps(ctx context.Context, req mcreconcile.Request, m member.Member, w *workload.ClusterState) (*snapHistory, time.Duration) {
 	if !isCanonical(w) {
 		r.snaps.forget(req)
 		return &snapHistory{}, 0
@@ -149,7 +150,7 @@ func (c *clusterSnaps) changed() {
 }
 
 // poll starts a read if one is due, and applies its result once there is one. It returns when to call it again, and the error of the read.
-func (c *clusterSnaps) poll(w *member.World, now time.Time, start func() <-chan nodeResult) (time.Duration, error) {
+func (c *clusterSnaps) poll(w *workload.ClusterState, now time.Time, start func() <-chan nodeResult) (time.Duration, error) {
 	if c.pending == nil {
 		if now.Before(c.nextRead) {
 			return c.nextRead.Sub(now), nil

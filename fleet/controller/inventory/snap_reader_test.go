@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/fleet/cluster/evidence"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 )
 
 func TestHangingWorkloadClustersBlockNoReconcile(t *testing.T) {
@@ -23,7 +23,7 @@ func TestHangingWorkloadClustersBlockNoReconcile(t *testing.T) {
 			t.Helper()
 			waits := map[time.Duration]int{}
 			for i := range clusters {
-				wait, _ := clusters[i].poll(&member.World{}, time.Now(), func() <-chan nodeResult {
+				wait, _ := clusters[i].poll(&workload.ClusterState{}, time.Now(), func() <-chan nodeResult {
 					defer synctest.Wait()
 					return reader.start(func() nodeResult {
 						<-respond
@@ -64,7 +64,7 @@ func TestNodesAreReadLessOftenWhileNothingChanges(t *testing.T) {
 			for range c.wantMinutes {
 				done := make(chan nodeResult, 1)
 				done <- c.result
-				wait, _ := cluster.poll(&member.World{}, cluster.nextRead, func() <-chan nodeResult { return done })
+				wait, _ := cluster.poll(&workload.ClusterState{}, cluster.nextRead, func() <-chan nodeResult { return done })
 				got = append(got, wait.Minutes())
 			}
 			if diff := cmp.Diff(c.wantMinutes, got); diff != "" {

@@ -13,7 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -29,7 +29,7 @@ type scaling struct {
 }
 
 // addStability adds the condition Stable to the next status of a cluster, and returns when that changes without an event; zero for never.
-func addStability(next, last *fleetv1.WorkloadClusterStatus, w member.World, now time.Time) time.Time {
+func addStability(next, last *fleetv1.WorkloadClusterStatus, w workload.ClusterState, now time.Time) time.Time {
 	s := scaling{last: last, now: now}
 	c := healthy(s.without(w.WithoutDeletedPools()))
 	if c.Status == metav1.ConditionTrue && s.awaitsReplacement(w.WithoutDeletedPools()) {
@@ -57,11 +57,11 @@ func (s *scaling) lastStable() *metav1.Condition {
 
 // awaitsReplacement reports whether an unstable cluster still lacks a healthy machine. Otherwise a MachineHealthCheck that rebuilds
 // a machine every ten minutes would look like scaling.
-func (s *scaling) awaitsReplacement(w member.World) bool {
+func (s *scaling) awaitsReplacement(w workload.ClusterState) bool {
 	if !meta.IsStatusConditionFalse(s.last.Conditions, fleetv1.StableCondition) {
 		return false
 	}
-	return slices.ContainsFunc(w.Owners, func(g member.Owner) bool {
+	return slices.ContainsFunc(w.Owners, func(g workload.NodeGroup) bool {
 		if g.Summary != nil { // Its replicas may have no Machines.
 			return false
 		}
@@ -76,7 +76,7 @@ func (s *scaling) awaitsReplacement(w member.World) bool {
 }
 
 // without returns a cluster without the machines that are coming or going, and without their effect on the counters of their node groups.
-func (s *scaling) without(w member.World) member.World {
+func (s *scaling) without(w workload.ClusterState) workload.ClusterState {
 	w.Owners = slices.Clone(w.Owners)
 	for i, g := range w.Owners {
 		if !g.Health.Good() && s.explains(g, w.MachinesOf(g)) {
@@ -99,7 +99,7 @@ func (s *scaling) comesOrGoes(m capi.Machine) bool {
 }
 
 // explains reports whether a control plane or a MachinePool lacks ready replicas only because it is scaled.
-func (s *scaling) explains(g member.Owner, machines []capi.Machine) bool {
+func (s *scaling) explains(g workload.NodeGroup, machines []capi.Machine) bool {
 	switch {
 	case g.Unavailable, g.Deleting, g.Hosted():
 		return false
@@ -117,7 +117,7 @@ func (s *scaling) explains(g member.Owner, machines []capi.Machine) bool {
 	return replicas != previous.Replicas && s.tolerates(s.now)
 }
 
-func (s *scaling) lastStatusOf(g member.Owner) fleetv1.OwnerStatus {
+func (s *scaling) lastStatusOf(g workload.NodeGroup) fleetv1.OwnerStatus {
 	if g.ControlPlane {
 		return ptr.Deref(s.last.ControlPlane, fleetv1.OwnerStatus{})
 	}

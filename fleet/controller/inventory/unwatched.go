@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
@@ -56,7 +57,7 @@ func (t *readings) swap(req mcreconcile.Request, is reading) reading {
 
 // readUnwatched adds the flags and snaps of workers and the sources of kubelets to a cluster. It returns status.gitOps, and when to call it
 // again; 0 for never.
-func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request, m member.Member, mc *fleetv1.ManagementCluster, w *member.World) (*fleetv1.GitOpsStatus, time.Duration) {
+func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request, m member.Member, mc *fleetv1.ManagementCluster, w *workload.ClusterState) (*fleetv1.GitOpsStatus, time.Duration) {
 	last, d, now := r.unwatched.swap(req, reading{}), drive.Member{Client: m.Cluster.GetClient(), Live: m.Cluster.GetAPIReader()}, r.Clock.Now()
 	is := reading{
 		tool: r.readTool(ctx, last.tool, d, mc, w), configs: map[capi.Ref]configReading{}, named: r.namedImages(ctx, mc), generation: mc.Generation,
@@ -66,7 +67,7 @@ func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request,
 	missing := map[capi.Ref]bool{}
 	changed := last.generation != is.generation || !slices.Equal(last.named, is.named)
 	// If all node groups have machines when the hub first reads a cluster, its missing templates are not about to be applied.
-	isEstablished := last.configs == nil && !slices.ContainsFunc(w.Owners, func(g member.Owner) bool { return len(w.MachinesOf(g)) == 0 })
+	isEstablished := last.configs == nil && !slices.ContainsFunc(w.Owners, func(g workload.NodeGroup) bool { return len(w.MachinesOf(g)) == 0 })
 	w.ReadUnwatched(func(namespace string, ref capi.Ref) nodeimage.Facts {
 		if !mc.Spec.ClusterAPI && ref.Kind != capi.SnapConfigKind {
 			return nodeimage.Facts{Unread: true}
@@ -100,8 +101,8 @@ func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request,
 func isMissing(facts nodeimage.Facts) bool { return !facts.Found && !facts.Unread }
 
 // hasRemovedFlags reports whether a user has to change the bootstrap config of workers.
-func hasRemovedFlags(w *member.World, config capi.Ref, flags []capi.Flag) bool {
-	return slices.ContainsFunc(w.Owners, func(g member.Owner) bool {
+func hasRemovedFlags(w *workload.ClusterState, config capi.Ref, flags []capi.Flag) bool {
+	return slices.ContainsFunc(w.Owners, func(g workload.NodeGroup) bool {
 		g.Flags = flags
 		return !g.ControlPlane && g.Kubeadm == config && len(removedFlags(g)) > 0
 	})

@@ -12,14 +12,14 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 )
 
 var versionNumber = regexp.MustCompile(`\d+\.\d+\.\d+`)
 
 // variables returns the registered variables, and then those that look like a node image. Others may be secret. A field is listed with
 // all its overrides or not at all, because an omitted override would count as up to date. A value that must not be shown is empty.
-func variables(w *member.World) (listed []fleetv1.ClusterVariable) {
+func variables(w *workload.ClusterState) (listed []fleetv1.ClusterVariable) {
 	if len(w.Cluster.Variables) == 0 {
 		return nil
 	}
@@ -41,7 +41,7 @@ func variables(w *member.World) (listed []fleetv1.ClusterVariable) {
 }
 
 // otherImageFields returns the fields that look like a node image and are not registered, sorted.
-func otherImageFields(w *member.World, number string) []string {
+func otherImageFields(w *workload.ClusterState, number string) []string {
 	fields := unsettableFields(w)
 	for _, v := range w.Cluster.Variables {
 		for path, value := range v.Strings {
@@ -56,8 +56,8 @@ func otherImageFields(w *member.World, number string) []string {
 
 // isInTemplate reports whether a variable is the image of a machine template, or a value beside it such as the checksum. The inventory
 // shows those values anyway.
-func isInTemplate(w *member.World, field, value string) bool {
-	return slices.ContainsFunc(w.Owners, func(g member.Owner) bool {
+func isInTemplate(w *workload.ClusterState, field, value string) bool {
+	return slices.ContainsFunc(w.Owners, func(g workload.NodeGroup) bool {
 		if g.Source.Image() == "" {
 			return false
 		}
@@ -67,7 +67,7 @@ func isInTemplate(w *member.World, field, value string) bool {
 }
 
 // unsettableFields returns the fields that look like a node image, and that no policy can set.
-func unsettableFields(w *member.World) map[string]bool {
+func unsettableFields(w *workload.ClusterState) map[string]bool {
 	fields := map[string]bool{}
 	for _, v := range w.Cluster.Variables {
 		for _, path := range v.Unsettable {

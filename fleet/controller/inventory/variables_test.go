@@ -13,12 +13,12 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/controller/inventory"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 func TestOnlyRegisteredVariablesAndImagesAreRecorded(t *testing.T) {
-	w := member.World{RegisteredVariables: []string{"node.os", "node.absent"}, Cluster: capi.Cluster{TopologyVersion: "v1.33.4+rke2r1", Variables: []capi.Variable{
+	w := workload.ClusterState{RegisteredVariables: []string{"node.os", "node.absent"}, Cluster: capi.Cluster{TopologyVersion: "v1.33.4+rke2r1", Variables: []capi.Variable{
 		{Name: "amiID", Strings: map[string]string{"": "ami-1"}},
 		{Name: "image", Strings: map[string]string{"": "https://bob:secret@example.com/a"}},
 		{Name: "imagePullSecret", Strings: map[string]string{"": "secret"}},
@@ -37,7 +37,7 @@ func TestOnlyRegisteredVariablesAndImagesAreRecorded(t *testing.T) {
 func TestAVariableWithTooManyOverridesIsOmittedAndRefused(t *testing.T) {
 	target := &fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{{Name: "ami", Value: "new-${pool}"}}}
 	for overrides, want := range map[int]int{fleetv1.MaxVariables: fleetv1.MaxVariables, fleetv1.MaxVariables + 1: 0} {
-		w := member.World{Cluster: capi.Cluster{Class: "base"}}
+		w := workload.ClusterState{Cluster: capi.Cluster{Class: "base"}}
 		for i := range overrides {
 			w.Cluster.Variables = append(w.Cluster.Variables, capi.Variable{Name: "ami", Pool: strconv.Itoa(i), Strings: map[string]string{"": "old"}})
 		}
@@ -70,7 +70,7 @@ spec:
 	}
 	for trims := range 3 {
 		var got []string
-		for _, v := range inventory.Status("", member.World{Cluster: capi.ParseCluster(&cluster)}).Variables {
+		for _, v := range inventory.Status("", workload.ClusterState{Cluster: capi.ParseCluster(&cluster)}).Variables {
 			got = append(got, v.Label()+"="+v.Value)
 		}
 		if diff := cmp.Diff(want, got); diff != "" {

@@ -10,13 +10,13 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // countKubelets counts the machines of a cluster, in all and by version. Nodes of a MachinePool count without a Machine, unless the
 // hub has no way to verify them.
-func countKubelets(w member.World) (machines int32, byVersion map[string]int32) {
+func countKubelets(w workload.ClusterState) (machines int32, byVersion map[string]int32) {
 	byVersion = map[string]int32{}
 	for _, m := range w.Machines {
 		byVersion[known(m.KubeletVersion)]++
@@ -53,7 +53,7 @@ func kubeletsText(count map[string]int32) string {
 
 // templateText lists the spec versions of the node groups whose machines run a different version, as they do after
 // an in-place upgrade. New machines would get these versions. It is empty if there are no such node groups.
-func templateText(w member.World) string {
+func templateText(w workload.ClusterState) string {
 	var versions []string
 	for _, o := range w.Owners {
 		differs := slices.ContainsFunc(w.Machines, func(m capi.Machine) bool {

@@ -11,21 +11,21 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/controller/inventory"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 func TestStatusReportsKubeletAndTemplateVersions(t *testing.T) {
 	type shown struct{ Kubelets, Template string }
-	run := func(versions ...string) func(*member.World) {
-		return func(w *member.World) {
+	run := func(versions ...string) func(*workload.ClusterState) {
+		return func(w *workload.ClusterState) {
 			for i, v := range versions {
 				w.Machines[i].KubeletVersion = v
 			}
 		}
 	}
 	for name, tc := range map[string]struct {
-		change func(*member.World)
+		change func(*workload.ClusterState)
 		want   shown
 	}{
 		"kubelets match the template": {run("v1.33.4", "v1.33.4", "v1.33.4"), shown{"v1.33.4", ""}},
@@ -33,12 +33,12 @@ func TestStatusReportsKubeletAndTemplateVersions(t *testing.T) {
 		"half-way":                    {run("v1.33.9", "v1.33.4", "v1.33.4"), shown{"v1.33.4 (2), v1.33.9 (1)", "v1.33.4"}},
 		"built by a vendor":           {run("v1.33.4+k8s1", "v1.33.4+k8s1", "v1.33.4+k8s1"), shown{"v1.33.4+k8s1", ""}},
 		"a machine without a node":    {run("v1.33.4", "v1.33.4", ""), shown{"v1.33.4 (2), unknown (1)", ""}},
-		"templates that differ": {func(w *member.World) {
+		"templates that differ": {func(w *workload.ClusterState) {
 			run("v1.33.9", "v1.33.9", "v1.33.9")(w)
 			w.Owners[1].Version = "v1.32.8"
 		}, shown{"v1.33.9", "v1.33.4, v1.32.8"}},
-		"no machines, as a new cluster": {func(w *member.World) { w.Machines = nil }, shown{}},
-		"more versions than a column holds": {func(w *member.World) {
+		"no machines, as a new cluster": {func(w *workload.ClusterState) { w.Machines = nil }, shown{}},
+		"more versions than a column holds": {func(w *workload.ClusterState) {
 			for i := range 5 {
 				w.Machines = append(w.Machines, machine(fmt.Sprint(i), "", fmt.Sprintf("v1.33.%d", i), ""))
 			}

@@ -12,13 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/catalog"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
-
-// Catalogs is the controller that keeps VersionCatalogs up to date.
-type Catalogs = catalog.Reconciler
 
 // readSeries reads the objects of a policy, which must not be modified. n has what the hub adds to those of its namespace.
 func readSeries(ctx context.Context, hub client.Reader, p *fleetv1.RolloutPolicy, n model.Namespace) (s model.Series, err error) {

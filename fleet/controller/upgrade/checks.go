@@ -21,12 +21,6 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// Checks is the controller that evaluates CheckRuns.
-type Checks = check.Reconciler
-
-// CheckedCluster is a connection of Checks to a cluster.
-type CheckedCluster = check.Cluster
-
 // readChecks adds the checks of a rollout to a snapshot.
 func (r *Reconciler) readChecks(ctx context.Context, s *clusterSnapshot, ro *fleetv1.Rollout, now time.Time) error {
 	cu := s.Object

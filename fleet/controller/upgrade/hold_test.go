@@ -11,8 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -35,7 +35,7 @@ func TestHoldReasonIsPropagated(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			cu.Spec.Hold = c.told
-			seen := observe(cu, Reach{}, member.World{}, drive.Member{}).Observation.Hold
+			seen := observe(cu, Reach{}, workload.ClusterState{}, drive.Member{}).Observation.Hold
 			if diff := cmp.Diff(c.want, seen); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}

@@ -20,7 +20,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -40,7 +39,7 @@ type clusterSnapshot struct {
 	// nodes is the read of the workload cluster that the observation is based on; zero if it needs none.
 	nodes workloadResult
 	// whole is State with the machines that k8sd refuses.
-	whole member.World
+	whole workload.ClusterState
 	// k8sdUpgrade is k8sd's Upgrade object that Observation.K8sd describes.
 	k8sdUpgrade evidence.K8sdUpgrade
 	// keptTemplates names the pools whose release the hub does not set despite its permission.
@@ -70,13 +69,13 @@ func notAfterRole(cu *fleetv1.ClusterUpgrade) cluster.Role {
 }
 
 // observe combines a ClusterUpgrade and the state of its management cluster into a snapshot.
-func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member) *clusterSnapshot {
+func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w workload.ClusterState, d drive.Member) *clusterSnapshot {
 	empty := clusterSnapshot{reach: reach, Object: cu, Writer: d}
 	return empty.observeAgain(w)
 }
 
 // observeAgain returns a new snapshot with another state of the cluster. It keeps the reads of the repository, the templates and the Nodes.
-func (s *clusterSnapshot) observeAgain(w member.World) *clusterSnapshot {
+func (s *clusterSnapshot) observeAgain(w workload.ClusterState) *clusterSnapshot {
 	cu, reach := s.Object, s.reach
 	w.WorkloadAccess = reach.WorkloadAccess
 	w.Sealer = reach.sealer
@@ -114,7 +113,7 @@ func (s *clusterSnapshot) setObservation(unjoined string) {
 }
 
 // baseObservation has the fields that are copied from a ClusterUpgrade and its Cluster.
-func baseObservation(cu *fleetv1.ClusterUpgrade, reach Reach, w *member.World) cluster.Observation {
+func baseObservation(cu *fleetv1.ClusterUpgrade, reach Reach, w *workload.ClusterState) cluster.Observation {
 	return cluster.Observation{
 		Method:           model.Method(cu.Spec.ClusterAPI),
 		Intent:           policy.Intent(cu.Spec.Intent),
@@ -164,7 +163,7 @@ func bypasses(cu *fleetv1.ClusterUpgrade, b fleetv1.Bypass) bool {
 }
 
 // quorum returns the value of cluster.Observation.Quorum.
-func quorum(cu *fleetv1.ClusterUpgrade, w *member.World) *cluster.Verdict {
+func quorum(cu *fleetv1.ClusterUpgrade, w *workload.ClusterState) *cluster.Verdict {
 	if !cu.Spec.Repair && !bypasses(cu, fleetv1.BypassHealth) {
 		return nil
 	}
@@ -192,7 +191,7 @@ func deferralMax(cu *fleetv1.ClusterUpgrade) time.Duration {
 
 // owners returns the planned node groups and the pools that were added later, whose machines must also be verified
 // before the upgrade succeeds (invariant "Unknown is never success").
-func owners(cu *fleetv1.ClusterUpgrade, w member.World) []fleetv1.UpgradeOwner {
+func owners(cu *fleetv1.ClusterUpgrade, w workload.ClusterState) []fleetv1.UpgradeOwner {
 	planned := cu.Spec.Owners
 	if cu.Spec.Upgrade.Order == fleetv1.OrderControlPlaneOnly || cu.Spec.Partial || len(planned) == 0 {
 		return planned
@@ -216,19 +215,19 @@ func owners(cu *fleetv1.ClusterUpgrade, w member.World) []fleetv1.UpgradeOwner {
 // otherKubelets are the kubelet versions of machines that are not upgraded.
 func (s *clusterSnapshot) otherKubelets() map[cluster.Role][]string {
 	versions := map[cluster.Role][]string{}
-	var planned []member.Owner
+	var planned []workload.NodeGroup
 	for _, p := range s.Groups {
 		if g, found := s.State.Group(p.Kind + "/" + p.Name); found {
 			planned = append(planned, g)
 		}
 	}
 	for _, g := range slices.Concat(s.State.Owners, s.State.Excluded) {
-		if role := cluster.Role(method.Planned(g, "", "").Role); g.Summary != nil && !slices.ContainsFunc(planned, func(p member.Owner) bool { return p.ID() == g.ID() }) {
+		if role := cluster.Role(method.Planned(g, "", "").Role); g.Summary != nil && !slices.ContainsFunc(planned, func(p workload.NodeGroup) bool { return p.ID() == g.ID() }) {
 			versions[role] = slices.AppendSeq(versions[role], maps.Keys(g.Summary.Versions))
 		}
 	}
 	for _, m := range slices.Concat(s.State.Machines, s.State.ExcludedMachines) {
-		if slices.ContainsFunc(planned, func(g member.Owner) bool { return g.Owns(m) }) {
+		if slices.ContainsFunc(planned, func(g workload.NodeGroup) bool { return g.Owns(m) }) {
 			continue
 		}
 		role := cluster.Workers

@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/policy"
@@ -64,9 +65,9 @@ func release(text string) map[string]string {
 }
 
 // stateWith returns a healthy cluster with these machines.
-func stateWith(machines ...capi.Machine) member.World {
+func stateWith(machines ...capi.Machine) workload.ClusterState {
 	good := capi.Verdict{Status: capi.True}
-	w := member.World{Present: true, Machines: machines, Owners: []member.Owner{
+	w := workload.ClusterState{Present: true, Machines: machines, Owners: []workload.NodeGroup{
 		{Name: "cp", GVK: cpKind, ControlPlane: true, Replicas: new(int32(3)), Health: good},
 		{Name: "md", GVK: mdKind, Replicas: new(int32(2)), Health: good},
 	}}
@@ -75,7 +76,7 @@ func stateWith(machines ...capi.Machine) member.World {
 }
 
 // patchesOf carries out a step in a cluster that is claimed, and returns the annotations that it writes, by object.
-func patchesOf(t *testing.T, cu *fleetv1.ClusterUpgrade, w member.World, step cluster.Step) map[string]map[string]string {
+func patchesOf(t *testing.T, cu *fleetv1.ClusterUpgrade, w workload.ClusterState, step cluster.Step) map[string]map[string]string {
 	t.Helper()
 	written := map[string]map[string]string{}
 	w.Cluster.UID = "uid-eu-1"
@@ -98,7 +99,7 @@ func patchesOf(t *testing.T, cu *fleetv1.ClusterUpgrade, w member.World, step cl
 }
 
 // planFor returns the plan that is written when a node group starts.
-func planFor(t *testing.T, cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner, w member.World) protocol.Plan {
+func planFor(t *testing.T, cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner, w workload.ClusterState) protocol.Plan {
 	t.Helper()
 	written := patchesOf(t, cu, w, cluster.Step{Action: cluster.GrantOwner, Owner: o.Kind + "/" + o.Name})
 	plan, err := protocol.ParsePlan(written[o.Name][protocol.PlanKey])
@@ -131,7 +132,7 @@ func TestObserveReadsTheClusterUpgrade(t *testing.T) {
 		ProgressDeadline: 4 * time.Hour, MachineTimeout: 45 * time.Minute, Worked: policy.Clock{Elapsed: 90 * time.Second, Since: at(3).Time},
 		WaveOpen: true, Deferral: cluster.Deferral{Since: at(4).Time, Max: 168 * time.Hour}, BeforeStart: cluster.BeforeStartWait, SilentSince: start,
 	}
-	got := observe(cu, Reach{Message: "no answer", Access: true, WaveOpen: true, SilentSince: start}, member.World{}, ours)
+	got := observe(cu, Reach{Message: "no answer", Access: true, WaveOpen: true, SilentSince: start}, workload.ClusterState{}, ours)
 	if diff := cmp.Diff(want, got.Observation); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}

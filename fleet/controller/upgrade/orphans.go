@@ -132,7 +132,7 @@ func retryAfter(d time.Duration, err error) (reconcile.Result, error) {
 }
 
 // findOrphan returns the UID of the first deleted upgrade that has left something on a cluster; empty if there is none.
-func (o *Orphans) findOrphan(ctx context.Context, req mcreconcile.Request, w member.World) (types.UID, error) {
+func (o *Orphans) findOrphan(ctx context.Context, req mcreconcile.Request, w workload.ClusterState) (types.UID, error) {
 	known, _ := o.clearing.Load(req)
 	for _, uid := range leftoverUpgrades(o.Upgrades.HubID, w) {
 		alive, cached, err := o.isAlive(ctx, uid, w.Cluster.UID)
@@ -151,7 +151,7 @@ func (o *Orphans) findOrphan(ctx context.Context, req mcreconcile.Request, w mem
 		o.clearing.Store(req, uid)
 		return uid, nil
 	}
-	if slices.ContainsFunc(w.Owners, func(g member.Owner) bool { return w.HoldOn(g).Any() || g.PreviousTemplate() != "" }) ||
+	if slices.ContainsFunc(w.Owners, func(g workload.NodeGroup) bool { return w.HoldOn(g).Any() || g.PreviousTemplate() != "" }) ||
 		hasRecord(w.Cluster.Annotations) {
 		o.clearing.Store(req, types.UID("")) // any change of the cluster may make them obsolete
 	} else {
@@ -193,7 +193,7 @@ func (o *Orphans) isAlive(ctx context.Context, uid, cluster types.UID) (alive, c
 
 // leftoverUpgrades returns the upgrades of a hub that are named on a cluster, starting with the holder of the
 // claim.
-func leftoverUpgrades(hub string, w member.World) []types.UID {
+func leftoverUpgrades(hub string, w workload.ClusterState) []types.UID {
 	if !w.Present {
 		return nil
 	}
@@ -231,7 +231,7 @@ func leftoverUpgrades(hub string, w member.World) []types.UID {
 }
 
 // hasObsoleteAnnotations reports whether something that an upgrade has left on purpose is no longer needed.
-func hasObsoleteAnnotations(w member.World) bool {
+func hasObsoleteAnnotations(w workload.ClusterState) bool {
 	return slices.ContainsFunc(w.Owners, w.HoldIsObsolete) || w.MayDisownPools() || templateRecordIsObsolete(w) ||
 		w.VariableRecordIsObsolete() || w.PendingCommitIsObsolete()
 }
@@ -251,7 +251,7 @@ func holderUID(hub string, annotations map[string]string) types.UID {
 }
 
 // deletedUpgrade returns as much of a deleted upgrade as is needed to read its cluster.
-func deletedUpgrade(req mcreconcile.Request, uid types.UID, w member.World) *fleetv1.ClusterUpgrade {
+func deletedUpgrade(req mcreconcile.Request, uid types.UID, w workload.ClusterState) *fleetv1.ClusterUpgrade {
 	mc := member.Key(req.ClusterName)
 	return &fleetv1.ClusterUpgrade{
 		Namespace: mc.Namespace, UID: uid,
@@ -272,7 +272,7 @@ func upgradesNamedBy(hub string, o client.Object) []types.UID {
 	return slices.DeleteFunc(uids, func(uid types.UID) bool { return uid == "" })
 }
 
-func templateRecordIsObsolete(w member.World) bool {
+func templateRecordIsObsolete(w workload.ClusterState) bool {
 	_, found := w.ObsoleteTemplateRecord()
 	return found && !w.Cluster.IsPaused()
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/test/fakeapi"
@@ -78,7 +79,7 @@ func (a *orphan) mark(name string, change func(map[string]string)) {
 }
 
 // clusterState returns the current state of the cluster.
-func (a *orphan) clusterState() member.World {
+func (a *orphan) clusterState() workload.ClusterState {
 	a.t.Helper()
 	machine := func(name, pool string) capi.Machine {
 		m := healthy(name, pool, "v1.33.4", nil)

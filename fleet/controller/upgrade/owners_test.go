@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 )
 
 func TestPoolsThatJoinedAfterPlanningAreUpgradedToo(t *testing.T) {
@@ -21,9 +21,9 @@ func TestPoolsThatJoinedAfterPlanningAreUpgradedToo(t *testing.T) {
 	cp := owner("CK8sControlPlane", "cp", fleetv1.RoleControlPlane)
 	old := owner("MachineDeployment", "old", fleetv1.RoleWorkers)
 	late := owner("MachineDeployment", "late", fleetv1.RoleWorkers)
-	var w member.World
+	var w workload.ClusterState
 	for _, name := range []string{"late", "old"} {
-		w.Owners = append(w.Owners, member.Owner{
+		w.Owners = append(w.Owners, workload.NodeGroup{
 			Name: name, GVK: schema.GroupVersionKind{Kind: "MachineDeployment"},
 		})
 	}

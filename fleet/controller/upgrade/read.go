@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
@@ -64,7 +65,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 		Hub: r.HubID, UID: cu.UID, Rollout: types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name},
 	}}
 	d.MinorUpgrade = minorRecordOf(ro, cu)
-	w := member.World{}
+	w := workload.ClusterState{}
 	if reach.Ready {
 		d.Client, d.Live, d.Kinds = m.Cluster.GetClient(), m.Cluster.GetAPIReader(), m.Kinds
 		if w, err = m.Read(ctx, cu.Spec.Cluster.Key(), cu.Spec.Cluster.UID); err != nil {

@@ -24,9 +24,11 @@ import (
 	"github.com/windlass-dev/windlass/engine/outbound"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/controller/check"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -50,13 +52,13 @@ type Reconciler struct {
 	// Outbound limits the addresses of workload clusters.
 	Outbound outbound.Rules
 	// Connect replaces the connections to workload clusters in simulations. It is nil in the hub.
-	Connect func(*fleetv1.ClusterUpgrade) (*CheckedCluster, error)
+	Connect func(*fleetv1.ClusterUpgrade) (*check.Cluster, error)
 	// Secrets reads the credentials of ClusterRepositories, which the hub may not list or cache. Default: Hub.
 	Secrets client.Reader
 	// Current reports whether the intents of a Rollout reflect all stops that the hub has seen. No node group starts until they do. It may be nil.
 	Current func(context.Context, types.NamespacedName) bool
 	// OpenBranch replaces the connections to Git servers in simulations, which are then used within Reconcile. It is nil in the hub.
-	OpenBranch func(url, branch string) Branch
+	OpenBranch func(url, branch string) git.Branch
 	// Events may be nil.
 	Events events.EventRecorder
 

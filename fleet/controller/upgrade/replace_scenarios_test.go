@@ -16,9 +16,9 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/golden"
@@ -138,11 +138,11 @@ func (w *replacementFixture) replaceOne(owner, wants string) bool {
 }
 
 // clusterState returns the cluster as the hub reads it.
-func (w *replacementFixture) clusterState() member.World {
+func (w *replacementFixture) clusterState() workload.ClusterState {
 	good := capi.Verdict{Status: capi.True}
-	seen := member.World{Present: true, Cluster: capi.ParseCluster(w.server.Get(kinds.Cluster, "eu-1"))}
+	seen := workload.ClusterState{Present: true, Cluster: capi.ParseCluster(w.server.Get(kinds.Cluster, "eu-1"))}
 	for _, name := range []string{"cp", "a", "b"} {
-		o := member.Owner{GVK: mdKind, Replicas: new(int32(len(w.machines[name]))), Health: good}
+		o := workload.NodeGroup{GVK: mdKind, Replicas: new(int32(len(w.machines[name]))), Health: good}
 		if name == "cp" {
 			cp := capi.ParseControlPlane(w.server.Get(cpKind, name))
 			o.GVK, o.ControlPlane, o.Meta, o.Version = cpKind, true, cp.Meta, cp.Version

@@ -10,7 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -25,19 +25,19 @@ func TestReplacementIsInProgressUntilAllMachinesAreNew(t *testing.T) {
 		return m
 	}
 	const before, after = "v1.33.4", "v1.34.2"
-	topology := func(version string) func(*member.World) {
-		return func(w *member.World) { w.Cluster.Class, w.Cluster.TopologyVersion = "quick-start", version }
+	topology := func(version string) func(*workload.ClusterState) {
+		return func(w *workload.ClusterState) { w.Cluster.Class, w.Cluster.TopologyVersion = "quick-start", version }
 	}
-	plain := func(version string) func(*member.World) {
-		return func(w *member.World) { w.Owners[0].Version = version }
+	plain := func(version string) func(*workload.ClusterState) {
+		return func(w *workload.ClusterState) { w.Owners[0].Version = version }
 	}
-	both := func(w *member.World) { plain(after)(w); topology(after)(w) }
-	from := func(template string) func(*member.World) {
-		return func(w *member.World) { plain(after)(w); w.Owners[0].Template.Name = template }
+	both := func(w *workload.ClusterState) { plain(after)(w); topology(after)(w) }
+	from := func(template string) func(*workload.ClusterState) {
+		return func(w *workload.ClusterState) { plain(after)(w); w.Owners[0].Template.Name = template }
 	}
 	type state struct{ Asked, AtWork, Next, Done bool }
 	for name, c := range map[string]struct {
-		clusterState func(*member.World)
+		clusterState func(*workload.ClusterState)
 		machines     []capi.Machine
 		want         state
 	}{
@@ -47,7 +47,7 @@ func TestReplacementIsInProgressUntilAllMachinesAreNew(t *testing.T) {
 			topology(after), []capi.Machine{created("a", before)}, state{Asked: true, AtWork: true},
 		},
 		"only the control plane has the version of a ClusterClass cluster": {
-			func(w *member.World) { plain(after)(w); topology(before)(w) }, []capi.Machine{created("a", after)}, state{Next: true},
+			func(w *workload.ClusterState) { plain(after)(w); topology(before)(w) }, []capi.Machine{created("a", after)}, state{Next: true},
 		},
 		"a surge machine exists": {both, []capi.Machine{created("a", after), created("b", before)}, state{Asked: true, AtWork: true}},
 		"the new machine is not ready": {both, []capi.Machine{func() capi.Machine {
@@ -59,12 +59,12 @@ func TestReplacementIsInProgressUntilAllMachinesAreNew(t *testing.T) {
 		"it has the version, and another machine template": {from("ubuntu-v1.33.4"), []capi.Machine{created("a", after)}, state{Next: true}},
 		"it has both": {from("ubuntu-v1.34.2"), []capi.Machine{created("a", after)}, state{Done: true}},
 		"it has both, but is not reconciled yet": {
-			func(w *member.World) { from("ubuntu-v1.34.2")(w); w.Owners[0].SpecNotObserved = true },
+			func(w *workload.ClusterState) { from("ubuntu-v1.34.2")(w); w.Owners[0].SpecNotObserved = true },
 			[]capi.Machine{created("a", after)},
 			state{Asked: true},
 		},
 		"machine templates of a ClusterClass are its own": {
-			func(w *member.World) { both(w); w.Owners[0].Template.Name = "quick-start" },
+			func(w *workload.ClusterState) { both(w); w.Owners[0].Template.Name = "quick-start" },
 			[]capi.Machine{created("a", after)},
 			state{Done: true},
 		},

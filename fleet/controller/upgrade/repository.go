@@ -20,13 +20,13 @@ import (
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/controller/upgrade/method"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/model/stored"
 	"github.com/windlass-dev/windlass/fleet/remote/commit"
 	"github.com/windlass-dev/windlass/fleet/remote/git"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -168,7 +168,7 @@ func (s *clusterSnapshot) untilRepositoryRead(status *fleetv1.ClusterUpgradeStat
 }
 
 // specsOf identifies the fields of a cluster that a commit changes.
-func specsOf(w member.World) string {
+func specsOf(w workload.ClusterState) string {
 	specs := []string{w.Cluster.Class, w.Cluster.TopologyVersion, fmt.Sprint(w.Cluster.Variables)}
 	for _, g := range w.Owners {
 		specs = append(specs, g.Version, g.Template.Name, g.Bootstrap)

@@ -14,6 +14,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 	"github.com/windlass-dev/windlass/fleet/remote/commit"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
 // A release has accepted each of these repositories, so a refusal would stop running rollouts. Add cases, and remove none.
@@ -70,9 +71,9 @@ func TestUntidyRepositoriesStayAccepted(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			read := func() (all []upgrade.File) {
+			read := func() (all []git.File) {
 				for _, path := range slices.Sorted(maps.Keys(tc.files)) {
-					all = append(all, upgrade.File{Path: "eu/" + path, Data: []byte(tc.files[path])})
+					all = append(all, git.File{Path: "eu/" + path, Data: []byte(tc.files[path])})
 				}
 				return all
 			}
@@ -98,13 +99,13 @@ func TestUntidyRepositoriesStayAccepted(t *testing.T) {
 }
 
 // previewCommit returns the edits and the warnings for an upgrade to v1.33.7.
-func previewCommit(t *testing.T, files []upgrade.File, running string) ([]upgrade.Edit, []string) {
+func previewCommit(t *testing.T, files []git.File, running string) ([]commit.Edit, []string) {
 	t.Helper()
 	wc := &fleetv1.WorkloadCluster{
 		Spec:   fleetv1.WorkloadClusterSpec{Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: "eu"}},
 		Status: fleetv1.WorkloadClusterStatus{ControlPlane: &fleetv1.OwnerStatus{Kind: "KubeadmControlPlane", Version: running}},
 	}
-	content, err := upgrade.NewScanner([]*fleetv1.WorkloadCluster{wc}, nil).Scan(wc, "eu", files)
+	content, err := commit.NewScanner([]*fleetv1.WorkloadCluster{wc}, nil).Scan(wc, "eu", files)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -178,7 +178,7 @@ func (dial workloadDialer) connect(ctx context.Context, s *clusterSnapshot) (*ch
 type workloadDialer struct {
 	members   member.Members
 	outbound  outbound.Rules
-	simulated func(*fleetv1.ClusterUpgrade) (*CheckedCluster, error)
+	simulated func(*fleetv1.ClusterUpgrade) (*check.Cluster, error)
 }
 
 func (r *Reconciler) dialer() workloadDialer { return workloadDialer{r.Members, r.Outbound, r.Connect} }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 )
 
 // Storage format 1 differs from the current one in three ways. Where no provider ran, the engine used the providers' annotation
@@ -27,7 +27,7 @@ type Migration struct {
 
 // Migrations returns the conversions that the objects of this holder need, node groups first. hub is the ID of the
 // hub whose engine works in the management cluster, or empty for an agent. target is what the upgrade installs.
-func (m Member) Migrations(w member.World, hub, target string, now time.Time) []Migration {
+func (m Member) Migrations(w workload.ClusterState, hub, target string, now time.Time) []Migration {
 	var all []Migration
 	add := func(gvk schema.GroupVersionKind, object capi.Meta, c changes) {
 		if c = c.withoutUnchanged(object.Annotations); len(c) > 0 {

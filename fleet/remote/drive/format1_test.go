@@ -12,7 +12,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
@@ -47,7 +47,7 @@ func TestAMachineOfFormat1IsMigratedOnce(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newFixture(t, fakeapi.Machine("m", "n", "v1.33.4", maps.Clone(c.before)))
 			pending := func() int {
-				all := w.member.Migrations(member.World{Machines: []capi.Machine{w.machine("m")}}, "hub-1", format1Target, now)
+				all := w.member.Migrations(workload.ClusterState{Machines: []capi.Machine{w.machine("m")}}, "hub-1", format1Target, now)
 				if err := w.member.Migrate(t.Context(), all); err != nil {
 					t.Fatal(err)
 				}

@@ -16,18 +16,12 @@ import (
 	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 )
 
-// World is the state of one workload cluster, as read from its management cluster.
-type World = workload.ClusterState
-
-// Owner is a control plane or a MachineDeployment.
-type Owner = workload.NodeGroup
-
 // Read reads a workload cluster from the cache. A cluster with another UID counts as missing (invariant
 // "Identity"), and an empty uid matches any cluster with this name. Before it is reported as missing it is read
 // live, because the cache may be stale. A cluster outside the registered namespaces is missing too.
-func (m Member) Read(ctx context.Context, key types.NamespacedName, uid types.UID) (World, error) {
+func (m Member) Read(ctx context.Context, key types.NamespacedName, uid types.UID) (workload.ClusterState, error) {
 	if len(m.namespaces) > 0 && !slices.Contains(m.namespaces, key.Namespace) {
-		return World{}, nil
+		return workload.ClusterState{}, nil
 	}
 	object := capi.Object(m.Kinds.Cluster)
 	another := func() bool { return uid != "" && object.GetUID() != uid }
@@ -38,11 +32,11 @@ func (m Member) Read(ctx context.Context, key types.NamespacedName, uid types.UI
 	}
 	switch {
 	case apierrors.IsNotFound(err):
-		return World{}, nil
+		return workload.ClusterState{}, nil
 	case err != nil:
-		return World{}, fmt.Errorf("reading cluster %s: %w", key, err)
+		return workload.ClusterState{}, fmt.Errorf("reading cluster %s: %w", key, err)
 	case another():
-		return World{}, nil
+		return workload.ClusterState{}, nil
 	}
 	w, err := workload.Read(ctx, m.Cluster.GetClient(), m.Kinds, capi.ParseCluster(object))
 	w.MachinePoolsUnread = m.MachinePoolsUnread

@@ -12,21 +12,21 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
-	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
+	"github.com/windlass-dev/windlass/fleet/remote/git"
 	"github.com/windlass-dev/windlass/test/gitea"
 	"github.com/windlass-dev/windlass/test/gitserver"
 )
 
 // proposer has the methods that the hub uses with pushBranch.
 type proposer interface {
-	upgrade.Branch
+	git.Branch
 	Tips(prefix string) map[string]string
-	Propose(ctx context.Context, branch, tip string, c upgrade.Commit) (string, error)
+	Propose(ctx context.Context, branch, tip string, c git.Commit) (string, error)
 	Delete(ctx context.Context, branch, tip string) error
 }
 
 func beRefused(pattern string) OmegaMatcher {
-	return And(BeAssignableToTypeOf(&upgrade.RefusedError{}), MatchError(MatchRegexp(pattern)))
+	return And(BeAssignableToTypeOf(&git.RefusedError{}), MatchError(MatchRegexp(pattern)))
 }
 
 var _ = Describe("Gitea", Ordered, func() {
@@ -43,17 +43,17 @@ var _ = Describe("Gitea", Ordered, func() {
 		}
 		reader, writer := endpoint(scheme, gitea.Read), endpoint(scheme, gitea.Write)
 		signer := writer.With("signingKey", g.AddSigningKey())
-		branch := upgrade.OpenBranch(writer.URL, "main", gitserver.Rules())
+		branch := git.Open(writer.URL, "main", gitserver.Rules())
 		push := func(as gitserver.Endpoint) (string, error) {
 			Expect(branch.Fetch(ctx, as.Secret)).NotTo(BeEmpty())
 			Expect(branch.CheckPush(ctx)).To(Succeed())
-			return branch.Push(ctx, upgrade.Commit{
-				Files: []upgrade.File{{Path: "README.md", Data: []byte("new")}}, Message: "Upgrade\n\nWindlass-Upgrade: 1", Name: gitea.Account, Email: gitea.Email, Time: time.Now(),
+			return branch.Push(ctx, git.Commit{
+				Files: []git.File{{Path: "README.md", Data: []byte("new")}}, Message: "Upgrade\n\nWindlass-Upgrade: 1", Name: gitea.Account, Email: gitea.Email, Time: time.Now(),
 			})
 		}
 
 		By("naming a repository that does not exist")
-		misspelled := upgrade.OpenBranch(strings.Replace(writer.URL, ".git", "x.git", 1), "main", gitserver.Rules())
+		misspelled := git.Open(strings.Replace(writer.URL, ".git", "x.git", 1), "main", gitserver.Rules())
 		Expect(misspelled.Fetch(ctx, writer.Secret)).Error().To(beRefused("the server reports: .*(not found|Cannot find repository)"))
 
 		By("using a read-only credential")
@@ -70,7 +70,7 @@ var _ = Describe("Gitea", Ordered, func() {
 		Expect(g.API(http.MethodGet, repository+"/raw/README.md", "")).To(Equal("new"))
 
 		By("finding the signed commit after a restart")
-		branch = upgrade.OpenBranch(writer.URL, "main", gitserver.Rules())
+		branch = git.Open(writer.URL, "main", gitserver.Rules())
 		Expect(branch.Fetch(ctx, reader.Secret)).To(Equal(hash))
 		Expect(branch.Find(ctx, base, "Windlass-Upgrade: 1")).To(Equal(hash))
 	}, Entry("over HTTPS", "https"), Entry("over SSH", "ssh"))
@@ -83,9 +83,9 @@ var _ = Describe("Gitea", Ordered, func() {
 			endpoint = g.SSH
 		}
 		hub := endpoint("reviewed-"+scheme, gitea.Write).With("signingKey", g.AddSigningKey())
-		branch := upgrade.OpenBranch(hub.URL, "main", gitserver.Rules()).(proposer)
-		change := func(content string) upgrade.Commit {
-			return upgrade.Commit{Files: []upgrade.File{{Path: "values.yaml", Data: []byte(content)}}, Message: "Upgrade", Email: gitea.Email, Time: time.Now()}
+		branch := git.Open(hub.URL, "main", gitserver.Rules()).(proposer)
+		change := func(content string) git.Commit {
+			return git.Commit{Files: []git.File{{Path: "values.yaml", Data: []byte(content)}}, Message: "Upgrade", Email: gitea.Email, Time: time.Now()}
 		}
 		base := must(branch.Fetch(ctx, hub.Secret))
 		Expect(branch.CheckPush(ctx)).To(Succeed())
@@ -103,7 +103,7 @@ var _ = Describe("Gitea", Ordered, func() {
 		Eventually(ctx, request.TrySquash).Should(MatchError(ContainSubstring("approvals")))
 		request.Approve()
 		Expect(request.Status().Approved).To(BeTrue())
-		Expect(branch.Propose(ctx, name, base, change("new"))).Error().To(MatchError(upgrade.ErrMoved))
+		Expect(branch.Propose(ctx, name, base, change("new"))).Error().To(MatchError(git.ErrMoved))
 		second := must(branch.Propose(ctx, name, first, change("new")))
 		Eventually(ctx, request.Status).Should(And(HaveField("State", "open"), HaveField("Approved", false)))
 
@@ -112,7 +112,7 @@ var _ = Describe("Gitea", Ordered, func() {
 		obsolete := repository.Open(other)
 		Expect(branch.Fetch(ctx, hub.Secret)).To(Equal(base))
 		Expect(branch.Tips("windlass")).To(Equal(map[string]string{name: second, other: withdrawn}))
-		Expect(branch.Delete(ctx, other, second)).To(MatchError(upgrade.ErrMoved))
+		Expect(branch.Delete(ctx, other, second)).To(MatchError(git.ErrMoved))
 		Expect(branch.Delete(ctx, other, withdrawn)).To(Succeed())
 		Eventually(ctx, obsolete.Status).Should(And(HaveField("State", "closed"), HaveField("Merged", false)))
 
