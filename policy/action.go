@@ -310,7 +310,7 @@ func (a *action) resumeWave() Outcome {
 func (a *action) haltsAfterResume() *wave {
 	f := a.Fleet
 	f.ResumedAt = a.now
-	if s := newRolloutSnapshot(f, a.now); nothingProven(s) != nil {
+	if s := newRolloutSnapshot(f, a.now); nothingVerified(s) != nil {
 		return s.wave()
 	}
 	return nil

@@ -229,7 +229,7 @@ func TestResumeAcceptsTheMovedVersionAsVerified(t *testing.T) {
 		f.Clusters[2].EndedAt, f.ResumedAt = noon.Add(time.Minute), noon
 	})
 	d := policy.Decide(f, noon.Add(time.Hour))
-	if diff := cmp.Diff(map[string]string{"amd64": "v1.33.10"}, d.Proven); diff != "" || d.Phase != policy.PhaseProgressing {
+	if diff := cmp.Diff(map[string]string{"amd64": "v1.33.10"}, d.Verified); diff != "" || d.Phase != policy.PhaseProgressing {
 		t.Errorf("%s: %s\nproven (-want +got):\n%s", d, d.Message, diff)
 	}
 }

@@ -107,11 +107,11 @@ func TestDeferredCanaryBlocksTheRollout(t *testing.T) {
 	}))
 	s.wants("Progressing", "Progressing", "CanaryDeferred")
 	s.writes("")
-	if w := s.last.Waiting; !w.NeedsPerson || !strings.Contains(w.Message, "a/ns/c0") || !strings.Contains(w.Message, "month's end") {
+	if w := s.last.Waiting; !w.RequiresAction || !strings.Contains(w.Message, "a/ns/c0") || !strings.Contains(w.Message, "month's end") {
 		t.Errorf("waiting is %+v", w)
 	}
 	s.at(time.Minute, is(0, "Wait Deferred MemberUnreachable"))
-	if s.last.Waiting.NeedsPerson {
+	if s.last.Waiting.RequiresAction {
 		t.Error("what is silent comes back without an act")
 	}
 	s.at(time.Hour, is(0, "Wait Pending"), func(f *policy.Fleet) { f.Clusters[0].Reason = "" }).writes("c0=Run")
@@ -228,7 +228,7 @@ func TestRolloutReportsWhenAClusterWaitExpires(t *testing.T) {
 	ends := func(i int, minutes int) func(*policy.Fleet) {
 		return func(f *policy.Fleet) { f.Clusters[i].Until = noon.Add(time.Duration(minutes) * time.Minute) }
 	}
-	acts := func(i int) func(*policy.Fleet) { return func(f *policy.Fleet) { f.Clusters[i].NeedsPerson = true } }
+	acts := func(i int) func(*policy.Fleet) { return func(f *policy.Fleet) { f.Clusters[i].RequiresAction = true } }
 	canary := func(edits ...func(*policy.Fleet)) policy.Fleet {
 		return build(build(fleet(1, 1), catchUp, is(0, "Wait Deferred DeferredByOwner")), edits...)
 	}
@@ -291,7 +291,7 @@ func TestARetryOfAHaltedRolloutStartsAfterCatchUpHasExpired(t *testing.T) {
 		t.Errorf("want only b to start, got %s", d.String())
 	}
 	f.Clusters[1] = policy.Cluster{ID: "b", Retries: 1, Phase: policy.Deferred, Reason: policy.ReasonCommitRefused, Since: closed}
-	if d := policy.Decide(f, closed.Add(2*time.Hour)); d.Waiting == nil || !d.Waiting.NeedsPerson {
+	if d := policy.Decide(f, closed.Add(2*time.Hour)); d.Waiting == nil || !d.Waiting.RequiresAction {
 		t.Errorf("a blocked retry requires no action: %s", d.String())
 	}
 	f.Clusters[1] = policy.Cluster{ID: "b", Retries: 1, Intent: policy.Run, Phase: policy.Succeeded, Settled: true, EndedAt: closed.Add(2 * time.Hour)}

@@ -148,7 +148,7 @@ func (s *rolloutSnapshot) uncheckedWave(c *Cluster) *Waiting {
 		return nil
 	}
 	why := wait(ReasonWaitingForCheck, "wave %s waits: %s", w.Name, check.withCluster(check.Explain()))
-	why.NeedsPerson = check.Stuck()
+	why.RequiresAction = check.Stuck()
 	return why
 }
 

@@ -305,7 +305,7 @@ func TestOverdueWaveWithoutSuccessExplainsItsWait(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newHub(t, tc.fleet)
 			s.wants("Progressing", tc.reason, tc.wait)
-			if s.last.Waiting.NeedsPerson != tc.act {
+			if s.last.Waiting.RequiresAction != tc.act {
 				t.Errorf("%+v", *s.last.Waiting)
 			}
 			for _, words := range []string{"waits for the first success", "the next wave"} {

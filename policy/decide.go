@@ -55,7 +55,7 @@ func Decide(f Fleet, now time.Time) Decision {
 
 // decision returns a Decision with the state of the rollout and of its waves.
 func (s *rolloutSnapshot) decision(status state) Decision {
-	d := Decision{Phase: status.phase, Reason: status.reason, Message: status.message, Proven: s.verified, Waves: s.waveStates(status.phase)}
+	d := Decision{Phase: status.phase, Reason: status.reason, Message: status.message, Verified: s.verified, Waves: s.waveStates(status.phase)}
 	d.FrozenByName = exemptions{s}.countFrozenByName()
 	if w := s.wave(); w != nil {
 		d.Current = w.Name
@@ -76,14 +76,14 @@ func (s *rolloutSnapshot) stoppedWait(status state, waits map[int]*Waiting) *Wai
 	}
 	w := wait(status.reason, "%s", status.message)
 	if hold := s.CatalogHold; hold != nil && status.reason == ReasonVersionSuspended {
-		w.NeedsPerson = hold.NeedsPerson
+		w.RequiresAction = hold.RequiresAction
 		if s.now.Before(hold.Until) {
 			s.recheckAt(hold.Until)
 			w.Until = hold.Until
-			w.NeedsPerson = false
+			w.RequiresAction = false
 		}
 	}
-	w.NeedsPerson = w.NeedsPerson || status.phase == PhaseHalted && (status.reason != ReasonRetrying || s.retryBlocked(waits))
+	w.RequiresAction = w.RequiresAction || status.phase == PhaseHalted && (status.reason != ReasonRetrying || s.retryBlocked(waits))
 	return w
 }
 

@@ -104,7 +104,7 @@ func TestFailureBudgetDecidesWhetherRolloutHalts(t *testing.T) {
 		},
 		"that failure halts if the canaries were already at the target": {
 			[]int{0, 1, 1},
-			with(sets("Withdraw Failed settled"), failures(1), func(f *policy.Fleet) { f.Proven = map[string]string{"amd64": "v1.33.9"} }),
+			with(sets("Withdraw Failed settled"), failures(1), func(f *policy.Fleet) { f.Verified = map[string]string{"amd64": "v1.33.9"} }),
 			decided{"Halted", "NothingProven", "w1", "", "NothingProven"},
 		},
 		"a first wave without a success halts even within the budget": {
@@ -191,7 +191,7 @@ func TestCanariesAreUpgradedFirst(t *testing.T) {
 		},
 		"the version of canaries that needed no upgrade counts": {
 			[]int{0, 2},
-			with(sets(done), func(f *policy.Fleet) { f.Proven = map[string]string{"amd64": "v1.33.9+k8s1"} }),
+			with(sets(done), func(f *policy.Fleet) { f.Verified = map[string]string{"amd64": "v1.33.9+k8s1"} }),
 			decided{"Progressing", "Progressing", "w1", "c1=Run", ""},
 		},
 		"without canaries there is nothing to compare with": {
@@ -226,7 +226,7 @@ func TestAResumeAcceptsVersionsOnlyIfTheTargetCanMove(t *testing.T) {
 			f.Clusters[1].EndedAt = noon
 			f.ResumedAt = noon
 			d := policy.Decide(f, noon)
-			if diff := cmp.Diff(tc.want, d.Proven); diff != "" || d.Phase != policy.PhaseProgressing {
+			if diff := cmp.Diff(tc.want, d.Verified); diff != "" || d.Phase != policy.PhaseProgressing {
 				t.Errorf("the rollout is %s; verified versions (-want +got):\n%s", d.Phase, diff)
 			}
 		})
@@ -235,18 +235,18 @@ func TestAResumeAcceptsVersionsOnlyIfTheTargetCanMove(t *testing.T) {
 
 func TestVerifiedVersionsComeFromCanaries(t *testing.T) {
 	f := fleet(2, 1)
-	f.Proven = map[string]string{"arm64": "v1.33.8"}
+	f.Verified = map[string]string{"arm64": "v1.33.8"}
 	f.OnMovedHalt = false
 	set(&f, 0, "Run Succeeded settled v1.33.9")
-	if diff := cmp.Diff(map[string]string{"arm64": "v1.33.8"}, policy.Decide(f, noon).Proven); diff != "" {
+	if diff := cmp.Diff(map[string]string{"arm64": "v1.33.8"}, policy.Decide(f, noon).Verified); diff != "" {
 		t.Errorf("before all canaries have succeeded (-want +got):\n%s", diff)
 	}
 	set(&f, 1, "Run Succeeded settled v1.33.10")
 	want := map[string]string{"amd64": "v1.33.10", "arm64": "v1.33.8"}
-	if diff := cmp.Diff(want, policy.Decide(f, noon).Proven); diff != "" {
+	if diff := cmp.Diff(want, policy.Decide(f, noon).Verified); diff != "" {
 		t.Errorf("after (-want +got):\n%s", diff)
 	}
-	if diff := cmp.Diff(map[string]string{"arm64": "v1.33.8"}, f.Proven); diff != "" {
+	if diff := cmp.Diff(map[string]string{"arm64": "v1.33.8"}, f.Verified); diff != "" {
 		t.Errorf("the input was changed:\n%s", diff)
 	}
 }
@@ -439,7 +439,7 @@ func TestHaltReportsTheFailureAndTheClustersNotStarted(t *testing.T) {
 			t.Errorf("%q does not say %q", d.Message, words)
 		}
 	}
-	if d.Waiting == nil || !d.Waiting.NeedsPerson || d.Waiting.Message != d.Message {
+	if d.Waiting == nil || !d.Waiting.RequiresAction || d.Waiting.Message != d.Message {
 		t.Errorf("waiting is %+v", d.Waiting)
 	}
 	if got, want := d.String(), "Halted(CanaryFailed) wave=canaries c0=Withdraw waiting=CanaryFailed"; got != want {

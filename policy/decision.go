@@ -45,8 +45,8 @@ type Decision struct {
 	// Held lists the reasons to write to ClusterUpgrades. Started clusters whose intent is or becomes Hold come first, followed
 	// by at most MaxClusterWaits pending clusters that wait for a cluster-specific reason.
 	Held []ClusterWait
-	// Proven is the version that the canaries verified, by architecture.
-	Proven map[string]string
+	// Verified is the version that the canaries verified, by architecture.
+	Verified map[string]string
 	// Missed is the last maintenance window in which no waiting cluster started, if any. It stays the same until the next window
 	// opens or the wait changes, so callers should report each Span only once.
 	Missed *Missed
@@ -120,8 +120,8 @@ type Waiting struct {
 	Since time.Time
 	// Until is when the wait expires. It is zero if only an event or a user can end the wait.
 	Until time.Time
-	// NeedsPerson means that user action is required.
-	NeedsPerson bool
+	// RequiresAction means that user action is required.
+	RequiresAction bool
 	// Freeze is the name of the Freeze that causes the wait, if any.
 	Freeze string
 }

@@ -97,6 +97,6 @@ func (status state) phaseWait() *Waiting {
 		return nil
 	}
 	why := wait(status.reason, "%s", status.message)
-	why.NeedsPerson = why.NeedsPerson || status.phase == PhaseHalted
+	why.RequiresAction = why.RequiresAction || status.phase == PhaseHalted
 	return why
 }

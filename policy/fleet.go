@@ -48,8 +48,8 @@ type Fleet struct {
 	// BesideActive counts the clusters in progress in the policy's Rollouts for other minor versions. They occupy slots in every
 	// wave except the canary wave.
 	BesideActive int
-	// Proven is the stored version that the canaries verified, by architecture.
-	Proven map[string]string
+	// Verified is the stored version that the canaries verified, by architecture.
+	Verified map[string]string
 	// HasCanaries means that the policy has canaries, even if they needed no upgrade.
 	HasCanaries bool
 	// Trials are the gates of a cluster that is the first to install an artifact, and Artifacts is the stored evidence.
@@ -80,7 +80,7 @@ type Fleet struct {
 	RequestedBefore []string
 	// Blocked explains why the version must not be installed. It is empty if the version is allowed.
 	Blocked string
-	// CatalogHold is set while the catalog does not offer the version, and pauses the rollout. A suspension without NeedsPerson
+	// CatalogHold is set while the catalog does not offer the version, and pauses the rollout. A suspension without RequiresAction
 	// leaves the required action to another policy.
 	CatalogHold *Waiting
 	// ChannelKnownUntil is when the last read of the snap store is too old to show what a channel installs. Zero means never.
@@ -264,10 +264,10 @@ type Cluster struct {
 	// Phase, Reason and Message are reported by the upgrade controller. An empty phase means Pending.
 	Phase           ClusterPhase
 	Reason, Message string
-	// Since is when Reason was first reported, and Until is when it expires, if known. NeedsPerson means that user action is
+	// Since is when Reason was first reported, and Until is when it expires, if known. RequiresAction means that user action is
 	// required.
-	Since, Until time.Time
-	NeedsPerson  bool
+	Since, Until   time.Time
+	RequiresAction bool
 	// LastError is the last error that k8sd or the engine reported.
 	LastError string
 	// Starts counts how often the cluster has started its checks.

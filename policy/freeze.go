@@ -87,7 +87,7 @@ func frozenWaiting(freezes []Freeze, now time.Time) *Waiting {
 	}
 	if until.IsZero() {
 		why := wait(ReasonFrozen, "frozen by %s until further notice", last.name())
-		why.NeedsPerson, why.Freeze = true, last.Name
+		why.RequiresAction, why.Freeze = true, last.Name
 		return why
 	}
 	why := wait(ReasonFrozen, "frozen by %s until %s", last.name(), formatTime(until))
@@ -168,14 +168,14 @@ func (sc *scheduleCache) unfinishedBeforeFreeze(c *Cluster) *Waiting {
 		return nil
 	}
 	next := nextUnit(c.Work)
-	if why, _ := h.mayStart(next); why != nil && why.NeedsPerson {
+	if why, _ := h.mayStart(next); why != nil && why.RequiresAction {
 		if _, _, fits := h.calendar.Fits(freeze.From, requiredWindow(next.takes)); !fits {
 			return nil // No machine could start even without the Freeze.
 		}
 	}
 	why := wait(ReasonWouldNotFinishBeforeFreeze, "its %s would not finish in its maintenance windows before %s starts at %s", text.Count(RemainingMachines(c.Work), "machine"), freeze.name(), formatTime(freeze.From))
 	why.Until = h.earliestStart(c.Work, freeze.Until)
-	why.NeedsPerson = why.Until.IsZero()
+	why.RequiresAction = why.Until.IsZero()
 	return why
 }
 
@@ -240,7 +240,7 @@ func (h *schedule) extendToEarliestStart(why Waiting, work []Work) *Waiting {
 		why.Message += "; " + workersTooLate(work)
 	}
 	why.Until = h.earliestStart(work, from)
-	why.NeedsPerson = why.Until.IsZero()
+	why.RequiresAction = why.Until.IsZero()
 	return &why
 }
 

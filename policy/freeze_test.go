@@ -267,7 +267,7 @@ func TestIndefiniteFreezeIsNamedIfNoWindowRemains(t *testing.T) {
 		"2026-12-02T05:30:00Z": "no window within a year is long enough for a machine that takes 1h, plus 1m to start" + since,
 	} {
 		d := policy.Decide(f, utc(now))
-		if len(d.ClusterWaits) != 1 || d.ClusterWaits[0].Waiting.Message != want || !d.ClusterWaits[0].Waiting.NeedsPerson {
+		if len(d.ClusterWaits) != 1 || d.ClusterWaits[0].Waiting.Message != want || !d.ClusterWaits[0].Waiting.RequiresAction {
 			t.Errorf("at %s: %+v, want %q", now, d.ClusterWaits, want)
 		}
 	}

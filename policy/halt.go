@@ -15,7 +15,7 @@ import (
 
 // A rollout halts if continuing would spread a release that has failed, or that nothing has tested. The second case needs no failure.
 // Suppose that another client has upgraded the only canary before its turn: the wave ends, but the hub has not seen its own upgrade work
-// anywhere (nothingProven). Or the canary ends on v1.35.6, and a later cluster gets v1.35.7 from the same snap channel (targetMoved).
+// anywhere (nothingVerified). Or the canary ends on v1.35.6, and a later cluster gets v1.35.7 from the same snap channel (targetMoved).
 // This file has those rules and the ones for failures. phase.go has their order.
 
 // halt returns a Halted state, and appends the number of clusters that have not started to its message.
@@ -93,9 +93,9 @@ func overBudget(s *rolloutSnapshot) *state {
 	return nil
 }
 
-// nothingProven halts the rollout if the current wave has ended without a success (invariant "Fixed membership"). A wave
+// nothingVerified halts the rollout if the current wave has ended without a success (invariant "Fixed membership"). A wave
 // with deferred clusters waits instead (see allDeferred).
-func nothingProven(s *rolloutSnapshot) *state {
+func nothingVerified(s *rolloutSnapshot) *state {
 	w := s.wave()
 	if w == nil || w.isCatchUp || !w.ended(s.schedules) {
 		return nil

@@ -210,7 +210,7 @@ func (n *Incremental) update(clusters []int) (state, bool) {
 		return state{}, false
 	}
 	// The other rules of rolloutSnapshot.state depend on changes that recount rejects.
-	for _, rule := range []func(*rolloutSnapshot) *state{canaryTimedOut, soakCheckFailed, deadlineExceeded, nothingProven} {
+	for _, rule := range []func(*rolloutSnapshot) *state{canaryTimedOut, soakCheckFailed, deadlineExceeded, nothingVerified} {
 		if rule(s) != nil {
 			return state{}, false
 		}

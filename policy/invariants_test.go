@@ -115,7 +115,7 @@ func (w *simulation) checkWave(t *rapid.T, before policy.Fleet, d policy.Decisio
 	t.Helper()
 	wave := before.Waves[i]
 	failed, succeeded, unfinished, canaries, deferred := 0, 0, 0, 0, 0
-	proven, upgraded := len(before.Proven) > 0, false
+	proven, upgraded := len(before.Verified) > 0, false
 	for _, c := range before.Clusters {
 		if w.countsIn(c) == i && c.Phase == policy.Failed {
 			failed++
@@ -157,7 +157,7 @@ func TestUnobstructedRolloutsSucceed(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawSimulation(t)
 		w.fleet.OtherActive = 0
-		w.fleet.Proven = map[string]string{"amd64": "v1.33.9"} // This is the version of canaries that need no upgrade.
+		w.fleet.Verified = map[string]string{"amd64": "v1.33.9"} // This is the version of canaries that need no upgrade.
 		for i := range w.fleet.Waves {
 			w.fleet.Waves[i].Deadline = 0
 		}

@@ -124,7 +124,7 @@ func (s *rolloutSnapshot) waitForPaused(c *Cluster) *Waiting {
 	why := wait(ReasonCanaryDeferred, "%s tries %s, and its owner has paused it", c.Path, a.label())
 	why.Since = c.pausedByOwnerSince()
 	if at := s.lostAt(c); s.now.Before(at) {
-		why.NeedsPerson = false
+		why.RequiresAction = false
 		why.Until = at
 		why.Message += "; the rollout stops waiting for it at " + formatTime(at)
 	}

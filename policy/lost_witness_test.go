@@ -90,7 +90,7 @@ func TestOneFurtherClusterTriesTheArtifactOfALostWitness(t *testing.T) {
 				got = append(got, string(d.Phase))
 			}
 			if w := d.Waiting; w != nil && len(d.Intents) == 0 {
-				if got = append(got, w.Reason); w.NeedsPerson {
+				if got = append(got, w.Reason); w.RequiresAction {
 					got = append(got, "action")
 				}
 			}

@@ -100,7 +100,7 @@ func outcomeOf(d policy.Decision) outcome {
 
 func short(w policy.Waiting) string {
 	switch {
-	case w.NeedsPerson:
+	case w.RequiresAction:
 		return w.Reason + " act"
 	case w.Until.IsZero():
 		return w.Reason

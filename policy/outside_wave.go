@@ -116,7 +116,7 @@ func (s *rolloutSnapshot) retryBlocked(waits map[int]*Waiting) bool {
 		switch c := &s.Clusters[i]; {
 		case c.Retries == 0:
 		case !c.blocked() && c.Phase != Deferred:
-			blocked = blocked || waits[i] != nil && waits[i].NeedsPerson
+			blocked = blocked || waits[i] != nil && waits[i].RequiresAction
 		case c.blockedIndefinitely(s.reported(c)):
 			s.recheckAt(c.Since.Add(retryBlockedTimeout))
 			blocked = blocked || !s.now.Before(c.Since.Add(retryBlockedTimeout))

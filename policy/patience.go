@@ -84,7 +84,7 @@ func TimeWaits(f Fleet, d Decision, stored []WaitClock, covered func(*Cluster) b
 
 // soakOutage returns since when a soak is suspended only because the hub cannot reach its clusters, or zero.
 func (m *decisionTime) soakOutage(f *Fleet, w *Waiting) (since time.Time) {
-	if w == nil || w.Reason != ReasonSoakStopped || w.NeedsPerson {
+	if w == nil || w.Reason != ReasonSoakStopped || w.RequiresAction {
 		return time.Time{}
 	}
 	s := newRolloutSnapshot(*f, m.now)
@@ -112,14 +112,14 @@ func (m *decisionTime) longOutage(w *Waiting, since time.Time) *Waiting {
 	}
 	late := *w
 	late.Message += "; its management cluster has not been ready for more than " + text.Duration(outagePatience)
-	late.NeedsPerson = true
+	late.RequiresAction = true
 	return &late
 }
 
 // ownerStop returns the wait of a rollout as one that requires no action, if it recovers automatically and waits only for clusters that
 // their owners have stopped. Otherwise it returns nil. The patch lag reports those clusters.
 func (f *Fleet) ownerStop(d *Decision) *Waiting {
-	if !f.Recovers || d.Waiting == nil || !d.Waiting.NeedsPerson || !d.Phase.continues() {
+	if !f.Recovers || d.Waiting == nil || !d.Waiting.RequiresAction || !d.Phase.continues() {
 		return nil
 	}
 	isStop := func(reason string) bool { return ReasonIs(reason, UserStop) && ReasonIs(reason, ReleasesSlot) }
@@ -135,7 +135,7 @@ func (f *Fleet) ownerStop(d *Decision) *Waiting {
 		return nil
 	}
 	w := *d.Waiting
-	w.NeedsPerson = false
+	w.RequiresAction = false
 	return &w
 }
 
@@ -248,7 +248,7 @@ func (f *Fleet) failedStop(phase Phase) *Waiting {
 
 // escalate returns the wait of a rollout as one that requires action if it is overdue.
 func escalate(w *Waiting, clocks []WaitClock) *Waiting {
-	if w == nil || w.NeedsPerson {
+	if w == nil || w.RequiresAction {
 		return w
 	}
 	overdue := func(reason string) bool {
@@ -264,6 +264,6 @@ func escalate(w *Waiting, clocks []WaitClock) *Waiting {
 	default:
 		return w
 	}
-	late.NeedsPerson, late.Until = true, time.Time{}
+	late.RequiresAction, late.Until = true, time.Time{}
 	return &late
 }

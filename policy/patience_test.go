@@ -45,7 +45,7 @@ func TestWaitsAreTimedWhileWorkIsAllowed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			d, got := policy.TimeWaits(c.fleet, policy.Decision{Waiting: c.waiting}, c.stored, func(*policy.Cluster) bool { return false }, now)
-			if diff := cmp.Diff(c.want, got) + cmp.Diff(c.recheck, d.Recheck) + cmp.Diff(c.action, d.Waiting != nil && d.Waiting.NeedsPerson); diff != "" {
+			if diff := cmp.Diff(c.want, got) + cmp.Diff(c.recheck, d.Recheck) + cmp.Diff(c.action, d.Waiting != nil && d.Waiting.RequiresAction); diff != "" {
 				t.Errorf("clocks, next check and required action (-want +got):\n%s", diff)
 			}
 		})

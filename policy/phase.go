@@ -30,7 +30,7 @@ func (s *rolloutSnapshot) state() state {
 		overBudget,         // invariant "Failure budget"
 		targetMoved,        // invariant "Canaries go first"
 		deadlineExceeded,   // invariant "Every level has a deadline"
-		nothingProven,      // invariant "Fixed membership"
+		nothingVerified,    // invariant "Fixed membership"
 		finished,           // every wave is complete
 		yielded,            // to an expedited release
 		paused,             // by the policy, its catalog or an unknown field (invariant "No implicit widening")

@@ -50,8 +50,8 @@ const (
 	AtInstant End = "instant"
 	// ByEvent means that an event that the hub watches ends the wait.
 	ByEvent End = "event"
-	// ByPerson means that user action is required.
-	ByPerson End = "act"
+	// ByAction means that user action is required.
+	ByAction End = "act"
 )
 
 // Trait is a property of a reason that affects decisions and reports.
@@ -181,7 +181,7 @@ func ReasonIs(reason string, t Trait) bool {
 // RequiresAction reports whether a wait with this reason requires user action.
 func RequiresAction(reason string) bool {
 	i, found := declared.index[reason]
-	return found && declared.all[i].Ends == ByPerson
+	return found && declared.all[i].Ends == ByAction
 }
 
 // Patience returns how long a wait for an event may last before it requires action. It is zero for all other reasons, and for Covered ones.

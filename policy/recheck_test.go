@@ -214,7 +214,7 @@ func (w *simulation) checkStartsAt(t *rapid.T, wait policy.Waiting, recheck time
 // checkNeverStarts checks that the cluster does not start at any of the next 60 rechecks.
 func (w *simulation) checkNeverStarts(t *rapid.T, wait policy.Waiting) {
 	t.Helper()
-	if !wait.NeedsPerson {
+	if !wait.RequiresAction {
 		t.Fatalf("at %s it waits for an event: %+v", w.now, wait)
 	}
 	for now, looks := w.now, 0; looks < 60; looks++ {

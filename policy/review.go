@@ -75,7 +75,7 @@ func (s *rolloutSnapshot) proposalHold(status state, c *Cluster) *Waiting {
 // awaitsWithdrawal reports whether a cluster without a slot still has to delete its branch before the rollout ends.
 func (s *rolloutSnapshot) awaitsWithdrawal() bool {
 	return s.findCluster(func(c *Cluster) bool {
-		failed := c.Reason == ReasonProposalWithdrawn && c.NeedsPerson
+		failed := c.Reason == ReasonProposalWithdrawn && c.RequiresAction
 		member := s.Members[c.Member]
 		return c.Review == ReviewOpen && !c.Settled && !failed && member.Ready && member.Upgrade && c.Reason != ReasonClaimedByOther
 	}) != nil

@@ -128,7 +128,7 @@ func TestCanariesAreNeverSkippedSilently(t *testing.T) {
 		s.writes("")
 	})
 	t.Run("all were verified at the target during planning", func(t *testing.T) {
-		s := newHub(t, build(fleet(0, 2), catchUp, func(f *policy.Fleet) { f.Proven = map[string]string{"amd64": "v1.33.9"} }))
+		s := newHub(t, build(fleet(0, 2), catchUp, func(f *policy.Fleet) { f.Verified = map[string]string{"amd64": "v1.33.9"} }))
 		s.writes("c0=Run")
 		if s.last.Waves[0].Phase != policy.WaveEmpty {
 			t.Errorf("canaries are %s", s.last.Waves[0].Phase)

@@ -71,7 +71,7 @@ func store(f *policy.Fleet, d policy.Decision, now time.Time) {
 			wave.ClosedAt = now
 		}
 	}
-	f.Proven = d.Proven
+	f.Verified = d.Verified
 	if d.Phase == policy.PhaseHalted || d.Phase == policy.PhaseCancelled || d.Phase == policy.PhaseSuperseded {
 		f.Stopped, f.StoppedReason, f.StoppedMessage = d.Phase, d.Reason, d.Message
 	}

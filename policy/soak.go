@@ -241,7 +241,7 @@ func (s *soak) waiting(subject, clusters string, length time.Duration, check Che
 	switch {
 	case check.Name != "":
 		why = wait(ReasonSoakWaitsForCheck, "the soak of %s waits: %s", subject, check.withCluster(check.Explain()))
-		why.Since, why.NeedsPerson = check.Since, check.Stuck()
+		why.Since, why.RequiresAction = check.Since, check.Stuck()
 		why.Until = check.FinalAt
 		return why
 	case len(s.awaited) > 0 || s.awaitsChecks:
@@ -255,7 +255,7 @@ func (s *soak) waiting(subject, clusters string, length time.Duration, check Che
 		return why
 	case s.stoppedBy == nil:
 		why = wait(ReasonSoakStopped, "%s cannot soak: none of its upgraded clusters is left", subject)
-		why.NeedsPerson = true
+		why.RequiresAction = true
 		return why
 	case s.stoppedBy.Health == Unhealthy:
 		why = wait(ReasonSoakStopped, "%s is not healthy: the soak of %s restarts when it recovers, and lasts %s",
@@ -263,7 +263,7 @@ func (s *soak) waiting(subject, clusters string, length time.Duration, check Che
 	case s.stoppedBy.Removed:
 		why = wait(ReasonSoakStopped, "%s %s after its upgrade, so the soak of %s cannot finish",
 			s.stoppedBy.Path, s.stoppedBy.removal(), subject)
-		why.NeedsPerson = true
+		why.RequiresAction = true
 		return why
 	default:
 		why = wait(ReasonSoakStopped, "the health of %s is not known: the soak of %s is suspended until it is",

@@ -142,7 +142,7 @@ func TestSoakRunsFromLastSuccessAndStaysFinished(t *testing.T) {
 	})
 	t.Run("the last wave soaks before the rollout succeeds", func(t *testing.T) {
 		f := build(fleet(0, 1), catchUp, inWave(1, func(w *policy.Wave) { w.Soak = 30 * time.Minute }), succeeds(0, 0),
-			func(f *policy.Fleet) { f.Proven = map[string]string{"amd64": "v1.33.9"} })
+			func(f *policy.Fleet) { f.Verified = map[string]string{"amd64": "v1.33.9"} })
 		s := newHub(t, f)
 		s.wants("Progressing", "Soaking", "Soaking")
 		s.at(30*time.Minute).wants("Succeeded", "Succeeded", "")

@@ -166,7 +166,7 @@ func TestRolloutsWithCalendarsFinishByFollowingRecheck(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawSimulation(t)
 		f := &w.fleet
-		f.OtherActive, f.Proven = 0, map[string]string{"amd64": "v1.33.9"}
+		f.OtherActive, f.Verified = 0, map[string]string{"amd64": "v1.33.9"}
 		f.Calendars = map[string]policy.Calendar{"nights": sampleCalendars[0], "weekly": sampleCalendars[1]}
 		for i := range f.Clusters {
 			f.Clusters[i].Calendars = rapid.SampledFrom([][]string{nil, {"nights"}, {"weekly"}, {"nights", "weekly"}}).Draw(t, "calendars")

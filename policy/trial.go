@@ -115,7 +115,7 @@ func (s *rolloutSnapshot) uncheckedTrial(c *Cluster) *Waiting {
 	a := s.artifacts.of(c)
 	a.first = c
 	why := wait(ReasonWaitingForCheck, "the trial of %s waits: %s", a.label(), check.Explain())
-	why.NeedsPerson = check.Stuck()
+	why.RequiresAction = check.Stuck()
 	return why
 }
 

@@ -45,17 +45,17 @@ func TestClusterUpgradedByAnotherClientIsNotEvidence(t *testing.T) {
 func TestResumeAcceptsCanaryUpgradedByAnotherClient(t *testing.T) {
 	f := build(fleet(1, 3), sets(upgradedElsewhere), func(f *policy.Fleet) { f.Clusters[0].EndedAt = noon })
 	d := policy.Decide(f, noon)
-	if !strings.Contains(d.Message, "another client upgraded a/ns/c0") || len(d.Proven) > 0 ||
+	if !strings.Contains(d.Message, "another client upgraded a/ns/c0") || len(d.Verified) > 0 ||
 		!strings.Contains(d.Message, "Resume to accept that as evidence") {
-		t.Errorf("%s: %s, proven %v", d, d.Message, d.Proven)
+		t.Errorf("%s: %s, proven %v", d, d.Message, d.Verified)
 	}
 	if o := policy.Act(f, policy.Action{Name: "a", Verb: policy.VerbResume}, noon); o.Refused {
 		t.Errorf("refused: %s", o.Message)
 	}
 	f.ResumedAt = noon.Add(time.Minute)
 	if d := policy.Decide(f, noon.Add(time.Hour)); d.Phase != policy.PhaseProgressing || intents(d)["c1"] != policy.Run ||
-		d.Proven["amd64"] != "v1.33.9" {
-		t.Errorf("%s: %s, proven %v", d, d.Message, d.Proven)
+		d.Verified["amd64"] != "v1.33.9" {
+		t.Errorf("%s: %s, proven %v", d, d.Message, d.Verified)
 	}
 }
 
@@ -68,7 +68,7 @@ func TestFirstClusterRunsAloneIfCanariesWereAlreadyAtTarget(t *testing.T) {
 		"afterwards": {sets(done), 3},
 	} {
 		if d := policy.Decide(build(fleet(0, 4), c.state, concurrency(3), func(f *policy.Fleet) {
-			f.Proven = map[string]string{"amd64": "v1.33.9"}
+			f.Verified = map[string]string{"amd64": "v1.33.9"}
 		}), noon); len(d.Intents) != c.want {
 			t.Errorf("%s: %s: %s", name, d, d.Message)
 		}

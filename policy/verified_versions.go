@@ -33,10 +33,10 @@ func (f *Fleet) verifiedVersions(current int) map[string]string {
 		})
 	}
 	verified := f.newestVersions(func(c *Cluster) bool { return c.Trial })
-	maps.Copy(verified, f.Proven)
+	maps.Copy(verified, f.Verified)
 	maps.Copy(verified, reached)
 	if len(verified) == 0 {
-		return maps.Clone(f.Proven)
+		return maps.Clone(f.Verified)
 	}
 	return verified
 }

@@ -17,7 +17,7 @@ import (
 // one to report for the wave, and decides whether that requires action.
 
 func wait(reason, format string, args ...any) *Waiting {
-	return &Waiting{Reason: reason, Message: fmt.Sprintf(format, args...), NeedsPerson: RequiresAction(reason)}
+	return &Waiting{Reason: reason, Message: fmt.Sprintf(format, args...), RequiresAction: RequiresAction(reason)}
 }
 
 // withCluster prefixes the message with a cluster's path, so that the wait can be reported for the whole wave.
@@ -30,11 +30,11 @@ func (w Waiting) withCluster(path string) *Waiting {
 // will update it.
 func (m *decisionTime) reported(c *Cluster) *Waiting {
 	why := &Waiting{
-		Reason: c.Reason, Message: c.Message, Since: c.Since, NeedsPerson: c.NeedsPerson || RequiresAction(c.Reason),
+		Reason: c.Reason, Message: c.Message, Since: c.Since, RequiresAction: c.RequiresAction || RequiresAction(c.Reason),
 	}
 	if c.Until.After(m.now) {
 		m.recheckAt(c.Until)
-		why.Until, why.NeedsPerson = c.Until, false
+		why.Until, why.RequiresAction = c.Until, false
 	}
 	return why
 }
@@ -105,7 +105,7 @@ func (s *rolloutSnapshot) canaryDeferred() *Waiting {
 		}
 		why := s.deferredTrial(c, fmt.Sprintf("canary %s is deferred, and nothing starts before it", c.Path))
 		if at := s.passedOverAt(c); !at.IsZero() {
-			why.NeedsPerson = false
+			why.RequiresAction = false
 			why.Until = Earlier(why.Until, at)
 			why.Message += "; another cluster takes its place if that lasts"
 		}
@@ -119,9 +119,9 @@ func (m *decisionTime) deferredTrial(c *Cluster, what string) *Waiting {
 	why := wait(ReasonCanaryDeferred, "%s: %s", what, c.lastError())
 	why.Since, why.Until = c.Since, m.reported(c).Until
 	awaitsOtherRollout := c.Others.Busy || c.Reason == ReasonEarlierUpgradeUnfinished // That has its own end or required action.
-	why.NeedsPerson = why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && !awaitsOtherRollout
+	why.RequiresAction = why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && !awaitsOtherRollout
 	if c.reportsRequiredAction() {
-		why.NeedsPerson = c.NeedsPerson
+		why.RequiresAction = c.RequiresAction
 	}
 	return why
 }
@@ -182,11 +182,11 @@ func (s *rolloutSnapshot) stuck(waits []ClusterWait) *Waiting {
 func (w *wave) allDeferred(first ClusterWait, m *decisionTime) *Waiting {
 	why := wait(ReasonNoSuccessYet, "no cluster of wave %s has succeeded, %d deferred: the next wave waits for the "+
 		"first success: %s: %s", w.Name, w.deferred, first.Path, first.Waiting.Message)
-	why.NeedsPerson = true
+	why.RequiresAction = true
 	for _, c := range w.all() {
 		if c.Phase == Deferred {
 			own := m.reported(c)
-			why.NeedsPerson, why.Until = why.NeedsPerson && c.blockedIndefinitely(own), Earlier(why.Until, own.Until)
+			why.RequiresAction, why.Until = why.RequiresAction && c.blockedIndefinitely(own), Earlier(why.Until, own.Until)
 		}
 	}
 	return why
@@ -195,7 +195,7 @@ func (w *wave) allDeferred(first ClusterWait, m *decisionTime) *Waiting {
 // blockedIndefinitely reports whether the wait of a cluster has no end, and is not reported for a management cluster or another rollout.
 func (c *Cluster) blockedIndefinitely(why *Waiting) bool {
 	if c.reportsRequiredAction() {
-		return c.NeedsPerson
+		return c.RequiresAction
 	}
 	awaitsOtherRollout := c.Reason == ReasonClaimedByOther || c.Reason == ReasonEarlierUpgradeUnfinished
 	return why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && !awaitsOtherRollout

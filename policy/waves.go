@@ -198,7 +198,7 @@ func (s *rolloutSnapshot) passed(w *wave) bool {
 	if ended := w.ended(s.schedules); !ended || w.failed > 0 {
 		return ended && upgraded && w.deferred == 0 && w.failed-w.tolerated <= w.MaxFailures
 	}
-	earlier := upgraded || len(s.Proven) > 0
+	earlier := upgraded || len(s.Verified) > 0
 	passesOverFrozen := earlier && !w.Canary && (exemptions{s}).hasClusterFrozenByName(w)
 	return passesOverFrozen || s.passedWithoutFailures(w, earlier)
 }

@@ -280,7 +280,7 @@ func requiredWindow(each time.Duration) time.Duration {
 func (h *schedule) untilOpen(next workUnit) *Waiting {
 	if !h.reopens {
 		why := wait(ReasonWindowClosed, "no further maintenance window opens%s, %s", h.endlessFreeze(), h.names())
-		why.NeedsPerson = true
+		why.RequiresAction = true
 		return why
 	}
 	h.recheckAt(h.next.Start)

@@ -64,7 +64,7 @@ func (h *schedule) waitForWorkers(work []Work) *Waiting {
 	}
 	why := wait(ReasonWorkersTooLate, "%s, %s", workersTooLate(work), h.names())
 	why.Until = h.earliestStart(work, from)
-	why.NeedsPerson = why.Until.IsZero()
+	why.RequiresAction = why.Until.IsZero()
 	h.recheckAt(why.Until)
 	return why
 }

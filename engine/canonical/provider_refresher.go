@@ -227,15 +227,15 @@ func recentlyRepeated(annotations map[string]string, now time.Time) bool {
 }
 
 // changeEnded reports whether the Machine names a change that is over, or one that had nothing to do.
-func changeEnded(marks protocol.Marks, over bool) bool {
+func changeEnded(marks protocol.Annotations, over bool) bool {
 	return marks.HasChangeID && (over || marks.ChangeID == "")
 }
 
 // untried reports whether the provider has recorded neither a change nor a failure.
-func untried(marks protocol.Marks) bool { return !marks.HasChangeID && marks.LastFailed == "" }
+func untried(marks protocol.Annotations) bool { return !marks.HasChangeID && marks.LastFailed == "" }
 
 // maySend reports whether the provider may be sending a refresh while its request is revoked, or has sent one that must be followed.
-func maySend(marks protocol.Marks, over bool) bool {
+func maySend(marks protocol.Annotations, over bool) bool {
 	nothingToDo := marks.HasChangeID && marks.ChangeID == ""
 	timedOut := over && marks.ChangeOpen()
 	return !nothingToDo && !timedOut
@@ -243,7 +243,7 @@ func maySend(marks protocol.Marks, over bool) bool {
 
 // abandonedMayRun reports whether an abandoned refresh may still be running. That is ruled out once another one has
 // started, because k8sd runs one at a time.
-func abandonedMayRun(request protocol.Request, marks protocol.Marks, over bool) bool {
+func abandonedMayRun(request protocol.Request, marks protocol.Annotations, over bool) bool {
 	if marks.ChangeID != "" {
 		return over
 	}

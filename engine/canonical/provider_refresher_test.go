@@ -29,7 +29,7 @@ func TestReleaseIsRemovedInTheRequestPatch(t *testing.T) {
 	w := newFixture(t, nil)
 	w.engine()
 	a := w.machine().GetAnnotations()
-	same(t, "their marks", protocol.Marks{To: target, HasTo: true}, providerKeys.Read(a))
+	same(t, "their marks", protocol.Annotations{To: target, HasTo: true}, providerKeys.Read(a))
 	same(t, "remembered", protocol.Request{Target: target, Release: before}, protocol.ParseRequest(a[protocol.RequestKey]))
 }
 
@@ -164,7 +164,7 @@ func TestIgnoredRequestIsRevokedAndTheReleaseRestored(t *testing.T) {
 	w.advance(119*time.Second, 0)
 	same(t, "asked", true, providerKeys.Read(w.machine().GetAnnotations()).HasTo)
 	w.advance(time.Minute, 0)
-	same(t, "their marks", protocol.Marks{Release: before}, providerKeys.Read(w.machine().GetAnnotations()))
+	same(t, "their marks", protocol.Annotations{Release: before}, providerKeys.Read(w.machine().GetAnnotations()))
 	same(t, "what is said", notStarted, w.attempt().LastError)
 }
 
@@ -211,7 +211,7 @@ func TestRequestIsRevokedWhenMachinesMayNoLongerStart(t *testing.T) {
 	w.advance(9*time.Second, 0)
 	same(t, "asked, while a change may just have begun", true, providerKeys.Read(w.machine().GetAnnotations()).HasTo)
 	w.advance(20*time.Second, 0)
-	same(t, "their marks", protocol.Marks{Release: before}, providerKeys.Read(w.machine().GetAnnotations()))
+	same(t, "their marks", protocol.Annotations{Release: before}, providerKeys.Read(w.machine().GetAnnotations()))
 	same(t, "in flight", false, engineKeys.Read(w.machine().GetAnnotations()).InFlight(w.attempt()))
 
 	w.away = false

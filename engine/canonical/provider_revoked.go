@@ -68,7 +68,7 @@ func followRevoked(m capi.Machine, retries bool, now time.Time) (member.Patch, t
 
 // endRevoked removes the annotations that result from following a revoked request, and records the node's release if it is
 // known. A change that is still running is kept for the next request.
-func endRevoked(request protocol.Request, marks protocol.Marks, m capi.Machine) member.Patch {
+func endRevoked(request protocol.Request, marks protocol.Annotations, m capi.Machine) member.Patch {
 	p := member.Patch{providerKeys.To: nil, providerKeys.LastFailed: nil}
 	if !marks.ChangeOpen() && marks.Status != protocol.StatusDone {
 		p[providerKeys.Status], p[providerKeys.ChangeID] = nil, nil

@@ -20,7 +20,7 @@ import (
 // observed returns a machine with a requested and permitted upgrade that has not started.
 func observed(change func(o *machine.Observation)) machine.Observation {
 	o := machine.Observation{
-		Marks: protocol.Marks{To: target, HasTo: true}, NodeName: "node-0", KubeletVersion: oldVersion,
+		Marks: protocol.Annotations{To: target, HasTo: true}, NodeName: "node-0", KubeletVersion: oldVersion,
 		Plan: protocol.Plan{ExpectedVersion: "v1.34"},
 	}
 	change(&o)
@@ -44,7 +44,7 @@ func TestNextWaitsWithAReasonAndARecheckTime(t *testing.T) {
 		change func(o *machine.Observation)
 		want   wait
 	}{
-		"nothing is requested":         {func(o *machine.Observation) { o.Marks = protocol.Marks{} }, wait{Reason: machine.NothingToDo}},
+		"nothing is requested":         {func(o *machine.Observation) { o.Marks = protocol.Annotations{} }, wait{Reason: machine.NothingToDo}},
 		"the machine is being deleted": {func(o *machine.Observation) { o.Deleting = true }, wait{Reason: machine.Deleting}},
 		"the machine is paused":        {func(o *machine.Observation) { o.Paused = true }, wait{Reason: machine.Paused}},
 		"there is no node":             {func(o *machine.Observation) { o.NodeName = "" }, wait{Reason: machine.NoNode}},
@@ -194,7 +194,7 @@ func anyObservation(r *rand.Rand) machine.Observation {
 	}
 	maybe := func() error { return oneOf(r, nil, nil, nil, errors.New("x")) }
 	o := machine.Observation{
-		Marks: protocol.Marks{
+		Marks: protocol.Annotations{
 			To: oneOf(r, target, target, "revision=1", "", "nonsense"), Status: oneOf(r, "", "in-progress", "done", "failed", "?"),
 			ChangeID: oneOf(r, "", "1"), LastFailed: oneOf(r, "", "x"), HasTo: r.Intn(4) > 0, HasChangeID: r.Intn(2) == 0,
 		},

@@ -17,7 +17,7 @@ var keys = protocol.OnMachine
 // Observation is the state of a machine at one moment, as plain values.
 type Observation struct {
 	// Marks are the protocol's annotations on the machine.
-	Marks protocol.Marks
+	Marks protocol.Annotations
 	// Attempt is the attempt recorded on the machine. AttemptErr is set if it cannot be parsed.
 	Attempt    protocol.Attempt
 	AttemptErr error

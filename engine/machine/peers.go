@@ -86,7 +86,7 @@ func (r peerCheck) observe(
 		return p, nil
 	}
 	var replicas *int32
-	gvk, name := r.ownerOf(m, c)
+	gvk, name := r.groupOf(m, c)
 	if name != "" {
 		group := capi.Object(gvk)
 		err := from.Get(ctx, types.NamespacedName{Namespace: m.Namespace, Name: name}, group, client.UnsafeDisableDeepCopy)

@@ -32,7 +32,7 @@ func TestARevisionIsSentOnlyToANodeWithAnEarlierOne(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			step := machine.Next(machine.Observation{
-				Marks: protocol.Marks{To: "revision=4002", HasTo: true}, Plan: protocol.Plan{ExpectedVersion: "v1.33.9", ByRevision: true},
+				Marks: protocol.Annotations{To: "revision=4002", HasTo: true}, Plan: protocol.Plan{ExpectedVersion: "v1.33.9", ByRevision: true},
 				NodeName: "n", KubeletVersion: c.kubelet,
 				Revision: machine.RevisionState{Minimum: "4002", Readable: true, Read: true, Node: c.node, Err: c.err},
 			}, fakeapi.Start)

@@ -26,7 +26,7 @@ func (r *Reconciler) Watches() []member.Watch[reconcile.Request] {
 	}
 	for _, gvk := range append([]schema.GroupVersionKind{k.MachineDeployment}, k.ControlPlanes...) {
 		watches = append(watches,
-			member.Watch[reconcile.Request]{GVK: gvk, Requests: r.machinesOfOwner, Matters: r.targetChanged})
+			member.Watch[reconcile.Request]{GVK: gvk, Requests: r.machinesOfGroup, Matters: r.targetChanged})
 	}
 	return watches
 }

@@ -123,7 +123,7 @@ func (o Observation) forgetChange() Step {
 }
 
 // withoutPreviousResult removes the status done. On a machine without a record, only that status shows that its release is installed.
-func withoutPreviousResult(marks protocol.Marks, record *protocol.Installed) Step {
+func withoutPreviousResult(marks protocol.Annotations, record *protocol.Installed) Step {
 	p := member.Patch{keys.Status: nil}
 	if record == nil && marks.Release != "" {
 		p[protocol.InstalledKey] = protocol.Installed{Target: marks.Release, Revision: protocol.RevisionOf(marks.Release)}.Format()

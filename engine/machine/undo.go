@@ -41,4 +41,6 @@ func (o Observation) lastRefresh() protocol.Installed {
 	return *o.Installed
 }
 
-func startedNoChange(marks protocol.Marks) bool { return marks.HasChangeID && marks.ChangeID == "" }
+func startedNoChange(marks protocol.Annotations) bool {
+	return marks.HasChangeID && marks.ChangeID == ""
+}

@@ -64,7 +64,7 @@ func TestAnUndoIsRecordedUntilARefreshCompletes(t *testing.T) {
 		"another undo":      {fails(hookError), protocol.Undo{SentAt: start, Version: oldVersion}},
 		"a failed download": {fails(downloadError), earlier},
 		"a new request": {func(o *machine.Observation) {
-			o.Marks, o.Attempt = protocol.Marks{To: target, HasTo: true}, protocol.Attempt{}
+			o.Marks, o.Attempt = protocol.Annotations{To: target, HasTo: true}, protocol.Attempt{}
 		}, earlier},
 		"a success":        {succeeds, protocol.Undo{}},
 		"nothing was sent": {func(o *machine.Observation) { succeeds(o); o.Attempt.SentAt = time.Time{} }, earlier},

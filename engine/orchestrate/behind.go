@@ -18,7 +18,7 @@ import (
 // MachineDeployment still has the status done. The engine upgrades nothing without a request, so it warns of that machine.
 
 // hasFinishedRequest reports whether the last request of a node group was manual, and is done. A hub removes the status of its own.
-func hasFinishedRequest(marks protocol.Marks) bool {
+func hasFinishedRequest(marks protocol.Annotations) bool {
 	return !marks.HasTo && marks.Status == protocol.StatusDone && marks.Release != ""
 }
 

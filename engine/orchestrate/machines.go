@@ -14,13 +14,13 @@ import (
 
 // SetMachines stores the node group's machines, sorted by name but with those that MayRefresh or need a repair first, and a busy
 // control plane machine that is not the node group's. Subject and Goal must be set before.
-func (o *Observation) SetMachines(owner Owner, machines []capi.Machine) {
+func (o *Observation) SetMachines(group NodeGroup, machines []capi.Machine) {
 	machines = slices.Clone(machines)
 	slices.SortFunc(machines, func(a, b capi.Machine) int { return strings.Compare(a.Name, b.Name) })
 	o.Machines, o.ClusterMachines, o.ControlPlaneBusy = nil, machines, ""
 	for _, m := range machines {
 		switch busy := member.Busy(m); {
-		case owner.Owns(o.Subject, m):
+		case group.Owns(o.Subject, m):
 			o.Machines = append(o.Machines, o.machine(m, busy))
 		case m.ControlPlane && busy:
 			o.ControlPlaneBusy = m.Name

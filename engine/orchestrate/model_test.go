@@ -19,7 +19,7 @@ import (
 
 // model is a node group and its machines as plain values. Steps are applied to it without a client.
 type model struct {
-	owner    orchestrate.Owner
+	owner    orchestrate.NodeGroup
 	subject  orchestrate.Subject
 	machines []capi.Machine
 	holder   *safety.LockHolder

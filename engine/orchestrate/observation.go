@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package orchestrate upgrades the machines of a node group: control plane machines one at a time, workers up to a limit.
-// The next machine starts only when the earlier ones are healthy and verified. The interface Owner abstracts the kinds of
+// The next machine starts only when the earlier ones are healthy and verified. The interface NodeGroup abstracts the kinds of
 // node groups.
 //
 // If the request is withdrawn or the permission expires, the machine in progress finishes and no other starts.
@@ -24,7 +24,7 @@ var onOwner, onMachine = protocol.Own, protocol.OnMachine
 type Observation struct {
 	// Subject is the node group. Marks are the protocol's annotations on it.
 	Subject Subject
-	Marks   protocol.Marks
+	Marks   protocol.Annotations
 	// SnapFolders are the node directories from which a snap file may be installed.
 	SnapFolders protocol.SnapFolders
 	// Plan and Goal are read from the annotations of the node group. PlanErr is set if one cannot be parsed.
@@ -69,7 +69,7 @@ type Machine struct {
 	capi.Machine
 
 	// Marks are the protocol's annotations under the engine's prefix. Attempt is the attempt on the machine.
-	Marks   protocol.Marks
+	Marks   protocol.Annotations
 	Attempt protocol.Attempt
 	// InFlight means that a refresh was sent and is not known to have ended.
 	InFlight bool

@@ -191,7 +191,7 @@ func TestAnnotationsOfAnOldUpgradeDoNotStopANewOne(t *testing.T) {
 				w.annotate(owner+"-0", left)
 				w.settle(owner)
 				m := onMachine.Read(w.get(owner + "-0").GetAnnotations())
-				same(t, "machine", protocol.Marks{To: target, HasTo: true, Release: left[onMachine.Release]}, m)
+				same(t, "machine", protocol.Annotations{To: target, HasTo: true, Release: left[onMachine.Release]}, m)
 			}
 		})
 	}

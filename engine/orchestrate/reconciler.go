@@ -92,7 +92,7 @@ type observedGroup struct {
 
 // observe reads a node group with its cluster and machines, from the cache or live.
 func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Request) (observedGroup, bool, error) {
-	owner, gvk, err := r.kind(req.GroupKind)
+	group, gvk, err := r.kind(req.GroupKind)
 	if err != nil {
 		return observedGroup{}, false, err
 	}
@@ -100,7 +100,7 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 	if err := from.Get(ctx, req.NamespacedName, o, client.UnsafeDisableDeepCopy); err != nil {
 		return observedGroup{}, false, client.IgnoreNotFound(fmt.Errorf("reading %s: %w", req, err))
 	}
-	subject := owner.Subject(o)
+	subject := group.Subject(o)
 	key := types.NamespacedName{Namespace: subject.Namespace, Name: subject.Cluster}
 	c, found, err := r.Member.Cluster(ctx, from, key)
 	if err != nil || !found {
@@ -118,8 +118,8 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 	if err != nil {
 		return observedGroup{}, false, err
 	}
-	s.SetMachines(owner, machines)
-	if s.RollsOut, err = r.rollsOut(ctx, from, owner, o, s); err != nil {
+	s.SetMachines(group, machines)
+	if s.RollsOut, err = r.rollsOut(ctx, from, group, o, s); err != nil {
 		return observedGroup{}, false, err
 	}
 	s.skipUnjoined()
@@ -173,20 +173,20 @@ func (r *Reconciler) pendingControlPlane(ctx context.Context, from client.Reader
 
 // rollsOut explains why the node group is replacing its machines. The result is empty if it is not.
 func (r *Reconciler) rollsOut(
-	ctx context.Context, from client.Reader, owner Owner, o *unstructured.Unstructured, s observedGroup,
+	ctx context.Context, from client.Reader, group NodeGroup, o *unstructured.Unstructured, s observedGroup,
 ) (string, error) {
 	machines := make([]capi.Machine, 0, len(s.Machines))
 	for _, m := range s.Machines {
 		machines = append(machines, m.Machine)
 	}
 	if s.Subject.Serial {
-		return owner.RollsOut(o, nil, machines), nil
+		return group.RollsOut(o, nil, machines), nil
 	}
 	sets, err := r.Member.MachineSets(ctx, from, s.Subject.Cluster, s.Subject.Key())
 	if err != nil {
 		return "", err
 	}
-	return owner.RollsOut(o, sets, machines), nil
+	return group.RollsOut(o, sets, machines), nil
 }
 
 // readWaiting reads the reason for waiting that a node group shows. If it cannot be read, it will be written again.
@@ -215,7 +215,7 @@ func (r *Reconciler) act(ctx context.Context, s observedGroup, step Step) error 
 	case WriteMachine:
 		return r.writeMachine(ctx, s, step)
 	case WriteOwner:
-		return r.writeOwner(ctx, s, step.Patch, step.Events)
+		return r.writeGroup(ctx, s, step.Patch, step.Events)
 	case Unlock:
 		return r.Lock.Release(ctx, s.cluster, step.Holder)
 	case Wait:
@@ -228,7 +228,7 @@ func (r *Reconciler) writeMachine(ctx context.Context, s observedGroup, step Ste
 	return err
 }
 
-func (r *Reconciler) writeOwner(ctx context.Context, s observedGroup, p member.Patch, events []member.Event) error {
+func (r *Reconciler) writeGroup(ctx context.Context, s observedGroup, p member.Patch, events []member.Event) error {
 	if _, err := r.Member.Annotate(ctx, s.Subject.GVK, s.Subject.Meta, p); err != nil {
 		return err
 	}
@@ -249,8 +249,8 @@ func (s observedGroup) machine(name string) capi.Machine {
 	return capi.Machine{}
 }
 
-// kind returns the Owner for a kind, and the version in which to read objects of it.
-func (r *Reconciler) kind(gk schema.GroupKind) (Owner, schema.GroupVersionKind, error) {
+// kind returns the NodeGroup for a kind, and the version in which to read objects of it.
+func (r *Reconciler) kind(gk schema.GroupKind) (NodeGroup, schema.GroupVersionKind, error) {
 	if gk == r.Member.Kinds.MachineDeployment.GroupKind() {
 		return MachineDeployment{}, r.Member.Kinds.MachineDeployment, nil
 	}

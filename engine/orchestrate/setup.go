@@ -24,11 +24,11 @@ func (r *Reconciler) Watches() []member.Watch[Request] {
 	k := r.Member.Kinds
 	watches := []member.Watch[Request]{
 		{GVK: k.MachineDeployment, Requests: requestFor},
-		{GVK: k.Machine, Requests: r.ownersOfMachine, Matters: member.NotIdle},
-		{GVK: k.Machine, Requests: r.activeOwnersOfMachine},
-		{GVK: k.Machine, Requests: r.finishedOwnersOfMachine, Matters: kubeletChanged},
+		{GVK: k.Machine, Requests: r.groupsOfMachine, Matters: member.NotIdle},
+		{GVK: k.Machine, Requests: r.activeGroupsOfMachine},
+		{GVK: k.Machine, Requests: r.finishedGroupsOfMachine, Matters: kubeletChanged},
 		{GVK: k.MachineSet, Requests: r.poolOfSet, Matters: sizeChanged},
-		{GVK: k.Cluster, Requests: r.ownersOfCluster, Matters: member.PermissionChanged},
+		{GVK: k.Cluster, Requests: r.groupsOfCluster, Matters: member.PermissionChanged},
 	}
 	for _, gvk := range k.ControlPlanes {
 		watches = append(watches,
@@ -45,9 +45,9 @@ func requestFor(_ context.Context, o *unstructured.Unstructured) []Request {
 	}}
 }
 
-// ownersOfMachine returns the pool of a worker. For a control plane machine it returns all node groups of the cluster,
+// groupsOfMachine returns the pool of a worker. For a control plane machine it returns all node groups of the cluster,
 // because workers wait for it too.
-func (r *Reconciler) ownersOfMachine(ctx context.Context, o *unstructured.Unstructured) []Request {
+func (r *Reconciler) groupsOfMachine(ctx context.Context, o *unstructured.Unstructured) []Request {
 	m := capi.ParseMachine(o)
 	if !m.ControlPlane {
 		if m.Deployment == "" {
@@ -63,17 +63,17 @@ func (r *Reconciler) ownersOfMachine(ctx context.Context, o *unstructured.Unstru
 	if !found {
 		return nil
 	}
-	return r.owners(ctx, c)
+	return r.groups(ctx, c)
 }
 
-// activeOwnersOfMachine is ownersOfMachine without those that are idle. The others may wait for any machine to become healthy.
-func (r *Reconciler) activeOwnersOfMachine(ctx context.Context, o *unstructured.Unstructured) []Request {
-	return r.without(ctx, r.ownersOfMachine(ctx, o), protocol.IsIdle)
+// activeGroupsOfMachine is ownersOfMachine without those that are idle. The others may wait for any machine to become healthy.
+func (r *Reconciler) activeGroupsOfMachine(ctx context.Context, o *unstructured.Unstructured) []Request {
+	return r.without(ctx, r.groupsOfMachine(ctx, o), protocol.IsIdle)
 }
 
-// finishedOwnersOfMachine returns the node groups with a finished request, which warn of a machine that joins with an older version.
-func (r *Reconciler) finishedOwnersOfMachine(ctx context.Context, o *unstructured.Unstructured) []Request {
-	return r.without(ctx, r.ownersOfMachine(ctx, o), func(annotations map[string]string) bool {
+// finishedGroupsOfMachine returns the node groups with a finished request, which warn of a machine that joins with an older version.
+func (r *Reconciler) finishedGroupsOfMachine(ctx context.Context, o *unstructured.Unstructured) []Request {
+	return r.without(ctx, r.groupsOfMachine(ctx, o), func(annotations map[string]string) bool {
 		return !hasFinishedRequest(onOwner.Read(annotations))
 	})
 }
@@ -130,11 +130,11 @@ func (r *Reconciler) requestChanged(before, after *unstructured.Unstructured) bo
 	return protocol.Own.Read(before.GetAnnotations()).HasTo != protocol.Own.Read(after.GetAnnotations()).HasTo
 }
 
-func (r *Reconciler) ownersOfCluster(ctx context.Context, o *unstructured.Unstructured) []Request {
-	return r.owners(ctx, capi.ParseCluster(o))
+func (r *Reconciler) groupsOfCluster(ctx context.Context, o *unstructured.Unstructured) []Request {
+	return r.groups(ctx, capi.ParseCluster(o))
 }
 
-func (r *Reconciler) owners(ctx context.Context, c capi.Cluster) []Request {
+func (r *Reconciler) groups(ctx context.Context, c capi.Cluster) []Request {
 	var requests []Request
 	if gvk, found := r.Member.Kinds.ControlPlane(c.ControlPlaneRef); found {
 		requests = append(requests, Request{

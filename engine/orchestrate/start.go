@@ -89,5 +89,5 @@ func (r *Reconciler) startMachine(ctx context.Context, s observedGroup, step Ste
 	if err := r.writeMachine(ctx, s, step); err != nil {
 		return err
 	}
-	return r.writeOwner(ctx, s, step.OwnerPatch, step.Events)
+	return r.writeGroup(ctx, s, step.OwnerPatch, step.Events)
 }

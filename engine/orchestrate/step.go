@@ -24,7 +24,7 @@ func unlock(o Observation, _ time.Time) (Step, bool) {
 // revert machines to it.
 func removeProviderMarks(o Observation, _ time.Time) (Step, bool) {
 	p := member.Patch{}
-	for _, key := range protocol.Provider.OnOwner() {
+	for _, key := range protocol.Provider.OnNodeGroup() {
 		p[key] = nil
 	}
 	if len(p.Reduced(o.Subject.Annotations)) == 0 || o.Subject.isAdopted() {

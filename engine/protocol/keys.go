@@ -86,8 +86,8 @@ func keysWithPrefix(prefix string) Keys {
 	}
 }
 
-// OnOwner returns the keys that are used on node groups: To, Status and Release.
-func (k Keys) OnOwner() []string { return []string{k.To, k.Status, k.Release} }
+// OnNodeGroup returns the keys that are used on node groups: To, Status and Release.
+func (k Keys) OnNodeGroup() []string { return []string{k.To, k.Status, k.Release} }
 
 // Values of the Status annotation.
 const (

@@ -84,13 +84,13 @@ func RepeatUntil(annotations map[string]string) time.Time {
 }
 
 // ChangeOpen reports whether the provider has started a change that has not failed, and has not recorded its release yet.
-func (m Marks) ChangeOpen() bool {
+func (m Annotations) ChangeOpen() bool {
 	return m.ChangeID != "" && (m.Status == StatusInProgress || m.Status == StatusDone)
 }
 
 // Succeeded reports whether the provider has completed a refresh and removed its request. It also writes the release then, but a machine
 // template may overwrite that at once.
-func (m Marks) Succeeded() bool { return m.Status == StatusDone && !m.Busy() }
+func (m Annotations) Succeeded() bool { return m.Status == StatusDone && !m.Busy() }
 
 // RepeatedAt returns when the provider last retried a failed refresh by itself, as it does while the hub cannot reach it; zero if it has
 // not. The timeout of its current change counts from then.

@@ -33,16 +33,16 @@ const (
 	Abandoned State = "Abandoned"
 )
 
-// Marks are the five annotations of one object, as read.
-type Marks struct {
+// Annotations are the five annotations of one object, as read.
+type Annotations struct {
 	To, Status, Release, ChangeID, LastFailed string
 	// HasTo and HasChangeID distinguish an empty annotation from a missing one.
 	HasTo, HasChangeID bool
 }
 
 // Read extracts the protocol's values from an object's annotations.
-func (k Keys) Read(annotations map[string]string) Marks {
-	m := Marks{Status: annotations[k.Status], Release: annotations[k.Release], LastFailed: annotations[k.LastFailed]}
+func (k Keys) Read(annotations map[string]string) Annotations {
+	m := Annotations{Status: annotations[k.Status], Release: annotations[k.Release], LastFailed: annotations[k.LastFailed]}
 	m.To, m.HasTo = annotations[k.To]
 	m.To = string([]rune(m.To)) // replace invalid UTF-8 as JSON does, so that the target matches its recorded attempt
 	m.ChangeID, m.HasChangeID = annotations[k.ChangeID]
@@ -53,7 +53,7 @@ func (k Keys) Read(annotations map[string]string) Marks {
 }
 
 // State returns the state of a machine. Every combination of annotations has exactly one state.
-func (m Marks) State() State {
+func (m Annotations) State() State {
 	switch {
 	case m.HasTo && m.HasChangeID:
 		return m.inFlight()
@@ -70,7 +70,7 @@ func (m Marks) State() State {
 	}
 }
 
-func (m Marks) inFlight() State {
+func (m Annotations) inFlight() State {
 	switch m.Status {
 	case StatusInProgress:
 		return InProgress
@@ -84,7 +84,7 @@ func (m Marks) inFlight() State {
 }
 
 // Busy reports whether the machine has an upgrade request or may still be upgrading.
-func (m Marks) Busy() bool { return m.HasTo || m.HasChangeID }
+func (m Annotations) Busy() bool { return m.HasTo || m.HasChangeID }
 
 // IsIdle reports whether the annotations of a machine or a node group show no upgrade, or only a finished one. Then the
 // engine has nothing to do for it.
@@ -108,7 +108,7 @@ func ParseFailedAt(text string) (time.Time, bool) {
 
 // InFlight reports whether a refresh may have been sent and is not known to have finished. Until it has, the machine must
 // not be refreshed again and its annotations must be kept.
-func (m Marks) InFlight(a Attempt) bool {
+func (m Annotations) InFlight(a Attempt) bool {
 	switch m.State() {
 	case InProgress, Finishing, Inconsistent:
 		return true

@@ -147,7 +147,7 @@ func TestOnlyTheResultOfAnUpgradeLeavesAnObjectIdle(t *testing.T) {
 func TestAnnotationsUnderOnePrefixMeanNothingUnderTheOther(t *testing.T) {
 	provider, own := protocol.Provider, protocol.Own
 	combinations(provider, func(a map[string]string, _ int) {
-		if got := own.Read(a); got != (protocol.Marks{}) {
+		if got := own.Read(a); got != (protocol.Annotations{}) {
 			t.Errorf("%v reads as %+v under our own keys", a, got)
 		}
 	})
@@ -174,21 +174,21 @@ func TestInFlight(t *testing.T) {
 	running := protocol.Attempt{SentAt: sent}
 	failed := protocol.Attempt{SentAt: sent, FailedAt: sent.Add(time.Minute)}
 	again := protocol.Attempt{SentAt: sent, FailedAt: sent.Add(-time.Minute)}
-	asked := protocol.Marks{To: "revision=1", HasTo: true}
-	retry := protocol.Marks{To: "revision=1", HasTo: true, LastFailed: "Sat, 19 Oct 2024 16:30:00 +0000"}
-	with := func(status string) protocol.Marks {
-		return protocol.Marks{To: "revision=1", HasTo: true, HasChangeID: true, ChangeID: "1", Status: status}
+	asked := protocol.Annotations{To: "revision=1", HasTo: true}
+	retry := protocol.Annotations{To: "revision=1", HasTo: true, LastFailed: "Sat, 19 Oct 2024 16:30:00 +0000"}
+	with := func(status string) protocol.Annotations {
+		return protocol.Annotations{To: "revision=1", HasTo: true, HasChangeID: true, ChangeID: "1", Status: status}
 	}
-	gone := func(status string) protocol.Marks {
-		return protocol.Marks{HasChangeID: true, ChangeID: "1", Status: status}
+	gone := func(status string) protocol.Annotations {
+		return protocol.Annotations{HasChangeID: true, ChangeID: "1", Status: status}
 	}
 	cases := map[string]struct {
-		marks   protocol.Marks
+		marks   protocol.Annotations
 		attempt protocol.Attempt
 		want    bool
 	}{
-		"nothing":                                        {protocol.Marks{}, protocol.Attempt{}, false},
-		"nothing but a record of an attempt":             {protocol.Marks{}, running, false},
+		"nothing":                                        {protocol.Annotations{}, protocol.Attempt{}, false},
+		"nothing but a record of an attempt":             {protocol.Annotations{}, running, false},
 		"requested, not sent":                            {asked, protocol.Attempt{}, false},
 		"requested, and sent before a crash":             {asked, running, true},
 		"requested, sent, and failed":                    {asked, failed, false},
@@ -203,7 +203,7 @@ func TestInFlight(t *testing.T) {
 		"withdrawn after it was done": {gone(protocol.StatusDone), running, false},
 		"withdrawn after it failed":   {gone(protocol.StatusFailed), running, false},
 		"left over from an upgrade cancelled by hand": {
-			protocol.Marks{Status: protocol.StatusInProgress}, running, false,
+			protocol.Annotations{Status: protocol.StatusInProgress}, running, false,
 		},
 	}
 	for name, c := range cases {

@@ -188,16 +188,16 @@ func hasTemplates(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
 	return (wc.Status.ControlPlane == nil || !changes(*wc.Status.ControlPlane)) && !slices.ContainsFunc(wc.Status.Pools, changes)
 }
 
-// OwnersOf returns the node groups that an order includes, in upgrade order.
-func OwnersOf(wc *fleetv1.WorkloadCluster, order policy.Order) []fleetv1.OwnerStatus {
-	var owners []fleetv1.OwnerStatus
+// NodeGroupsOf returns the node groups that an order includes, in upgrade order.
+func NodeGroupsOf(wc *fleetv1.WorkloadCluster, order policy.Order) []fleetv1.OwnerStatus {
+	var groups []fleetv1.OwnerStatus
 	if order != policy.WorkersOnly && wc.Status.ControlPlane != nil {
-		owners = append(owners, *wc.Status.ControlPlane)
+		groups = append(groups, *wc.Status.ControlPlane)
 	}
 	if order != policy.ControlPlaneOnly {
-		owners = append(owners, wc.Status.Pools...)
+		groups = append(groups, wc.Status.Pools...)
 	}
-	return owners
+	return groups
 }
 
 func names(counts []fleetv1.VersionCount) []string {

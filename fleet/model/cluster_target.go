@@ -203,5 +203,5 @@ func KeepsTarget(wc *fleetv1.WorkloadCluster, cu *fleetv1.ClusterUpgrade) bool {
 			return planned.Name == o.Name && !hasOldTemplate && release.Target{Version: planned.Version}.IsMetBy(o.Version)
 		})
 	}
-	return hasImage && value(cu.Status.Commit).RevertedAt == nil && slices.ContainsFunc(OwnersOf(wc, policy.ControlPlaneFirst), hasSpec)
+	return hasImage && value(cu.Status.Commit).RevertedAt == nil && slices.ContainsFunc(NodeGroupsOf(wc, policy.ControlPlaneFirst), hasSpec)
 }

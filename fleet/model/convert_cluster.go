@@ -85,10 +85,10 @@ func machinesOf(wc *fleetv1.WorkloadCluster) *release.Workload {
 	return w
 }
 
-func groupsOf(owners []fleetv1.OwnerStatus) []release.NodeGroup {
-	all := make([]release.NodeGroup, len(owners))
-	for i := range owners {
-		all[i] = groupOf(&owners[i])
+func groupsOf(groups []fleetv1.OwnerStatus) []release.NodeGroup {
+	all := make([]release.NodeGroup, len(groups))
+	for i := range groups {
+		all[i] = groupOf(&groups[i])
 	}
 	return all
 }
@@ -162,7 +162,7 @@ func imageText(wc *fleetv1.WorkloadCluster) string {
 	for _, v := range wc.Status.Variables {
 		names = append(names, v.Value)
 	}
-	for _, o := range OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		names = append(names, o.MachineTemplate)
 		for _, f := range value(o.KubeletSource).Images {
 			names = append(names, f.Value)

@@ -41,7 +41,7 @@ func (c *converter) record(ro *fleetv1.Rollout) *release.Record {
 		r.Total = int(p.Total)
 	}
 	if len(status.Proven) > 0 {
-		r.Proven = status.Proven[0].Version
+		r.VerifiedVersion = status.Proven[0].Version
 	}
 	if promotion := findRecovery(status, verifiedName); promotion != nil {
 		r.PromotedAt = promotion.At.Time

@@ -39,7 +39,7 @@ func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
 		CreatedAt: cu.CreationTimestamp.Time, StartedAt: fleetv1.Instant(status.StartedAt), EndedAt: fleetv1.Instant(status.EndedAt),
 		EarlierStartedAt: fleetv1.Instant(status.EarlierStartedAt),
 		Since:            fleetv1.Instant(status.Since), Machine: status.CurrentMachine,
-		Written: stored.FirstWrite(status).Started(), Proven: status.ProvenSince != nil, Contradicted: cu.Contradicted(),
+		Written: stored.FirstWrite(status).Started(), Verified: status.ProvenSince != nil, Contradicted: cu.Contradicted(),
 		LocalFailure: value(status.LocalFailure).Reason, FinalAt: finalAtOfUpgrade(cu), Settled: status.Settled,
 		Canary: spec.Canary, BypassesChecks: bypassesChecks(cu), NoInstance: status.NoInstance, Declined: isDeclined(status),
 		FailedJob: func() bool { return c.hasFailedJob(cu) },

@@ -68,7 +68,7 @@ func hasPartOfTarget(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bo
 	if Traits(cu).WritesVersion {
 		return KeepsTarget(wc, cu)
 	}
-	for _, group := range OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, group := range NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		for _, kubelet := range group.ByKubelet {
 			hasVersion := func(planned fleetv1.UpgradeOwner) bool {
 				return planned.Name == group.Name && release.Target{Version: planned.Version}.IsMetBy(kubelet.Name)

@@ -66,7 +66,7 @@ func hasCommitted(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget, valu
 		return true
 	}
 	entries := strings.Split(wc.Annotations[fleetv1.CommittedValuesAnnotation], ",")
-	for _, o := range OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		group := o.Kind + "/" + o.Name + ":"
 		if slices.ContainsFunc(entries, func(e string) bool { return strings.HasPrefix(e, group) && e != group+o.MachineTemplate }) {
 			return false

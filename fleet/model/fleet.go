@@ -118,7 +118,7 @@ func Fleet(h Hub) policy.Fleet {
 		Members:      b.members(),
 		OtherActive:  b.otherActive,
 		BesideActive: b.otherStepsActive + b.linkedActive(),
-		Proven:       Proven(ro.Status.Proven),
+		Verified:     VerifiedVersions(ro.Status.Proven),
 		OnMovedHalt:  ro.Spec.Target.OnMoved != fleetv1.OnMovedContinue,
 		Waves:        b.waves(),
 		Limits:       b.limits(),
@@ -184,7 +184,7 @@ func lastWaiting(ro *fleetv1.Rollout) *policy.Waiting {
 	}
 	return &policy.Waiting{
 		Reason: w.Reason, Message: w.Message, Since: fleetv1.Instant(w.Since), Until: fleetv1.Instant(w.Until),
-		NeedsPerson: ro.Status.Until == fleetv1.UntilAct,
+		RequiresAction: ro.Status.Until == fleetv1.UntilAct,
 	}
 }
 
@@ -319,8 +319,8 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others 
 	return list, calendars.all
 }
 
-// Proven converts verified versions into a map by architecture.
-func Proven(list []fleetv1.ProvenVersion) map[string]string {
+// VerifiedVersions converts verified versions into a map by architecture.
+func VerifiedVersions(list []fleetv1.ProvenVersion) map[string]string {
 	proven := map[string]string{}
 	for _, p := range list {
 		proven[p.Architecture] = p.Version
@@ -344,12 +344,12 @@ func stoppedPhase(ro *fleetv1.Rollout) (phase policy.Phase, reason, message stri
 func clusterOf(cu *fleetv1.ClusterUpgrade, wave int) policy.Cluster {
 	until, _ := time.Parse(time.RFC3339, cu.Status.Until) // The field does not always hold a time.
 	c := policy.Cluster{
-		Until: until, NeedsPerson: cu.Status.Until == fleetv1.UntilAct,
+		Until: until, RequiresAction: cu.Status.Until == fleetv1.UntilAct,
 		ID: cu.Name, Path: cu.Path(), Member: cu.Spec.ManagementCluster, Wave: wave,
 		Artifact: cu.Spec.Artifact, Lookup: cu.Spec.Lookup, Trial: cu.Spec.Trial, Failures: int(cu.Spec.Failures), Starts: int(cu.Status.Starts),
 		Intent: policy.Intent(cu.Spec.Intent), ReleasingSlot: releasingSlot(cu),
 		Phase: policy.ClusterPhase(cu.Status.Phase), Reason: cu.Status.Reason, Message: cu.Status.Message,
-		Since: fleetv1.Instant(cu.Status.Since), LastError: cu.Status.LastError, Versions: Proven(cu.Status.Versions),
+		Since: fleetv1.Instant(cu.Status.Since), LastError: cu.Status.LastError, Versions: VerifiedVersions(cu.Status.Versions),
 		EndedAt: fleetv1.Instant(cu.Status.EndedAt), Settled: cu.Status.Settled, PendingCommit: PendingCommit(cu),
 		NotAfter: fleetv1.Instant(cu.Spec.NotAfter), LastProgressAt: fleetv1.Instant(cu.Status.LastProgressAt),
 		Retries: int(cu.Spec.Retries), Skip: cu.Spec.Skip, Action: cu.Spec.Action, Urgent: urgent(cu.Spec.Urgent),

@@ -188,11 +188,11 @@ func TestFleetConvertsHubObjects(t *testing.T) {
 	b.Phase, b.Versions = policy.Progressing, map[string]string{}
 	c, d := cluster("c", 1, policy.Wait), cluster("d", -1, policy.Wait)
 	c.Versions, d.Versions = map[string]string{}, map[string]string{}
-	c.Until, d.NeedsPerson = time.Date(2026, 12, 5, 2, 0, 0, 0, time.UTC), true
+	c.Until, d.RequiresAction = time.Date(2026, 12, 5, 2, 0, 0, 0, time.UTC), true
 	want := policy.Fleet{
 		Name: "ro", Committed: true, PlanReason: "r", PlanMessage: "m", Paused: true, HasCanaries: true, OnMovedHalt: true,
 		Trials:      policy.Trials{Enabled: true},
-		OtherActive: 1, Proven: map[string]string{"amd64": "v1.33.9"}, Clusters: []policy.Cluster{a, b, c, d},
+		OtherActive: 1, Verified: map[string]string{"amd64": "v1.33.9"}, Clusters: []policy.Cluster{a, b, c, d},
 		Waves: []policy.Wave{
 			{Name: "canaries", Canary: true, Planned: 1, MaxConcurrency: 1, StartedAt: now},
 			{Name: "early", Planned: 4, MaxConcurrency: 2, MaxFailures: 1},

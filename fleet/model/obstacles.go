@@ -39,7 +39,7 @@ func (all Obstacles) texts(warnings bool) (texts []string) {
 // UpgradeOf describes the upgrade of a cluster. Without a ClusterUpgrade it has no target, and is in place if that is possible.
 func UpgradeOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, cu *fleetv1.ClusterUpgrade, now time.Time) obstacle.Upgrade {
 	u := obstacle.Upgrade{
-		Cluster: &wc.Status, Management: cmp.Or(mc, &fleetv1.ManagementCluster{}), Groups: OwnersOf(wc, policy.ControlPlaneFirst), Now: now,
+		Cluster: &wc.Status, Management: cmp.Or(mc, &fleetv1.ManagementCluster{}), Groups: NodeGroupsOf(wc, policy.ControlPlaneFirst), Now: now,
 		InPlace: wc.Status.NotInPlace == "", Name: wc.Spec.Cluster.Name,
 	}
 	if cu != nil && len(cu.Spec.Owners) > 0 {
@@ -47,7 +47,7 @@ func UpgradeOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, cu *f
 		if timeout := cu.Spec.Upgrade.Machine.Timeout.Duration; timeout != fleetv1.DefaultMachineTimeout {
 			u.MachineTimeout = timeout
 		}
-		u.Groups = OwnersOf(wc, policy.Order(cu.Spec.Upgrade.Order))
+		u.Groups = NodeGroupsOf(wc, policy.Order(cu.Spec.Upgrade.Order))
 		u.Target, u.InPlace, u.Declared = cu.Spec.Owners[0].Version, !Traits(cu).WritesVersion, cu.Spec.Repository != nil
 		u.ImageCheck = cu.Spec.Upgrade.ImageCheck
 		u.SingleControlPlane = cu.Spec.Upgrade.SingleControlPlane

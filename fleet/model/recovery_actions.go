@@ -82,7 +82,7 @@ func retryOf(cu *fleetv1.ClusterUpgrade) *fleetv1.RolloutAction {
 
 // AwaitRecovery returns the wait of the Rollout as one that requires no action yet, if the hub expects to end it by itself.
 func (h Hub) AwaitRecovery(w *policy.Waiting, now time.Time) *policy.Waiting {
-	if w == nil || !w.NeedsPerson || !mayRecover(h.Policy, h.Rollout) {
+	if w == nil || !w.RequiresAction || !mayRecover(h.Policy, h.Rollout) {
 		return w
 	}
 	state, r := h.release(h.inventory())

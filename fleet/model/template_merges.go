@@ -34,7 +34,7 @@ func TemplateMerges(t fleetv1.Target, clusters []*fleetv1.WorkloadCluster) (warn
 	merges := map[string]merge{}
 	for _, wc := range clusters {
 		filled, _ := ClusterTarget(t, wc)
-		for _, o := range OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, o := range NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 			source := value(o.KubeletSource)
 			name := namedTemplate(&wc.Status, o, Target(filled))
 			if name == "" {

@@ -123,7 +123,7 @@ func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.Workload
 		cu.Spec.TimeZone = zone
 	}
 	var kubelets []string
-	for i, o := range OwnersOf(wc, policy.Order(settings.Order)) {
+	for i, o := range NodeGroupsOf(wc, policy.Order(settings.Order)) {
 		kubelets = append(kubelets, names(o.ByKubelet)...)
 		role := fleetv1.RoleWorkers
 		if i == 0 && settings.Order != fleetv1.OrderWorkersOnly {
@@ -149,7 +149,7 @@ func lookupOf(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) string {
 		return ""
 	}
 	var lookups []string
-	for _, o := range OwnersOf(wc, policy.Order(cu.Spec.Upgrade.Order)) {
+	for _, o := range NodeGroupsOf(wc, policy.Order(cu.Spec.Upgrade.Order)) {
 		lookups = append(lookups, nodeimage.Lookup(o.KubeletSource))
 	}
 	return fleetv1.BoundTo(fleetv1.MaxText, policy.JoinLookups(lookups))

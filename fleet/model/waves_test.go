@@ -197,7 +197,7 @@ func TestFleetUsesThePolicySettings(t *testing.T) {
 		f.RequestedBy != "jane" {
 		t.Errorf("%+v", f)
 	}
-	want := &policy.Waiting{Reason: "Paused", Message: "m", Since: now, NeedsPerson: true}
+	want := &policy.Waiting{Reason: "Paused", Message: "m", Since: now, RequiresAction: true}
 	if diff := cmp.Diff(want, f.LastWaiting); diff != "" {
 		t.Errorf("shown (-want +got):\n%s", diff)
 	}

@@ -16,11 +16,11 @@ import (
 // unpassedAfterBatch returns the check that holds the next batch, if the cluster is between two.
 func unpassedAfterBatch(s *clusterSnapshot) (policy.Check, bool) {
 	check, unpassed := policy.Unpassed(s.Checks, policy.AfterMachine)
-	if !unpassed || s.Claim.State != ClaimOurs || slices.ContainsFunc(s.all, Owner.busy) {
+	if !unpassed || s.Claim.State != ClaimOurs || slices.ContainsFunc(s.all, NodeGroup.busy) {
 		return policy.Check{}, false
 	}
 	_, awaitsStart := policy.Unpassed(s.Checks, policy.BeforeCluster)
-	return check, !awaitsStart && len(s.UpgradedMachines()) > 0 && slices.ContainsFunc(s.planned, Owner.needsRefresh)
+	return check, !awaitsStart && len(s.UpgradedMachines()) > 0 && slices.ContainsFunc(s.planned, NodeGroup.needsRefresh)
 }
 
 // checkAfterBatch returns the step that waits for that check. It also runs in a stopped cluster, since other clusters depend on it.

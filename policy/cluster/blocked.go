@@ -112,7 +112,7 @@ func (s *clusterSnapshot) retryBackoff() policy.Waiting {
 // would otherwise stay in progress forever.
 func (all nodeGroups) endOverdue(now time.Time) nodeGroups {
 	overdue := func(m Machine) bool { return m.InFlight && reached(m.overdueAt(), now) }
-	if !slices.ContainsFunc(all, func(o Owner) bool { return o.anyMachine(overdue) }) {
+	if !slices.ContainsFunc(all, func(o NodeGroup) bool { return o.anyMachine(overdue) }) {
 		return all
 	}
 	all = slices.Clone(all)

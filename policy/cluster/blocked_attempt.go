@@ -33,12 +33,12 @@ func (b BlockedAttempt) carryInto(step Step, s *clusterSnapshot) Step {
 	switch {
 	case step.BlockedAttempt.Reason != "": // It is being deferred again.
 		step.BlockedAttempt.RequiresAction = b.RequiresAction && policy.ReasonIs(step.Reason, policy.ShowsAtWork)
-	case isWorking, hasOtherCause, step.AllProven, Final(step.Phase), !policy.ReasonIs(b.Reason, policy.ShowsAtWork):
+	case isWorking, hasOtherCause, step.AllVerified, Final(step.Phase), !policy.ReasonIs(b.Reason, policy.ShowsAtWork):
 	default:
 		step.BlockedAttempt = b
 	}
 	if step.BlockedAttempt.RequiresAction && step.BlockedAttempt.Reason == step.Reason {
-		step.NeedsPerson = true
+		step.RequiresAction = true
 	}
 	return step
 }

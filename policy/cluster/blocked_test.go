@@ -25,12 +25,12 @@ func partiallyUpgraded(t *testing.T) *simulation {
 		w.engine()
 	}
 	w.settle(t)
-	for i := range w.o.Owners {
-		for k := range w.o.Owners[i].Machines {
-			w.o.Owners[i].Machines[k].InFlight = false
+	for i := range w.o.Groups {
+		for k := range w.o.Groups[i].Machines {
+			w.o.Groups[i].Machines[k].InFlight = false
 		}
 	}
-	if len(w.o.Owners) != 3 || !find(&w.o, "pool-a").HasTo {
+	if len(w.o.Groups) != 3 || !find(&w.o, "pool-a").HasTo {
 		t.Fatalf("pool-a is not being upgraded:\n%s", w.log.String())
 	}
 	return w
@@ -56,11 +56,11 @@ func TestBlockedUpgradeIsDeferredAfterTenMinutes(t *testing.T) {
 		},
 		policy.ReasonClusterPaused: {paused, func(o *cluster.Observation) { o.Paused = false }},
 		policy.ReasonOwnerPaused: {
-			change("pool-a", func(o *cluster.Owner) { o.Paused = "an annotation" }), change("pool-a", func(o *cluster.Owner) { o.Paused = "" }),
+			change("pool-a", func(o *cluster.NodeGroup) { o.Paused = "an annotation" }), change("pool-a", func(o *cluster.NodeGroup) { o.Paused = "" }),
 		},
 		policy.ReasonOwnerMissing: {
-			change("pool-a", func(o *cluster.Owner) { o.Present = false }),
-			change("pool-a", func(o *cluster.Owner) { o.Present = true }),
+			change("pool-a", func(o *cluster.NodeGroup) { o.Present = false }),
+			change("pool-a", func(o *cluster.NodeGroup) { o.Present = true }),
 		},
 		policy.ReasonProviderAbsent: {providerAbsent, func(o *cluster.Observation) { o.ProviderAbsent = false }},
 		policy.ReasonEngineAbsent: {
@@ -241,11 +241,11 @@ func TestUnwritableClusterIsDeferredWithoutCleanup(t *testing.T) {
 func TestPoolWithMissingMachineDoesNotBlockOtherPools(t *testing.T) {
 	w := &simulation{o: idle(), now: noon}
 	w.o.WaveOpen = true
-	change("pool-a", func(o *cluster.Owner) { o.Replicas = 3 })(&w.o)
+	change("pool-a", func(o *cluster.NodeGroup) { o.Replicas = 3 })(&w.o)
 	done := func(name string) bool {
 		o := find(&w.o, name)
 		for _, m := range o.Machines {
-			if !m.Proven.Good() {
+			if !m.Verified.Good() {
 				return false
 			}
 		}
@@ -269,7 +269,7 @@ func TestPoolWithMissingMachineDoesNotBlockOtherPools(t *testing.T) {
 	if step := w.advanceMinutes(t, 120); step.Phase != policy.Deferred {
 		t.Errorf("while it lacks the machine: %v", step)
 	}
-	change("pool-a", func(o *cluster.Owner) {
+	change("pool-a", func(o *cluster.NodeGroup) {
 		o.Machines = append(o.Machines, owner(cluster.Workers, "", "late", 1).Machines...)
 	})(&w.o)
 	if step := w.settle(t); step.Phase != policy.Pending || step.Reason != policy.ReasonWaiting {
@@ -284,7 +284,7 @@ func TestPoolWithMissingMachineDoesNotBlockOtherPools(t *testing.T) {
 
 func TestWorkersWaitForControlPlaneWithMissingMachine(t *testing.T) {
 	row{
-		[]edit{claimed, granted("cp"), finished("cp"), change("cp", func(o *cluster.Owner) { o.Replicas = 5 })},
+		[]edit{claimed, granted("cp"), finished("cp"), change("cp", func(o *cluster.NodeGroup) { o.Replicas = 5 })},
 		"Progressing OwnerScaling",
 	}.check(t)
 }

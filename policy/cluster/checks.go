@@ -33,7 +33,7 @@ func (s *clusterSnapshot) checkBefore() (Step, bool) {
 		step.Action, step.Message = TakeClaim, "claiming the cluster to run its checks"
 		return step, true
 	case !check.Pending():
-		step = Step{Phase: policy.Holding, Reason: policy.ReasonCheckBlocked, Message: check.Explain(), NeedsPerson: check.Stuck()}
+		step = Step{Phase: policy.Holding, Reason: policy.ReasonCheckBlocked, Message: check.Explain(), RequiresAction: check.Stuck()}
 	}
 	step.Checks = policy.BeforeCluster
 	return step, true
@@ -49,7 +49,7 @@ func (s *clusterSnapshot) awaitRecord() Step {
 
 // checksExpired stays true after the release of the claim, until the status no longer has the start.
 func (s *clusterSnapshot) checksExpired() bool {
-	started := slices.ContainsFunc(s.all, func(o Owner) bool { return o.Ours || !o.GrantedAt.Before(s.StartedAt) })
+	started := slices.ContainsFunc(s.all, func(o NodeGroup) bool { return o.Ours || !o.GrantedAt.Before(s.StartedAt) })
 	return !started && s.isChecked(policy.BeforeCluster) && s.now.Sub(s.lastCheckedAt()) > checksValidFor
 }
 
@@ -77,27 +77,27 @@ func (s *clusterSnapshot) stillBlockedByCheck() policy.Waiting {
 	if !unpassed || check.Result == "" || check.Done && !s.now.Before(s.Since.Add(retryDeferredAfter)) {
 		return policy.Waiting{}
 	}
-	return policy.Waiting{Reason: policy.ReasonCheckBlocked, Message: check.Explain(), NeedsPerson: true}
+	return policy.Waiting{Reason: policy.ReasonCheckBlocked, Message: check.Explain(), RequiresAction: true}
 }
 
 // awaitChecks keeps a verified cluster from succeeding until its checks have passed. The caller ends the wait if one has failed.
 func awaitChecks(s *clusterSnapshot) (Step, bool) {
 	check, unpassed := policy.Unpassed(s.Checks, policy.AfterCluster)
 	step := Step{
-		Phase: policy.Verifying, Reason: policy.ReasonChecking, Message: "after the upgrade: " + check.Explain(), AllProven: true,
+		Phase: policy.Verifying, Reason: policy.ReasonChecking, Message: "after the upgrade: " + check.Explain(), AllVerified: true,
 		Checks: policy.AfterCluster, WaitUntil: check.FinalAt,
 	}
 	if check.Stuck() {
-		step.Reason, step.NeedsPerson = policy.ReasonCheckUnknown, true
+		step.Reason, step.RequiresAction = policy.ReasonCheckUnknown, true
 	}
 	return step, unpassed
 }
 
-// failedCheck returns the Failed step if a check has failed permanently. AfterCluster requires ProvenSince: after a read
+// failedCheck returns the Failed step if a check has failed permanently. AfterCluster requires VerifiedSince: after a read
 // in which a machine was not verified, the stored status still names the runs from before that machine.
 func (s *clusterSnapshot) failedCheck() (Step, bool) {
 	check, _ := policy.Unpassed(s.Checks, policy.AfterCluster)
-	if check.Result != policy.CheckFailed || !check.Done || s.ProvenSince.IsZero() {
+	if check.Result != policy.CheckFailed || !check.Done || s.VerifiedSince.IsZero() {
 		return failedAfterBatch(s)
 	}
 	return Step{Phase: policy.Failed, Reason: policy.ReasonCheckFailed, Message: "after the upgrade: " + check.String()}, true

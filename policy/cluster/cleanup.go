@@ -61,11 +61,11 @@ func (s *clusterSnapshot) hasNothingToWithdraw() bool { return !s.started || s.t
 // lostClaimBeforeStart reports whether another upgrade took the claim before any node group was requested, so that this one has left
 // nothing there.
 func (s *clusterSnapshot) lostClaimBeforeStart() bool {
-	return s.Claim.State == ClaimOther && !Started(s.all) && !slices.ContainsFunc(s.all, func(o Owner) bool { return o.Ours })
+	return s.Claim.State == ClaimOther && !Started(s.all) && !slices.ContainsFunc(s.all, func(o NodeGroup) bool { return o.Ours })
 }
 
 // hasLeftovers reports whether this upgrade has annotations on the machines of a node group. Before its start, they belong to another
 // client (invariant "Other clients are respected").
-func (s *clusterSnapshot) hasLeftovers(o Owner) bool {
+func (s *clusterSnapshot) hasLeftovers(o NodeGroup) bool {
 	return s.started && o.anyMachine(func(m Machine) bool { return m.Leftovers })
 }

@@ -154,7 +154,7 @@ func (s *clusterSnapshot) awaitCommit(during Step) Step {
 	}
 	step.CommitApplied = c.Phase == CommitPushed && c.applied(s.now)
 	if pool, found := s.unheldPool(); found && step.Action != RevertCommit { // It was added since, or the tool has removed its deferral.
-		step.Action, step.Owner = WithdrawOwner, pool.ID()
+		step.Action, step.Group = WithdrawOwner, pool.ID()
 	} else if c.announcesMerge() && !s.Paused {
 		step.Action = AnnounceCommit
 	}
@@ -168,7 +168,7 @@ func (s *clusterSnapshot) describeCommit() Step {
 	switch {
 	case c.Phase == CommitUnconfirmed:
 		if step = s.pushing(); overdue && c.Problem.Reason != "" {
-			step.Phase, step.NeedsPerson = policy.Holding, true
+			step.Phase, step.RequiresAction = policy.Holding, true
 		}
 		return step
 	case c.applied(s.now):
@@ -224,7 +224,7 @@ func (s *clusterSnapshot) pushing() Step {
 // is a proposal.
 func (s *clusterSnapshot) prepareCommit(start Step) Step {
 	step := s.pushing()
-	step.Phase, step.Action, step.Owner = cmp.Or(step.Phase, start.Phase), PushCommit, start.Owner
+	step.Phase, step.Action, step.Group = cmp.Or(step.Phase, start.Phase), PushCommit, start.Group
 	switch c := s.Replacement.Commit; {
 	case !c.Announced:
 		step.Action = AnnounceCommit
@@ -317,13 +317,13 @@ func awaitRepository(s *clusterSnapshot) (step Step, waits bool) {
 	default:
 		return step, false
 	}
-	step.AllProven = true
+	step.AllVerified = true
 	return step, true
 }
 
 // confirmedAt is when the second read of a verified cluster was due. Once its checks have passed, it is when the last of them did.
 func (s *clusterSnapshot) confirmedAt() time.Time {
-	at := s.ProvenSince.Add(ConfirmAfter)
+	at := s.VerifiedSince.Add(ConfirmAfter)
 	if _, unpassed := policy.Unpassed(s.Checks, policy.AfterCluster); !unpassed {
 		for _, c := range s.Checks {
 			at = policy.Later(at, c.Since)

@@ -16,8 +16,8 @@ func declared(o *cluster.Observation) {
 	replaced(o)
 	o.Together = true
 	o.Replacement.Commit = &cluster.Commit{Repository: "clusters", SyncTimeout: 15 * time.Minute, Phase: cluster.CommitDue, ReadAt: noon, Since: noon}
-	for i := range o.Owners {
-		o.Owners[i].Replacement.Spec = cluster.SpecOutdated
+	for i := range o.Groups {
+		o.Groups[i].Replacement.Spec = cluster.SpecOutdated
 	}
 }
 
@@ -61,8 +61,8 @@ func TestStepsOfACommit(t *testing.T) {
 		for _, e := range []edit{applied, overdue, finished("cp", "pool-a", "pool-b"), grantedBefore("cp"), proven(noon.Add(-time.Minute))} {
 			e(o)
 		}
-		for i := range o.Owners {
-			o.Owners[i].Replacement.Spec = cluster.SpecApplied
+		for i := range o.Groups {
+			o.Groups[i].Replacement.Spec = cluster.SpecApplied
 		}
 	}
 	for name, r := range map[string]row{
@@ -78,7 +78,7 @@ func TestStepsOfACommit(t *testing.T) {
 		"a sync does not stand for a change":          {[]edit{pushed, synced}, "Progressing WaitingForSync"},
 		"no push while one is in doubt":               {[]edit{pushed, announced, inDoubt}, "Progressing Committing"},
 		"a cancel waits for a push in doubt":          {[]edit{pushed, inDoubt, outage, overdue, cancelled}, "Holding Committing"},
-		"a new pool is held during the wait":          {[]edit{pushed, change("pool-a", func(o *cluster.Owner) { o.Held = false })}, "Progressing WaitingForSync WithdrawOwner MachineDeployment/pool-a"},
+		"a new pool is held during the wait":          {[]edit{pushed, change("pool-a", func(o *cluster.NodeGroup) { o.Held = false })}, "Progressing WaitingForSync WithdrawOwner MachineDeployment/pool-a"},
 		"a cancel outlasts syncTimeout":               {[]edit{pushed, overdue, cancelled}, "Holding SyncTimedOut"},
 		"a skip waits for syncTimeout":                {[]edit{pushed, skipped, cancelled}, "Holding WaitingForSync"},
 		"a skip ends the wait afterward":              {[]edit{pushed, skipped, overdue, cancelled}, "Holding CleaningUp ReleaseClaim"},

@@ -28,9 +28,9 @@ var confirmRules = [...]func(*clusterSnapshot) (Step, bool){
 // of a pool changes, and does not update that of a paused one.
 func awaitTopology(s *clusterSnapshot) (Step, bool) {
 	step := s.Replacement.awaitTopology()
-	pool, held := find(s.planned, func(o Owner) bool { return o.Held })
+	pool, held := find(s.planned, func(o NodeGroup) bool { return o.Held })
 	if held && s.Replacement.LastHooksPending && s.Claim.State == ClaimOurs {
-		step.Action, step.Owner = Settle, pool.ID()
+		step.Action, step.Group = Settle, pool.ID()
 	}
 	return step, s.Replacement.TopologyPending
 }
@@ -38,12 +38,12 @@ func awaitTopology(s *clusterSnapshot) (Step, bool) {
 func awaitSecondRead(s *clusterSnapshot) (Step, bool) {
 	step := Step{
 		Phase: policy.Verifying, Reason: policy.ReasonConfirming, Message: "all machines are upgraded, and the hub checks them once more",
-		AllProven: true, Recheck: s.now,
+		AllVerified: true, Recheck: s.now,
 	}
-	if s.ProvenSince.IsZero() {
+	if s.VerifiedSince.IsZero() {
 		return step, true
 	}
-	again := s.ProvenSince.Add(ConfirmAfter)
+	again := s.VerifiedSince.Add(ConfirmAfter)
 	step.Recheck, step.WaitUntil = again, again
 	return step, s.now.Before(again)
 }
@@ -66,8 +66,8 @@ func (s *clusterSnapshot) confirm() Step {
 	if step, found := s.setTemplateReleases(); found {
 		return step
 	}
-	during := Step{Phase: policy.Verifying, Reason: policy.ReasonCleaningUp, Message: "verified; removing upgrade annotations", AllProven: true}
-	done := Step{Phase: policy.Succeeded, Reason: policy.ReasonProven, AllProven: true, Versions: s.planned.versions()}
+	during := Step{Phase: policy.Verifying, Reason: policy.ReasonCleaningUp, Message: "verified; removing upgrade annotations", AllVerified: true}
+	done := Step{Phase: policy.Succeeded, Reason: policy.ReasonProven, AllVerified: true, Versions: s.planned.versions()}
 	switch {
 	case Started(s.planned):
 		done.Message = "the upgrade is complete"

@@ -107,7 +107,7 @@ func (d Deferral) wait(now time.Time, waveOpen bool) policy.Waiting {
 	if isOverdue {
 		message += "; this has lasted for more than " + text.Duration(policy.DeferralPatience)
 	}
-	return policy.Waiting{Reason: policy.ReasonDeferredByOwner, Message: message, Until: until, NeedsPerson: isOverdue}
+	return policy.Waiting{Reason: policy.ReasonDeferredByOwner, Message: message, Until: until, RequiresAction: isOverdue}
 }
 
 // limitedWait adds Max to the message of a request. until is when the request ends, or zero if that is unknown.
@@ -121,7 +121,7 @@ func (d Deferral) limitedWait(message string, until, now time.Time, waveOpen boo
 		message += fmt.Sprintf("; the deferral applies until %s (deferral.max: %s)", end.UTC().Format(time.RFC3339), text.Setting(d.Max))
 	}
 	return policy.Waiting{
-		Reason: policy.ReasonDeferredByOwner, Message: message, Until: until, NeedsPerson: until.IsZero() && !waveOpen,
+		Reason: policy.ReasonDeferredByOwner, Message: message, Until: until, RequiresAction: until.IsZero() && !waveOpen,
 	}
 }
 

@@ -149,7 +149,7 @@ func TestDeferralReportsItsExpiryOrRequiresAction(t *testing.T) {
 			got := cluster.Next(o, noon)
 			want := cluster.Step{
 				Action: cluster.None, Phase: policy.Deferred, Reason: policy.ReasonDeferredByOwner, Message: c.message,
-				WaitUntil: c.until, Recheck: c.until, NeedsPerson: c.until.IsZero(), Settled: true, DeferralCounts: c.counts,
+				WaitUntil: c.until, Recheck: c.until, RequiresAction: c.until.IsZero(), Settled: true, DeferralCounts: c.counts,
 				NextMachine: "cp-0",
 			}
 			if diff := cmp.Diff(want, got); diff != "" {

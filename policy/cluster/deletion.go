@@ -9,7 +9,7 @@ import (
 
 // nothingPlanned reports whether the order excludes every node group. It is false if all pools were deleted after planning.
 func (s *clusterSnapshot) nothingPlanned() bool {
-	return len(s.planned) == 0 && !slices.ContainsFunc(s.all, func(o Owner) bool { return o.Gone })
+	return len(s.planned) == 0 && !slices.ContainsFunc(s.all, func(o NodeGroup) bool { return o.Gone })
 }
 
 // releaseDeletedGroup returns the write that removes a hold or an upgrade request from a node group that is being deleted. The hold would block the
@@ -21,7 +21,7 @@ func (s *clusterSnapshot) releaseDeletedGroup(during Step) (Step, bool) {
 			during.Action = Settle
 			return during, true
 		case o.Gone && o.hasOwnRequest():
-			during.Action, during.Owner = WithdrawOwner, o.ID()
+			during.Action, during.Group = WithdrawOwner, o.ID()
 			return during, true
 		}
 	}
@@ -29,6 +29,6 @@ func (s *clusterSnapshot) releaseDeletedGroup(during Step) (Step, bool) {
 }
 
 // HoldBlocksDeletion reports whether Settle removes the hold of a pool because the pool or its cluster is being deleted.
-func (o Owner) HoldBlocksDeletion(clusterDeleting bool) bool {
+func (o NodeGroup) HoldBlocksDeletion(clusterDeleting bool) bool {
 	return o.Held && !o.Replacement.HoldMustStay && (clusterDeleting || o.Deleting)
 }

@@ -45,12 +45,12 @@ func (s *clusterSnapshot) awaitsDrain() bool {
 
 // newNodesWork is false if a drain may be blocked because evicted Pods do not become ready on the upgraded nodes.
 func (s *clusterSnapshot) newNodesWork() bool {
-	return s.NewPods.Status != False && !slices.ContainsFunc(s.UpgradedMachines(), func(m Machine) bool { return !m.Proven.Good() })
+	return s.NewPods.Status != False && !slices.ContainsFunc(s.UpgradedMachines(), func(m Machine) bool { return !m.Verified.Good() })
 }
 
 // UpgradedMachines returns the machines that have got the target.
 func (o *Observation) UpgradedMachines() (all []Machine) {
-	for _, group := range o.Owners {
+	for _, group := range o.Groups {
 		for _, m := range group.Machines {
 			fromEarlierPatch := m.Created.IsZero() && version.Downgrades(group.Version, m.Kubelet) // A channel keeps its name.
 			if m.Release == group.Target && !fromEarlierPatch {
@@ -66,7 +66,7 @@ func (o *Observation) NeedsNewPods(now time.Time) bool {
 	if o.StartedAt.IsZero() || Final(o.Phase) || o.attemptFailedLocally() {
 		return false
 	}
-	if m, found := nodeGroups(o.Owners).quarantined(); found {
+	if m, found := nodeGroups(o.Groups).quarantined(); found {
 		return o.Recovery.Automatic && m.Cause == policy.ReasonDrainBlocked
 	}
 	switch {

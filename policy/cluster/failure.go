@@ -60,7 +60,7 @@ func (s *clusterSnapshot) awaitsChecksBefore() bool {
 	_, checking := policy.Unpassed(s.Checks, policy.BeforeCluster)
 	next, unfinished := s.planned.next()
 	verifying := unfinished && next.Upgraded()
-	return checking && !verifying && !slices.ContainsFunc(s.all, Owner.InProgress)
+	return checking && !verifying && !slices.ContainsFunc(s.all, NodeGroup.InProgress)
 }
 
 // recovered moves a failed cluster to Succeeded once it is at the target, regardless of who upgraded it. This also takes two
@@ -70,15 +70,15 @@ func (s *clusterSnapshot) recovered() Step {
 	if s.RolledBackBy != "" {
 		return step // A correction in place installs a later revision, which would pass for the target that has failed.
 	}
-	unfinished := slices.ContainsFunc(s.planned, func(o Owner) bool { return !o.done() })
+	unfinished := slices.ContainsFunc(s.planned, func(o NodeGroup) bool { return !o.done() })
 	if !s.Reachable || !s.Present || s.nothingPlanned() || unfinished || !s.Health.Good() || s.isChecked(policy.AfterCluster) {
 		return step
 	}
 	if wait, found := s.unconfirmed(); found {
-		step.AllProven, step.Recheck = wait.AllProven, wait.Recheck
+		step.AllVerified, step.Recheck = wait.AllVerified, wait.Recheck
 		return step
 	}
-	step.Phase, step.Reason, step.Versions, step.AllProven = policy.Succeeded, policy.ReasonUpgradedElsewhere, s.planned.versions(), true
+	step.Phase, step.Reason, step.Versions, step.AllVerified = policy.Succeeded, policy.ReasonUpgradedElsewhere, s.planned.versions(), true
 	step.Message = "the cluster reached the target after it had failed: " + Fault(s.Message) + s.evidenceText()
 	return step
 }

@@ -30,7 +30,7 @@ func TestProgressDeadlineFailsClusterOnlyWhileWorkIsAllowed(t *testing.T) {
 		},
 		"not a moment before": {with(inProgress, worked(3*time.Hour, noon.Add(time.Second-time.Hour))), "Progressing Upgrading"},
 		"the machine in progress finishes": {
-			with(late, change("cp", func(o *cluster.Owner) { o.HasTo, o.Ours, o.To = false, false, "" })),
+			with(late, change("cp", func(o *cluster.NodeGroup) { o.HasTo, o.Ours, o.To = false, false, "" })),
 			"Failed ProgressDeadlineExceeded",
 		},
 		"whatever the cluster waits for, when it might work": {

@@ -32,7 +32,7 @@ func FuzzNext(f *testing.F) {
 			}
 			return
 		}
-		if step.Phase == policy.Succeeded && o.Phase != policy.Succeeded && (len(o.Owners) == 0 || o.ProvenSince.IsZero()) {
+		if step.Phase == policy.Succeeded && o.Phase != policy.Succeeded && (len(o.Groups) == 0 || o.VerifiedSince.IsZero()) {
 			t.Fatalf("a success from nothing: %+v", o)
 		}
 		later := noon.Add(time.Duration(len(data)) * 7 * time.Second)
@@ -77,31 +77,31 @@ func fromBytes(data []byte) cluster.Observation {
 			cluster.ClaimOurs, cluster.ClaimNone,
 			cluster.ClaimOther,
 		}[next(3)]},
-		NotAfter: instant(), StartedAt: instant(), ProvenSince: instant(), StartBefore: instant(), Health: verdict(),
+		NotAfter: instant(), StartedAt: instant(), VerifiedSince: instant(), StartBefore: instant(), Health: verdict(),
 	}
 	o.ProviderAbsent, o.EngineAbsent, o.Method, o.Together = !likely(), !likely(), policy.MethodOf(!likely()), yes()
 	o.Deferral.OwnerRequest = cluster.OwnerRequest{Hold: !likely(), Problem: []string{"", "", "", "odd"}[next(4)], DeferUntil: instant()}
 	o.Deferral.Since, o.Deferral.Max, o.WaveOpen = instant(), time.Duration(next(3))*time.Hour, yes()
 	o.BeforeStart = []cluster.BeforeStart{"", cluster.BeforeStartWait, cluster.BeforeStartFail}[next(3)]
-	o.SilentSince = instant()
+	o.UnreachableSince = instant()
 	o.ProgressDeadline, o.Worked = time.Duration(next(3))*time.Hour, policy.Clock{Elapsed: time.Duration(next(3)) * time.Hour, Since: instant()}
 	for i := 0; len(data) > 0; i++ {
-		owner := cluster.Owner{
+		group := cluster.NodeGroup{
 			Kind: "Kind", Name: fmt.Sprint(i), Role: []cluster.Role{cluster.ControlPlane, cluster.Workers, "odd"}[next(3)],
 			Target: text, Version: []string{latest, "v1.33", "", "odd"}[next(4)], Present: likely(), Deleting: !likely(),
 			Paused: []string{"", "spec.paused"}[next(8)/7], Held: !likely(), Released: !likely(), HasTo: yes(), Ours: yes(), PlanMatches: yes(), Replicas: next(4), Health: verdict(),
 			GrantedAt: instant(), MovedAt: instant(),
 		}
-		owner.To = []string{text, "", "odd"}[next(3)]
+		group.To = []string{text, "", "odd"}[next(3)]
 		for k := range next(4) {
-			owner.Machines = append(owner.Machines, cluster.Machine{
-				Name: fmt.Sprintf("m-%d-%d", i, k), Proven: verdict(), InFlight: yes(), Requested: yes(), Quarantined: !likely(), Leftovers: yes(),
+			group.Machines = append(group.Machines, cluster.Machine{
+				Name: fmt.Sprintf("m-%d-%d", i, k), Verified: verdict(), InFlight: yes(), Requested: yes(), Quarantined: !likely(), Leftovers: yes(),
 				Kubelet: []string{latest, old, "odd"}[next(3)], Architecture: "amd64", Release: []string{text, ""}[next(2)],
 			})
 		}
-		o.Owners = append(o.Owners, owner)
+		o.Groups = append(o.Groups, group)
 		o.ProviderOrders = append(o.ProviderOrders, cluster.ProviderOrders{
-			Owner: owner.ID(), HasTo: !likely(), Release: []string{"", text}[next(2)], Stale: yes(), Previous: text, CanReturn: yes(),
+			Group: group.ID(), HasTo: !likely(), Release: []string{"", text}[next(2)], Stale: yes(), Previous: text, CanReturn: yes(),
 		})
 	}
 	return o

@@ -22,7 +22,7 @@ import (
 func (o Observation) Guard(id string, now time.Time) string {
 	var s clusterSnapshot
 	s.load(&o, now)
-	next, found := find(s.planned, func(o Owner) bool { return o.ID() == id })
+	next, found := find(s.planned, func(o NodeGroup) bool { return o.ID() == id })
 	if !found {
 		return id + " is no longer part of the upgrade"
 	}
@@ -53,12 +53,12 @@ func (s *clusterSnapshot) wouldDowngrade() (Step, bool) {
 	return Step{}, false
 }
 
-func (s *clusterSnapshot) awaitsWrite(o Owner) bool {
+func (s *clusterSnapshot) awaitsWrite(o NodeGroup) bool {
 	return o.Present && !o.done() && s.rules().awaitsWrite(s, o)
 }
 
 // newerThanTarget describes the part of a node group that its target would downgrade; empty if there is none.
-func (s *clusterSnapshot) newerThanTarget(o Owner) string {
+func (s *clusterSnapshot) newerThanTarget(o NodeGroup) string {
 	if o.Version == "" {
 		return ""
 	}
@@ -83,11 +83,11 @@ func (s *clusterSnapshot) newerThanTarget(o Owner) string {
 func (s *clusterSnapshot) versionSkew() policy.Waiting {
 	next, _ := s.planned.next()
 	w := s.skewOf(next)
-	w.NeedsPerson = w.Reason == policy.ReasonSkewTooWide && s.Phase == policy.Deferred
+	w.RequiresAction = w.Reason == policy.ReasonSkewTooWide && s.Phase == policy.Deferred
 	return w
 }
 
-func (s *clusterSnapshot) skewOf(next Owner) policy.Waiting {
+func (s *clusterSnapshot) skewOf(next NodeGroup) policy.Waiting {
 	if next.Version == "" { // Avoid the cost of the error.
 		return policy.Waiting{}
 	}
@@ -103,7 +103,7 @@ func (s *clusterSnapshot) skewOf(next Owner) policy.Waiting {
 
 // skipsMinor is the wait of a control plane that is more than one minor version behind its target. others are the versions of its API
 // servers.
-func skipsMinor(o Owner, target version.Version, others []string) policy.Waiting {
+func skipsMinor(o NodeGroup, target version.Version, others []string) policy.Waiting {
 	for _, text := range append(o.versions(), others...) {
 		if v, err := version.Parse(text); err == nil && target.Minors(v) > 1 {
 			return waiting(policy.ReasonSkewTooWide, "%s is at %s: a control plane is upgraded to %s one minor version at a time", o.ID(), v, target)
@@ -123,7 +123,7 @@ func leavesWorkersBehind(target version.Version, workers []string) policy.Waitin
 }
 
 // passesControlPlane is the wait of workers whose control plane is older than their target, or of an unknown version.
-func passesControlPlane(workers Owner, target version.Version, controlPlane []string) policy.Waiting {
+func passesControlPlane(workers NodeGroup, target version.Version, controlPlane []string) policy.Waiting {
 	for _, text := range controlPlane {
 		if v, err := version.Parse(text); err != nil || target.Minors(v) > 0 {
 			return waiting(policy.ReasonControlPlaneBehind, "%s at %s would be newer than the control plane, which runs %q",
@@ -145,7 +145,7 @@ func (s *clusterSnapshot) versionsOf(role Role) []string {
 }
 
 // versions returns the versions that a node group runs and that its new machines would get.
-func (o Owner) versions() []string {
+func (o NodeGroup) versions() []string {
 	var versions []string
 	for _, m := range o.Machines {
 		versions = append(versions, m.Kubelet)

@@ -16,7 +16,7 @@ import (
 
 // runs sets the kubelet version of all machines of a node group.
 func runs(name, kubelet string) edit {
-	return change(name, func(o *cluster.Owner) {
+	return change(name, func(o *cluster.NodeGroup) {
 		for i := range o.Machines {
 			o.Machines[i].Kubelet = kubelet
 		}
@@ -25,7 +25,7 @@ func runs(name, kubelet string) edit {
 
 // wants sets the target of a node group.
 func wants(name, version string) edit {
-	return change(name, func(o *cluster.Owner) { o.Target, o.Version = "channel="+version[1:]+"-classic/stable", version })
+	return change(name, func(o *cluster.NodeGroup) { o.Target, o.Version = "channel="+version[1:]+"-classic/stable", version })
 }
 
 func TestUpgradeRespectsVersionSkew(t *testing.T) {
@@ -106,8 +106,8 @@ func TestUpgradeContinuesAcrossMaintenanceWindows(t *testing.T) {
 			t.Errorf("the first window is over: %s(%s)", w.o.Phase, w.o.Reason)
 		}
 		count := 0
-		for _, o := range w.o.Owners {
-			count += len(slices.DeleteFunc(slices.Clone(o.Machines), func(m cluster.Machine) bool { return !m.Proven.Good() }))
+		for _, o := range w.o.Groups {
+			count += len(slices.DeleteFunc(slices.Clone(o.Machines), func(m cluster.Machine) bool { return !m.Verified.Good() }))
 		}
 		done = append(done, count)
 	}

@@ -29,7 +29,7 @@ func (inPlace) conflict(s *clusterSnapshot) policy.Waiting {
 			return upgradedByOthers(machine.Name)
 		}
 	}
-	if o, found := find(s.planned, func(o Owner) bool { return o.ForeignChange != "" }); found && s.ForeignMachine == "" {
+	if o, found := find(s.planned, func(o NodeGroup) bool { return o.ForeignChange != "" }); found && s.ForeignMachine == "" {
 		return waiting(policy.ReasonForeignUpgrade, "%s: %s", o.ID(), o.ForeignChange)
 	}
 	return upgradedByOthers(s.ForeignMachine)
@@ -56,16 +56,16 @@ func (inPlace) methodBlocker(s *clusterSnapshot) policy.Waiting {
 
 func (inPlace) health(s *clusterSnapshot) Verdict { return s.Health }
 
-func (inPlace) start(s *clusterSnapshot, o Owner) Step {
+func (inPlace) start(s *clusterSnapshot, o NodeGroup) Step {
 	if w := cmp.Or(o.awaitRunningRefresh(), upgradedByOthers(s.ForeignMachine)); w.Reason != "" {
 		return s.wait(w)
 	}
-	other, found := find(s.all, func(other Owner) bool { return other.ID() != o.ID() && other.busy() })
+	other, found := find(s.all, func(other NodeGroup) bool { return other.ID() != o.ID() && other.busy() })
 	again, unhealthy := o.GrantedAt.Add(Quiet), s.notHealthy()
 	switch {
 	case found && other.lacksMachines():
 		step := progressing(policy.ReasonStarting, "%s lacks a machine: %s is upgraded first", other.ID(), o.ID())
-		step.Action, step.Owner = WithdrawOwner, other.ID()
+		step.Action, step.Group = WithdrawOwner, other.ID()
 		return step
 	case found:
 		return o.waitFor(other, s.all.inFlight())
@@ -86,7 +86,7 @@ func (inPlace) start(s *clusterSnapshot, o Owner) Step {
 }
 
 // refreshTargets describes the targets of the machines. With several architectures, there is a revision for each.
-func (o Owner) refreshTargets() string {
+func (o NodeGroup) refreshTargets() string {
 	if !o.anyMachine(func(m Machine) bool { return m.RevisionTarget != "" }) {
 		return o.Target
 	}
@@ -100,7 +100,7 @@ func (o Owner) refreshTargets() string {
 
 // awaitRunningRefresh returns the wait for a refresh that must finish before its node group gets another target
 // (invariant "Nothing is left behind").
-func (o Owner) awaitRunningRefresh() policy.Waiting {
+func (o NodeGroup) awaitRunningRefresh() policy.Waiting {
 	machine, busy := o.inFlight()
 	switch {
 	case !busy, o.hasTarget():
@@ -125,7 +125,7 @@ func (inPlace) prepare(s *clusterSnapshot, step Step) Step {
 	renewal := s.StartBefore.Add(-Permission / 2)
 	due := !s.now.Before(renewal) && until.After(s.StartBefore)
 	if due || s.StartBefore.After(end) {
-		step.Action, step.Owner, step.Until = SetPermission, "", until
+		step.Action, step.Group, step.Until = SetPermission, "", until
 		return step
 	}
 	if s.NotAfter.IsZero() || s.StartBefore.Before(s.NotAfter.Truncate(time.Second)) {
@@ -182,11 +182,11 @@ func (r inPlace) withdraw(s *clusterSnapshot, during Step) (Step, bool) {
 	}
 	for _, o := range slices.Backward(s.planned) {
 		if o.hasOwnRequest() && o.Present {
-			during.Action, during.Owner = WithdrawOwner, o.ID()
+			during.Action, during.Group = WithdrawOwner, o.ID()
 			return during, true
 		}
 	}
-	if slices.ContainsFunc(s.all, func(o Owner) bool { return o.anyMachine(Machine.awaitsRefresh) }) {
+	if slices.ContainsFunc(s.all, func(o NodeGroup) bool { return o.anyMachine(Machine.awaitsRefresh) }) {
 		return r.suspend(s, during)
 	}
 	return Step{}, false
@@ -200,13 +200,13 @@ func (r inPlace) cleanUp(s *clusterSnapshot, during, end Step) (Step, bool) {
 		return during.finishing(machine), true
 	}
 	machines := s.all.clearable()
-	requested := slices.ContainsFunc(s.all, func(o Owner) bool { return o.Present && o.Ours })
+	requested := slices.ContainsFunc(s.all, func(o NodeGroup) bool { return o.Present && o.Ours })
 	orders, returns := find(s.ProviderOrders, ProviderOrders.returnable)
 	switch {
 	case requested || len(machines) > 0 || !s.StartBefore.IsZero():
 		during.Action, during.Machines = Settle, machines
 	case returns && end.Phase == policy.Succeeded:
-		during.Action, during.Owner = ReturnRelease, orders.Owner
+		during.Action, during.Group = ReturnRelease, orders.Group
 	default:
 		return Step{}, false
 	}
@@ -216,7 +216,7 @@ func (r inPlace) cleanUp(s *clusterSnapshot, during, end Step) (Step, bool) {
 // unfinishedText warns about the limitations of Canonical Kubernetes between the refresh of the first control plane node and that
 // of the last node.
 func (inPlace) unfinishedText(s *clusterSnapshot) string {
-	refreshed := func(o Owner) bool { return o.Role == ControlPlane && o.Verified() > 0 }
+	refreshed := func(o NodeGroup) bool { return o.Role == ControlPlane && o.Verified() > 0 }
 	if s.Brief || !slices.ContainsFunc(s.all, refreshed) || !s.hasOldNodes() {
 		return ""
 	}
@@ -229,17 +229,17 @@ func (inPlace) awaitUnstoppable(*clusterSnapshot, Step) (Step, bool) { return St
 
 func (inPlace) stopped(s *clusterSnapshot) bool { return !s.StartBefore.After(s.now) }
 
-func (inPlace) awaitsWrite(_ *clusterSnapshot, o Owner) bool { return o.needsRefresh() }
+func (inPlace) awaitsWrite(_ *clusterSnapshot, o NodeGroup) bool { return o.needsRefresh() }
 
 // mayReplaceNewer allows for a channel, whose latest release may be newer than the version of the plan.
-func (inPlace) mayReplaceNewer(s *clusterSnapshot, o Owner, m Machine) bool {
+func (inPlace) mayReplaceNewer(s *clusterSnapshot, o NodeGroup, m Machine) bool {
 	if version.LaterMinor(m.Kubelet, o.Version) {
 		return false
 	}
 	asNew := func(peer Machine) bool { return peer.Release == o.Target && version.Fits(peer.Kubelet, m.Kubelet) }
 	refreshed := o.Ours && m.attempted()
 	releasesRemoved := s.started && !s.NotBefore.IsZero() // for refreshedAfter
-	return refreshed || releasesRemoved || slices.ContainsFunc(s.all, func(group Owner) bool { return group.anyMachine(asNew) })
+	return refreshed || releasesRemoved || slices.ContainsFunc(s.all, func(group NodeGroup) bool { return group.anyMachine(asNew) })
 }
 
 // attempted reports whether a refresh was sent to the machine.
@@ -247,6 +247,6 @@ func (m Machine) attempted() bool { return m.InFlight || m.Attempts > 0 }
 
 // hasOldNodes reports whether some nodes are not upgraded yet, or are not part of the upgrade.
 func (s *clusterSnapshot) hasOldNodes() bool {
-	behind := func(o Owner) bool { return o.Present && o.Verified() < len(o.Machines) }
+	behind := func(o NodeGroup) bool { return o.Present && o.Verified() < len(o.Machines) }
 	return s.Order == policy.ControlPlaneOnly || slices.ContainsFunc(s.all, behind)
 }

@@ -20,7 +20,7 @@ const noInstanceAdvice = "A new machine has got no instance: the likely causes a
 func (s *clusterSnapshot) getsNoInstance() bool {
 	overdue := false
 	for _, o := range s.all {
-		starting := func(m Machine) bool { return !m.Created.IsZero() && !m.Proven.Good() }
+		starting := func(m Machine) bool { return !m.Created.IsZero() && !m.Verified.Good() }
 		if o.anyMachine(func(m Machine) bool { return starting(m) && !m.NoInstance }) {
 			return false
 		}

@@ -54,7 +54,7 @@ func (k K8sd) write() Action {
 
 // RefreshesControlPlane reports whether this upgrade has a request on the control plane, or waits for one of its machines.
 func (o Observation) RefreshesControlPlane() bool {
-	return o.Claim.State == ClaimOurs && slices.ContainsFunc(o.Owners, func(g Owner) bool { return g.Role == ControlPlane && g.busy() })
+	return o.Claim.State == ClaimOurs && slices.ContainsFunc(o.Groups, func(g NodeGroup) bool { return g.Role == ControlPlane && g.busy() })
 }
 
 // k8sdBlocker returns the wait for k8sd that the hub cannot end. It defers the cluster, and is no evidence against the release.
@@ -69,7 +69,7 @@ func (s *clusterSnapshot) k8sdBlocker() policy.Waiting {
 	w := waiting(policy.ReasonWaitingForK8sd, "%s", k.Message)
 	overdue := k.State == K8sdCountsNodes && s.Phase == policy.Deferred && s.Reason == w.Reason
 	if overdue || k.State == K8sdStuck || k.State == K8sdObstructs {
-		w.NeedsPerson = true
+		w.RequiresAction = true
 		w.Message += ". In the workload cluster, run: " + k.Command
 	}
 	return w
@@ -112,7 +112,7 @@ func (s *clusterSnapshot) underClaim(step Step) Step {
 		return s.wait(w)
 	}
 	step.Action = TakeClaim
-	step.Owner = ""
+	step.Group = ""
 	return step
 }
 

@@ -30,7 +30,7 @@ func TestOnlyAnUpgradeThatK8sdDoesNotCompleteRequiresAction(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := clusterSnapshot{K8sd: tc.k8sd, Phase: tc.phase, Reason: policy.ReasonWaitingForK8sd}
 			w := s.k8sdBlocker()
-			if diff := cmp.Diff(tc.want, result{w.Reason != "", w.NeedsPerson}); diff != "" {
+			if diff := cmp.Diff(tc.want, result{w.Reason != "", w.RequiresAction}); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
@@ -49,13 +49,13 @@ func TestAFinishedUpgradeIsDeletedWhileTheControlPlaneIsRefreshed(t *testing.T) 
 		"the Upgrade is open":       {change: func(o *Observation) { o.K8sd.State = K8sdUpgradesFeatures }},
 		"the cluster is paused":     {change: func(o *Observation) { o.Paused = true }},
 		"another has the claim":     {change: func(o *Observation) { o.Claim.State = ClaimOther }},
-		"a worker is refreshed":     {change: func(o *Observation) { o.Owners[0].Role = Workers }},
-		"no machine is refreshed":   {change: func(o *Observation) { o.Owners[0].Machines = nil }},
+		"a worker is refreshed":     {change: func(o *Observation) { o.Groups[0].Role = Workers }},
+		"no machine is refreshed":   {change: func(o *Observation) { o.Groups[0].Machines = nil }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := clusterSnapshot{
 				Access: true, Claim: Claim{State: ClaimOurs}, K8sd: K8sd{State: K8sdObstructs, MayWrite: true},
-				Owners: []Owner{{Role: ControlPlane, Machines: []Machine{{InFlight: true}}}},
+				Groups: []NodeGroup{{Role: ControlPlane, Machines: []Machine{{InFlight: true}}}},
 			}
 			tc.change(&s.Observation)
 			if diff := cmp.Diff(tc.want, s.withIdleWrite(Step{Action: tc.action}).Action); diff != "" {

@@ -163,7 +163,7 @@ func (s *clusterSnapshot) deniedWrite(patience time.Duration) LocalFailure {
 	switch {
 	case s.Intent != policy.Run, s.now.Before(s.Recovery.Last.retryAt()):
 	case s.all.inFlight() != "", s.commitPending(), !s.newNodesWork():
-	case slices.ContainsFunc(s.all, Owner.InProgress) && !s.rules().stopped(s):
+	case slices.ContainsFunc(s.all, NodeGroup.InProgress) && !s.rules().stopped(s):
 	case s.FailedRequest.Message != "" && s.FailedRequest.For >= patience:
 		return LocalFailure{Reason: policy.ReasonWriteDenied, Message: s.FailedRequest.Message}
 	case s.DryRunDenied && Started(s.all):
@@ -178,7 +178,7 @@ func (s *clusterSnapshot) deferLocally() Step {
 		return s.followIntent()
 	}
 	last := s.Recovery.Last
-	end := Step{Phase: policy.Deferred, Reason: last.Reason, Message: last.Message, NeedsPerson: s.localFailureIsOverdue()}
+	end := Step{Phase: policy.Deferred, Reason: last.Reason, Message: last.Message, RequiresAction: s.localFailureIsOverdue()}
 	during := end
 	if last.Reason != policy.ReasonWriteDenied {
 		during.Phase = policy.Holding
@@ -196,7 +196,7 @@ func (s *clusterSnapshot) awaitLocalCause() policy.Waiting {
 	if last.Reason == "" {
 		return policy.Waiting{}
 	}
-	w := policy.Waiting{Reason: last.Reason, NeedsPerson: s.localFailureIsOverdue()}
+	w := policy.Waiting{Reason: last.Reason, RequiresAction: s.localFailureIsOverdue()}
 	removes := last.Reason == policy.ReasonDrainBlocked || last.Reason == policy.ReasonDeletionBlocked
 	switch {
 	case s.staysReverted():
@@ -237,5 +237,5 @@ func (s *clusterSnapshot) staysReverted() bool {
 	if s.Recovery.Last.Reason != policy.ReasonWriteReverted {
 		return false
 	}
-	return s.Replacement.Commit != nil || slices.ContainsFunc(s.all, func(o Owner) bool { return o.Replacement.Spec == SpecOutdated })
+	return s.Replacement.Commit != nil || slices.ContainsFunc(s.all, func(o NodeGroup) bool { return o.Replacement.Spec == SpecOutdated })
 }

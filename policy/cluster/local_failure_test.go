@@ -21,7 +21,7 @@ func TestAFailureIsLocalByWhatHasHappened(t *testing.T) {
 	}
 	notStarted, deletion := policy.ReasonRefreshNotStarted, policy.ReasonDeletionBlocked
 	timedOut, upgraded := worked(5*time.Hour, noon), finished("cp")
-	unverified := machine("cp", 0, func(m *cluster.Machine) { m.Proven.Status = cluster.False })
+	unverified := machine("cp", 0, func(m *cluster.Machine) { m.Verified.Status = cluster.False })
 	deleting := func(o *cluster.Observation) {
 		o.Method, o.Deletion = policy.Replace, cluster.Deletion{Message: "volumes", Since: noon}
 	}

@@ -18,16 +18,16 @@ type methodRules interface {
 	// health returns the health verdict that must be True before a node group starts.
 	health(s *clusterSnapshot) Verdict
 	// awaitsWrite reports whether an unfinished node group cannot reach the target without a further write or refresh.
-	awaitsWrite(s *clusterSnapshot, o Owner) bool
+	awaitsWrite(s *clusterSnapshot, o NodeGroup) bool
 	// mayReplaceNewer reports whether it is no downgrade to give the target to a machine with a newer kubelet.
-	mayReplaceNewer(s *clusterSnapshot, o Owner, m Machine) bool
+	mayReplaceNewer(s *clusterSnapshot, o NodeGroup, m Machine) bool
 
 	// start returns the step for a node group that is next and was not started.
-	start(s *clusterSnapshot, o Owner) Step
+	start(s *clusterSnapshot, o NodeGroup) Step
 	// prepare returns a write that must precede a step of a claimed cluster, or that step.
 	prepare(s *clusterSnapshot, step Step) Step
 	// progress returns the step for a node group that was started.
-	progress(s *clusterSnapshot, o Owner) Step
+	progress(s *clusterSnapshot, o NodeGroup) Step
 	// failure returns the step for a cluster that has failed. timedOut means that the progress deadline has passed.
 	failure(s *clusterSnapshot, timedOut bool) (Step, bool)
 	// observesDrains reports whether a drain continues after the upgrade has stopped, so that its end can be seen.

@@ -70,7 +70,7 @@ func Next(o Observation, now time.Time) Step {
 	if step.Action != None {
 		step.Recheck, step.Starts = now, o.StartedAt.IsZero()
 	}
-	step.NeedsPerson = step.NeedsPerson || policy.RequiresAction(step.Reason)
+	step.RequiresAction = step.RequiresAction || policy.RequiresAction(step.Reason)
 	step.Settled = step.Settled || step.Action == None && !s.annotated && (o.Reachable || o.StartedAt.IsZero())
 	if !Final(step.Phase) && step.Phase != policy.Verifying || step.Phase == policy.Failed {
 		step.NextMachine = s.rules().nextMachine(s)
@@ -105,11 +105,11 @@ func unusedSnapshot() *clusterSnapshot {
 
 // load overwrites every field of the snapshot.
 func (s *clusterSnapshot) load(o *Observation, now time.Time) {
-	o.Owners = nodeGroups(o.Owners).endOverdue(now)
+	o.Groups = nodeGroups(o.Groups).endOverdue(now)
 	s.Observation = *o
-	s.now, s.all, s.planned = now, o.Owners, s.rules().prioritize(nodeGroups(o.Owners).inOrder(o.Order))
+	s.now, s.all, s.planned = now, o.Groups, s.rules().prioritize(nodeGroups(o.Groups).inOrder(o.Order))
 	s.started = !o.StartedAt.IsZero() && !s.lostClaimBeforeStart()
-	s.annotated = o.Claim.State == ClaimOurs || s.commitPending() || s.proposalPending() || slices.ContainsFunc(o.Owners, func(o Owner) bool {
+	s.annotated = o.Claim.State == ClaimOurs || s.commitPending() || s.proposalPending() || slices.ContainsFunc(o.Groups, func(o NodeGroup) bool {
 		return o.Ours || o.Replacement.Marked || s.hasLeftovers(o)
 	})
 	s.started = s.started || s.annotated
@@ -219,7 +219,7 @@ func (s *clusterSnapshot) stored(settled bool) Step {
 // wait returns the step of a waiting cluster: Pending or Deferred before the start, and Holding after it. A partially
 // upgraded cluster that was deferred without cleanup stays Deferred.
 func (s *clusterSnapshot) wait(w policy.Waiting) Step {
-	step := Step{Phase: policy.Pending, Reason: w.Reason, Message: w.Message, WaitUntil: w.Until, NeedsPerson: w.NeedsPerson}
+	step := Step{Phase: policy.Pending, Reason: w.Reason, Message: w.Message, WaitUntil: w.Until, RequiresAction: w.RequiresAction}
 	deferred := s.deferredAt(w)
 	switch {
 	case s.started && s.Phase == policy.Deferred:

@@ -24,15 +24,15 @@ const (
 )
 
 // owner returns a node group with n machines at the old version.
-func owner(role cluster.Role, kind, name string, n int) cluster.Owner {
-	o := cluster.Owner{
+func owner(role cluster.Role, kind, name string, n int) cluster.NodeGroup {
+	o := cluster.NodeGroup{
 		Kind: kind, Name: name, Role: role, Target: text, Version: latest, Present: true, Replicas: n,
 		Health: cluster.Verdict{Status: cluster.True},
 	}
 	for i := range n {
 		o.Machines = append(o.Machines, cluster.Machine{
 			Name: fmt.Sprintf("%s-%d", name, i), Kubelet: old, Architecture: "amd64", Release: "channel=1.33-classic/old",
-			Proven: cluster.Verdict{Status: cluster.False, Message: "old"},
+			Verified: cluster.Verdict{Status: cluster.False, Message: "old"},
 		})
 	}
 	return o
@@ -42,19 +42,19 @@ func owner(role cluster.Role, kind, name string, n int) cluster.Owner {
 func idle() cluster.Observation {
 	return cluster.Observation{
 		Intent: policy.Run, Reachable: true, Access: true, Present: true, Health: cluster.Verdict{Status: cluster.True},
-		Owners: []cluster.Owner{
+		Groups: []cluster.NodeGroup{
 			owner(cluster.Workers, "MachineDeployment", "pool-b", 1),
 			owner(cluster.Workers, "MachineDeployment", "pool-a", 2),
 			owner(cluster.ControlPlane, "CK8sControlPlane", "cp", 3),
 		},
-		ProviderOrders: []cluster.ProviderOrders{{Owner: "MachineDeployment/pool-b"}, {Owner: "MachineDeployment/pool-a"}, {Owner: "CK8sControlPlane/cp"}},
+		ProviderOrders: []cluster.ProviderOrders{{Group: "MachineDeployment/pool-b"}, {Group: "MachineDeployment/pool-a"}, {Group: "CK8sControlPlane/cp"}},
 	}
 }
 
-func find(o *cluster.Observation, name string) *cluster.Owner {
-	for i := range o.Owners {
-		if o.Owners[i].Name == name {
-			return &o.Owners[i]
+func find(o *cluster.Observation, name string) *cluster.NodeGroup {
+	for i := range o.Groups {
+		if o.Groups[i].Name == name {
+			return &o.Groups[i]
 		}
 	}
 	return nil
@@ -77,7 +77,7 @@ func intent(i policy.Intent) edit        { return func(o *cluster.Observation) {
 func storedPhase(p policy.ClusterPhase) edit {
 	return func(o *cluster.Observation) { o.Phase, o.Reason = p, "Before" }
 }
-func proven(since time.Time) edit { return func(o *cluster.Observation) { o.ProvenSince = since } }
+func proven(since time.Time) edit { return func(o *cluster.Observation) { o.VerifiedSince = since } }
 func health(s cluster.Status) edit {
 	return func(o *cluster.Observation) { o.Health = cluster.Verdict{Status: s} }
 }
@@ -98,7 +98,7 @@ func granted(name string) edit {
 
 // grantedBefore records an earlier upgrade request that has since been removed.
 func grantedBefore(name string) edit {
-	return change(name, func(o *cluster.Owner) { o.GrantedAt = noon.Add(-time.Hour) })
+	return change(name, func(o *cluster.NodeGroup) { o.GrantedAt = noon.Add(-time.Hour) })
 }
 
 func finished(names ...string) edit {
@@ -108,19 +108,19 @@ func finished(names ...string) edit {
 			found.To, found.HasTo = "", false
 			for i := range found.Machines {
 				m := &found.Machines[i]
-				m.Release, m.Kubelet, m.Proven = text, latest, cluster.Verdict{Status: cluster.True}
+				m.Release, m.Kubelet, m.Verified = text, latest, cluster.Verdict{Status: cluster.True}
 			}
 		}
 	}
 }
 
-func change(name string, do func(*cluster.Owner)) edit {
+func change(name string, do func(*cluster.NodeGroup)) edit {
 	return func(o *cluster.Observation) { do(find(o, name)) }
 }
 
 // size scales a node group down to n machines.
 func size(name string, n int) edit {
-	return change(name, func(o *cluster.Owner) { o.Replicas, o.Machines = n, o.Machines[:n] })
+	return change(name, func(o *cluster.NodeGroup) { o.Replicas, o.Machines = n, o.Machines[:n] })
 }
 
 func machine(name string, i int, do func(*cluster.Machine)) edit {
@@ -134,7 +134,7 @@ func hasLeftovers(m *cluster.Machine) { m.Leftovers = true }
 
 type row struct {
 	edits []edit
-	// want is "Phase Reason" or "Phase Reason Action" or "Phase Reason Action Owner".
+	// want is "Phase Reason" or "Phase Reason Action" or "Phase Reason Action Group".
 	want string
 }
 
@@ -149,8 +149,8 @@ func (r row) check(t *testing.T) {
 	if step.Action != cluster.None {
 		got += " " + string(step.Action)
 	}
-	if step.Owner != "" {
-		got += " " + step.Owner
+	if step.Group != "" {
+		got += " " + step.Group
 	}
 	if diff := cmp.Diff(r.want, got); diff != "" {
 		t.Errorf("step (-want +got):\n%s\n%+v", diff, step)
@@ -229,28 +229,28 @@ func TestUnknownStateIsNeitherSuccessNorFailure(t *testing.T) {
 		},
 		"the right release with an older kubelet is not done": {
 			[]edit{claimed, finished("cp"), machine("cp", 1, func(m *cluster.Machine) {
-				m.Kubelet, m.Proven = old, cluster.Verdict{Status: cluster.False}
+				m.Kubelet, m.Verified = old, cluster.Verdict{Status: cluster.False}
 			})},
 			"Progressing Starting GrantOwner CK8sControlPlane/cp",
 		},
 		"a machine at target that is not healthy is waited for": {
 			[]edit{
 				claimed, granted("cp"), finished("cp"),
-				machine("cp", 1, func(m *cluster.Machine) { m.Proven = cluster.Verdict{} }),
+				machine("cp", 1, func(m *cluster.Machine) { m.Verified = cluster.Verdict{} }),
 			},
 			"Progressing MachineNotProven",
 		},
 		"a machine too few is waited for": {
-			[]edit{claimed, granted("cp"), finished("cp"), change("cp", func(o *cluster.Owner) { o.Replicas = 5 })},
+			[]edit{claimed, granted("cp"), finished("cp"), change("cp", func(o *cluster.NodeGroup) { o.Replicas = 5 })},
 			"Progressing OwnerScaling",
 		},
 		"no success without node groups": {
-			[]edit{func(o *cluster.Observation) { o.Owners = nil }}, "Pending OwnerMissing",
+			[]edit{func(o *cluster.Observation) { o.Groups = nil }}, "Pending OwnerMissing",
 		},
 		"no success with a missing node group": {
 			[]edit{
 				claimed, granted("cp"), finished("cp", "pool-a", "pool-b"),
-				change("pool-b", func(o *cluster.Owner) { o.Present = false }),
+				change("pool-b", func(o *cluster.NodeGroup) { o.Present = false }),
 			},
 			"Holding OwnerMissing",
 		},
@@ -278,7 +278,7 @@ func TestNodeGroupsAreUpgradedOneAtATimeControlPlaneFirst(t *testing.T) {
 		"a pool of none is done": {
 			[]edit{
 				claimed, granted("cp"), finished("cp"),
-				change("pool-a", func(o *cluster.Owner) { o.Replicas, o.Machines = 0, nil }),
+				change("pool-a", func(o *cluster.NodeGroup) { o.Replicas, o.Machines = 0, nil }),
 			},
 			"Progressing Starting GrantOwner MachineDeployment/pool-b",
 		},
@@ -292,15 +292,15 @@ func TestNodeGroupsAreUpgradedOneAtATimeControlPlaneFirst(t *testing.T) {
 			[]edit{claimed, granted("pool-a"), machine("pool-a", 0, busy)}, "Progressing WaitingForOwner",
 		},
 		"a paused node group is not changed": {
-			[]edit{claimed, granted("cp"), finished("cp"), change("pool-a", func(o *cluster.Owner) { o.Paused = "an annotation" })},
+			[]edit{claimed, granted("cp"), finished("cp"), change("pool-a", func(o *cluster.NodeGroup) { o.Paused = "an annotation" })},
 			"Holding OwnerPaused",
 		},
 		"a node group with another plan": {
-			[]edit{claimed, granted("cp"), change("cp", func(o *cluster.Owner) { o.PlanMatches = false })},
+			[]edit{claimed, granted("cp"), change("cp", func(o *cluster.NodeGroup) { o.PlanMatches = false })},
 			"Progressing Starting GrantOwner CK8sControlPlane/cp",
 		},
 		"a node group that the engine just finished is not requested again immediately": {
-			[]edit{claimed, granted("cp"), change("cp", func(o *cluster.Owner) { o.HasTo = false })},
+			[]edit{claimed, granted("cp"), change("cp", func(o *cluster.NodeGroup) { o.HasTo = false })},
 			"Progressing MachineNotProven",
 		},
 	} {
@@ -313,7 +313,7 @@ func TestCleanupRevokesNodeGroupsBeforeMachinesAndLeavesNothing(t *testing.T) {
 		"the target of a node group in progress is not changed": {
 			[]edit{
 				claimed, granted("cp"), machine("cp", 0, busy),
-				change("cp", func(o *cluster.Owner) { o.To = "channel=other" }),
+				change("cp", func(o *cluster.NodeGroup) { o.To = "channel=other" }),
 			},
 			"Holding WaitingForOwner",
 		},
@@ -420,7 +420,7 @@ func TestEverythingIsConfirmedThenCleanedUpBeforeSuccess(t *testing.T) {
 			[]edit{all, proven(noon.Add(-time.Minute))}, "Succeeded UpgradedElsewhere",
 		},
 		"the engine is not done yet": {
-			append(marks, change("pool-b", func(o *cluster.Owner) { o.HasTo, o.To = true, text })),
+			append(marks, change("pool-b", func(o *cluster.NodeGroup) { o.HasTo, o.To = true, text })),
 			"Progressing Upgrading",
 		},
 		"a machine has a new request": {append(marks, machine("cp", 0, busy)), "Progressing Upgrading"},
@@ -430,7 +430,7 @@ func TestEverythingIsConfirmedThenCleanedUpBeforeSuccess(t *testing.T) {
 	o := idle()
 	all(&o)
 	find(&o, "pool-a").Machines[0].Architecture, find(&o, "pool-a").Machines[0].Kubelet = "arm64", "v1.33.10"
-	o.ProvenSince = noon.Add(-time.Minute)
+	o.VerifiedSince = noon.Add(-time.Minute)
 	want := map[string]string{"amd64": "v1.33.9", "arm64": "v1.33.10"}
 	if diff := cmp.Diff(want, cluster.Next(o, noon).Versions); diff != "" {
 		t.Errorf("versions reached (-want +got):\n%s", diff)
@@ -501,10 +501,10 @@ func TestNextMachineIsReportedWhileNoneIsInProgress(t *testing.T) {
 			[]edit{claimed, granted("cp"), machine("cp", 1, func(m *cluster.Machine) { m.LastError = "refused" })}, "cp-1",
 		},
 		"an unverified machine": {
-			[]edit{finished("cp"), machine("cp", 2, func(m *cluster.Machine) { m.Proven = cluster.Verdict{} })}, "cp-2",
+			[]edit{finished("cp"), machine("cp", 2, func(m *cluster.Machine) { m.Verified = cluster.Verdict{} })}, "cp-2",
 		},
 		"the node group that lacks a machine": {
-			[]edit{finished("cp", "pool-a", "pool-b"), change("pool-b", func(o *cluster.Owner) { o.Replicas = 2 })},
+			[]edit{finished("cp", "pool-a", "pool-b"), change("pool-b", func(o *cluster.NodeGroup) { o.Replicas = 2 })},
 			"MachineDeployment/pool-b",
 		},
 		"none if all are verified": {[]edit{finished("cp", "pool-a", "pool-b")}, ""},
@@ -529,11 +529,11 @@ func TestHeldClusterReportsReasonAndExpiryFromTheRollout(t *testing.T) {
 	o.Hold = policy.Waiting{Reason: policy.ReasonWindowClosed, Message: "closed until then", Until: noon.Add(time.Hour)}
 	step := cluster.Next(o, noon)
 	if step.Reason != policy.ReasonWindowClosed || step.Message != "closed until then" ||
-		!step.WaitUntil.Equal(noon.Add(time.Hour)) || step.NeedsPerson {
+		!step.WaitUntil.Equal(noon.Add(time.Hour)) || step.RequiresAction {
 		t.Errorf("with an end: %+v", step)
 	}
 	o.Hold.Until = time.Time{}
-	if step := cluster.Next(o, noon); !step.NeedsPerson || !step.WaitUntil.IsZero() {
+	if step := cluster.Next(o, noon); !step.RequiresAction || !step.WaitUntil.IsZero() {
 		t.Errorf("without an end a person must act: %+v", step)
 	}
 }

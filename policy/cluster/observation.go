@@ -49,9 +49,9 @@ type Observation struct {
 	Settled bool
 	// StartedAt is when the first write was decided, or zero before that (see Step.Starts).
 	StartedAt time.Time
-	// ProvenSince is the time since which every Step has had AllProven. The caller sets it at the first such Step, and clears it
-	// at the first Step without AllProven.
-	ProvenSince time.Time
+	// VerifiedSince is the time since which every Step has had AllVerified. The caller sets it at the first such Step, and clears it
+	// at the first Step without AllVerified.
+	VerifiedSince time.Time
 	// Worked is how long work has been allowed since a machine last finished (invariant "Every level has a deadline"). The
 	// caller updates it from Step.WorkAllowed and stores it.
 	Worked policy.Clock
@@ -74,9 +74,9 @@ type Observation struct {
 	// onward, which are read from it, are not evaluated (invariant "Isolated outages").
 	Reachable    bool
 	ReachMessage string
-	// SilentSince is when the hub found the management cluster unreachable or not ready, or zero. A failed read alone does not
+	// UnreachableSince is when the hub found the management cluster unreachable or not ready, or zero. A failed read alone does not
 	// set it.
-	SilentSince time.Time
+	UnreachableSince time.Time
 	// Access means that the hub has write access. If it is false while Reachable is true, ReachMessage gives the cause.
 	Access bool
 	// Method is the upgrade method.
@@ -136,19 +136,19 @@ type Observation struct {
 	Evidence string
 	// K8sd is set for an in-place upgrade with workload access.
 	K8sd K8sd
-	// Unjoined names a control plane machine that k8sd refuses until the cluster is upgraded. Owners and Health omit such machines.
+	// Unjoined names a control plane machine that k8sd refuses until the cluster is upgraded. Groups and Health omit such machines.
 	Unjoined string
 	// TemplateReleases are the changes that the hub has yet to make.
 	TemplateReleases []TemplateRelease
 	// StartBefore is the expiry of the current permission, or zero if there is none. No machine starts at or after it.
 	StartBefore time.Time
-	// Owners are the node groups to upgrade, in any order.
-	Owners []Owner
-	// OtherKubelets are the kubelet versions of the machines outside Owners, by role.
+	// Groups are the node groups to upgrade, in any order.
+	Groups []NodeGroup
+	// OtherKubelets are the kubelet versions of the machines outside Groups, by role.
 	OtherKubelets map[Role][]string
 	// ForeignMachine names a machine that another client is upgrading through the Canonical Kubernetes providers, if any.
 	ForeignMachine string
-	// ProviderOrders are the provider annotations of all node groups, including those in Owners.
+	// ProviderOrders are the provider annotations of all node groups, including those in Groups.
 	ProviderOrders []ProviderOrders
 }
 

@@ -43,10 +43,10 @@ func (s *clusterSnapshot) nothingToRefresh() policy.Waiting {
 }
 
 // notStarted is the wait of a cluster that has not started because of a node group in which there is nothing to upgrade.
-func (o Owner) notStarted() policy.Waiting {
+func (o NodeGroup) notStarted() policy.Waiting {
 	step := o.awaitVerification()
 	if !policy.ReasonIs(step.Reason, policy.ReleasesSlot) { // No deadline would end this wait before the start.
-		return policy.Waiting{Reason: policy.ReasonMachineNotProven, Message: step.Message, NeedsPerson: step.Reason == policy.ReasonNotVerified}
+		return policy.Waiting{Reason: policy.ReasonMachineNotProven, Message: step.Message, RequiresAction: step.Reason == policy.ReasonNotVerified}
 	}
 	return policy.Waiting{Reason: step.Reason, Message: step.Message}
 }
@@ -99,7 +99,7 @@ func (all nodeGroups) notReady(allowSingleControlPlane bool) policy.Waiting {
 }
 
 // notReady returns a wait if the node group is missing, being deleted or paused.
-func (o Owner) notReady() policy.Waiting {
+func (o NodeGroup) notReady() policy.Waiting {
 	switch {
 	case !o.Present:
 		return waiting(policy.ReasonOwnerMissing, "%s no longer exists", o.ID())
@@ -133,7 +133,7 @@ func (s *clusterSnapshot) notHealthy() policy.Waiting {
 		w = waiting(policy.ReasonClusterUnhealthy, "%s", cmp.Or(health.Message, "the cluster is not healthy"))
 	}
 	if s.Phase == policy.Deferred {
-		w.NeedsPerson = s.HealthNeedsAction || reached(s.illHealthOverdueAt(), s.now)
+		w.RequiresAction = s.HealthNeedsAction || reached(s.illHealthOverdueAt(), s.now)
 	}
 	return w
 }
@@ -147,4 +147,4 @@ func (s *clusterSnapshot) illHealthOverdueAt() time.Time {
 	return s.Since.Add(localPatience)
 }
 
-func (o Owner) needsAllForQuorum() bool { return o.Replicas == 1 || o.Replicas == 2 }
+func (o NodeGroup) needsAllForQuorum() bool { return o.Replicas == 1 || o.Replicas == 2 }

@@ -14,7 +14,7 @@ import (
 // Quiet is how long a requested node group may make no progress before that is reported.
 const Quiet = time.Minute
 
-func (inPlace) progress(s *clusterSnapshot, o Owner) Step {
+func (inPlace) progress(s *clusterSnapshot, o NodeGroup) Step {
 	machine, busy := o.inFlight()
 	preparing, prepares := find(o.Machines, func(m Machine) bool { return m.Preparing })
 	switch {
@@ -37,7 +37,7 @@ func (inPlace) progress(s *clusterSnapshot, o Owner) Step {
 	case o.EngineWaits != "":
 		return progressing(policy.ReasonEngineWaits, "%s: %s", o.ID(), o.EngineWaits)
 	}
-	if m, found := find(o.Machines, func(m Machine) bool { return m.JustEnded && m.Release == o.Target && !m.Proven.Good() }); found {
+	if m, found := find(o.Machines, func(m Machine) bool { return m.JustEnded && m.Release == o.Target && !m.Verified.Good() }); found {
 		return m.awaitVerification()
 	}
 	moved := s.movedAt(o)
@@ -52,7 +52,7 @@ func (inPlace) progress(s *clusterSnapshot, o Owner) Step {
 }
 
 // movedAt returns when the engine was last seen at work on a node group. The stored times lack what has ended since the last status.
-func (s *clusterSnapshot) movedAt(o Owner) time.Time {
+func (s *clusterSnapshot) movedAt(o NodeGroup) time.Time {
 	if s.Reason == policy.ReasonEngineWaits || o.anyMachine(func(m Machine) bool { return m.JustEnded }) {
 		return s.now
 	}
@@ -64,7 +64,7 @@ func (s *clusterSnapshot) movedAt(o Owner) time.Time {
 }
 
 func (m Machine) awaitVerification() Step {
-	return progressing(policy.ReasonMachineNotProven, "%s", cmp.Or(m.Proven.Message, "machine "+m.Name+" is not verified yet"))
+	return progressing(policy.ReasonMachineNotProven, "%s", cmp.Or(m.Verified.Message, "machine "+m.Name+" is not verified yet"))
 }
 
 // retryText returns a message suffix with the last error if the machine is being retried.
@@ -76,9 +76,9 @@ func (m Machine) retryText() string {
 }
 
 // awaitVerification returns the step of a node group that is not done although all its machines have the target release.
-func (o Owner) awaitVerification() Step {
+func (o NodeGroup) awaitVerification() Step {
 	machine, busy := o.inFlight()
-	unproven, found := find(o.Machines, func(m Machine) bool { return !m.Proven.Good() })
+	unproven, found := find(o.Machines, func(m Machine) bool { return !m.Verified.Good() })
 	switch {
 	case o.Upgraded() && o.Unverified != "":
 		return progressing(policy.ReasonNotVerified, "%s", o.Unverified)

@@ -55,7 +55,7 @@ func TestClaimAndCleanupInvariantsHoldForRandomClusters(t *testing.T) {
 			checkStable(t, w.o, w.now)
 			w.engine()
 		}
-		w.o.SilentSince = time.Time{}
+		w.o.UnreachableSince = time.Time{}
 		w.o.Intent, w.o.Reachable, w.o.Access, w.o.Paused = policy.Withdraw, true, true, false
 		if w.o.Claim.State == cluster.ClaimOther {
 			w.o.Claim = cluster.Claim{}
@@ -67,7 +67,7 @@ func TestClaimAndCleanupInvariantsHoldForRandomClusters(t *testing.T) {
 		if step := w.settle(t); !step.Phase.Ended() || !step.Settled {
 			t.Fatalf("not ended: %v\n%s", step, w.log.String())
 		}
-		for _, o := range w.o.Owners {
+		for _, o := range w.o.Groups {
 			for _, m := range o.Machines {
 				if o.Ours || o.HasTo || w.o.Present && m.Leftovers || w.o.Claim.State == cluster.ClaimOurs {
 					t.Fatalf("left behind on %s: %+v\n%s", o.ID(), o, w.log.String())
@@ -101,8 +101,8 @@ func (w *simulation) disturb(t *rapid.T) {
 		w.o.Claim = cluster.Claim{}
 	}
 	w.drawOwnerRequest(t)
-	if w.o.SilentSince = (time.Time{}); !w.o.Reachable {
-		w.o.SilentSince = w.now.Add(-time.Duration(rapid.IntRange(0, 60).Draw(t, "silent for")) * time.Second)
+	if w.o.UnreachableSince = (time.Time{}); !w.o.Reachable {
+		w.o.UnreachableSince = w.now.Add(-time.Duration(rapid.IntRange(0, 60).Draw(t, "silent for")) * time.Second)
 	}
 	w.o.NotAfter = time.Time{}
 	if rare("ends") {

@@ -83,11 +83,11 @@ func (s *clusterSnapshot) proposalPending() bool {
 // propose first releases the pools that were held for a direct push, before the repository had a pushBranch. A hold stays if
 // Cluster API would replace machines without it, which is known only once it has reconciled the topology.
 func (s *clusterSnapshot) propose(step Step) Step {
-	idle, found := find(s.all, func(o Owner) bool { return o.Held && o.Replacement.Idle && o.HasObsoleteHold() })
+	idle, found := find(s.all, func(o NodeGroup) bool { return o.Held && o.Replacement.Idle && o.HasObsoleteHold() })
 	switch {
 	case found:
-		step.Action, step.Owner = Settle, idle.ID()
-	case s.Replacement.TopologyStale && slices.ContainsFunc(s.all, func(o Owner) bool { return o.Held }):
+		step.Action, step.Group = Settle, idle.ID()
+	case s.Replacement.TopologyStale && slices.ContainsFunc(s.all, func(o NodeGroup) bool { return o.Held }):
 		return s.Replacement.awaitTopology()
 	default:
 		step.Action = ProposeCommit
@@ -108,7 +108,7 @@ func (s *clusterSnapshot) awaitProposal() Step {
 	case s.Claim.State != ClaimOurs:
 		step.Action = TakeClaim
 	case p.Arrived && unheld:
-		step.Action, step.Owner = WithdrawOwner, pool.ID()
+		step.Action, step.Group = WithdrawOwner, pool.ID()
 	case p.Arrived, p.State != ProposalOpen, s.Paused, s.Deleting:
 	case !s.Replacement.Commit.Announced: // The previous variables have changed, and cannot be read after the merge.
 		step.Action = AnnounceCommit
@@ -133,7 +133,7 @@ func (s *clusterSnapshot) describeProposal() Step {
 	if !s.now.Before(c.deadline()) {
 		step.Recheck = time.Time{}
 		if c.Problem.Reason != "" {
-			step.Phase, step.NeedsPerson = policy.Holding, true
+			step.Phase, step.RequiresAction = policy.Holding, true
 		}
 	}
 	return step
@@ -213,7 +213,7 @@ func (s *clusterSnapshot) describeWithdrawal() Step {
 	}
 	cause := cmp.Or(s.Replacement.Commit.Problem.Message, p.DeletionError, "it still exists")
 	step.Message = fmt.Sprintf("%s must not be merged, and the hub could not delete it: %s. Delete the branch", s.proposalName(), cause)
-	step.NeedsPerson = true
+	step.RequiresAction = true
 	return step
 }
 

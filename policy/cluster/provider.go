@@ -8,8 +8,8 @@ import "github.com/windlass-dev/windlass/policy"
 // ProviderOrders are the annotations of a node group that the Canonical Kubernetes providers act on. The providers refresh
 // every machine to the requested target or, if there is none, to the group's release, even if that reverts the machine.
 type ProviderOrders struct {
-	// Owner is the Owner.ID of the node group.
-	Owner string
+	// Group is the NodeGroup.ID of the node group.
+	Group string
 	// HasTo, Status and Release reflect the request, status and release annotations.
 	HasTo           bool
 	Status, Release string
@@ -29,9 +29,9 @@ func (p ProviderOrders) returnable() bool { return p.CanReturn && p.Previous != 
 
 // retire replaces the action of a step with the removal of these annotations.
 func (p ProviderOrders) retire(step Step) Step {
-	step.Action, step.Owner = RetireOwner, p.Owner
+	step.Action, step.Group = RetireOwner, p.Group
 	if p.Stale && !Final(step.Phase) {
-		step.Reason, step.Message = policy.ReasonStaleOwnerRelease, p.Owner+" has release "+p.Release+
+		step.Reason, step.Message = policy.ReasonStaleOwnerRelease, p.Group+" has release "+p.Release+
 			", which one of its machines lacks: removing that annotation first"
 	}
 	return step

@@ -15,7 +15,7 @@ const older = "channel=1.31-classic/stable"
 // providerAnnotations gives a node group annotations that the provider acts on.
 func providerAnnotations(id string, marks cluster.ProviderOrders) edit {
 	return func(o *cluster.Observation) {
-		marks.Owner = id
+		marks.Group = id
 		o.ProviderOrders = append(o.ProviderOrders, marks)
 	}
 }
@@ -79,7 +79,7 @@ func TestReleaseIsRestoredOnlyIfAllMachinesAreVerifiedAtIt(t *testing.T) {
 			w.runToEnd(t)
 			for _, s := range w.o.ProviderOrders {
 				if s.Release != c.want {
-					t.Errorf("%s has release %q\n%s", s.Owner, s.Release, w.log.String())
+					t.Errorf("%s has release %q\n%s", s.Group, s.Release, w.log.String())
 				}
 			}
 		})

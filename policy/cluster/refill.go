@@ -26,24 +26,24 @@ func (g Gap) safeToFill() bool {
 }
 
 // rollsOutTarget reports whether Cluster API is replacing the machines of a pool for this upgrade, or would without its hold.
-func (o Owner) rollsOutTarget() bool {
+func (o NodeGroup) rollsOutTarget() bool {
 	return o.Ours && o.hasTarget() && o.HasVersion && o.Paused == ""
 }
 
 // needsRefill reports whether a pool must run without a hold until its missing machines are created.
-func (o Owner) needsRefill() bool { return o.rollsOutTarget() && o.Replacement.Gap.safeToFill() }
+func (o NodeGroup) needsRefill() bool { return o.rollsOutTarget() && o.Replacement.Gap.safeToFill() }
 
 // refill returns the step that removes the hold of a pool that needs a refill.
 func (s *clusterSnapshot) refill(during Step) (Step, bool) {
-	o, found := find(s.planned, func(o Owner) bool { return o.Held && o.needsRefill() })
-	during.Action, during.Owner = RefillPool, o.ID()
+	o, found := find(s.planned, func(o NodeGroup) bool { return o.Held && o.needsRefill() })
+	during.Action, during.Group = RefillPool, o.ID()
 	during.Message += "; " + o.ID() + " continues until its deleted machine is replaced"
 	return during, found
 }
 
 // awaitRefill keeps the claim of a permanently stopped upgrade until its deleted machines are replaced.
 func (s *clusterSnapshot) awaitRefill(during Step) (Step, bool) {
-	o, found := find(s.planned, func(o Owner) bool { return o.needsRefill() || o.opensGap() })
+	o, found := find(s.planned, func(o NodeGroup) bool { return o.needsRefill() || o.opensGap() })
 	during.Message += "; " + o.ID() + " has maxSurge 0, and its machine in progress is replaced first"
 	during.Recheck = s.stopDeadline()
 	return during, found
@@ -57,7 +57,7 @@ func (s *clusterSnapshot) mayRefill(during Step) bool {
 
 // explainGap names a held pool that stays short.
 func (s *clusterSnapshot) explainGap(stop policy.Waiting) policy.Waiting {
-	short := func(o Owner) bool {
+	short := func(o NodeGroup) bool {
 		return o.Held && o.rollsOutTarget() && o.Replacement.Gap.Missing > 0 && !o.needsRefill()
 	}
 	if o, found := find(s.planned, short); found && stop.Reason != "" {
@@ -68,4 +68,4 @@ func (s *clusterSnapshot) explainGap(stop policy.Waiting) policy.Waiting {
 }
 
 // opensGap reports whether a pool is deleting a machine whose replacement does not exist yet.
-func (o Owner) opensGap() bool { return o.rollsOutTarget() && o.Replacement.Gap.Draining > 0 }
+func (o NodeGroup) opensGap() bool { return o.rollsOutTarget() && o.Replacement.Gap.Draining > 0 }

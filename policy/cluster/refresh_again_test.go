@@ -12,19 +12,19 @@ import (
 )
 
 // refreshedEarlier gives all machines the target release from a refresh at an unknown time.
-func refreshedEarlier(owners []cluster.Owner) {
-	for i := range owners {
-		owners[i].RefreshAgain = true
-		for k := range owners[i].Machines {
-			m := &owners[i].Machines[k]
-			m.Release, m.Kubelet, m.Proven = text, latest, cluster.Verdict{Status: cluster.False, Message: "may be of before"}
+func refreshedEarlier(groups []cluster.NodeGroup) {
+	for i := range groups {
+		groups[i].RefreshAgain = true
+		for k := range groups[i].Machines {
+			m := &groups[i].Machines[k]
+			m.Release, m.Kubelet, m.Verified = text, latest, cluster.Verdict{Status: cluster.False, Message: "may be of before"}
 		}
 	}
 }
 
 func TestRefreshedAfterRefreshesEachMachineExactlyOnce(t *testing.T) {
 	w := &simulation{o: idle(), now: noon}
-	refreshedEarlier(w.o.Owners)
+	refreshedEarlier(w.o.Groups)
 	w.runToEnd(t)
 	if w.o.Phase != policy.Succeeded || w.refreshes != 6 {
 		t.Errorf("%s after %d refreshes of 6 machines\n%s", w.o.Phase, w.refreshes, w.log.String())
@@ -32,7 +32,7 @@ func TestRefreshedAfterRefreshesEachMachineExactlyOnce(t *testing.T) {
 }
 
 func TestEarlierRefreshDoesNotSatisfyRefreshedAfter(t *testing.T) {
-	stale := change("cp", func(o *cluster.Owner) { refreshedEarlier([]cluster.Owner{*o}); o.RefreshAgain = true })
+	stale := change("cp", func(o *cluster.NodeGroup) { refreshedEarlier([]cluster.NodeGroup{*o}); o.RefreshAgain = true })
 	bare := func(o *cluster.Observation) {
 		for i := range find(o, "cp").Machines {
 			find(o, "cp").Machines[i].Release = ""

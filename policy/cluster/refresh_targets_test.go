@@ -21,7 +21,7 @@ func TestRefreshTargetsNameWhatTheMachinesGet(t *testing.T) {
 		"two architectures":               {machines: []Machine{arm64, amd64, arm64}, want: "revision=4002 and revision=4003"},
 		"one with an older minor version": {machines: []Machine{amd64, {}}, want: channel + " and revision=4002"},
 	} {
-		if diff := cmp.Diff(tc.want, Owner{Target: channel, Machines: tc.machines}.refreshTargets()); diff != "" {
+		if diff := cmp.Diff(tc.want, NodeGroup{Target: channel, Machines: tc.machines}.refreshTargets()); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}

@@ -62,17 +62,17 @@ func (replacement) health(s *clusterSnapshot) Verdict {
 		// Cluster API remediates no worker until its pool has the version of the control plane.
 		return Verdict{Status: True}
 	}
-	if slices.ContainsFunc(s.all, func(o Owner) bool { return o.Replacement.RollsOut }) {
+	if slices.ContainsFunc(s.all, func(o NodeGroup) bool { return o.Replacement.RollsOut }) {
 		return s.Replacement.StableHealth
 	}
 	return s.Health
 }
 
-func (r replacement) start(s *clusterSnapshot, o Owner) Step {
+func (r replacement) start(s *clusterSnapshot, o NodeGroup) Step {
 	if w := r.methodBlocker(s); w.Reason != "" {
 		return s.wait(w)
 	}
-	other, found := find(s.planned, func(other Owner) bool { return other.ID() != o.ID() && other.running() })
+	other, found := find(s.planned, func(other NodeGroup) bool { return other.ID() != o.ID() && other.running() })
 	switch unhealthy := s.notHealthy(); {
 	case s.repositoryUnread():
 		return s.readingRepository()
@@ -96,7 +96,7 @@ func (replacement) prepare(s *clusterSnapshot, step Step) Step {
 	}
 	proposes := s.commitDue() && s.proposal().State == ProposalDue
 	if pool, found := s.unheldPool(); found && !proposes {
-		step.Action, step.Owner = WithdrawOwner, pool.ID()
+		step.Action, step.Group = WithdrawOwner, pool.ID()
 		step.Message = fmt.Sprintf("holding %s until %s is upgraded", pool.ID(), next.ID())
 	} else if s.commitDue() {
 		return s.prepareCommit(step)
@@ -104,11 +104,11 @@ func (replacement) prepare(s *clusterSnapshot, step Step) Step {
 	return step
 }
 
-func (s *clusterSnapshot) unheldPool() (Owner, bool) {
-	return find(s.all, func(o Owner) bool { return s.holdable(o) && !o.Held && !o.done() })
+func (s *clusterSnapshot) unheldPool() (NodeGroup, bool) {
+	return find(s.all, func(o NodeGroup) bool { return s.holdable(o) && !o.Held && !o.done() })
 }
 
-func (replacement) progress(s *clusterSnapshot, o Owner) Step {
+func (replacement) progress(s *clusterSnapshot, o NodeGroup) Step {
 	verb := "replacing"
 	if o.Replacement.UpdatesInPlace {
 		verb = "updating"
@@ -137,7 +137,7 @@ func (r Replacement) awaitTopology() Step {
 // explain replaces the reason of a step if the blocker is not routine.
 func (b Blocker) explain(step Step) Step {
 	if b.Cause != "" && !b.Routine {
-		step.Reason, step.Message, step.NeedsPerson = policy.ReasonReplacementBlocked, b.Cause+". "+b.Advice, b.ActionRequired
+		step.Reason, step.Message, step.RequiresAction = policy.ReasonReplacementBlocked, b.Cause+". "+b.Advice, b.ActionRequired
 	} else if b.Quoted {
 		step.Message += "; " + b.Cause
 	}
@@ -224,7 +224,7 @@ func (replacement) suspend(s *clusterSnapshot, during Step) (Step, bool) {
 func (s *clusterSnapshot) holdPool(during Step, refills bool) (Step, bool) {
 	for _, o := range slices.Backward(s.planned) {
 		if s.holdable(o) && o.needsHold() && !o.Replacement.Idle && !(refills && o.needsRefill()) {
-			during.Action, during.Owner = WithdrawOwner, o.ID()
+			during.Action, during.Group = WithdrawOwner, o.ID()
 			return during, true
 		}
 	}
@@ -243,7 +243,7 @@ func (replacement) cleanUp(s *clusterSnapshot, during, _ Step) (Step, bool) {
 		return step, true
 	}
 	during.Action = Settle
-	return during, s.Replacement.ObsoleteRecord || slices.ContainsFunc(s.all, func(o Owner) bool { return o.Replacement.Marked || o.HasObsoleteHold() })
+	return during, s.Replacement.ObsoleteRecord || slices.ContainsFunc(s.all, func(o NodeGroup) bool { return o.Replacement.Marked || o.HasObsoleteHold() })
 }
 
 // awaitUnstoppable keeps the slot while Cluster API finishes work that cannot be stopped, as long as it makes progress.
@@ -251,14 +251,14 @@ func (replacement) awaitUnstoppable(s *clusterSnapshot, during Step) (Step, bool
 	if b := s.Replacement.Blocker; b.Cause != "" && !b.Routine && b.Machine == "" {
 		return Step{}, false // No machine is being replaced.
 	}
-	started := slices.DeleteFunc(slices.Clone(s.all), func(o Owner) bool { return o.GrantedAt.IsZero() })
+	started := slices.DeleteFunc(slices.Clone(s.all), func(o NodeGroup) bool { return o.GrantedAt.IsZero() })
 	if deadline := s.stopDeadline(); !deadline.IsZero() {
 		if !s.now.Before(deadline) {
 			return Step{}, false
 		}
 		during.Recheck = deadline
 	}
-	if o, found := find(started, func(o Owner) bool { return o.Replacement.Spec == SpecRollingOut && !o.Held }); found {
+	if o, found := find(started, func(o NodeGroup) bool { return o.Replacement.Spec == SpecRollingOut && !o.Held }); found {
 		during.Message += "; Cluster API is still upgrading " + o.ID() + ", which cannot be stopped"
 		during.CurrentMachine = cmp.Or(s.Replacement.Blocker.Machine, o.ID())
 		return during, true
@@ -327,13 +327,13 @@ func (replacement) nextMachine(s *clusterSnapshot) string {
 }
 
 func (replacement) stopped(s *clusterSnapshot) bool {
-	return !s.commitPending() && !slices.ContainsFunc(s.all, func(o Owner) bool {
+	return !s.commitPending() && !slices.ContainsFunc(s.all, func(o NodeGroup) bool {
 		return o.wasLetStart() && o.hasTarget() && !o.Held && !o.Replacement.Idle
 	})
 }
 
 // awaitsWrite lets an upgrade that has started follow a pool to which another client has given a newer patch.
-func (replacement) awaitsWrite(s *clusterSnapshot, o Owner) bool {
+func (replacement) awaitsWrite(s *clusterSnapshot, o NodeGroup) bool {
 	switch {
 	case o.Replacement.Spec == SpecOutdated:
 		return true
@@ -345,7 +345,7 @@ func (replacement) awaitsWrite(s *clusterSnapshot, o Owner) bool {
 
 // mayReplaceNewer allows the rollback of a worker that a user has requested, and the correction of one whose image has a later minor
 // version than its spec and the whole control plane.
-func (replacement) mayReplaceNewer(s *clusterSnapshot, o Owner, m Machine) bool {
+func (replacement) mayReplaceNewer(s *clusterSnapshot, o NodeGroup, m Machine) bool {
 	if o.Role == Workers && o.Replacement.ReplacesNodes && o.undoes(m.Kubelet) {
 		return true
 	}

@@ -22,7 +22,7 @@ const (
 	waitingTurn
 )
 
-func (o Owner) turn() turn {
+func (o NodeGroup) turn() turn {
 	switch {
 	case o.Role == ControlPlane:
 		return controlPlaneTurn
@@ -38,27 +38,27 @@ func (o Owner) turn() turn {
 }
 
 func (replacement) prioritize(planned nodeGroups) nodeGroups {
-	return planned.sorted(func(a, b Owner) int { return int(a.turn() - b.turn()) })
+	return planned.sorted(func(a, b NodeGroup) int { return int(a.turn() - b.turn()) })
 }
 
 // running reports whether Cluster API continues with a node group for this upgrade unless it is held.
-func (o Owner) running() bool { return o.Ours && o.hasTarget() && !o.Held }
+func (o NodeGroup) running() bool { return o.Ours && o.hasTarget() && !o.Held }
 
 // wasLetStart reports whether this upgrade has started the node group, even if it has released its claim since.
-func (o Owner) wasLetStart() bool { return o.Ours || !o.GrantedAt.IsZero() }
+func (o NodeGroup) wasLetStart() bool { return o.Ours || !o.GrantedAt.IsZero() }
 
 // degraded reports whether a pool has an unhealthy or missing machine, which is not replaced until the pool starts.
-func (o Owner) degraded() bool {
+func (o NodeGroup) degraded() bool {
 	return o.anyMachine(Machine.unhealthy) || len(o.Machines) < o.Replicas
 }
 
 func (m Machine) unhealthy() bool { return m.LastError != "" }
 
 // blocksOtherPools reports whether a pool was held after it got the version. Cluster API starts no other pool before it is done.
-func (o Owner) blocksOtherPools() bool { return o.Held && o.HasVersion && !o.Replacement.Queued }
+func (o NodeGroup) blocksOtherPools() bool { return o.Held && o.HasVersion && !o.Replacement.Queued }
 
 // holdable reports whether a hold would keep a node group from being upgraded.
-func (s *clusterSnapshot) holdable(o Owner) bool {
+func (s *clusterSnapshot) holdable(o NodeGroup) bool {
 	switch {
 	case o.Role != Workers, !o.Present, o.Deleting, s.Deleting, o.Released:
 		return false
@@ -69,19 +69,19 @@ func (s *clusterSnapshot) holdable(o Owner) bool {
 }
 
 // needsHold reports whether Cluster API would continue with a pool after a stop.
-func (o Owner) needsHold() bool { return !o.Held && (o.running() || o.Replacement.Interrupted) }
+func (o NodeGroup) needsHold() bool { return !o.Held && (o.running() || o.Replacement.Interrupted) }
 
 // HasObsoleteHold reports whether Settle removes the hold of a pool. It stays where Cluster API would replace machines without it.
-func (o Owner) HasObsoleteHold() bool {
+func (o NodeGroup) HasObsoleteHold() bool {
 	return o.Present && o.hasHoldAnnotations() && !o.Replacement.HoldMustStay && !o.hasTarget() && o.Replacement.replacesNothing()
 }
 
-func (o Owner) hasHoldAnnotations() bool { return o.Held || o.Released }
+func (o NodeGroup) hasHoldAnnotations() bool { return o.Held || o.Released }
 
 func (r GroupReplacement) replacesNothing() bool { return r.Idle || r.Spec == 0 }
 
 // mayBeContinued reports whether the rollout of a node group is one to the version of the target, or one that Windlass has started.
-func (o Owner) mayBeContinued() bool {
+func (o NodeGroup) mayBeContinued() bool {
 	if o.Replacement.Undoes != "" {
 		return true
 	}
@@ -89,13 +89,13 @@ func (o Owner) mayBeContinued() bool {
 }
 
 // undoes reports whether a rollback may take the node group back from a version: a patch of its minor version, up to the one that it names.
-func (o Owner) undoes(v string) bool {
+func (o NodeGroup) undoes(v string) bool {
 	patch := o.Replacement.Undoes
 	return patch != "" && !version.Newer(v, patch) && !version.LaterMinor(v, o.Version)
 }
 
 // stuckAt returns when a new machine of the node group has been unusable for too long; zero if none is unusable.
-func (s *clusterSnapshot) stuckAt(o Owner) time.Time {
+func (s *clusterSnapshot) stuckAt(o NodeGroup) time.Time {
 	if o.Replacement.StuckSince.IsZero() {
 		return time.Time{}
 	}

@@ -23,8 +23,8 @@ func refused(o *cluster.Observation) {
 func TestReplacementNeedsTheClaimAndKeepsItsSlotUntilDone(t *testing.T) {
 	withdraw := func(o *cluster.Observation) { o.Intent = policy.Withdraw }
 	none := func(o *cluster.Observation) {
-		for i := range o.Owners {
-			o.Owners[i].Ours = false
+		for i := range o.Groups {
+			o.Groups[i].Ours = false
 		}
 	}
 	released := func(o *cluster.Observation) {

@@ -11,9 +11,9 @@ import (
 )
 
 // upgradeNodeGroup returns the next step for the first unfinished node group.
-func (s *clusterSnapshot) upgradeNodeGroup(o Owner) Step {
+func (s *clusterSnapshot) upgradeNodeGroup(o NodeGroup) Step {
 	w := o.notReady()
-	if !slices.ContainsFunc(s.all, func(o Owner) bool { return o.Ours }) {
+	if !slices.ContainsFunc(s.all, func(o NodeGroup) bool { return o.Ours }) {
 		w = s.startBlocker()
 	}
 	if w.Reason == "" && o.requested() {
@@ -50,16 +50,16 @@ func (s *clusterSnapshot) beforeGrant(step Step) Step {
 	case s.K8sd.write() == DeleteK8sdUpgrade:
 		step.Action = DeleteK8sdUpgrade
 		step.Message = s.K8sd.Message + ": deleting it"
-	case slices.Contains(s.TemplateReleases, TemplateRelease{Owner: step.Owner}):
+	case slices.Contains(s.TemplateReleases, TemplateRelease{Group: step.Group}):
 		step.Action = SetTemplateRelease
-		step.Message = "removing the release annotation from the machine template of " + step.Owner
+		step.Message = "removing the release annotation from the machine template of " + step.Group
 	}
 	return step
 }
 
 // deadlineCovers reports whether NotAfter was computed for the node group's next unit of work, and so leaves enough time for
 // it.
-func (s *clusterSnapshot) deadlineCovers(o Owner) bool {
+func (s *clusterSnapshot) deadlineCovers(o NodeGroup) bool {
 	if c := s.Replacement.Commit; c != nil && c.OnlyProposal {
 		return o.Role == ControlPlane && (c.Proposal.State == ProposalDue || !s.commitDue())
 	}
@@ -71,21 +71,21 @@ func (s *clusterSnapshot) deadlineCovers(o Owner) bool {
 }
 
 // requestUpgrade returns the step that starts a node group.
-func (o Owner) requestUpgrade(target string) Step {
+func (o NodeGroup) requestUpgrade(target string) Step {
 	step := progressing(policy.ReasonStarting, "requesting the upgrade of %s to %s", o.ID(), target)
-	step.Action, step.Owner = GrantOwner, o.ID()
+	step.Action, step.Group = GrantOwner, o.ID()
 	return step
 }
 
 // waitFor returns the step of a node group that starts after another one.
-func (o Owner) waitFor(other Owner, machine string) Step {
+func (o NodeGroup) waitFor(other NodeGroup, machine string) Step {
 	step := progressing(policy.ReasonWaitingForOwner, "%s is waiting for %s", o.ID(), other.ID())
 	step.CurrentMachine = machine
 	return step
 }
 
 // busy reports whether a node group has the target of this upgrade, or a machine in progress.
-func (o Owner) busy() bool { return o.hasOwnRequest() || o.anyMachine(Machine.inFlight) }
+func (o NodeGroup) busy() bool { return o.hasOwnRequest() || o.anyMachine(Machine.inFlight) }
 
 // prepare returns the prerequisites of a step before the step itself: the claim, then the writes that the method needs.
 func (s *clusterSnapshot) prepare(step Step) Step {
@@ -94,14 +94,14 @@ func (s *clusterSnapshot) prepare(step Step) Step {
 	case step.Checks != "", step.Reason == policy.ReasonCleaningUp, step.Action == "" && (step.Phase != policy.Progressing || !claimed):
 		return step
 	case !claimed:
-		step.Action, step.Owner = TakeClaim, ""
+		step.Action, step.Group = TakeClaim, ""
 		return step
 	}
 	return s.rules().prepare(s, step)
 }
 
 // hasReplicasToUpgrade is needsRefresh for a node group that is verified as a whole.
-func (o Owner) hasReplicasToUpgrade() bool {
+func (o NodeGroup) hasReplicasToUpgrade() bool {
 	return o.Summary != nil && o.hasPendingWork() && o.Verified() < o.Replicas
 }
 

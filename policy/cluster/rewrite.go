@@ -28,20 +28,20 @@ func (s *clusterSnapshot) limitRewrites(step Step) Step {
 		return step
 	}
 	return s.wait(waiting(policy.ReasonChangedByOther,
-		"the hub's changes to %s were reverted %s: %s", cmp.Or(step.Owner, "the Cluster"),
+		"the hub's changes to %s were reverted %s: %s", cmp.Or(step.Group, "the Cluster"),
 		text.Times(s.Rewrites+1), cmp.Or(s.ChangedBy, "its managed fields do not identify the client")))
 }
 
 // rewrites reports whether the action of a step repeats a write that was reverted.
 func (s *clusterSnapshot) rewrites(step Step) bool {
-	requested := func(o Owner) bool { return !o.GrantedAt.IsZero() && !o.GrantedAt.Before(s.StartedAt) }
+	requested := func(o NodeGroup) bool { return !o.GrantedAt.IsZero() && !o.GrantedAt.Before(s.StartedAt) }
 	switch step.Action {
 	case TakeClaim:
 		return s.Claimed || s.Reason == policy.ReasonChangedByOther
 	case SetPermission: // The permission is written before the first request, and again after the claim.
 		return s.StartBefore.IsZero() && s.Claim.Since.Add(Quiet).Before(s.now) && slices.ContainsFunc(s.all, requested)
 	case GrantOwner:
-		o, found := find(s.all, func(o Owner) bool { return o.ID() == step.Owner })
+		o, found := find(s.all, func(o NodeGroup) bool { return o.ID() == step.Group })
 		return found && requested(o) && o.WriteState().Confirmed() && !o.showsRequest()
 	case None, ReleaseClaim, WithdrawOwner, ClearReleases, RetireOwner, ReturnRelease, Settle, RefillPool, DisownPools, DeleteMachine,
 		AnnounceCommit, PushCommit, ProposeCommit, RevertCommit, RecordValues, CompleteK8sdUpgrade, DeleteK8sdUpgrade, SetTemplateRelease:
@@ -50,4 +50,4 @@ func (s *clusterSnapshot) rewrites(step Step) bool {
 }
 
 // showsRequest reports whether a node group has the request of this upgrade, or its result.
-func (o Owner) showsRequest() bool { return o.Ours && (o.hasTarget() || o.Finished) }
+func (o NodeGroup) showsRequest() bool { return o.Ours && (o.hasTarget() || o.Finished) }

@@ -14,14 +14,14 @@ import (
 
 // strip removes all of the hub's annotations from pool-a.
 func strip(o *cluster.Observation) {
-	change("pool-a", func(o *cluster.Owner) { o.To, o.HasTo, o.Ours, o.PlanMatches = "", false, false, false })(o)
+	change("pool-a", func(o *cluster.NodeGroup) { o.To, o.HasTo, o.Ours, o.PlanMatches = "", false, false, false })(o)
 }
 
 func TestRepeatedRevertsAreReportedAndStopFurtherWrites(t *testing.T) {
 	for name, changes := range map[string]edit{
 		"all annotations of a node group": strip,
-		"its target":                      change("pool-a", func(o *cluster.Owner) { o.To, o.HasTo = "", false }),
-		"its target, to another":          change("pool-a", func(o *cluster.Owner) { o.To, o.HasTo = older, true }),
+		"its target":                      change("pool-a", func(o *cluster.NodeGroup) { o.To, o.HasTo = "", false }),
+		"its target, to another":          change("pool-a", func(o *cluster.NodeGroup) { o.To, o.HasTo = older, true }),
 		"the claim, with all else on the Cluster": func(o *cluster.Observation) {
 			o.Claim, o.StartBefore = cluster.Claim{}, time.Time{}
 		},

@@ -15,9 +15,9 @@ import (
 // clone returns an independent copy of the simulation.
 func (w *simulation) clone() *simulation {
 	c := &simulation{o: w.o, now: w.now, refreshes: w.refreshes}
-	c.o.Owners, c.o.ProviderOrders = slices.Clone(c.o.Owners), slices.Clone(c.o.ProviderOrders)
-	for i := range c.o.Owners {
-		c.o.Owners[i].Machines = slices.Clone(c.o.Owners[i].Machines)
+	c.o.Groups, c.o.ProviderOrders = slices.Clone(c.o.Groups), slices.Clone(c.o.ProviderOrders)
+	for i := range c.o.Groups {
+		c.o.Groups[i].Machines = slices.Clone(c.o.Groups[i].Machines)
 	}
 	return c
 }
@@ -99,10 +99,10 @@ func TestSuccessRequiresTwoConsistentReads(t *testing.T) {
 	w.settle(t)
 	w.now = noon.Add(2 * time.Second)
 	machine("pool-a", 1, func(m *cluster.Machine) {
-		m.Kubelet, m.Release, m.Proven = old, "", cluster.Verdict{Status: cluster.False}
+		m.Kubelet, m.Release, m.Verified = old, "", cluster.Verdict{Status: cluster.False}
 	})(&w.o)
-	if step := w.settle(t); step.Phase != policy.Progressing || !w.o.ProvenSince.IsZero() {
-		t.Errorf("after two seconds: %v, proven since %s", step, w.o.ProvenSince)
+	if step := w.settle(t); step.Phase != policy.Progressing || !w.o.VerifiedSince.IsZero() {
+		t.Errorf("after two seconds: %v, proven since %s", step, w.o.VerifiedSince)
 	}
 	finished("pool-a")(&w.o)
 	w.now = noon.Add(time.Minute)
@@ -123,7 +123,7 @@ func TestNextHandlesLeftoversScalingAndUnsupportedClusters(t *testing.T) {
 	half := func(o *cluster.Observation) { // One of the three machines of pool-b is upgraded.
 		*find(o, "pool-b") = owner(cluster.Workers, "MachineDeployment", "pool-b", 3)
 		m := &find(o, "pool-b").Machines[0]
-		m.Release, m.Kubelet, m.Proven = text, latest, cluster.Verdict{Status: cluster.True}
+		m.Release, m.Kubelet, m.Verified = text, latest, cluster.Verdict{Status: cluster.True}
 	}
 	through := finished("cp", "pool-a")
 	classed := func(o *cluster.Observation) { o.RefusedClass = "quick-start" }
@@ -136,21 +136,21 @@ func TestNextHandlesLeftoversScalingAndUnsupportedClusters(t *testing.T) {
 		},
 		"a leftover claim blocks the start": {[]edit{foreign}, "Pending ClaimedByOther"},
 		"no success while a pool is to have more machines": {
-			[]edit{claimed, permitted(noon), through, finished("pool-b"), change("pool-a", func(o *cluster.Owner) { o.Replicas = 5 })},
+			[]edit{claimed, permitted(noon), through, finished("pool-b"), change("pool-a", func(o *cluster.NodeGroup) { o.Replicas = 5 })},
 			"Progressing OwnerScaling SetPermission",
 		},
 		"no success while a new machine is outdated": {
-			[]edit{claimed, through, finished("pool-b"), change("pool-a", func(o *cluster.Owner) {
+			[]edit{claimed, through, finished("pool-b"), change("pool-a", func(o *cluster.NodeGroup) {
 				o.Replicas, o.Machines = 3, append(o.Machines, owner(cluster.Workers, "", "late", 1).Machines...)
 			})}, "Progressing Starting GrantOwner MachineDeployment/pool-a",
 		},
 		"no success while a new pool is outdated": {
 			[]edit{claimed, through, finished("pool-b"), func(o *cluster.Observation) {
-				o.Owners = append(o.Owners, owner(cluster.Workers, "MachineDeployment", "pool-new", 1))
+				o.Groups = append(o.Groups, owner(cluster.Workers, "MachineDeployment", "pool-new", 1))
 			}}, "Progressing Starting GrantOwner MachineDeployment/pool-new",
 		},
 		"the target does not change while a machine is in progress": {
-			[]edit{claimed, granted("cp"), machine("cp", 0, busy), change("cp", func(o *cluster.Owner) { o.To = older })},
+			[]edit{claimed, granted("cp"), machine("cp", 0, busy), change("cp", func(o *cluster.NodeGroup) { o.To = older })},
 			"Holding WaitingForOwner",
 		},
 		"a control plane of one machine is left alone": {[]edit{size("cp", 1)}, "Pending SingleControlPlane"},
@@ -161,7 +161,7 @@ func TestNextHandlesLeftoversScalingAndUnsupportedClusters(t *testing.T) {
 		"a cluster that got a ClusterClass does not start": {[]edit{classed}, "Pending ManagedTopology"},
 		"a new ClusterClass blocks the next node group":    {[]edit{classed, claimed, finished("cp")}, "Holding ManagedTopology"},
 		"a node group without its machines is never done": {
-			[]edit{claimed, through, finished("pool-b"), change("pool-a", func(o *cluster.Owner) { o.Machines = nil })},
+			[]edit{claimed, through, finished("pool-b"), change("pool-a", func(o *cluster.NodeGroup) { o.Machines = nil })},
 			"Progressing OwnerScaling",
 		},
 		"one pool that failed fails the cluster": {
@@ -189,7 +189,7 @@ func TestBackwardClockStepEndsNoWaitEarly(t *testing.T) {
 		"a deferral stays in effect": {
 			[]edit{ownerRequests(cluster.OwnerRequest{Hold: true}), honoredSince(noon)}, "Deferred DeferredByOwner",
 		},
-		"an outage does not appear longer": {[]edit{unreachableForAnHour, func(o *cluster.Observation) { o.SilentSince = noon }}, "Pending MemberUnreachable"},
+		"an outage does not appear longer": {[]edit{unreachableForAnHour, func(o *cluster.Observation) { o.UnreachableSince = noon }}, "Pending MemberUnreachable"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := idle()

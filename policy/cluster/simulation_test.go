@@ -56,9 +56,9 @@ func (w *simulation) observe() {
 	for i := range w.o.ProviderOrders {
 		s := &w.o.ProviderOrders[i]
 		s.Stale, s.CanReturn = false, s.Previous != ""
-		for _, m := range w.owner(s.Owner).Machines {
+		for _, m := range w.owner(s.Group).Machines {
 			s.Stale = s.Stale || s.Release != "" && m.Release != s.Release
-			s.CanReturn = s.CanReturn && m.Proven.Good() && m.Release == s.Previous
+			s.CanReturn = s.CanReturn && m.Verified.Good() && m.Release == s.Previous
 		}
 	}
 }
@@ -82,7 +82,7 @@ func (w *simulation) storeStatus(step cluster.Step) {
 		w.o.StartedAt = time.Time{}
 	}
 	if step.Action == cluster.GrantOwner {
-		w.owner(step.Owner).RefreshAgain = false
+		w.owner(step.Group).RefreshAgain = false
 	}
 	w.o.Worked = w.o.Worked.Run(step.WorkAllowed, w.now)
 	switch {
@@ -93,10 +93,10 @@ func (w *simulation) storeStatus(step cluster.Step) {
 		w.o.Deferral.Since = w.now
 	}
 	switch {
-	case !step.AllProven:
-		w.o.ProvenSince = time.Time{}
-	case w.o.ProvenSince.IsZero():
-		w.o.ProvenSince = w.now
+	case !step.AllVerified:
+		w.o.VerifiedSince = time.Time{}
+	case w.o.VerifiedSince.IsZero():
+		w.o.VerifiedSince = w.now
 	}
 }
 
@@ -115,8 +115,8 @@ func (w *simulation) logStep(step cluster.Step) {
 	}
 }
 
-func (w *simulation) owner(id string) *cluster.Owner {
-	return &w.o.Owners[slices.IndexFunc(w.o.Owners, func(o cluster.Owner) bool { return o.ID() == id })]
+func (w *simulation) owner(id string) *cluster.NodeGroup {
+	return &w.o.Groups[slices.IndexFunc(w.o.Groups, func(o cluster.NodeGroup) bool { return o.ID() == id })]
 }
 
 func (w *simulation) apply(step cluster.Step) {
@@ -127,19 +127,19 @@ func (w *simulation) apply(step cluster.Step) {
 	case cluster.SetPermission:
 		w.o.StartBefore = step.Until
 	case cluster.GrantOwner:
-		o := w.owner(step.Owner)
+		o := w.owner(step.Group)
 		o.To, o.HasTo, o.Ours, o.PlanMatches, o.GrantedAt = o.Target, true, true, true, w.now
 	case cluster.ClearReleases:
-		for i := range w.owner(step.Owner).Machines {
-			w.owner(step.Owner).Machines[i].Release = ""
+		for i := range w.owner(step.Group).Machines {
+			w.owner(step.Group).Machines[i].Release = ""
 		}
 	case cluster.WithdrawOwner:
-		o := w.owner(step.Owner)
+		o := w.owner(step.Group)
 		o.To, o.HasTo, o.Ours, o.PlanMatches = "", false, false, false
 	case cluster.Settle:
 		w.o.StartBefore = time.Time{}
-		for i := range w.o.Owners {
-			o := &w.o.Owners[i]
+		for i := range w.o.Groups {
+			o := &w.o.Groups[i]
 			o.Ours, o.PlanMatches = false, false
 			for k := range o.Machines {
 				if m := &o.Machines[k]; slices.Contains(step.Machines, m.Name) {
@@ -150,7 +150,7 @@ func (w *simulation) apply(step cluster.Step) {
 	case cluster.ReleaseClaim:
 		w.o.Claim = cluster.Claim{}
 	case cluster.RetireOwner, cluster.ReturnRelease:
-		s := &w.o.ProviderOrders[slices.IndexFunc(w.o.ProviderOrders, func(s cluster.ProviderOrders) bool { return s.Owner == step.Owner })]
+		s := &w.o.ProviderOrders[slices.IndexFunc(w.o.ProviderOrders, func(s cluster.ProviderOrders) bool { return s.Group == step.Group })]
 		if step.Action == cluster.ReturnRelease {
 			s.Release = s.Previous
 			return
@@ -164,8 +164,8 @@ func (w *simulation) apply(step cluster.Step) {
 // group.
 func (w *simulation) engine() {
 	w.now = w.now.Add(time.Minute)
-	for i := range w.o.Owners {
-		o := &w.o.Owners[i]
+	for i := range w.o.Groups {
+		o := &w.o.Groups[i]
 		for k := range o.Machines {
 			if m := &o.Machines[k]; m.InFlight && !w.o.Paused {
 				w.end(o, m)
@@ -190,7 +190,7 @@ func (w *simulation) engine() {
 	}
 }
 
-func (w *simulation) end(o *cluster.Owner, m *cluster.Machine) {
+func (w *simulation) end(o *cluster.NodeGroup, m *cluster.Machine) {
 	fate := ""
 	if len(w.results) > 0 {
 		fate = w.results[0]
@@ -207,7 +207,7 @@ func (w *simulation) end(o *cluster.Owner, m *cluster.Machine) {
 		return
 	}
 	m.Requested, m.LastError = false, ""
-	m.Release, m.Kubelet, m.Proven = o.Target, latest, cluster.Verdict{Status: cluster.True}
+	m.Release, m.Kubelet, m.Verified = o.Target, latest, cluster.Verdict{Status: cluster.True}
 }
 
 // deferred reports whether a deferral by the cluster owner is in effect.
@@ -250,7 +250,7 @@ func (w *simulation) checkStep(t fataler, step cluster.Step) {
 		wrong("a permission that reaches too far")
 	}
 	if step.Phase == policy.Succeeded && w.o.Phase != policy.Succeeded {
-		for _, o := range w.o.Owners {
+		for _, o := range w.o.Groups {
 			for _, m := range o.Machines {
 				if m.Release != o.Target || m.Kubelet != latest {
 					wrong("a success that is none")
@@ -259,19 +259,19 @@ func (w *simulation) checkStep(t fataler, step cluster.Step) {
 		}
 	}
 	if step.Phase.Ended() && step.Settled && step.Phase != policy.Removed && w.o.Present && w.o.Reachable &&
-		slices.ContainsFunc(w.o.Owners, func(o cluster.Owner) bool { return o.Ours }) {
+		slices.ContainsFunc(w.o.Groups, func(o cluster.NodeGroup) bool { return o.Ours }) {
 		wrong("something is left behind")
 	}
 }
 
 func (w *simulation) checkRequest(wrong func(string), step cluster.Step) {
-	granted := w.owner(step.Owner)
-	for _, o := range w.o.Owners {
+	granted := w.owner(step.Group)
+	for _, o := range w.o.Groups {
 		inFlight := slices.ContainsFunc(o.Machines, func(m cluster.Machine) bool { return m.InFlight })
 		switch {
-		case o.ID() != step.Owner && (inFlight || o.HasTo):
+		case o.ID() != step.Group && (inFlight || o.HasTo):
 			wrong("two owners at once")
-		case o.ID() == step.Owner && inFlight && o.To != o.Target:
+		case o.ID() == step.Group && inFlight && o.To != o.Target:
 			wrong("the target changed in flight")
 		case granted.Role == cluster.Workers && o.Role == cluster.ControlPlane &&
 			slices.ContainsFunc(o.Machines, func(m cluster.Machine) bool { return m.Release != o.Target }):

@@ -35,7 +35,7 @@ const (
 	// ReturnRelease restores the release annotation that RetireOwner removed.
 	ReturnRelease Action = "ReturnRelease"
 	// Settle removes the hub's remaining annotations: the plan and holder of node groups, those on machines that are not in
-	// progress, and the permission. With Step.Owner, it removes only the hold of that pool.
+	// progress, and the permission. With Step.Group, it removes only the hold of that pool.
 	Settle Action = "Settle"
 	// RefillPool removes the hold of a stopped pool, so that Cluster API replaces a machine that it has already deleted.
 	RefillPool Action = "RefillPool"
@@ -64,8 +64,8 @@ const (
 // Step is the next action for a cluster and the status to report.
 type Step struct {
 	Action Action
-	// Owner is the Owner.ID of the node group that the action applies to.
-	Owner string
+	// Group is the NodeGroup.ID of the node group that the action applies to.
+	Group string
 	// Machines names the machines that Settle clears or DeleteMachine deletes.
 	Machines []string
 	// Until is the time that SetPermission writes, in whole seconds.
@@ -81,8 +81,8 @@ type Step struct {
 	Reason, Message string
 	// WaitUntil is when the wait expires. It is zero if only an event or a user can end the wait.
 	WaitUntil time.Time
-	// NeedsPerson means that user action is required.
-	NeedsPerson bool
+	// RequiresAction means that user action is required.
+	RequiresAction bool
 	// CurrentMachine is the machine that is in progress or has failed.
 	CurrentMachine string
 	// NextMachine is the failed, next or unverified machine to report if CurrentMachine is empty. If a machine is only missing,
@@ -106,8 +106,8 @@ type Step struct {
 	// DeferralCounts means that time counts toward Deferral.Max. The caller sets Deferral.Since at the first such Step, and
 	// clears it at the first Step without DeferralCounts.
 	DeferralCounts bool
-	// AllProven means that every machine is verified in this observation.
-	AllProven bool
+	// AllVerified means that every machine is verified in this observation.
+	AllVerified bool
 	// CommitApplied means that the management cluster now has the pushed commit. The caller stores the time.
 	CommitApplied bool
 	// CommitObsolete means that the next attempt after the hub's revert is due. The caller removes the stored commit.
@@ -150,8 +150,8 @@ func (s Step) String() string {
 	if s.Action != None {
 		text += " do=" + string(s.Action)
 	}
-	if s.Owner != "" {
-		text += " owner=" + s.Owner
+	if s.Group != "" {
+		text += " owner=" + s.Group
 	}
 	if s.CurrentMachine != "" {
 		text += " machine=" + s.CurrentMachine

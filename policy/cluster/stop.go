@@ -16,7 +16,7 @@ func (s *clusterSnapshot) stopReason() policy.Waiting {
 	switch {
 	case s.Intent == policy.Hold && s.Hold.Reason != "":
 		w = s.Hold
-		w.NeedsPerson = w.Until.IsZero() && policy.LookupReason(w.Reason).Ends != policy.ByEvent
+		w.RequiresAction = w.Until.IsZero() && policy.LookupReason(w.Reason).Ends != policy.ByEvent
 	case s.Intent == policy.Hold:
 		w = waiting(policy.ReasonOnHold, "the rollout has stopped it: no further machine starts")
 	case s.windowEnded():

@@ -10,8 +10,8 @@ import (
 // TemplateRelease is a pending change of the release annotation in the machine template of a pool. That annotation selects the snap of
 // new machines, and takes precedence over the version.
 type TemplateRelease struct {
-	// Owner is the Owner.ID of the pool.
-	Owner string
+	// Group is the NodeGroup.ID of the pool.
+	Group string
 	// Release is set when the cluster is verified and checked. If it is empty, the annotation is removed before the pool starts.
 	Release string
 }
@@ -23,7 +23,7 @@ func (s *clusterSnapshot) setTemplateReleases() (Step, bool) {
 	}
 	next := s.TemplateReleases[0]
 	return s.underClaim(Step{
-		Action: SetTemplateRelease, Owner: next.Owner, Release: next.Release, AllProven: true,
-		Phase: policy.Verifying, Reason: policy.ReasonCleaningUp, Message: "verified; updating the release of new machines in " + next.Owner,
+		Action: SetTemplateRelease, Group: next.Group, Release: next.Release, AllVerified: true,
+		Phase: policy.Verifying, Reason: policy.ReasonCleaningUp, Message: "verified; updating the release of new machines in " + next.Group,
 	}), true
 }

@@ -64,9 +64,9 @@ func (s *clusterSnapshot) unavailable() (Step, bool) {
 // nor is deferred (invariant "Isolated outages").
 func (s *clusterSnapshot) unreachable() Step {
 	w := waiting(policy.ReasonMemberUnreachable, "%s", cmp.Or(s.ReachMessage, "the management cluster is unreachable"))
-	fails, limit := s.BeforeStart == BeforeStartFail, s.SilentSince.Add(DeferAfter)
+	fails, limit := s.BeforeStart == BeforeStartFail, s.UnreachableSince.Add(DeferAfter)
 	if fails {
-		limit = s.SilentSince.Add(FailAfter)
+		limit = s.UnreachableSince.Add(FailAfter)
 	}
 	deferred := !fails && s.Phase == policy.Deferred && s.Reason == policy.ReasonMemberUnreachable // It stays deferred.
 	switch {
@@ -75,13 +75,13 @@ func (s *clusterSnapshot) unreachable() Step {
 	case s.started, s.BeforeStart == BeforeStartWait:
 		return s.wait(w)
 	case deferred:
-	case s.SilentSince.IsZero(), fails && !s.WaveOpen:
+	case s.UnreachableSince.IsZero(), fails && !s.WaveOpen:
 		return s.wait(w)
 	case s.now.Before(limit):
 		w.Until = limit
 		return s.wait(w)
 	case fails:
-		w.Message += ", since " + s.SilentSince.UTC().Format(time.RFC3339) + " (unreachable.beforeStart: Fail)"
+		w.Message += ", since " + s.UnreachableSince.UTC().Format(time.RFC3339) + " (unreachable.beforeStart: Fail)"
 		return Step{Phase: policy.Failed, Reason: w.Reason, Message: w.Message}
 	}
 	return Step{Phase: policy.Deferred, Reason: policy.ReasonMemberUnreachable, Message: w.Message}

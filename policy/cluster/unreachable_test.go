@@ -12,7 +12,7 @@ import (
 )
 
 func unreachableForAnHour(o *cluster.Observation) {
-	o.Reachable, o.SilentSince, o.ReachMessage = false, noon.Add(-time.Hour), "no route to host"
+	o.Reachable, o.UnreachableSince, o.ReachMessage = false, noon.Add(-time.Hour), "no route to host"
 }
 
 func beforeStart(b cluster.BeforeStart) edit {
@@ -23,7 +23,7 @@ func started(o *cluster.Observation) { o.StartedAt = noon }
 
 func TestUnreachablePendingClusterFollowsBeforeStart(t *testing.T) {
 	since := func(ago time.Duration) edit {
-		return func(o *cluster.Observation) { o.SilentSince = noon.Add(-ago) }
+		return func(o *cluster.Observation) { o.UnreachableSince = noon.Add(-ago) }
 	}
 	fails := []edit{unreachableForAnHour, beforeStart(cluster.BeforeStartFail), waveOpen}
 	for name, r := range map[string]row{
@@ -38,7 +38,7 @@ func TestUnreachablePendingClusterFollowsBeforeStart(t *testing.T) {
 		"does not fail before FailAfter":            {append(fails, since(cluster.FailAfter-1)), "Pending MemberUnreachable"},
 		"fails after FailAfter":                     {append(fails, since(cluster.FailAfter)), "Failed MemberUnreachable"},
 		"not in a wave that is not open":            {[]edit{unreachableForAnHour, beforeStart(cluster.BeforeStartFail)}, "Pending MemberUnreachable"},
-		"not if the start of the outage is unknown": {append(fails, func(o *cluster.Observation) { o.SilentSince = time.Time{} }), "Pending MemberUnreachable"},
+		"not if the start of the outage is unknown": {append(fails, func(o *cluster.Observation) { o.UnreachableSince = time.Time{} }), "Pending MemberUnreachable"},
 		"not when only this hub does not see it":    {[]edit{unreachable, waveOpen}, "Pending MemberUnreachable"},
 		"a started cluster does not fail":           {append(fails, started), "Holding MemberUnreachable"},
 		"a started cluster is not deferred":         {[]edit{unreachableForAnHour, started}, "Holding MemberUnreachable"},

@@ -34,7 +34,7 @@ func (s WriteState) Observed() bool { return s == WriteApplied || s == WriteReve
 func (s WriteState) Confirmed() bool { return s == WriteAccepted || s.Observed() }
 
 // WriteState returns Write, or its equivalent for a caller that does not set that field.
-func (o Owner) WriteState() WriteState {
+func (o NodeGroup) WriteState() WriteState {
 	switch {
 	case o.Write != "":
 		return o.Write
@@ -45,6 +45,6 @@ func (o Owner) WriteState() WriteState {
 }
 
 // Started reports whether the upgrade has sent the target to any of the node groups.
-func Started(all []Owner) bool {
-	return slices.ContainsFunc(all, func(o Owner) bool { return o.WriteState().Started() })
+func Started(all []NodeGroup) bool {
+	return slices.ContainsFunc(all, func(o NodeGroup) bool { return o.WriteState().Started() })
 }

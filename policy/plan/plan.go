@@ -29,8 +29,8 @@ type Plan struct {
 	Ineligible []Ineligible `json:"Ineligible"`
 	// AtTarget are the paths of the clusters that need no upgrade.
 	AtTarget []string `json:"AtTarget"`
-	// Proven is the verified version per architecture, taken from canaries that are already at the target.
-	Proven map[string]string `json:"Proven"`
+	// Verified is the verified version per architecture, taken from canaries that are already at the target.
+	Verified map[string]string `json:"Proven"`
 	// Patch and Minor count the planned clusters that stay in their minor version, and those that leave it. Total counts
 	// all selected clusters.
 	Patch int `json:"Patch"`
@@ -199,11 +199,11 @@ func (p *planner) addCanaries(canaries []*entry) error {
 	}
 	for _, e := range canaries {
 		for architecture, kubelet := range e.Kubelets {
-			if p.plan.Proven == nil {
-				p.plan.Proven = map[string]string{}
+			if p.plan.Verified == nil {
+				p.plan.Verified = map[string]string{}
 			}
-			if e.AtTarget && !e.Unchecked && version.Newer(kubelet, p.plan.Proven[architecture]) {
-				p.plan.Proven[architecture] = kubelet
+			if e.AtTarget && !e.Unchecked && version.Newer(kubelet, p.plan.Verified[architecture]) {
+				p.plan.Verified[architecture] = kubelet
 			}
 		}
 	}

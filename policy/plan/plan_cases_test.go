@@ -131,7 +131,7 @@ func TestPlanRequiresItsCanaries(t *testing.T) {
 		if diff := cmp.Diff(want, result.Waves); diff != "" {
 			t.Errorf("waves (-want +got):\n%s", diff)
 		}
-		if diff := cmp.Diff(map[string]string{"amd64": "v1.33.9"}, result.Proven); diff != "" {
+		if diff := cmp.Diff(map[string]string{"amd64": "v1.33.9"}, result.Verified); diff != "" {
 			t.Errorf("proven (-want +got):\n%s", diff)
 		}
 	})

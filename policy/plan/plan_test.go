@@ -294,7 +294,7 @@ func TestPlanCountsAndLimits(t *testing.T) {
 	rest := planned.Waves[1]
 	got := counts{
 		planned.Patch, planned.Minor, planned.Total, rest.Planned, rest.Selected, rest.MaxConcurrency, rest.MaxFailures, planned.AtTarget,
-		len(planned.Ineligible), planned.Proven, nil,
+		len(planned.Ineligible), planned.Verified, nil,
 	}
 	for _, c := range rest.Clusters {
 		got.Positions = append(got.Positions, c.Position)

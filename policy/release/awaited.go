@@ -17,7 +17,7 @@ import (
 // awaitIncidents returns the wait of a rollout that only incidents have stopped, which requires no action: they and their rollbacks
 // report their own problems, and lag those of the catalog. Otherwise it returns nil.
 func (s *State) awaitIncidents(r *Record, w policy.Waiting) *policy.Waiting {
-	w.NeedsPerson = false
+	w.RequiresAction = false
 	switch {
 	case w.Reason == policy.ReasonVersionSuspended:
 		if s.ExplainsSuspension(r.Target) && !s.leavesPartlyUpgraded(r) && s.undoneByOthers(r).Reason == "" {

@@ -70,7 +70,7 @@ func (m MinorPolicy) LacksFix(t Target) policy.Waiting {
 	case patch.At.After(named.At) && !isMuchLater:
 		why := refusal(policy.ReasonFixNotNamed, "%s was expedited, and %s may lack its fix; no further cluster starts until you name the release of %s that has it",
 			patch.version(), t.Version, MinorName(m.minor()))
-		why.NeedsPerson = true
+		why.RequiresAction = true
 		return why
 	case named.Release != "" && !named.isIn(t):
 		return refusal(policy.ReasonYieldsToExpedited, "the minor upgrade waits for the expedited release of %s, or for a later one", named.version())

@@ -127,9 +127,9 @@ func (s *State) Hold(r *Record) *policy.Waiting {
 	if hold.Reason == "" {
 		return nil
 	}
-	hold.NeedsPerson = policy.RequiresAction(hold.Reason)
+	hold.RequiresAction = policy.RequiresAction(hold.Reason)
 	if hold.Reason == policy.ReasonVersionSuspended {
-		hold.NeedsPerson = !slices.ContainsFunc(s.Links, func(l Link) bool { return l.reportsFaultOf(r.Target.Version) })
+		hold.RequiresAction = !slices.ContainsFunc(s.Links, func(l Link) bool { return l.reportsFaultOf(r.Target.Version) })
 	}
 	return new(pausing(hold))
 }

@@ -38,8 +38,8 @@ type Record struct {
 	// Total, Failed and UpgradedElsewhere count its clusters.
 	Total, Failed, UpgradedElsewhere int
 	Artifacts                        []policy.ArtifactState
-	// Proven is the version that its first clusters have reached, if that is known.
-	Proven string
+	// VerifiedVersion is the version that its first clusters have reached, if that is known.
+	VerifiedVersion string
 	// PromotedAt is when automatic recovery has verified its release despite deferred clusters.
 	PromotedAt time.Time
 	// UserPromotedAt is when a user last ended one of its soaks.
@@ -173,8 +173,8 @@ type Upgrade struct {
 	// Since is when it got its reason, and Machine the one at which it works or has failed.
 	Since   time.Time
 	Machine string
-	// Written means that the target may have reached the cluster, and Proven that all its machines were verified.
-	Written, Proven bool
+	// Written means that the target may have reached the cluster, and Verified that all its machines were verified.
+	Written, Verified bool
 	// Settled means that its cleanup has ended.
 	Settled bool
 	// Contradicted means that a source of evidence shows another version.

@@ -49,7 +49,7 @@ func (s *State) AwaitRecovery(r *Record, w *policy.Waiting, now time.Time) *poli
 		return w
 	}
 	next := *w
-	next.NeedsPerson = false
+	next.RequiresAction = false
 	next.Until = until
 	next.Message += "; the hub retries a cluster once if its late machine joins"
 	return &next

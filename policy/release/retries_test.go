@@ -55,8 +55,8 @@ func TestAnExpectedRetryRequiresNoAction(t *testing.T) {
 		"a check has halted the rollout regardless": {changeHalted(func(r *release.Record, _ *release.Upgrade) { r.Reason = policy.ReasonSoakCheckFailed }), acts},
 	}.run(t, afterTimeout, func(f *fixture) []string {
 		r, _ := haltedPair(f)
-		w := f.AwaitRecovery(r, &policy.Waiting{Reason: r.Reason, NeedsPerson: true}, noon)
-		if w.NeedsPerson {
+		w := f.AwaitRecovery(r, &policy.Waiting{Reason: r.Reason, RequiresAction: true}, noon)
+		if w.RequiresAction {
 			return []string{acts}
 		}
 		return []string{"waits until " + age(w.Until)}

@@ -118,7 +118,7 @@ func TestARolledBackImageRequiresNoAction(t *testing.T) {
 			f.Policy.Catalog = ""
 		}, ""},
 	}.run(t, afterBadImage, func(f *fixture) []string {
-		if w := f.AwaitRecovery(f.Rollouts[1], &policy.Waiting{Reason: f.Rollouts[1].Reason, NeedsPerson: true}, noon); !w.NeedsPerson {
+		if w := f.AwaitRecovery(f.Rollouts[1], &policy.Waiting{Reason: f.Rollouts[1].Reason, RequiresAction: true}, noon); !w.RequiresAction {
 			return waiting(w)
 		}
 		return nil

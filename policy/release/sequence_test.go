@@ -214,7 +214,7 @@ func TestAFailureCountsUntilItLapses(t *testing.T) {
 		f := witnessed()
 		f.other().Phase = policy.Failed
 		f.other().Reason = policy.ReasonCheckFailed
-		f.other().Proven = true
+		f.other().Verified = true
 		f.Rollouts[1].Phase = policy.PhaseHalted
 		f.Rollouts[1].Reason = policy.ReasonFailureBudgetExceeded
 		f.Rollouts[1].StoppedBy = policy.ReasonFailureBudgetExceeded

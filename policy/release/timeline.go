@@ -180,7 +180,7 @@ func (u *Upgrade) hasSoakedIn(r *Record) bool {
 
 // changedAt is zero if the upgrade has neither changed nor verified its cluster.
 func (u *Upgrade) changedAt() time.Time {
-	if !u.succeeded() && !u.Proven && u.Retries == 0 && !u.Written {
+	if !u.succeeded() && !u.Verified && u.Retries == 0 && !u.Written {
 		return time.Time{}
 	}
 	return cmp.Or(u.StartedAt, u.EndedAt, u.EarlierStartedAt, u.CreatedAt)

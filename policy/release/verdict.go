@@ -132,6 +132,6 @@ func (o *observer) isOverridden(x Incident, u *Upgrade) bool {
 
 // isUndoneByOwner reports whether another client has given a completely upgraded cluster an earlier version or image.
 func (o *observer) isUndoneByOwner(u *Upgrade) bool {
-	complete := u.succeeded() || u.Proven
+	complete := u.succeeded() || u.Verified
 	return complete && u.WritesVersion && o.standing(o.workloadOf(u), o.rollout(u.Rollout).Target) == Lacks
 }

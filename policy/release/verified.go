@@ -54,11 +54,11 @@ func (r *Record) hasVerified() bool { return !r.verifiedAt().IsZero() }
 // reached returns its target, with the newer version that its channel has installed, if any.
 func (r *Record) reached() Target {
 	t := r.Target
-	if t.Revisions != nil || r.Proven == "" { // With revisions, a newer version is that of a new machine.
+	if t.Revisions != nil || r.VerifiedVersion == "" { // With revisions, a newer version is that of a new machine.
 		return t
 	}
-	if version.Newer(r.Proven, t.Version) || version.OnlyMinor(t.Version) {
-		t.Version = r.Proven
+	if version.Newer(r.VerifiedVersion, t.Version) || version.OnlyMinor(t.Version) {
+		t.Version = r.VerifiedVersion
 	}
 	return t
 }

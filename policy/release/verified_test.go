@@ -60,7 +60,7 @@ func TestARolloutVerifiesItsRelease(t *testing.T) {
 			f.lastRollout().Migrated = true
 		}, "v1.33.7 eu-a none of its available clusters had got v1.33.7 with image=eu-a"},
 		"an accepted check failure is a caveat":               {func(f *fixture) { f.lastRollout().Checks.Caveat = "accepted" }, "v1.33.7 eu-a accepted"},
-		"the newer patch that a channel has installed counts": {func(f *fixture) { f.lastRollout().Proven = v8 }, "v1.33.8 eu-a"},
+		"the newer patch that a channel has installed counts": {func(f *fixture) { f.lastRollout().VerifiedVersion = v8 }, "v1.33.8 eu-a"},
 		"a channel without a known patch verifies nothing":    {func(f *fixture) { f.lastRollout().Target.Version = "v1.33" }, ""},
 		"a restart accepts values that no cluster needs": {func(f *fixture) {
 			f.Status.Verified = f.Verified()

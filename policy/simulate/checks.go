@@ -112,10 +112,10 @@ func (rc *rolloutCluster) upgradeChecks() []policy.Check {
 	if rc.granted == 0 && rc.done == 0 {
 		all = rc.checksAt(policy.BeforeCluster, rc.stored.StartedAt)
 	}
-	if rc.stored.ProvenSince.IsZero() {
+	if rc.stored.VerifiedSince.IsZero() {
 		return all
 	}
-	return append(all, rc.checksAt(policy.AfterCluster, rc.stored.ProvenSince)...)
+	return append(all, rc.checksAt(policy.AfterCluster, rc.stored.VerifiedSince)...)
 }
 
 // updateChecks replaces the checks that the decisions about a rollout depend on with the simulated ones.

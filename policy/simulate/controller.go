@@ -26,7 +26,7 @@ func (rc *rolloutCluster) observe() cluster.Observation {
 	o.BeforeStart, o.WaveOpen, o.AllowSingleControlPlane = rc.in.BeforeStart, rc.read.waveOpen, true
 	o.Reachable, o.Access, o.Present, o.Paused = m.Ready, m.Upgrade, !rc.deleted, rc.paused
 	if !m.Ready {
-		o.ReachMessage, o.SilentSince = "management cluster "+rc.member+" is unreachable", m.Since
+		o.ReachMessage, o.UnreachableSince = "management cluster "+rc.member+" is unreachable", m.Since
 	}
 	switch {
 	case rc.holder == rc:
@@ -43,7 +43,7 @@ func (rc *rolloutCluster) observe() cluster.Observation {
 	o.Deferral.OwnerRequest, o.Deferral.Max = rc.ownerRequest, cmp.Or(rc.in.MaxDeferral, policy.UnlimitedDeferral)
 	o.Health.Status = cluster.Status(rc.health)
 	o.Method, o.Replacement.StableHealth = rc.fleet.Method, o.Health
-	o.StartBefore, o.Owners, o.Checks = rc.startBefore, rc.owners(), rc.upgradeChecks()
+	o.StartBefore, o.Groups, o.Checks = rc.startBefore, rc.observedGroups(), rc.upgradeChecks()
 	rc.observeReview(&o)
 	rc.observeLaterMinor(&o)
 	return o
@@ -61,15 +61,15 @@ func (rc *rolloutCluster) waveOpen() bool {
 	return d.Phase == policy.PhaseCatchingUp
 }
 
-// owners returns the node groups of the cluster with their machines. They are valid until the next call for any cluster.
-func (rc *rolloutCluster) owners() []cluster.Owner {
-	owners := slices.Grow(rc.simulation.owners[:0], len(rc.planned))[:len(rc.planned)]
+// observedGroups returns the node groups of the cluster with their machines. They are valid until the next call for any cluster.
+func (rc *rolloutCluster) observedGroups() []cluster.NodeGroup {
+	groups := slices.Grow(rc.simulation.owners[:0], len(rc.planned))[:len(rc.planned)]
 	machines := slices.Grow(rc.simulation.machines[:0], rc.total)[:rc.total]
 	clear(machines)
-	rc.simulation.owners, rc.simulation.machines = owners, machines
+	rc.simulation.owners, rc.simulation.machines = groups, machines
 	for i, work := range rc.planned {
-		o, group := &owners[i], rc.nodeGroup(i)
-		*o = cluster.Owner{
+		o, group := &groups[i], rc.nodeGroup(i)
+		*o = cluster.NodeGroup{
 			Kind: group.Kind, Name: group.Name, Role: rc.role(i), Target: target, Present: true,
 			GrantedAt: rc.grantedAt(i), Replicas: work.Machines, Machines: machines[:work.Machines],
 			Health: cluster.Verdict{Status: cluster.Status(rc.health), Message: "it is not healthy"},
@@ -86,7 +86,7 @@ func (rc *rolloutCluster) owners() []cluster.Owner {
 			m := &o.Machines[k]
 			switch {
 			case k < done:
-				m.Proven.Status, m.Release, m.Kubelet = cluster.True, target, kubelet
+				m.Verified.Status, m.Release, m.Kubelet = cluster.True, target, kubelet
 			case i == rc.workIndex && k == done && rc.failure != "":
 				m.Name, m.LastError = rc.nextMachine(), rc.failure
 			case i == rc.workIndex && rc.running != nil && k < done+rc.running.Count:
@@ -95,7 +95,7 @@ func (rc *rolloutCluster) owners() []cluster.Owner {
 		}
 		rc.model().describe(rc, i, o)
 	}
-	return owners
+	return groups
 }
 
 // nodeGroup returns the name of an item of the planned work, or else its number.
@@ -130,7 +130,7 @@ func (rc *rolloutCluster) store(step cluster.Step) (changed bool) {
 	if waits := step.Phase == policy.Pending || step.Phase == policy.Deferred; step.Starts || waits && step.Settled {
 		o.StartedAt = rc.transitionTime(step.Starts, o.StartedAt)
 	}
-	o.ProvenSince = rc.transitionTime(step.AllProven, o.ProvenSince)
+	o.VerifiedSince = rc.transitionTime(step.AllVerified, o.VerifiedSince)
 	startsCounting := step.DeferralCounts && o.Deferral.Since.IsZero() // Only the next step knows when that ends.
 	o.Deferral.Since = rc.transitionTime(step.DeferralCounts, o.Deferral.Since)
 	return changed || startsCounting

@@ -101,7 +101,7 @@ func (r *rollout) store(d policy.Decision) bool {
 			wave.ClosedAt != previous.ClosedAt
 		r.waves[i].update(state, r.now)
 	}
-	r.fleet.Proven = d.Proven
+	r.fleet.Verified = d.Verified
 	changed = changed || !slices.Equal(r.fleet.Artifacts, d.Artifacts)
 	r.fleet.Artifacts = d.Artifacts
 	if d.Missed != nil {

@@ -204,7 +204,7 @@ func (r *rollout) formatWaiting(w policy.Waiting) string {
 	switch {
 	case !w.Until.IsZero():
 		text += " (until " + r.formatTime(w.Until) + ")"
-	case w.NeedsPerson:
+	case w.RequiresAction:
 		text += " (action required)"
 	}
 	return text

@@ -16,7 +16,7 @@ type machineModel interface {
 	// mayStart reports whether the next machine of a node group that was started may start, if the cluster is healthy.
 	mayStart(rc *rolloutCluster) bool
 	// describe adds the state of the method to the observation of a node group.
-	describe(rc *rolloutCluster, index int, o *cluster.Owner)
+	describe(rc *rolloutCluster, index int, o *cluster.NodeGroup)
 	// stop implements cluster.WithdrawOwner.
 	stop(rc *rolloutCluster)
 	// fail makes a batch of machines fail.
@@ -35,7 +35,7 @@ const defaultMaxAttempts = 3
 
 func (engine) mayStart(rc *rolloutCluster) bool { return rc.now.Before(rc.startBefore) }
 
-func (engine) describe(rc *rolloutCluster, index int, o *cluster.Owner) {
+func (engine) describe(rc *rolloutCluster, index int, o *cluster.NodeGroup) {
 	o.PlanMatches, o.Ours = true, index < rc.granted
 	if index == rc.granted-1 && rc.upgrading {
 		o.To, o.HasTo = target, true
@@ -62,7 +62,7 @@ const defaultMachineTimeout = 30 * time.Minute
 
 func (clusterAPI) mayStart(rc *rolloutCluster) bool { return !rc.held }
 
-func (clusterAPI) describe(rc *rolloutCluster, index int, o *cluster.Owner) {
+func (clusterAPI) describe(rc *rolloutCluster, index int, o *cluster.NodeGroup) {
 	switch {
 	case index < rc.workIndex:
 		o.Replacement.Spec = cluster.SpecApplied

@@ -24,8 +24,8 @@ type Result struct {
 	EndedAt time.Time
 	// Stopped is the reason why the rollout does not end. It is empty if the rollout ended.
 	Stopped string
-	// Proven is the version that the canaries verified, by architecture.
-	Proven map[string]string
+	// Verified is the version that the canaries verified, by architecture.
+	Verified map[string]string
 	// Artifacts is the final evidence.
 	Artifacts []policy.ArtifactState
 	// Peak is the highest number of clusters in progress. Decisions is how often policy.Decide ran.

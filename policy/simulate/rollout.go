@@ -114,7 +114,7 @@ func (r *rollout) addCluster(i int) {
 // unhealthyFromUpgrade reports whether a cluster is unhealthy because a machine is being upgraded, which clears without an event.
 func (r *rollout) unhealthyFromUpgrade(c *policy.Cluster) bool {
 	working := c.Phase == policy.Progressing || c.Phase == policy.Verifying || c.Phase == policy.Holding && r.in.Details[c.ID].Running > 0
-	return c.Health == policy.Unhealthy && working && c.Reason != policy.ReasonClusterUnhealthy && !c.NeedsPerson
+	return c.Health == policy.Unhealthy && working && c.Reason != policy.ReasonClusterUnhealthy && !c.RequiresAction
 }
 
 // clone copies the parts that a simulation changes.

@@ -162,7 +162,7 @@ func (rc *rolloutCluster) reconcile() {
 	rc.followReview()
 	if b := rc.blocked; b != nil && b.Phase == policy.Deferred && rc.holder != rc {
 		rc.report(cluster.Step{
-			Phase: b.Phase, Reason: b.Reason, Message: b.Message, WaitUntil: b.Until, NeedsPerson: b.NeedsPerson,
+			Phase: b.Phase, Reason: b.Reason, Message: b.Message, WaitUntil: b.Until, RequiresAction: b.RequiresAction,
 		})
 		return
 	}
@@ -201,7 +201,7 @@ func (rc *rolloutCluster) requeueAt(at time.Time) {
 func (rc *rolloutCluster) report(step cluster.Step) {
 	previous, status := rc.status, rc.status
 	status.Phase, status.Reason, status.Message = step.Phase, step.Reason, step.Message
-	status.Until, status.NeedsPerson = step.WaitUntil, step.NeedsPerson
+	status.Until, status.RequiresAction = step.WaitUntil, step.RequiresAction
 	status.LastError, status.Settled = step.LastError, step.Settled
 	status.Changed = status.Changed || rc.granted > 0
 	status.Review = rc.review

@@ -30,7 +30,7 @@ func (r *rollout) result() Result {
 	d := r.lastDecision
 	result := Result{
 		Waves: r.waves, Log: r.log, Phase: d.Phase, Reason: d.Reason, Message: d.Message, Stopped: r.stopped(),
-		Peak: r.peak, Decisions: r.decisions, Proven: d.Proven, Artifacts: d.Artifacts,
+		Peak: r.peak, Decisions: r.decisions, Verified: d.Verified, Artifacts: d.Artifacts,
 	}
 	if result.Stopped == "" {
 		result.EndedAt = r.endedAt

@@ -75,7 +75,7 @@ func endsByGate(c policy.Cluster) bool {
 }
 
 func reportedWait(c policy.Cluster) policy.Waiting {
-	return policy.Waiting{Reason: c.Reason, Message: c.Message, Until: c.Until, NeedsPerson: c.NeedsPerson}
+	return policy.Waiting{Reason: c.Reason, Message: c.Message, Until: c.Until, RequiresAction: c.RequiresAction}
 }
 
 func (c *sharedCluster) setPaused(paused bool, now time.Time) {

@@ -35,7 +35,7 @@ type simulation struct {
 	idleDecisions int
 	lag           time.Duration
 	// owners and machines are buffers that are reused for each observation.
-	owners   []cluster.Owner
+	owners   []cluster.NodeGroup
 	machines []cluster.Machine
 	rand     *rand.Rand
 }

@@ -39,7 +39,7 @@ func defaultVersions(in Input) map[string]string {
 func (rc *rolloutCluster) reachedVersions() map[string]string {
 	versions := map[string]string{}
 	for _, architecture := range rc.architectures() {
-		if v := cmp.Or(rc.versions[architecture], rc.fleet.Proven[architecture], rc.defaultVersions[architecture]); v != "" {
+		if v := cmp.Or(rc.versions[architecture], rc.fleet.Verified[architecture], rc.defaultVersions[architecture]); v != "" {
 			versions[architecture] = v
 		}
 	}
@@ -51,7 +51,7 @@ func (rc *rolloutCluster) architectures() []string {
 	if own := rc.in.Details[rc.result.ID].Architectures; len(own) > 0 {
 		return own
 	}
-	known := rc.fleet.Proven
+	known := rc.fleet.Verified
 	if len(known) == 0 {
 		known = rc.defaultVersions
 	}
@@ -72,9 +72,9 @@ func (rc *rolloutCluster) observeLaterMinor(o *cluster.Observation) {
 	switch {
 	case rc.holder == rc && !rc.result.Began.IsZero():
 		rc.startedTarget = rc.in.Target
-	case rc.startedTarget == "", !rc.result.Began.IsZero(), len(o.Owners) == 0, len(o.Owners[0].Machines) == 0:
+	case rc.startedTarget == "", !rc.result.Began.IsZero(), len(o.Groups) == 0, len(o.Groups[0].Machines) == 0:
 	case version.LaterMinor(rc.startedTarget, rc.in.Target):
-		o.Owners[0].Version = rc.in.Target
-		o.Owners[0].Machines[0].Kubelet = rc.startedTarget
+		o.Groups[0].Version = rc.in.Target
+		o.Groups[0].Machines[0].Kubelet = rc.startedTarget
 	}
 }

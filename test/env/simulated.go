@@ -52,7 +52,7 @@ func (m *mirror) refresh(ctx context.Context, key types.NamespacedName, machines
 	return errors.Join(errs...)
 }
 
-func (m *mirror) step(ctx context.Context, machine *clusterv1.Machine, marks protocol.Marks, next string) error {
+func (m *mirror) step(ctx context.Context, machine *clusterv1.Machine, marks protocol.Annotations, next string) error {
 	of, before := protocol.Provider, machine.DeepCopy()
 	switch {
 	case !marks.HasChangeID:

@@ -74,13 +74,13 @@ func (f *Fleet) cluster(path string) (*env.Cluster, error) {
 // Objects holds the Cluster API objects of a cluster.
 type Objects struct {
 	Cluster  *unstructured.Unstructured
-	Owners   []*unstructured.Unstructured // the control plane, then MachineDeployments
+	Groups   []*unstructured.Unstructured // the control plane, then MachineDeployments
 	Machines []*unstructured.Unstructured
 }
 
 // All returns all objects, dependents before their owners.
 func (o Objects) All() []*unstructured.Unstructured {
-	return append(append(append([]*unstructured.Unstructured{}, o.Machines...), o.Owners...), o.Cluster)
+	return append(append(append([]*unstructured.Unstructured{}, o.Machines...), o.Groups...), o.Cluster)
 }
 
 // Objects reads the current objects of a cluster from its management cluster.
@@ -109,7 +109,7 @@ func (f *Fleet) Objects(ctx context.Context, path string) (Objects, error) {
 			if gvk.Kind == "Machine" {
 				of.Machines = append(of.Machines, &list.Items[i])
 			} else {
-				of.Owners = append(of.Owners, &list.Items[i])
+				of.Groups = append(of.Groups, &list.Items[i])
 			}
 		}
 	}

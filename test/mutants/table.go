@@ -168,7 +168,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "verification", guarantee: 7, pkg: scenarios, test: "TestNodesAndResults/verification",
-		file: "policy/cluster/owner.go", old: `o.Upgraded() && o.Unverified == ""`, new: "o.Replacement.Spec != SpecOutdated",
+		file: "policy/cluster/node_group.go", old: `o.Upgraded() && o.Unverified == ""`, new: "o.Replacement.Spec != SpecOutdated",
 	},
 	{
 		name: "catch-up", guarantee: 8, pkg: scenarios, test: "TestNodesAndResults/catch-up",

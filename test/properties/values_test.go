@@ -237,11 +237,11 @@ func (f *randomFleet) variableEvents() []fleetEvent {
 			succeeded := f.successes
 			f.RunUntil(time.Hour, func() bool { return f.successes > succeeded })
 			f.Run(5 * time.Minute)
-			owner := f.Owner(mgmt, name)
-			released := owner.Variable("", field)
-			owner.SetVariable("", field, f.pipeline.initial)
+			group := f.Owner(mgmt, name)
+			released := group.Variable("", field)
+			group.SetVariable("", field, f.pipeline.initial)
 			f.Run(oneOf(f, "until the return", time.Minute, 30*time.Minute, longestSoak+time.Hour))
-			owner.SetVariable("", field, released)
+			group.SetVariable("", field, released)
 		})},
 		{"add an override", 7, withPool(func(o virtual.Owner, pool string) {
 			o.SetVariable(pool, field, oneOf(f, "value", f.pipeline.initial, f.pipeline.gpu, o.Variable("", field)))

@@ -65,7 +65,7 @@ func (f *engineAlone) remove(name, key string) {
 	f.Settle()
 }
 
-func (f *engineAlone) marks(name string) protocol.Marks {
+func (f *engineAlone) marks(name string) protocol.Annotations {
 	return f.keys.Read(f.Object(mgmt, aloneKind(name), name).GetAnnotations())
 }
 

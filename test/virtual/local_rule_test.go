@@ -161,9 +161,9 @@ var localRuleScenarios = map[string]func(*fixture){
 // revertCanary applies the old manifest of eu1 while it gets the image a.
 func (f *fixture) revertCanary() {
 	f.t.Helper()
-	owner := f.Owner(mgmt, "eu1")
-	owner.SetVariable("", "amiID", initial)
-	apply := owner.SaveManifest()
+	group := f.Owner(mgmt, "eu1")
+	group.SetVariable("", "amiID", initial)
+	apply := group.SaveManifest()
 	f.setImages("a")
 	f.awaitDrain("eu1-cp-1")
 	if err := apply(); err != nil {

@@ -46,7 +46,7 @@ func (e *Env) reconcileProvider(k key) time.Duration {
 }
 
 // providerStep handles the annotations of a machine.
-func (e *Env) providerStep(k key, m *unstructured.Unstructured, marks protocol.Marks) time.Duration {
+func (e *Env) providerStep(k key, m *unstructured.Unstructured, marks protocol.Annotations) time.Duration {
 	keys := protocol.Provider
 	switch {
 	case !marks.HasTo:

@@ -228,11 +228,11 @@ func TestARevertedCommitIsRepeatedOnce(t *testing.T) {
 func TestACanaryThatIsRevertedInItsSoakNeitherPassesNorFails(t *testing.T) {
 	t.Parallel()
 	f := trialFleet(t, "eu1", "eu2", "eu3")
-	owner := f.Owner(mgmt, "eu1")
+	group := f.Owner(mgmt, "eu1")
 	f.setImages("a")
 	f.await(2*time.Hour, "eu1", "^Succeeded")
 	f.Run(30 * time.Minute)
-	owner.SetVariable("", "amiID", initial)
+	group.SetVariable("", "amiID", initial)
 	f.Run(time.Minute)
 	f.SetWorkloads(mgmt, "eu1", virtual.WorkloadsBroken)
 	f.wantFleet(110*time.Minute, 1, initial, "a", initial)

@@ -155,7 +155,7 @@ func TestAClusterThatChangesBetweenTheDecisionAndTheWriteIsNotDowngraded(t *test
 	t.Parallel()
 	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 1})
 	f.AtPoint = func(virtual.Point) {
-		if owners := f.upgrade("eu").Status.Owners; len(owners) > 0 && owners[0].GrantedAt != nil && f.NodeState("eu-cp-1").Kubelet != "v1.34.1" {
+		if groups := f.upgrade("eu").Status.Owners; len(groups) > 0 && groups[0].GrantedAt != nil && f.NodeState("eu-cp-1").Kubelet != "v1.34.1" {
 			f.SetKubelet("eu-cp-1", "v1.34.1")
 			f.SetField(mgmt, "Machine", "eu-cp-1", "v1.34.1", "status", "nodeInfo", "kubeletVersion") // the control plane stays as it was read
 		}

@@ -65,7 +65,7 @@ func (p rollbackCommand) describeOthers(ro *fleetv1.Rollout, undone *fleetv1.Clu
 
 // describeNodeGroups lists all node groups of a cluster, with the version that each returns to or keeps.
 func (p rollbackCommand) describeNodeGroups(wc *fleetv1.WorkloadCluster, groups []fleetv1.RollbackNodeGroup) {
-	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		i := slices.IndexFunc(groups, func(g fleetv1.RollbackNodeGroup) bool { return g.Kind == o.Kind && g.Name == o.Name })
 		if i < 0 {
 			p.item("%s %s stays at %s.", o.Kind, o.Name, o.Version)

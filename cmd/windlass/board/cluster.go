@@ -139,11 +139,11 @@ func (s *hubView) addStatus(page *clusterView) {
 // sortedMachines returns the machines by node group, and then with machine-2 before machine-10.
 func sortedMachines(c *show.Cluster) []show.Machine {
 	group := map[string]int{}
-	for i, o := range c.Owners {
+	for i, o := range c.Groups {
 		group[o.Name] = i
 	}
 	return slices.SortedFunc(slices.Values(c.Machines), func(a, b show.Machine) int {
-		return cmp.Or(group[a.Owner]-group[b.Owner], compareNames(a.Name, b.Name))
+		return cmp.Or(group[a.Group]-group[b.Group], compareNames(a.Name, b.Name))
 	})
 }
 
@@ -270,7 +270,7 @@ func findingsOf(c *cluster, checks []*fleetv1.CheckRun, inGit bool) (all []findi
 			Problem: "a tool keeps applying its version, and may revert an upgrade",
 			Fix:     "create a ClusterRepository for it (docs/platforms/gitops.md)", Warning: true,
 		})
-		for _, o := range model.OwnersOf(c.Object, policy.ControlPlaneFirst) {
+		for _, o := range model.NodeGroupsOf(c.Object, policy.ControlPlaneFirst) {
 			add(o.Pinned != "", fleetv1.Finding{Object: o.Kind + " " + o.Name, Problem: "new machines ignore the version because of " + o.Pinned, Warning: true})
 		}
 	}

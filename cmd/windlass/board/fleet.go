@@ -127,7 +127,7 @@ func (l lag) Words() string {
 
 // Machines counts its machines.
 func (c *cluster) Machines() (n int) {
-	for _, o := range c.Report.Owners {
+	for _, o := range c.Report.Groups {
 		n += o.Total
 	}
 	return n

@@ -163,7 +163,7 @@ func (e commitEffect) staleReferences(renamed []Object) (all []string) {
 
 // staleScripts warns of bootstrap commands that would install the old version. The hub sees none that are outside the cluster's path.
 func (e commitEffect) staleScripts() (all []string) {
-	for _, group := range model.OwnersOf(e.commit.Cluster, policy.ControlPlaneFirst) {
+	for _, group := range model.NodeGroupsOf(e.commit.Cluster, policy.ControlPlaneFirst) {
 		source, number := group.KubeletSource, strings.TrimPrefix(group.Version, "v")
 		isReplaced := slices.ContainsFunc(e.commit.Edits, func(edit commit.Edit) bool { return edit.Version() == group.Version })
 		if source == nil || source.Type != fleetv1.KubeletScript || !isReplaced {

@@ -193,20 +193,20 @@ const intervening = "v1.36.5"
 func withInterveningVersion(t *testing.T, recovery fleetv1.Recovery) *gitSession {
 	t.Helper()
 	s := newGitSession(t)
-	owner := s.env.Owner(mgmt, "eu-2")
+	group := s.env.Owner(mgmt, "eu-2")
 	s.env.Git.SyncDelay = time.Minute
 	s.applyPolicy()
 	virtual.Edit(s.env, "production", func(p *fleetv1.RolloutPolicy) { p.Spec.Recovery = recovery })
-	s.env.RunUntil(time.Hour, owner.HasUnappliedCommit)
-	if err := owner.Upgrade(intervening); err != nil {
+	s.env.RunUntil(time.Hour, group.HasUnappliedCommit)
+	if err := group.Upgrade(intervening); err != nil {
 		t.Fatal(err)
 	}
 	s.env.Run(time.Hour)
 	s.expect("status", "SyncTimedOut", "until the held pools have that one. Set the version in Git to "+intervening, "!no marker is missing")
 	s.expect("status", "the hub does not revert it, because the cluster has got a later version")
 
-	owner.Commit("version", intervening)
-	owner.Commit("image", "ami-0b5")
+	group.Commit("version", intervening)
+	group.Commit("image", "ami-0b5")
 	s.env.Run(time.Hour)
 	return s
 }

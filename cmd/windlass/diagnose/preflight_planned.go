@@ -103,7 +103,7 @@ func (f Fleet) planOf(s model.Series, to string) map[string]*fleetv1.ClusterUpgr
 
 // needsFix reports whether a plan omits a cluster until a user changes something, and not because the target is not meant for it.
 func needsFix(reason string) bool {
-	return reason == string(version.SkewTooWide) || policy.LookupReason(reason).Ends == policy.ByPerson
+	return reason == string(version.SkewTooWide) || policy.LookupReason(reason).Ends == policy.ByAction
 }
 
 func (f Fleet) budgetsOf(p *fleetv1.RolloutPolicy) string {

@@ -31,7 +31,7 @@ func fixedGroups(wc *fleetv1.WorkloadCluster) (all []fleetv1.OwnerStatus) {
 	if wc.Status.ClusterClass == "" || !hasFixedKubelet(wc) {
 		return nil
 	}
-	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		s := o.KubeletSource
 		if s == nil || o.Kind == capi.MachinePoolKind {
 			continue

@@ -101,7 +101,7 @@ func memberOf(wc *fleetv1.WorkloadCluster) map[string]int {
 // kubeletsOf counts the machines of a cluster by version.
 func kubeletsOf(wc *fleetv1.WorkloadCluster) map[string]int {
 	machines := map[string]int{}
-	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		for _, v := range o.ByKubelet {
 			machines[v.Name] += int(v.Count)
 		}

@@ -114,7 +114,7 @@ func (r *Result) addNotes(d *draft, g group) {
 func doubtsAboutImages(clusters []*fleetv1.WorkloadCluster) []string {
 	var found findings.WarningsByText
 	for _, wc := range clusters {
-		groups := model.OwnersOf(wc, policy.ControlPlaneFirst)
+		groups := model.NodeGroupsOf(wc, policy.ControlPlaneFirst)
 		i := slices.IndexFunc(groups, func(o fleetv1.OwnerStatus) bool {
 			image := o.KubeletSource.Image()
 			return image != "" && o.KubeletSource.Unless != "" && !findings.HasVersion(wc, image)
@@ -131,7 +131,7 @@ func hasFixedKubelet(wc *fleetv1.WorkloadCluster) bool { return whyFixed(wc) != 
 
 // whyFixed describes the first node group whose kubelet no draft can change, with the fix; empty if there is none.
 func whyFixed(wc *fleetv1.WorkloadCluster) string {
-	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		s := o.KubeletSource
 		if s == nil || s.FollowedVersion || findings.IsCopied(wc, o) {
 			continue

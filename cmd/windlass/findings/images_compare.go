@@ -189,7 +189,7 @@ func namesIn(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) (names []
 	case wc.Status.ClusterClass != "" && t.ClusterClass != "":
 		names = append(names, wc.Status.ClusterClass)
 	case wc.Status.ClusterClass == "" && t.Templates != fleetv1.MachineTemplates{}:
-		for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, o := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 			names = append(names, o.MachineTemplate)
 		}
 	}

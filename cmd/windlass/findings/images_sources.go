@@ -22,7 +22,7 @@ func ImageSources(clusters ...*fleetv1.WorkloadCluster) string {
 		if len(clusters) > 1 {
 			heading, indent = term.Wrap(term.DefaultWidth, "", "", term.Line(wc.Path())), "  "
 		}
-		for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, group := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 			if s := group.KubeletSource; s != nil {
 				cells := []string{indent + term.Line(group.Name), term.Line(string(s.Type)), term.Line(describeSource(wc, s))}
 				rows = append(rows, term.Row{Above: heading, Cells: cells})
@@ -60,7 +60,7 @@ func describeSource(wc *fleetv1.WorkloadCluster, s *fleetv1.KubeletSource) strin
 // currentImages returns the node images that the variables and the machine templates of a cluster name.
 func currentImages(wc *fleetv1.WorkloadCluster) []string {
 	all := valuesOf(ImageVariables(wc))
-	for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, group := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		if s := group.KubeletSource; s.Image() != "" && s.Type == fleetv1.KubeletTemplate {
 			all = append(all, s.Image())
 		}
@@ -70,7 +70,7 @@ func currentImages(wc *fleetv1.WorkloadCluster) []string {
 
 // templateImages returns the values of the image fields in the machine templates of a cluster, without checksums.
 func templateImages(wc *fleetv1.WorkloadCluster) (all []string) {
-	for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, group := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		s := cmp.Or(group.KubeletSource, &fleetv1.KubeletSource{})
 		for _, f := range s.Images {
 			if f.Role != fleetv1.ImageRoleChecksum {

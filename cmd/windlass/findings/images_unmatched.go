@@ -103,7 +103,7 @@ func whyNoKind(kind string, clusters []*fleetv1.WorkloadCluster) string {
 	}
 	var existing []string
 	for _, wc := range clusters {
-		for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, group := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 			s := group.KubeletSource
 			if s == nil || s.TemplateKind == kind { // Without a source, it may have that kind.
 				return ""

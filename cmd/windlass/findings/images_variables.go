@@ -36,7 +36,7 @@ func ImageVariables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 // explainedImages returns the image of each node group. It returns none unless each is the value of a variable, or follows the version.
 func explainedImages(wc *fleetv1.WorkloadCluster) (all []string) {
 	values := valuesOf(ImageCandidates(wc))
-	for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, group := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		switch s := group.KubeletSource; {
 		case s == nil:
 		case s.PrivateLookup, slices.Contains(values, s.Image()):
@@ -54,7 +54,7 @@ func ImageCandidates(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 		isSource := func(o fleetv1.OwnerStatus) bool {
 			return o.KubeletSource != nil && o.KubeletSource.Variable == v.Field()
 		}
-		named := capi.NamesImage(v.Field()) || slices.ContainsFunc(model.OwnersOf(wc, policy.ControlPlaneFirst), isSource)
+		named := capi.NamesImage(v.Field()) || slices.ContainsFunc(model.NodeGroupsOf(wc, policy.ControlPlaneFirst), isSource)
 		return !fleetv1.IsPlainName(v.Value) || !named && !HasVersion(wc, v.Value)
 	})
 }

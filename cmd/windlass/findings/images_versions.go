@@ -33,7 +33,7 @@ func (u ImageUsage) CurrentImages(release, value string) (all []RunningImage) {
 }
 
 func hasKubeletInImage(wc *fleetv1.WorkloadCluster) bool {
-	return slices.ContainsFunc(model.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool {
+	return slices.ContainsFunc(model.NodeGroupsOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool {
 		return o.KubeletSource == nil || !slices.Contains([]fleetv1.KubeletSourceType{fleetv1.KubeletDownload, fleetv1.KubeletScript}, o.KubeletSource.Type)
 	})
 }

@@ -64,7 +64,7 @@ func UpgradeTo(s model.Series, wc *fleetv1.WorkloadCluster, version string, now 
 	settings := s.Policy.Spec.Settings()
 	u = model.UpgradeOf(wc, s.Inventory.Members[wc.Spec.ManagementCluster], nil, now)
 	u.Target = version
-	u.Groups = model.OwnersOf(wc, policy.Order(settings.Order))
+	u.Groups = model.NodeGroupsOf(wc, policy.Order(settings.Order))
 	u.SingleControlPlane = settings.SingleControlPlane
 	u.InPlace = !model.Target(s.Policy.Spec.Target).Traits().WritesVersion
 	if u.InPlace {

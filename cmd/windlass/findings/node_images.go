@@ -36,7 +36,7 @@ func KubeletSource(wc *fleetv1.WorkloadCluster) string { return wc.Labels[fleetv
 
 // AnySource reports whether the kubelet source of one of the node groups matches.
 func AnySource(wc *fleetv1.WorkloadCluster, is func(*fleetv1.KubeletSource) bool) bool {
-	return slices.ContainsFunc(model.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool {
+	return slices.ContainsFunc(model.NodeGroupsOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool {
 		return o.KubeletSource != nil && is(o.KubeletSource)
 	})
 }

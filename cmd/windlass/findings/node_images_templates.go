@@ -78,7 +78,7 @@ func differInFields(groups []copiedGroup) bool {
 
 func copiedGroups(wc *fleetv1.WorkloadCluster) (all []copiedGroup) {
 	var earlier []string // Pools still have these during a rollout.
-	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		if !IsCopied(wc, o) {
 			continue
 		}

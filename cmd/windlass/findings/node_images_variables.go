@@ -53,7 +53,7 @@ func ChangingVariables(wc *fleetv1.WorkloadCluster, variables []fleetv1.ClusterV
 
 // companionWith returns the field that has a value beside the image of a node group, such as its checksum.
 func companionWith(wc *fleetv1.WorkloadCluster, value string) (fleetv1.ImageField, bool) {
-	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		for _, f := range o.KubeletSource.Companions() {
 			if f.Value == value {
 				return f, true
@@ -65,7 +65,7 @@ func companionWith(wc *fleetv1.WorkloadCluster, value string) (fleetv1.ImageFiel
 
 // withSourceVariables adds the variables that the hub has recognized only by finding their value in a machine template.
 func withSourceVariables(all []fleetv1.ClusterVariable, wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
-	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		s := o.KubeletSource
 		if s == nil || s.Variable == "" || s.PrivateLookup || HasImage(all, s.Variable) {
 			continue

@@ -18,7 +18,7 @@ const storeSection = "docs/platforms/canonical-kubernetes.md#store-proxies-and-a
 
 // InstallsFile reports whether the new machines of any node group install their snap from a file.
 func InstallsFile(wc *fleetv1.WorkloadCluster) bool {
-	return slices.ContainsFunc(model.OwnersOf(wc, policy.ControlPlaneFirst), installsFile)
+	return slices.ContainsFunc(model.NodeGroupsOf(wc, policy.ControlPlaneFirst), installsFile)
 }
 
 func installsFile(group fleetv1.OwnerStatus) bool {

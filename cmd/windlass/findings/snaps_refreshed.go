@@ -31,7 +31,7 @@ func RefreshedOutside(clusters []*fleetv1.WorkloadCluster) []string {
 
 // RefreshedMachines names the machines of a cluster that were refreshed outside a rollout.
 func RefreshedMachines(wc *fleetv1.WorkloadCluster) (names []string) {
-	for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, group := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		if group.Snap != nil {
 			names = append(names, group.Snap.RefreshedOutside...)
 		}

@@ -153,7 +153,7 @@ func TestJSONAndYAMLOutputAreEquivalent(t *testing.T) {
 	if err := json.Unmarshal([]byte(planned(t, forecast.PlanCommand{CommonOptions: c})), &p); err != nil {
 		t.Fatal(err)
 	}
-	if got := p.Waves[0].Clusters[0].Owners[0].Name; got != "a-1-cp" {
+	if got := p.Waves[0].Clusters[0].Groups[0].Name; got != "a-1-cp" {
 		t.Errorf("the first owner is %q", got)
 	}
 }

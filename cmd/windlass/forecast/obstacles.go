@@ -53,7 +53,7 @@ func (r *Rollout) awaitObstacles(at time.Time) {
 		cu := r.Hub.Upgrades[i]
 		if wait := certainWait(cu, clusters[cu.Spec.WorkloadCluster.Name], found); wait.Reason != "" && model.NotStarted(cu) {
 			c := &r.Fleet.Clusters[i]
-			c.Phase, c.Reason, c.Message, c.Since, c.NeedsPerson = policy.Deferred, wait.Reason, wait.Message, at, true
+			c.Phase, c.Reason, c.Message, c.Since, c.RequiresAction = policy.Deferred, wait.Reason, wait.Message, at, true
 		}
 	}
 }

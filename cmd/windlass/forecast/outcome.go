@@ -70,8 +70,8 @@ func (s *seriesStep) finish() {
 	} else {
 		status.Waiting, status.Until = &fleetv1.Waiting{Reason: t.Reason}, fleetv1.UntilAct
 	}
-	for _, architecture := range slices.Sorted(maps.Keys(t.Proven)) {
-		status.Proven = append(status.Proven, fleetv1.ProvenVersion{Architecture: architecture, Version: t.Proven[architecture]})
+	for _, architecture := range slices.Sorted(maps.Keys(t.Verified)) {
+		status.Proven = append(status.Proven, fleetv1.ProvenVersion{Architecture: architecture, Version: t.Verified[architecture]})
 	}
 	for i, c := range t.Clusters {
 		cu := s.Hub.Upgrades[i]

@@ -43,9 +43,9 @@ type PreviewWave struct {
 
 // PreviewCluster is one cluster of a plan.
 type PreviewCluster struct {
-	Position int     `json:"position"`
-	Path     string  `json:"path"`
-	Owners   []Owner `json:"owners"`
+	Position int         `json:"position"`
+	Path     string      `json:"path"`
+	Groups   []NodeGroup `json:"owners"`
 	// Start and End are the expected times of the upgrade. If they are unknown, Reason is set.
 	Start time.Time `json:"start,omitzero"`
 	End   time.Time `json:"end,omitzero"`
@@ -59,8 +59,8 @@ type PreviewCluster struct {
 	Message string `json:"message,omitempty"`
 }
 
-// Owner is a node group of a cluster: its control plane or a pool of workers.
-type Owner struct {
+// NodeGroup is a node group of a cluster: its control plane or a pool of workers.
+type NodeGroup struct {
 	Kind     string            `json:"kind"`
 	Name     string            `json:"name"`
 	Role     fleetv1.OwnerRole `json:"role"`
@@ -83,7 +83,7 @@ func (r *Rollout) previewOf(t *Simulation) Preview {
 		for _, placed := range w.Clusters {
 			i := index[placed.ID]
 			c := r.preview(t.Clusters[i], r.Fleet.Clusters[i].Calendars)
-			c.Position, c.Owners = placed.Position, owners(r.Hub.Upgrades[i], recorded[placed.ID])
+			c.Position, c.Groups = placed.Position, nodeGroups(r.Hub.Upgrades[i], recorded[placed.ID])
 			if c.End.IsZero() {
 				p.Untold++
 			}
@@ -111,11 +111,11 @@ func (r *Rollout) preview(c simulate.ClusterResult, calendars []string) PreviewC
 	return row
 }
 
-// owners returns the node groups of a cluster in the order in which they are upgraded.
-func owners(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []Owner {
-	list := make([]Owner, 0, len(cu.Spec.Owners))
+// nodeGroups returns the node groups of a cluster in the order in which they are upgraded.
+func nodeGroups(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []NodeGroup {
+	list := make([]NodeGroup, 0, len(cu.Spec.Owners))
 	for _, o := range cu.Spec.Owners {
-		list = append(list, Owner{
+		list = append(list, NodeGroup{
 			Kind: o.Kind, Name: o.Name, Role: o.Role, Machines: nodeGroup(wc, o).Replicas, Target: o.Target, Version: o.Version,
 		})
 	}

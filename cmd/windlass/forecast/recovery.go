@@ -91,7 +91,7 @@ func standsStill(d policy.Decision) bool {
 	active := slices.ContainsFunc(d.Waves, func(w policy.WaveState) bool { return w.Active > 0 })
 	deferred := slices.ContainsFunc(d.Waves, func(w policy.WaveState) bool { return w.Deferred > 0 })
 	supersedable := !d.SupersedableUntil.IsZero()
-	requiresAction := d.Waiting != nil && d.Waiting.NeedsPerson
+	requiresAction := d.Waiting != nil && d.Waiting.RequiresAction
 	stands := !active && (deferred || supersedable || requiresAction)
 	return stands || d.Reason == policy.ReasonChannelMoved || d.Reason == policy.ReasonYieldsToExpedited
 }

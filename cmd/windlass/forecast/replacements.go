@@ -69,7 +69,7 @@ func (r *Rollout) templateChanges() []TemplateChange {
 		if changesClass(wc, target) {
 			add(TemplateChange{Class: true, From: wc.Status.ClusterClass, To: target.ClusterClass}, wc.Path())
 		}
-		for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, o := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 			if to := model.NewTemplate(&wc.Status, o, target); to != "" {
 				add(TemplateChange{From: o.MachineTemplate, To: to}, wc.Path()+"/"+o.Name)
 			}

@@ -24,7 +24,7 @@ func AwaitNextImage(h model.Hub, now time.Time) {
 	} else if status.Until != fleetv1.UntilAct {
 		return
 	}
-	w := h.AwaitRecovery(&policy.Waiting{Reason: reason, NeedsPerson: true}, now)
+	w := h.AwaitRecovery(&policy.Waiting{Reason: reason, RequiresAction: true}, now)
 	if w.Reason == policy.ReasonRolledBack {
 		status.Waiting = &fleetv1.Waiting{Reason: w.Reason, Message: w.Message, Since: status.Waiting.Since}
 		status.Until = fleetv1.UntilEvent

@@ -45,10 +45,10 @@ func statusOf(c policy.Cluster) fleetv1.ClusterUpgradeStatus {
 		Phase: fleetv1.UpgradePhase(c.Phase), Reason: c.Reason, Message: c.Message, LastError: c.LastError, Settled: c.Settled,
 		Since: fleetv1.WholeSeconds(c.Since), EndedAt: fleetv1.WholeSeconds(c.EndedAt),
 	}
-	if c.NeedsPerson || !c.Until.IsZero() {
+	if c.RequiresAction || !c.Until.IsZero() {
 		status.Until = fleetv1.UntilText(fleetv1.WholeSeconds(c.Until))
 	}
-	if c.Phase == policy.Progressing && !c.NeedsPerson {
+	if c.Phase == policy.Progressing && !c.RequiresAction {
 		status.Message = "" // it is not recorded for each machine
 	}
 	return status

@@ -83,7 +83,7 @@ func (p *printer) previewWave(wave PreviewWave) {
 // machines counts the machines by node group, in the order of the upgrade.
 func (c PreviewCluster) machines() string {
 	var words []string
-	for _, o := range c.Owners {
+	for _, o := range c.Groups {
 		word := "md"
 		if o.Role == fleetv1.RoleControlPlane {
 			word = "cp"

@@ -23,7 +23,7 @@ func checkInventory(inv model.Inventory) error {
 				wc.Path(), wc.Spec.ManagementCluster)
 		}
 		machines := 0
-		for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, group := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 			counted := 0
 			for _, v := range group.ByKubelet {
 				counted += max(0, int(v.Count))

@@ -45,7 +45,7 @@ func allowImages(mc *fleetv1.ManagementCluster, clusters []*fleetv1.WorkloadClus
 		for _, v := range wc.Status.Variables {
 			fields = append(fields, v.Field())
 		}
-		for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, group := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 			if source := group.KubeletSource; source != nil && source.TemplateKind != "" && wc.Status.ClusterClass == "" {
 				kinds = append(kinds, source.TemplateKind)
 			}

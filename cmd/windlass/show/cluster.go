@@ -40,8 +40,8 @@ func (x *index) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 		c.Branch = p.Branch
 	}
 	c.StartedAt, c.EndedAt = s.StartedAt, s.EndedAt
-	c.Owners = owners(cu, c.Owners)
-	c.Machines = machines(cu, c.Owners)
+	c.Groups = nodeGroups(cu, c.Groups)
+	c.Machines = machines(cu, c.Groups)
 	hasChanged := s.Phase == fleetv1.UpgradeSucceeded && wc != nil && !hubstate.Reached(cu, wc)
 	if hasChanged || c.Repaired != "" {
 		c.Machines = []Machine{} // some machines have been replaced since, so the upgrade's list is stale
@@ -93,7 +93,7 @@ func (x *index) fromInventory(member key, wc *fleetv1.WorkloadCluster) Cluster {
 	unknown := string(metav1.ConditionUnknown)
 	c := Cluster{
 		Namespace: member.namespace, ManagementCluster: member.name, Healthy: unknown, Reachable: unknown,
-		Owners: []Owner{}, Machines: []Machine{},
+		Groups: []NodeGroup{}, Machines: []Machine{},
 	}
 	if mc := x.ManagementCluster(member.namespace, member.name); mc != nil {
 		c.Reachable, _ = condition(mc.Status.Conditions, fleetv1.ReachableCondition)
@@ -116,25 +116,25 @@ func (x *index) fromInventory(member key, wc *fleetv1.WorkloadCluster) Cluster {
 		c.Suspected = fault.Suspected
 	}
 	if cp := wc.Status.ControlPlane; cp != nil {
-		c.Owners = append(c.Owners, ownerOf(*cp, fleetv1.RoleControlPlane))
+		c.Groups = append(c.Groups, nodeGroupOf(*cp, fleetv1.RoleControlPlane))
 	}
 	for _, pool := range wc.Status.Pools {
-		c.Owners = append(c.Owners, ownerOf(pool, fleetv1.RoleWorkers))
+		c.Groups = append(c.Groups, nodeGroupOf(pool, fleetv1.RoleWorkers))
 	}
 	return c
 }
 
-func ownerOf(o fleetv1.OwnerStatus, role fleetv1.OwnerRole) Owner {
-	owner := Owner{
+func nodeGroupOf(o fleetv1.OwnerStatus, role fleetv1.OwnerRole) NodeGroup {
+	group := NodeGroup{
 		Kind: o.Kind, Name: o.Name, Role: string(role), ByRelease: counts(o.ByRelease), ByKubelet: counts(o.ByKubelet),
 	}
 	if o.Snap != nil {
-		owner.RefreshedOutside = o.Snap.RefreshedOutside
+		group.RefreshedOutside = o.Snap.RefreshedOutside
 	}
-	for _, c := range owner.ByKubelet {
-		owner.Total += c.Count
+	for _, c := range group.ByKubelet {
+		group.Total += c.Count
 	}
-	return owner
+	return group
 }
 
 func counts(list []fleetv1.VersionCount) []Count {
@@ -145,14 +145,14 @@ func counts(list []fleetv1.VersionCount) []Count {
 	return all
 }
 
-// owners merges the progress of an upgrade into the node groups of the inventory. It adds node groups that the inventory lacks.
-func owners(cu *fleetv1.ClusterUpgrade, counted []Owner) []Owner {
+// nodeGroups merges the progress of an upgrade into the node groups of the inventory. It adds node groups that the inventory lacks.
+func nodeGroups(cu *fleetv1.ClusterUpgrade, counted []NodeGroup) []NodeGroup {
 	list := slices.Clone(counted)
-	find := func(kind, name, role string) *Owner {
-		if i := slices.IndexFunc(list, func(o Owner) bool { return o.Kind == kind && o.Name == name }); i >= 0 {
+	find := func(kind, name, role string) *NodeGroup {
+		if i := slices.IndexFunc(list, func(o NodeGroup) bool { return o.Kind == kind && o.Name == name }); i >= 0 {
 			return &list[i]
 		}
-		list = append(list, Owner{Kind: kind, Name: name, Role: role, ByRelease: []Count{}, ByKubelet: []Count{}})
+		list = append(list, NodeGroup{Kind: kind, Name: name, Role: role, ByRelease: []Count{}, ByKubelet: []Count{}})
 		return &list[len(list)-1]
 	}
 	for _, o := range cu.Spec.Owners {
@@ -166,7 +166,7 @@ func owners(cu *fleetv1.ClusterUpgrade, counted []Owner) []Owner {
 }
 
 // machines lists the machines in the status of a ClusterUpgrade, sorted by node group and name.
-func machines(cu *fleetv1.ClusterUpgrade, of []Owner) []Machine {
+func machines(cu *fleetv1.ClusterUpgrade, of []NodeGroup) []Machine {
 	list := []Machine{}
 	rank := map[string]int{}
 	for i, o := range of {
@@ -174,7 +174,7 @@ func machines(cu *fleetv1.ClusterUpgrade, of []Owner) []Machine {
 	}
 	for _, m := range cu.Status.Machines {
 		row := Machine{
-			Name: m.Name, Owner: m.Owner, Release: m.Release, Kubelet: m.Kubelet, Architecture: m.Architecture,
+			Name: m.Name, Group: m.Owner, Release: m.Release, Kubelet: m.Kubelet, Architecture: m.Architecture,
 			Attempts: int(m.Attempts), LastError: m.LastError,
 			StartedAt: m.StartedAt, EndedAt: m.EndedAt,
 		}
@@ -186,7 +186,7 @@ func machines(cu *fleetv1.ClusterUpgrade, of []Owner) []Machine {
 		list = append(list, row)
 	}
 	slices.SortFunc(list, func(a, b Machine) int {
-		return cmp.Or(cmp.Compare(rank[a.Owner], rank[b.Owner]), cmp.Compare(a.Owner, b.Owner), cmp.Compare(a.Name, b.Name))
+		return cmp.Or(cmp.Compare(rank[a.Group], rank[b.Group]), cmp.Compare(a.Group, b.Group), cmp.Compare(a.Name, b.Name))
 	})
 	return list
 }
@@ -262,7 +262,7 @@ func (w *Why) same(other *Why) bool {
 
 // countMachines adds up the node groups by role. A partial upgrade omits those that it does not change.
 func (c *Cluster) countMachines(partial bool) {
-	for _, o := range c.Owners {
+	for _, o := range c.Groups {
 		if partial && o.Target == "" {
 			continue
 		}

@@ -28,7 +28,7 @@ func (x *index) others(shown []Rollout) []Cluster {
 		}
 		c := x.fromInventory(key{wc.Namespace, wc.Spec.ManagementCluster}, wc)
 		c.Name = wc.Path()
-		for _, o := range c.Owners {
+		for _, o := range c.Groups {
 			c.MachinesLeftOff += o.Total
 		}
 		list = append(list, c)
@@ -65,7 +65,7 @@ func sum(r Report, clusters []*Cluster) Fleet {
 	}
 	release, kubelet := map[string]int{}, map[string]int{}
 	for _, c := range clusters {
-		for _, o := range c.Owners {
+		for _, o := range c.Groups {
 			f.Machines += add(kubelet, o.ByKubelet)
 			add(release, o.ByRelease)
 		}

@@ -55,7 +55,7 @@ func (x *index) rollout(ro *fleetv1.Rollout, required []advice.Item) Rollout {
 		}
 	}
 	for _, p := range s.Proven {
-		r.Proven = append(r.Proven, Proven(p))
+		r.Verified = append(r.Verified, VerifiedVersion(p))
 	}
 	r.Recoveries = ro.Status.Recoveries()
 	if behind, _, automatic := advice.Behind(x.State, ro); automatic || !r.ended() {

@@ -33,7 +33,7 @@ func (p *page) rollout(ro Rollout) {
 		about("plan", fmt.Sprintf("%s (%d patch, %d minor), %d already at the target, %d ineligible",
 			term.Plural(plan.Total, "cluster"), plan.Patch, plan.Minor, plan.AtTarget, plan.Ineligible))
 	}
-	for _, v := range ro.Proven {
+	for _, v := range ro.Verified {
 		about("verified", v.Version+" on "+v.Architecture)
 	}
 	about("kubelets", countsText(p.Fleet.ByKubelet))
@@ -143,7 +143,7 @@ func machineRows(c Cluster) []term.Row {
 	if c.MachinesLeftOff == 0 {
 		return rows
 	}
-	for _, o := range c.Owners {
+	for _, o := range c.Groups {
 		rows = append(rows, term.Row{Cells: []string{
 			o.Name, term.Plural(o.Total, "machine"), installed(countsText(o.ByKubelet), countsText(o.ByRelease)),
 		}})

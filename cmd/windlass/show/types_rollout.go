@@ -46,8 +46,8 @@ type Rollout struct {
 	Plan *Plan `json:"plan,omitempty"`
 	// Why explains the phase, or why no further upgrade starts.
 	Why *Why `json:"why,omitempty"`
-	// Proven lists the kubelet version of each architecture that a canary or a trial verified, or a resume accepted.
-	Proven []Proven `json:"proven,omitempty"`
+	// Verified lists the kubelet version of each architecture that a canary or a trial verified, or a resume accepted.
+	Verified []VerifiedVersion `json:"proven,omitempty"`
 	// StartedAt and EndedAt are when the rollout started and finished.
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 	EndedAt   *metav1.Time `json:"endedAt,omitempty"`
@@ -74,8 +74,8 @@ type Plan struct {
 	Ineligible int `json:"ineligible"`
 }
 
-// Proven is a version that is verified on one architecture.
-type Proven struct {
+// VerifiedVersion is a version that is verified on one architecture.
+type VerifiedVersion struct {
 	// Architecture and Version are, for example, amd64 and v1.33.9.
 	Architecture string `json:"architecture"`
 	Version      string `json:"version"`
@@ -161,9 +161,9 @@ type Cluster struct {
 	// StartedAt and EndedAt are when the upgrade started and finished.
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 	EndedAt   *metav1.Time `json:"endedAt,omitempty"`
-	// Owners lists the node groups, starting with the control plane.
-	Owners []Owner `json:"owners"`
-	// Machines lists the individually known machines. MachinesLeftOff counts the rest, which Owners counts by release and kubelet version.
+	// Groups lists the node groups, starting with the control plane.
+	Groups []NodeGroup `json:"owners"`
+	// Machines lists the individually known machines. MachinesLeftOff counts the rest, which Groups counts by release and kubelet version.
 	Machines        []Machine `json:"machines"`
 	MachinesLeftOff int       `json:"machinesLeftOff"`
 }
@@ -174,8 +174,8 @@ type Ratio struct {
 	Total int `json:"total"`
 }
 
-// Owner is a node group, such as a control plane or a MachineDeployment.
-type Owner struct {
+// NodeGroup is a node group, such as a control plane or a MachineDeployment.
+type NodeGroup struct {
 	// Kind and Name identify the node group. Role is ControlPlane or Workers.
 	Kind string `json:"kind"`
 	Name string `json:"name"`
@@ -194,9 +194,9 @@ type Owner struct {
 
 // Machine is one machine.
 type Machine struct {
-	// Name is the name of the Machine. Owner and Role describe its node group.
+	// Name is the name of the Machine. Group and Role describe its node group.
 	Name  string `json:"name"`
-	Owner string `json:"owner"`
+	Group string `json:"owner"`
 	Role  string `json:"role,omitempty"`
 	// State is Done, Quarantined, Waiting, Unknown, or a state of the annotation protocol such as InProgress.
 	State string `json:"state"`

@@ -95,7 +95,7 @@ func nodesOf(machines []capi.Machine, groups ...workload.NodeGroup) func(Node) b
 // Complete returns a state in which the MachinePools that report no versions have those of their Nodes.
 func (w *Workload) Complete(state workload.ClusterState) workload.ClusterState {
 	if w != nil {
-		state.Owners, state.Excluded = w.withKubelets(state.Owners), w.withKubelets(state.Excluded)
+		state.Groups, state.Excluded = w.withKubelets(state.Groups), w.withKubelets(state.Excluded)
 	}
 	return state
 }
@@ -142,6 +142,6 @@ func (w *Workload) Unmanaged(state *workload.ClusterState) []Node {
 	if w == nil {
 		return nil
 	}
-	managed := nodesOf(slices.Concat(state.Machines, state.ExcludedMachines), slices.Concat(state.Owners, state.Excluded)...)
+	managed := nodesOf(slices.Concat(state.Machines, state.ExcludedMachines), slices.Concat(state.Groups, state.Excluded)...)
 	return slices.DeleteFunc(slices.Clone(w.Nodes), managed)
 }

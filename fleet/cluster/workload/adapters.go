@@ -33,9 +33,9 @@ func Read(ctx context.Context, r client.Reader, kinds capi.Kinds, cluster capi.C
 		if err := r.Get(ctx, key, o, client.UnsafeDisableDeepCopy); err == nil {
 			cp = capi.ParseControlPlane(o)
 			w.addControlPlane(gvk, cp, inPlace)
-			w.Owners[0].TemplateRelease = capi.TemplateRelease(o)
-			w.Owners[0].Clients = capi.ClientsOf(o)
-			w.Owners[0].SnapConfig = capi.ParseSnapConfig(o)
+			w.Groups[0].TemplateRelease = capi.TemplateRelease(o)
+			w.Groups[0].Clients = capi.ClientsOf(o)
+			w.Groups[0].SnapConfig = capi.ParseSnapConfig(o)
 		} else if client.IgnoreNotFound(err) != nil {
 			return ClusterState{}, fmt.Errorf("reading %s %s: %w", gvk.Kind, key, err)
 		}
@@ -74,7 +74,7 @@ func Read(ctx context.Context, r client.Reader, kinds capi.Kinds, cluster capi.C
 }
 
 func (w *ClusterState) addControlPlane(gvk schema.GroupVersionKind, cp capi.ControlPlane, inPlace bool) {
-	w.Owners = append(w.Owners, NodeGroup{
+	w.Groups = append(w.Groups, NodeGroup{
 		Meta: cp.Meta, GVK: gvk, ControlPlane: true, InPlace: inPlace, Version: cp.Version, Replicas: cp.Replicas,
 		ReadyReplicas: cp.ReadyReplicas, Health: cp.Health(), Template: cp.Template, SpecNotObserved: cp.SpecNotObserved,
 		GitOpsManager: cp.GitOpsManager, Etcd: cp.Etcd(), OnDelete: cp.OnDelete, Pinned: cp.Pinned,
@@ -138,7 +138,7 @@ func pinnable(refs ...capi.Ref) []capi.Ref {
 
 func (w *ClusterState) addMachineDeployment(o *unstructured.Unstructured) {
 	md := capi.ParseMachineDeployment(o)
-	w.Owners = append(w.Owners, NodeGroup{
+	w.Groups = append(w.Groups, NodeGroup{
 		Meta: md.Meta, GVK: o.GroupVersionKind(), Version: md.Version, Replicas: md.Replicas,
 		ReadyReplicas: md.ReadyReplicas, Health: capi.Verdict{Status: capi.True}, SpecPaused: md.SpecPaused, Template: md.Template,
 		SpecNotObserved: md.SpecNotObserved, OnDelete: md.OnDelete, GitOpsManager: md.GitOpsManager, DeletesFirst: md.DeletesFirst,

@@ -20,7 +20,7 @@ func TestControlPlaneIsUnavailableOnlyIfAvailableIsFalse(t *testing.T) {
 	for available, want := range map[capi.Status]outcome{capi.True: {false, 2}, capi.Unknown: {false, 2}, capi.False: {true, 2}} {
 		var state ClusterState
 		state.addControlPlane(schema.GroupVersionKind{}, capi.ControlPlane{Available: available, Replicas: new(int32(1)), StatusReplicas: 2}, false)
-		if diff := cmp.Diff(want, outcome{state.Owners[0].Unavailable, state.Owners[0].StatusReplicas}); diff != "" {
+		if diff := cmp.Diff(want, outcome{state.Groups[0].Unavailable, state.Groups[0].StatusReplicas}); diff != "" {
 			t.Errorf("Available is %v (-want +got):\n%s", available, diff)
 		}
 	}

@@ -16,7 +16,7 @@ func DeclaredBy(w *ClusterState) *fleetv1.Declarer {
 	d, tracked := w.Cluster.Clients.Declarer, DeclarerOf(w.Cluster.Meta)
 	if w.Cluster.Class == "" {
 		tracked = capi.Declarer{}
-		for _, g := range w.Owners {
+		for _, g := range w.Groups {
 			d = higher(d, g.Clients.Declarer)
 			tracked = higher(tracked, DeclarerOf(g.Meta))
 		}

@@ -26,10 +26,10 @@ func (w *ClusterState) Gone(kind, name string) bool {
 // WithoutDeletedPools returns the state without the pools that are being deleted, and without their machines.
 func (w *ClusterState) WithoutDeletedPools() ClusterState {
 	rest := *w
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		if g.Deleting && !g.ControlPlane && !w.MachinePoolsUnread { // otherwise Unaccounted counts the replicas of all pools
 			rest.Machines = slices.DeleteFunc(slices.Clone(rest.Machines), g.Owns)
-			rest.Owners = slices.DeleteFunc(slices.Clone(rest.Owners), func(o NodeGroup) bool { return o.ID() == g.ID() })
+			rest.Groups = slices.DeleteFunc(slices.Clone(rest.Groups), func(o NodeGroup) bool { return o.ID() == g.ID() })
 			rest.Cluster.Pools = slices.DeleteFunc(slices.Clone(rest.Cluster.Pools), func(p capi.TopologyPool) bool {
 				return p == w.Cluster.Pool(g.Meta)
 			})

@@ -18,7 +18,7 @@ import (
 // exclude moves the node groups that their owner has excluded out of the state. One that has a request or a hold of Windlass stays
 // until that is removed.
 func (w *ClusterState) exclude() {
-	w.Owners = slices.DeleteFunc(w.Owners, func(g NodeGroup) bool {
+	w.Groups = slices.DeleteFunc(w.Groups, func(g NodeGroup) bool {
 		inUse := g.Annotations[protocol.HolderKey] != "" || g.Annotations[ReplacingKey] != "" || w.HoldOn(g).Any()
 		if g.ControlPlane || g.Annotations[fleetv1.ExcludeAnnotation] != "true" || inUse {
 			return false
@@ -31,7 +31,7 @@ func (w *ClusterState) exclude() {
 
 // WithoutNodes returns a group of workers that has machines, none of which has a Node.
 func (w *ClusterState) WithoutNodes() (NodeGroup, bool) {
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		joined := func(m capi.Machine) bool { return g.Owns(m) && m.NodeName != "" }
 		if !g.ControlPlane && ptr.Deref(g.Replicas, 1) > 0 && !slices.ContainsFunc(w.Machines, joined) && slices.ContainsFunc(w.Machines, g.Owns) {
 			return g, true

@@ -142,7 +142,7 @@ func (o NodeGroup) PreviousTemplate() string {
 
 // ObsoleteTemplateRecord returns a MachineDeployment that records its previous template although all have the same one again.
 func (w *ClusterState) ObsoleteTemplateRecord() (NodeGroup, bool) {
-	pools := slices.DeleteFunc(slices.Clone(w.Owners), func(g NodeGroup) bool { return g.ControlPlane || g.Summary != nil || g.Deleting })
+	pools := slices.DeleteFunc(slices.Clone(w.Groups), func(g NodeGroup) bool { return g.ControlPlane || g.Summary != nil || g.Deleting })
 	for _, g := range pools {
 		differs := func(other NodeGroup) bool { return other.Template.Name != g.Template.Name }
 		if _, has := g.Annotations[PreviousTemplateKey]; has && (g.PreviousTemplate() == "" || !slices.ContainsFunc(pools, differs)) {

@@ -31,7 +31,7 @@ func TestARestoredPoolIsNotIdleWhileItsMachinesHaveStaleConditions(t *testing.T)
 		pool.GVK.Kind = "MachineDeployment"
 		pool.Name = "md"
 		pool.Version = previous
-		state := ClusterState{Owners: []NodeGroup{pool}, Machines: c.machines}
+		state := ClusterState{Groups: []NodeGroup{pool}, Machines: c.machines}
 		if diff := cmp.Diff(c.want, state.Idle(pool)); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}

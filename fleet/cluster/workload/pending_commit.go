@@ -50,7 +50,7 @@ func (w *ClusterState) awaitsCommit() bool {
 // PendingCommitIsObsolete reports whether the Cluster has PendingCommitKey although the commit was applied, or no hold is left to keep.
 func (w *ClusterState) PendingCommitIsObsolete() bool {
 	held := func(g NodeGroup) bool { return w.HoldOn(g).Any() }
-	return w.Cluster.Annotations[PendingCommitKey] != "" && !w.Cluster.IsPaused() && (!w.awaitsCommit() || !slices.ContainsFunc(w.Owners, held))
+	return w.Cluster.Annotations[PendingCommitKey] != "" && !w.Cluster.IsPaused() && (!w.awaitsCommit() || !slices.ContainsFunc(w.Groups, held))
 }
 
 // Lacks reports whether a field from which Cluster API takes a version has an older one.
@@ -59,13 +59,13 @@ func (w *ClusterState) Lacks(want string) bool {
 	if w.Cluster.Class != "" {
 		return older(w.Cluster.TopologyVersion)
 	}
-	return slices.ContainsFunc(w.Owners, func(g NodeGroup) bool { return !g.Deleting && older(g.Version) })
+	return slices.ContainsFunc(w.Groups, func(g NodeGroup) bool { return !g.Deleting && older(g.Version) })
 }
 
 // TemplateNames returns the machine template and the bootstrap template of each node group, by its ID.
 func (w *ClusterState) TemplateNames() map[string]string {
 	names := map[string]string{}
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		names[g.ID()] = g.templateNames()
 	}
 	return names
@@ -80,7 +80,7 @@ func (o NodeGroup) templateNames() string {
 
 // TemplateChanged reports whether any node group has got another template since TemplateNames returned before.
 func (w *ClusterState) TemplateChanged(before map[string]string) bool {
-	return slices.ContainsFunc(w.Owners, func(g NodeGroup) bool { return g.TemplateChanged(before) })
+	return slices.ContainsFunc(w.Groups, func(g NodeGroup) bool { return g.TemplateChanged(before) })
 }
 
 // TemplateChanged reports whether the node group has got another template since TemplateNames returned before.

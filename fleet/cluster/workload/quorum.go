@@ -17,7 +17,7 @@ func (w *ClusterState) QuorumHealth() capi.Verdict {
 	if why := w.Unaccounted(); why != "" {
 		return capi.Verdict{Status: capi.False, Message: why}
 	}
-	cp, worst := w.Owners[0], w.Cluster.Health()
+	cp, worst := w.Groups[0], w.Cluster.Health()
 	if cp.Hosted() || cp.Unavailable {
 		return worse(worst, cp.Health)
 	}
@@ -37,7 +37,7 @@ func RepairHealth(w *ClusterState) capi.Verdict {
 	if w.Unaccounted() != "" {
 		return w.QuorumHealth()
 	}
-	cp := w.Owners[0]
+	cp := w.Groups[0]
 	machines := w.MachinesOf(cp)
 	failing := slices.DeleteFunc(slices.Clone(machines), func(m capi.Machine) bool { return m.Health().Good() && m.Etcd().Good() })
 	complete := len(machines) == int(ptr.Deref(cp.Replicas, 1))

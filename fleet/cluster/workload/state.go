@@ -21,8 +21,8 @@ import (
 type ClusterState struct {
 	Present bool
 	Cluster capi.Cluster
-	// Owners are the control plane, if its kind is served, and then the MachineDeployments and the MachinePools, each by name.
-	Owners []NodeGroup
+	// Groups are the control plane, if its kind is served, and then the MachineDeployments and the MachinePools, each by name.
+	Groups []NodeGroup
 	// Machines excludes the machines of a control plane without Nodes.
 	Machines []capi.Machine
 	// Excluded are the node groups with fleetv1.ExcludeAnnotation, and ExcludedMachines their machines. Neither are in the lists above.
@@ -234,7 +234,7 @@ func (w *ClusterState) MachinesOf(o NodeGroup) []capi.Machine {
 // place.
 func (w *ClusterState) NotInPlace() string {
 	const advice = " cannot be upgraded in place, only replaced by Cluster API (target.clusterAPI)"
-	for _, o := range w.Owners {
+	for _, o := range w.Groups {
 		if o.ControlPlane && !o.InPlace || o.Summary != nil {
 			return "machines of a " + o.GVK.Kind + advice
 		}
@@ -245,14 +245,14 @@ func (w *ClusterState) NotInPlace() string {
 // Unaccounted describes which part of the cluster cannot be verified; empty if there is none. Such a cluster never
 // succeeds.
 func (w *ClusterState) Unaccounted() string {
-	if len(w.Owners) == 0 || !w.Owners[0].ControlPlane {
+	if len(w.Groups) == 0 || !w.Groups[0].ControlPlane {
 		return missingControlPlane(w.Cluster.ControlPlaneRef)
 	}
 	if why := w.unreadPools(); why != "" {
 		return why
 	}
 	kinds := map[string]string{}
-	for _, o := range w.Owners[1:] {
+	for _, o := range w.Groups[1:] {
 		if kinds[o.Name] != "" {
 			return fmt.Sprintf("a %s and a %s are both named %s, which is not supported", kinds[o.Name], o.GVK.Kind, o.Name)
 		}
@@ -282,7 +282,7 @@ func missingControlPlane(ref capi.Ref) string {
 // unreadPools returns a message if the cluster has MachinePools that were not read.
 func (w *ClusterState) unreadPools() string {
 	const advice = ", and the hub may not list MachinePools: register the management cluster again"
-	others, workers := w.Cluster.DesiredWorkers, slices.Concat(w.Owners[1:], w.Excluded)
+	others, workers := w.Cluster.DesiredWorkers, slices.Concat(w.Groups[1:], w.Excluded)
 	for _, o := range workers {
 		others -= ptr.Deref(o.Replicas, 0)
 	}
@@ -307,7 +307,7 @@ func (w *ClusterState) Health() capi.Verdict {
 	if why := w.Unaccounted(); why != "" {
 		worst = capi.Verdict{Status: capi.False, Message: why}
 	}
-	for _, o := range w.Owners {
+	for _, o := range w.Groups {
 		worst = worse(worst, groupHealth(o, w.Machines))
 	}
 	for _, m := range w.Machines {
@@ -358,7 +358,7 @@ func (w *ClusterState) StableHealth() capi.Verdict {
 
 // Group returns a node group by its ID.
 func (w *ClusterState) Group(id string) (NodeGroup, bool) {
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		if g.ID() == id {
 			return g, true
 		}
@@ -378,7 +378,7 @@ func (o NodeGroup) Outdated(m capi.Machine) bool {
 
 // GitOpsManager returns the field manager of a GitOps tool that owns a version field to which an upgrade would write.
 func (w *ClusterState) GitOpsManager() string {
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		if g.GitOpsManager != "" && w.Cluster.Class == "" {
 			return g.GitOpsManager
 		}
@@ -396,5 +396,5 @@ func (w *ClusterState) HasTopology(g NodeGroup) bool {
 // current spec.topology.
 func (w *ClusterState) TopologyApplied() bool {
 	behind := func(g NodeGroup) bool { return !w.HasTopology(g) }
-	return w.Cluster.Class == "" || !w.Cluster.Topology.Pending() && !slices.ContainsFunc(w.Owners, behind)
+	return w.Cluster.Class == "" || !w.Cluster.Topology.Pending() && !slices.ContainsFunc(w.Groups, behind)
 }

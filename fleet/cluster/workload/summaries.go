@@ -17,18 +17,18 @@ import (
 // hasNoNodes reports whether a control plane is hosted, or runs on machines without a kubelet.
 func (w *ClusterState) hasNoNodes(cp capi.ControlPlane) bool {
 	switch provider := w.Provider(); {
-	case w.Owners[0].InPlace:
+	case w.Groups[0].InPlace:
 		return false
 	case provider.Hosted, cp.External:
 		return true
 	default:
-		return provider.Kinds == nil && cp.Template.Name == "" && !slices.ContainsFunc(w.Machines, w.Owners[0].Owns)
+		return provider.Kinds == nil && cp.Template.Name == "" && !slices.ContainsFunc(w.Machines, w.Groups[0].Owns)
 	}
 }
 
 // summarizeControlPlane describes a control plane by its status. Its machines never get a Node, so they are left out of the state.
 func (w *ClusterState) summarizeControlPlane(cp capi.ControlPlane) {
-	g := &w.Owners[0]
+	g := &w.Groups[0]
 	s := &Summary{Versions: map[string]int32{cp.StatusVersion: 1}, Machines: w.MachinesOf(*g)}
 	for _, m := range s.Machines {
 		if s.Oldest = policy.Earlier(s.Oldest, m.Created); m.Deleting || g.Outdated(m) {
@@ -95,7 +95,7 @@ func (w *ClusterState) addMachinePool(o *unstructured.Unstructured) {
 		g.Summary.Unverifiable = fmt.Sprintf("MachinePool %s has no Machines and reports no kubelet versions, so only its Nodes can verify "+
 			"an upgrade: to read them, register the management cluster with --workload-access Read --namespaces <all namespaces with clusters>", pool.Name)
 	}
-	w.Owners = append(w.Owners, g)
+	w.Groups = append(w.Groups, g)
 }
 
 func (w *ClusterState) poolHealth(g NodeGroup, pool capi.MachinePool) capi.Verdict {

@@ -39,9 +39,9 @@ func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) n
 	}
 	w.ClassVersions = class().Versions
 	w.ClassReadsAnnotations = class().ReadsAnnotations
-	w.Owners = slices.Clone(w.Owners)
-	for i := range w.Owners {
-		g := &w.Owners[i]
+	w.Groups = slices.Clone(w.Groups)
+	for i := range w.Groups {
+		g := &w.Groups[i]
 		g.findPin(object)
 		if g.hasComponentSettings() {
 			g.FlagsFromClass = class().Inputs(cmp.Or(g.Kubeadm.Kind, g.GVK.Kind), c.Variables)
@@ -56,7 +56,7 @@ func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) n
 			Kubeadm:  object(g.Namespace, g.Kubeadm),
 			Class:    class(),
 		}
-		in.AirGapped = w.Owners[0].AirGapped // Workers whose template cannot be read are assumed to be like the control plane.
+		in.AirGapped = w.Groups[0].AirGapped // Workers whose template cannot be read are assumed to be like the control plane.
 		if nodeimage.MayBeAirGapped(g.BootstrapRef.Kind) && object(g.Namespace, g.BootstrapRef).Found {
 			in.AirGapped = object(g.Namespace, g.BootstrapRef).AirGapped
 		}

@@ -22,9 +22,9 @@ func (w *ClusterState) applyVariableRecord() {
 	if len(r) == 0 {
 		return
 	}
-	for i, g := range w.Owners {
-		w.Owners[i].UnappliedVariable, w.Owners[i].KeptValue = w.unappliedVariable(r, g)
-		w.Owners[i].ValuesUnread = len(w.changedValues(r, g)) > 0 && w.findings(r, g) == nil
+	for i, g := range w.Groups {
+		w.Groups[i].UnappliedVariable, w.Groups[i].KeptValue = w.unappliedVariable(r, g)
+		w.Groups[i].ValuesUnread = len(w.changedValues(r, g)) > 0 && w.findings(r, g) == nil
 		for j, m := range w.Machines {
 			if r.outdates(g, m) {
 				w.Machines[j].SpecUpToDate = capi.False
@@ -77,7 +77,7 @@ func (w *ClusterState) unappliedVariable(r variableRecord, g NodeGroup) (field, 
 		case w.findings(r, g)[field] == HasPrevious:
 			return field, r[g.ID()].Values[field]
 		case mayUse(g):
-		case w.effective(g, field).Pool != "", !slices.ContainsFunc(w.Owners, mayUse):
+		case w.effective(g, field).Pool != "", !slices.ContainsFunc(w.Groups, mayUse):
 			return field, ""
 		}
 	}
@@ -87,7 +87,7 @@ func (w *ClusterState) unappliedVariable(r variableRecord, g NodeGroup) (field, 
 // IgnoredVariables returns the changed fields, sorted, if no template has changed with any of them or contains a previous value.
 func (w *ClusterState) IgnoredVariables() (fields []string) {
 	r := w.variableRecord()
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		if g.Deleting { // Its templates are not searched.
 			continue
 		}
@@ -109,7 +109,7 @@ func (w *ClusterState) awaitsVersion(g NodeGroup) bool {
 
 // GroupsToSearch returns the node groups whose templates Cluster API has generated from changed variables, and that have no findings yet.
 func (w *ClusterState) GroupsToSearch() (all []NodeGroup) {
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		if g.ValuesUnread && !g.Deleting && w.HasTopology(g) && !w.Cluster.Topology.Pending() && !w.Cluster.IsPaused() {
 			all = append(all, g)
 		}

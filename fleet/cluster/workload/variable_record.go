@@ -109,7 +109,7 @@ func (w *ClusterState) RecordVariables(changes []fleetv1.VariableChange) string 
 		return w.Cluster.Annotations[PreviousVariablesKey]
 	}
 	earlier, next := w.variableRecord(), variableRecord{}
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		switch previous, recorded := earlier[g.ID()]; {
 		case len(w.changesOf(g, changes)) > 0:
 			r := w.recordGroup(g, w.previousValues(earlier, g, changes))
@@ -119,7 +119,7 @@ func (w *ClusterState) RecordVariables(changes []fleetv1.VariableChange) string 
 				r.FoundIn = previous.FoundIn
 			}
 			next[g.ID()] = r
-		case recorded && slices.ContainsFunc(w.Owners, NodeGroup.LacksValues): // The earlier write is not verified yet.
+		case recorded && slices.ContainsFunc(w.Groups, NodeGroup.LacksValues): // The earlier write is not verified yet.
 			next[g.ID()] = previous
 		case earlier.rotated(g), earlier.reconfigured(g): // Its machines may still have to be replaced.
 			previous.Values, previous.Found, previous.FoundIn = nil, nil, ""
@@ -181,7 +181,7 @@ func (w *ClusterState) VariableRecordIsObsolete() bool {
 	if _, has := w.Cluster.Annotations[PreviousVariablesKey]; !has || w.Cluster.IsPaused() || !w.TopologyApplied() || w.awaitsCommit() {
 		return false
 	}
-	return !slices.ContainsFunc(w.Owners, func(g NodeGroup) bool {
+	return !slices.ContainsFunc(w.Groups, func(g NodeGroup) bool {
 		return !g.Deleting && (g.LacksValues() || w.awaitsVersion(g) || w.HasPreviousMachines(g))
 	})
 }

@@ -22,7 +22,7 @@ func afterWrite(pool string) *ClusterState {
 	}}
 	for _, name := range []string{"cp", "md"} {
 		meta := capi.Meta{Name: name, Labels: map[string]string{"topology.cluster.x-k8s.io/deployment-name": name}}
-		w.Owners = append(w.Owners, NodeGroup{Meta: meta, ControlPlane: name == "cp", Version: "v1.33.4", Template: capi.Template{Ref: capi.Ref{Name: "first"}}})
+		w.Groups = append(w.Groups, NodeGroup{Meta: meta, ControlPlane: name == "cp", Version: "v1.33.4", Template: capi.Template{Ref: capi.Ref{Name: "first"}}})
 		w.Machines = append(w.Machines, capi.Machine{Meta: meta, ControlPlane: name == "cp", Deployment: name, Created: time.Unix(100, 0), SpecUpToDate: capi.True})
 	}
 	w.Cluster.Annotations = map[string]string{PreviousVariablesKey: w.RecordVariables([]fleetv1.VariableChange{
@@ -33,26 +33,26 @@ func afterWrite(pool string) *ClusterState {
 }
 
 func TestTheRecordOfVariablesShowsWhatIsLeft(t *testing.T) {
-	replaceWorkers := func(w *ClusterState) { w.Owners[1].Template.Name, w.Machines[1].Name = "second", "md-2" }
+	replaceWorkers := func(w *ClusterState) { w.Groups[1].Template.Name, w.Machines[1].Name = "second", "md-2" }
 	for name, c := range map[string]struct {
 		override string
 		then     func(*ClusterState)
 		want     []string
 	}{
 		"the topology is not reconciled yet": {"", func(*ClusterState) {}, []string{"cp lacks ami", "md lacks ami"}},
-		"only the workers get a template":    {"", func(w *ClusterState) { w.Owners[1].Template.Name = "second" }, []string{"md is outdated"}},
-		"they get a bootstrap template":      {"", func(w *ClusterState) { w.Owners[1].Bootstrap = "second" }, []string{"md is outdated"}},
+		"only the workers get a template":    {"", func(w *ClusterState) { w.Groups[1].Template.Name = "second" }, []string{"md is outdated"}},
+		"they get a bootstrap template":      {"", func(w *ClusterState) { w.Groups[1].Bootstrap = "second" }, []string{"md is outdated"}},
 		"they are replaced":                  {"", replaceWorkers, []string{"obsolete"}},
-		"they wait for their version":        {"", func(w *ClusterState) { w.Owners[1].Version = "v1.33.3" }, nil},
+		"they wait for their version":        {"", func(w *ClusterState) { w.Groups[1].Version = "v1.33.3" }, nil},
 		"an override is ignored":             {"control-plane", replaceWorkers, []string{"cp lacks ami"}},
 		"machines are replaced from the old templates": {
 			"", func(w *ClusterState) { w.Machines[0].Name, w.Machines[1].Name = "cp-2", "md-2" }, []string{"cp lacks ami", "md lacks ami"},
 		},
 		"they are deleted before they get it": {
-			"", func(w *ClusterState) { w.Owners[1].Version, w.Owners[1].Deleting = "v1.33.3", true }, []string{"cp lacks ami", "md lacks ami"},
+			"", func(w *ClusterState) { w.Groups[1].Version, w.Groups[1].Deleting = "v1.33.3", true }, []string{"cp lacks ami", "md lacks ami"},
 		},
 		"a new machine reuses a name": {
-			"", func(w *ClusterState) { w.Owners[0].Template.Name, w.Machines[0].Created = "second", time.Unix(200, 0) }, []string{"obsolete"},
+			"", func(w *ClusterState) { w.Groups[0].Template.Name, w.Machines[0].Created = "second", time.Unix(200, 0) }, []string{"obsolete"},
 		},
 	} {
 		w := afterWrite(c.override)
@@ -63,7 +63,7 @@ func TestTheRecordOfVariablesShowsWhatIsLeft(t *testing.T) {
 		w.Cluster.Annotations[PreviousVariablesKey] = w.RecordFindings(nil)
 		w.applyVariableRecord()
 		var got []string
-		for i, g := range w.Owners {
+		for i, g := range w.Groups {
 			if g.UnappliedVariable != "" {
 				got = append(got, g.Name+" lacks "+g.UnappliedVariable)
 			}

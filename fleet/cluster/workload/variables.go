@@ -115,7 +115,7 @@ func (w *ClusterState) VariableRefusal(t *fleetv1.ClusterAPITarget) string {
 		}
 		names[p.Name] = true
 	}
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		if g.GVK.Kind != capi.MachinePoolKind || g.Deleting {
 			continue
 		}

@@ -51,7 +51,7 @@ func triedRevisions(ctx context.Context, hub client.Reader, run *fleetv1.CheckRu
 }
 
 func anyNodeHas(wc *fleetv1.WorkloadCluster, target *fleetv1.SnapTarget) bool {
-	for _, group := range model.OwnersOf(wc, "") {
+	for _, group := range model.NodeGroupsOf(wc, "") {
 		if group.Snap == nil {
 			continue
 		}

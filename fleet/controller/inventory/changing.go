@@ -20,7 +20,7 @@ func changingUntil(w *workload.ClusterState) (until time.Time) {
 	if w.Cluster.IsPaused() {
 		return until
 	}
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		machines, hold := w.MachinesOf(g), w.HoldOn(g)
 		isAtRest := g.Paused || g.OnDelete || g.Deleting || hold.Paused || hold.Foreign != ""
 		if isAtRest || !slices.ContainsFunc(machines, g.Outdated) {

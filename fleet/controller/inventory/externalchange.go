@@ -21,17 +21,17 @@ func ExternalChange(before, now fleetv1.WorkloadClusterStatus) (metav1.Condition
 	if before.ObservedTime == nil || before.ClaimedBy != "" || now.ClaimedBy != "" {
 		return metav1.Condition{}, false
 	}
-	owners := map[string]fleetv1.OwnerStatus{}
-	for _, o := range ownersOf(before) {
-		owners[o.Kind+" "+o.Name] = o
+	groups := map[string]fleetv1.OwnerStatus{}
+	for _, o := range nodeGroupsOf(before) {
+		groups[o.Kind+" "+o.Name] = o
 	}
 	machines, changes := int32(0), []string{}
-	for _, o := range ownersOf(now) {
+	for _, o := range nodeGroupsOf(now) {
 		name := o.Kind + " " + o.Name
-		if n := countChanged(owners[name].ByKubelet, o.ByKubelet); n > 0 {
+		if n := countChanged(groups[name].ByKubelet, o.ByKubelet); n > 0 {
 			machines += n
 			changes = append(changes, fmt.Sprintf("%s now has %s, before %s", name, versionsText(o.ByKubelet),
-				versionsText(owners[name].ByKubelet)))
+				versionsText(groups[name].ByKubelet)))
 		}
 	}
 	return metav1.Condition{
@@ -64,7 +64,7 @@ func addExternalChange(next, before *fleetv1.WorkloadClusterStatus, requestedKub
 
 func machinesByKubelet(s *fleetv1.WorkloadClusterStatus) map[string]int32 {
 	counts := map[string]int32{}
-	for _, o := range ownersOf(*s) {
+	for _, o := range nodeGroupsOf(*s) {
 		for _, v := range o.ByKubelet {
 			counts[v.Name] += v.Count
 		}
@@ -72,7 +72,7 @@ func machinesByKubelet(s *fleetv1.WorkloadClusterStatus) map[string]int32 {
 	return counts
 }
 
-func ownersOf(s fleetv1.WorkloadClusterStatus) []fleetv1.OwnerStatus {
+func nodeGroupsOf(s fleetv1.WorkloadClusterStatus) []fleetv1.OwnerStatus {
 	if s.ControlPlane == nil {
 		return s.Pools
 	}

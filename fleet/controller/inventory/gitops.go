@@ -61,7 +61,7 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 	case repo != nil:
 		tool, err := workload.ReadTool(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
 		if err == nil {
-			tool, err = tool.WithTemplates(ctx, d.Config, c, workload.PoolTemplates(w.Owners))
+			tool, err = tool.WithTemplates(ctx, d.Config, c, workload.PoolTemplates(w.Groups))
 		}
 		status := tool.Status(c.Meta)
 		tool.AddGuardRefusal(status, c.Namespace, writtenFields(w))
@@ -91,7 +91,7 @@ func writtenFields(w *workload.ClusterState) (fields []workload.ToolField) {
 	if c := w.Cluster; c.Class != "" {
 		return []workload.ToolField{{Group: capi.Group, Kind: "Cluster", Name: c.Name, Path: capi.VersionField("Cluster")}}
 	}
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		ref := capi.Ref{Group: g.GVK.Group, Kind: g.GVK.Kind, Name: g.Name}
 		fields = append(fields, workload.ToolField{Ref: ref, Path: capi.VersionField(ref.Kind)})
 		if g.Template.Name != "" {

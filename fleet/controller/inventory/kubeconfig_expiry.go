@@ -93,7 +93,7 @@ func (r *Reconciler) pollCertificate(
 	}
 	now := r.Clock.Now()
 	if !now.Before(reading.next) {
-		current, err := readCertificate(ctx, m.Cluster.GetAPIReader(), r.Workloads.Outbound, req.NamespacedName, w.Owners[0].UID)
+		current, err := readCertificate(ctx, m.Cluster.GetAPIReader(), r.Workloads.Outbound, req.NamespacedName, w.Groups[0].UID)
 		interval := certificateInterval
 		if err == nil {
 			reading.certificate = current

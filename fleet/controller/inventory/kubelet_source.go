@@ -38,7 +38,7 @@ var labelOrder = [...]fleetv1.KubeletSourceType{
 // addSourceLabels sets the labels that follow from the sources of a cluster's kubelets.
 func addSourceLabels(labels map[string]string, s *fleetv1.WorkloadClusterStatus) {
 	first, provider := len(labelOrder), ""
-	for _, o := range ownersOf(*s) {
+	for _, o := range nodeGroupsOf(*s) {
 		if o.KubeletSource != nil {
 			labeled := o.KubeletSource.Type
 			if o.KubeletSource.Inferred { // Stored policies select these clusters as unknown.
@@ -59,7 +59,7 @@ func addSourceLabels(labels map[string]string, s *fleetv1.WorkloadClusterStatus)
 
 // sameTemplate returns the previous source of a node group if it still has that machine template, and otherwise nil.
 func sameTemplate(o fleetv1.OwnerStatus, previous *fleetv1.WorkloadClusterStatus) *fleetv1.KubeletSource {
-	for _, before := range ownersOf(*previous) {
+	for _, before := range nodeGroupsOf(*previous) {
 		if before.Kind == o.Kind && before.Name == o.Name && before.MachineTemplate == o.MachineTemplate && o.KubeletSource != nil {
 			return before.KubeletSource
 		}
@@ -69,7 +69,7 @@ func sameTemplate(o fleetv1.OwnerStatus, previous *fleetv1.WorkloadClusterStatus
 
 // keepSources keeps the labels and images of a cluster while a template cannot be read, or has yet to get the new value of a variable.
 func keepSources(next, previous *fleetv1.WorkloadClusterStatus, topologyApplied bool) {
-	for _, o := range ownersOf(*next) {
+	for _, o := range nodeGroupsOf(*next) {
 		switch before := sameTemplate(o, previous); {
 		case before == nil:
 		case o.KubeletSource.TemplateUnread && !before.TemplateUnread, before.Type == fleetv1.KubeletVariable && !topologyApplied:
@@ -81,13 +81,13 @@ func keepSources(next, previous *fleetv1.WorkloadClusterStatus, topologyApplied 
 // keepSourceTypes keeps the labels of a cluster while node groups refer to templates that do not exist yet. Such a group gets the type
 // that it had before, or a new one that of another group. Its image stays unknown.
 func keepSourceTypes(w *workload.ClusterState, missing map[capi.Ref]bool, previous fleetv1.WorkloadClusterStatus) {
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		lacksTemplate := missing[cmp.Or(g.Template.Ref, g.InfrastructurePool)] || missing[g.Kubeadm]
 		isStated := cmp.Or(g.Annotations[fleetv1.KubeletSourceAnnotation], w.Cluster.Annotations[fleetv1.KubeletSourceAnnotation]) != ""
 		if g.Source == nil || !lacksTemplate || isStated {
 			continue
 		}
-		alike := slices.DeleteFunc(slices.Clone(ownersOf(previous)), func(o fleetv1.OwnerStatus) bool {
+		alike := slices.DeleteFunc(slices.Clone(nodeGroupsOf(previous)), func(o fleetv1.OwnerStatus) bool {
 			return o.KubeletSource == nil || o.KubeletSource.TemplateKind != g.Source.TemplateKind
 		})
 		if len(alike) == 0 {
@@ -105,8 +105,8 @@ func keepSourceTypes(w *workload.ClusterState, missing map[capi.Ref]bool, previo
 // AddSourceHistory records which node groups have got another kubelet although their image has stayed. upgrades may be nil. They
 // show that for the time before the first source was recorded.
 func AddSourceHistory(next, previous *fleetv1.WorkloadClusterStatus, upgrades []*fleetv1.ClusterUpgrade) {
-	recorded := slices.ContainsFunc(ownersOf(*previous), func(o fleetv1.OwnerStatus) bool { return o.KubeletSource.Image() != "" })
-	for _, o := range ownersOf(*next) {
+	recorded := slices.ContainsFunc(nodeGroupsOf(*previous), func(o fleetv1.OwnerStatus) bool { return o.KubeletSource.Image() != "" })
+	for _, o := range nodeGroupsOf(*next) {
 		s := o.KubeletSource
 		// Only an image that looks fixed can turn out not to be.
 		if s.Image() == "" || !nodeimage.IsFixed(s) || s.Type == fleetv1.KubeletScript {

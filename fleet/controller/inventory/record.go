@@ -98,13 +98,13 @@ func Status(managementCluster string, w workload.ClusterState) fleetv1.WorkloadC
 	if claim, found, err := drive.ClaimOf(w.Cluster); found || err != nil {
 		s.ClaimedBy = fleetv1.BoundTo(fleetv1.MaxText, claim.By())
 	}
-	for _, o := range w.Owners {
+	for _, o := range w.Groups {
 		switch {
 		case o.ControlPlane:
-			s.ControlPlane = new(ownerStatus(&w, o))
+			s.ControlPlane = new(groupStatus(&w, o))
 		case o.Deleting: // it needs no upgrade, and must not make its cluster ineligible
 		case len(s.Pools) < fleetv1.MaxPools && !slices.ContainsFunc(s.Pools, func(p fleetv1.OwnerStatus) bool { return p.Name == o.Name }):
-			s.Pools = append(s.Pools, ownerStatus(&w, o))
+			s.Pools = append(s.Pools, groupStatus(&w, o))
 		}
 	}
 	if s.ControlPlane != nil && (!w.TopologyApplied() || evidence.Hook(&w) != "") {
@@ -148,13 +148,13 @@ func holds(w workload.ClusterState) []fleetv1.Hold {
 	}
 	var all []fleetv1.Hold
 	_, pending := w.PendingCommit()
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		if w.HoldOn(g).Paused && len(all) < fleetv1.MaxPools {
 			all = append(all, fleetv1.Hold{APIVersion: g.GVK.GroupVersion().String(), Kind: g.GVK.Kind, Name: g.Name, PendingCommit: pending})
 		}
 	}
-	if i := slices.IndexFunc(w.Owners, func(g workload.NodeGroup) bool { return w.HoldOn(g).Deferred }); i >= 0 {
-		all = append(all, fleetv1.Hold{APIVersion: w.Owners[i].GVK.GroupVersion().String(), Kind: "Cluster", Name: w.Cluster.Name, PendingCommit: pending})
+	if i := slices.IndexFunc(w.Groups, func(g workload.NodeGroup) bool { return w.HoldOn(g).Deferred }); i >= 0 {
+		all = append(all, fleetv1.Hold{APIVersion: w.Groups[i].GVK.GroupVersion().String(), Kind: "Cluster", Name: w.Cluster.Name, PendingCommit: pending})
 	}
 	return all
 }
@@ -185,7 +185,7 @@ func TimeZone(mc *fleetv1.ManagementCluster, c capi.Cluster) string {
 	return fleetv1.BoundTo(longest, zone)
 }
 
-func ownerStatus(w *workload.ClusterState, o workload.NodeGroup) fleetv1.OwnerStatus {
+func groupStatus(w *workload.ClusterState, o workload.NodeGroup) fleetv1.OwnerStatus {
 	release, kubelet, architecture := map[string]int32{}, map[string]int32{}, map[string]int32{}
 	outdated := w.Behind(o)
 	for runs, n := range w.Kubelets(o) {

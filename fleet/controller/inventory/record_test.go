@@ -117,7 +117,7 @@ func machine(name, pool, kubelet, release string) capi.Machine {
 func healthyState(change func(*workload.ClusterState)) workload.ClusterState {
 	w := workload.ClusterState{
 		Present: true, Cluster: capi.Cluster{Meta: capi.Meta{Namespace: "shop", Name: "eu-1", UID: "u1"}},
-		Owners: []workload.NodeGroup{
+		Groups: []workload.NodeGroup{
 			{
 				Name: "eu-1-cp", GVK: schema.GroupVersionKind{Kind: "CK8sControlPlane"},
 				ControlPlane: true, InPlace: true, Version: "v1.33.4", Replicas: new(int32(2)), ReadyReplicas: 2, Health: capi.Verdict{Status: capi.True},
@@ -138,7 +138,7 @@ func healthyState(change func(*workload.ClusterState)) workload.ClusterState {
 
 func TestStatusCountsMachinesByReportedValues(t *testing.T) {
 	got := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
-		w.Cluster.Class, w.Owners[0].Template.Name = "quick-start", "ubuntu"
+		w.Cluster.Class, w.Groups[0].Template.Name = "quick-start", "ubuntu"
 	}))
 	amd64 := func(n int32) []fleetv1.VersionCount { return []fleetv1.VersionCount{{Name: "amd64", Count: n}} }
 	want := fleetv1.WorkloadClusterStatus{
@@ -168,7 +168,7 @@ func TestStatusCountsMachinesByReportedValues(t *testing.T) {
 
 func TestClusterThatCannotBeUpgradedInPlaceIsStillHealthy(t *testing.T) {
 	got := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
-		w.Owners[0].GVK.Kind, w.Owners[0].InPlace = "KubeadmControlPlane", false
+		w.Groups[0].GVK.Kind, w.Groups[0].InPlace = "KubeadmControlPlane", false
 	}))
 	const want = "machines of a KubeadmControlPlane cannot be upgraded in place, only replaced by Cluster API (target.clusterAPI)"
 	if got.NotInPlace != want || got.Unsupported != "" || got.ControlPlane == nil || !meta.IsStatusConditionTrue(got.Conditions, fleetv1.HealthyCondition) {
@@ -197,7 +197,7 @@ func TestStatusReportsHealth(t *testing.T) {
 		},
 		"a control plane with a missing machine": {
 			func(w *workload.ClusterState) {
-				w.Owners[0].Health = capi.Verdict{Status: capi.False, Message: "1 of 2 replicas ready"}
+				w.Groups[0].Health = capi.Verdict{Status: capi.False, Message: "1 of 2 replicas ready"}
 			},
 			metav1.ConditionFalse, fleetv1.UnhealthyReason,
 		},
@@ -205,7 +205,7 @@ func TestStatusReportsHealth(t *testing.T) {
 			func(w *workload.ClusterState) { w.Cluster.Connected = capi.False }, metav1.ConditionFalse, fleetv1.UnhealthyReason,
 		},
 		"workers without a known node group": {
-			func(w *workload.ClusterState) { w.Owners = w.Owners[:1] }, metav1.ConditionFalse, fleetv1.UnhealthyReason,
+			func(w *workload.ClusterState) { w.Groups = w.Groups[:1] }, metav1.ConditionFalse, fleetv1.UnhealthyReason,
 		},
 	}
 	for name, c := range cases {
@@ -255,9 +255,9 @@ func TestStatusReportsClaimAndPause(t *testing.T) {
 func TestStatusIsBounded(t *testing.T) {
 	got := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
 		for i := range 300 {
-			pool := w.Owners[1]
+			pool := w.Groups[1]
 			pool.Name = fmt.Sprintf("pool-%03d", i)
-			w.Owners = append(w.Owners, pool)
+			w.Groups = append(w.Groups, pool)
 			w.Machines = append(w.Machines,
 				machine(fmt.Sprintf("m-%03d", i), "", fmt.Sprintf("v1.33.%d", 100+i), fmt.Sprintf("revision=%d", i)))
 		}
@@ -362,12 +362,12 @@ func TestUnsupportedClusters(t *testing.T) {
 		"an old count, and no MachinePool": {counted(5, false), ""},
 		"two pools of one name": {
 			func(w *workload.ClusterState) {
-				w.Owners = append(w.Owners, w.Owners[1])
-				w.Owners[2].GVK.Kind = capi.MachinePoolKind
+				w.Groups = append(w.Groups, w.Groups[1])
+				w.Groups[2].GVK.Kind = capi.MachinePoolKind
 			},
 			"a MachineDeployment and a MachinePool are both named eu-1-md, which is not supported",
 		},
-		"machines without a template that the hub can read": {func(w *workload.ClusterState) { w.Owners[0].InPlace = false }, ""},
+		"machines without a template that the hub can read": {func(w *workload.ClusterState) { w.Groups[0].InPlace = false }, ""},
 	} {
 		if got := inventory.Status("mgmt-a", healthyState(c.change)).Unsupported; got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
@@ -377,7 +377,7 @@ func TestUnsupportedClusters(t *testing.T) {
 
 func TestMachinesOfAnEarlierBuildAreOutdated(t *testing.T) {
 	s := inventory.Status("mgmt-a", healthyState(func(w *workload.ClusterState) {
-		w.Owners[0].Version, w.Machines[0].Version, w.Machines[1].Version = "v1.33.9+k3s2", "v1.33.9+k3s1", "v1.33.9+k3s2"
+		w.Groups[0].Version, w.Machines[0].Version, w.Machines[1].Version = "v1.33.9+k3s2", "v1.33.9+k3s1", "v1.33.9+k3s2"
 	}))
 	if s.ControlPlane.Outdated != 1 || s.Pools[0].Outdated != 0 {
 		t.Errorf("control plane %+v, pools %+v", s.ControlPlane, s.Pools)

@@ -65,7 +65,7 @@ func revertibleObjects(w *workload.ClusterState, s *fleetv1.WorkloadClusterStatu
 	if c := w.Cluster; c.Class != "" {
 		return []stored.Object{stored.ClusterObject(c, s.Variables)}
 	}
-	for _, status := range ownersOf(*s) {
+	for _, status := range nodeGroupsOf(*s) {
 		g, _ := w.Group(status.Kind + "/" + status.Name)
 		o := stored.Object{Meta: g.Meta, Version: g.Version, Pool: nodeimage.PoolOf(w.Cluster.Name, status.Kind, status.Name)}
 		o.Kind = status.Kind

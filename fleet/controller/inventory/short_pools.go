@@ -20,7 +20,7 @@ func shortPools(w *workload.ClusterState, last []fleetv1.ShortPool, now time.Tim
 	if w.Cluster.IsPaused() || w.Cluster.Deleting {
 		return nil
 	}
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		hold := w.HoldOn(g)
 		if !hold.Paused && !hold.Deferred || hold.Foreign != "" || g.Summary != nil || g.Deleting {
 			continue

@@ -23,7 +23,7 @@ const (
 	maxRevision     = 10
 )
 
-func isCanonical(w *workload.ClusterState) bool { return len(w.Owners) > 0 && w.Owners[0].InPlace }
+func isCanonical(w *workload.ClusterState) bool { return len(w.Groups) > 0 && w.Groups[0].InPlace }
 
 // snapStatus describes the snap of a node group as its management cluster shows it. It returns nil for other distributions.
 func snapStatus(w *workload.ClusterState, g workload.NodeGroup) *fleetv1.SnapStatus {

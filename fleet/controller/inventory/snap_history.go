@@ -143,7 +143,7 @@ func (h *snapHistory) addTo(next, previous *fleetv1.WorkloadClusterStatus, w *wo
 	addExternalChange(next, previous, h.requestedKubelets)
 	next.UndoneRefresh = h.undo.status(previous.UndoneRefresh, w.WorkloadAccess, keep)
 	h.suspected = next.UndoneRefresh != nil
-	for _, o := range ownersOf(*next) {
+	for _, o := range nodeGroupsOf(*next) {
 		if o.Snap == nil {
 			continue
 		}
@@ -192,7 +192,7 @@ func (h *snapHistory) refreshedOutside(machines []capi.Machine, listed []string)
 
 // previousGroup returns the previous status of a node group. Its Snap is never nil.
 func previousGroup(o fleetv1.OwnerStatus, previous *fleetv1.WorkloadClusterStatus) fleetv1.OwnerStatus {
-	for _, before := range ownersOf(*previous) {
+	for _, before := range nodeGroupsOf(*previous) {
 		if before.Kind == o.Kind && before.Name == o.Name && before.Snap != nil {
 			return before
 		}

@@ -40,7 +40,7 @@ func Snapshot(
 		w.MachinePoolsUnread = kinds.MachinePool.Empty()
 		w.WorkloadAccess, w.RegisteredVariables = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead), mc.Spec.Variables
 		w.ReadUnwatched(store.facts)
-		markPins(w.Owners)
+		markPins(w.Groups)
 		wc := newWorkloadCluster(mc, c)
 		wc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
 		wc.Annotations, wc.Status = nil, Status(mc.Name, w)

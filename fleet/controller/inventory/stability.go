@@ -61,7 +61,7 @@ func (s *scaling) awaitsReplacement(w workload.ClusterState) bool {
 	if !meta.IsStatusConditionFalse(s.last.Conditions, fleetv1.StableCondition) {
 		return false
 	}
-	return slices.ContainsFunc(w.Owners, func(g workload.NodeGroup) bool {
+	return slices.ContainsFunc(w.Groups, func(g workload.NodeGroup) bool {
 		if g.Summary != nil { // Its replicas may have no Machines.
 			return false
 		}
@@ -77,10 +77,10 @@ func (s *scaling) awaitsReplacement(w workload.ClusterState) bool {
 
 // without returns a cluster without the machines that are coming or going, and without their effect on the counters of their node groups.
 func (s *scaling) without(w workload.ClusterState) workload.ClusterState {
-	w.Owners = slices.Clone(w.Owners)
-	for i, g := range w.Owners {
+	w.Groups = slices.Clone(w.Groups)
+	for i, g := range w.Groups {
 		if !g.Health.Good() && s.explains(g, w.MachinesOf(g)) {
-			w.Owners[i].Health = capi.Verdict{Status: capi.True}
+			w.Groups[i].Health = capi.Verdict{Status: capi.True}
 		}
 	}
 	w.Machines = slices.DeleteFunc(slices.Clone(w.Machines), s.comesOrGoes)

@@ -67,7 +67,7 @@ func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request,
 	missing := map[capi.Ref]bool{}
 	changed := last.generation != is.generation || !slices.Equal(last.named, is.named)
 	// If all node groups have machines when the hub first reads a cluster, its missing templates are not about to be applied.
-	isEstablished := last.configs == nil && !slices.ContainsFunc(w.Owners, func(g workload.NodeGroup) bool { return len(w.MachinesOf(g)) == 0 })
+	isEstablished := last.configs == nil && !slices.ContainsFunc(w.Groups, func(g workload.NodeGroup) bool { return len(w.MachinesOf(g)) == 0 })
 	w.ReadUnwatched(func(namespace string, ref capi.Ref) nodeimage.Facts {
 		if !mc.Spec.ClusterAPI && ref.Kind != capi.SnapConfigKind {
 			return nodeimage.Facts{Unread: true}
@@ -102,7 +102,7 @@ func isMissing(facts nodeimage.Facts) bool { return !facts.Found && !facts.Unrea
 
 // hasRemovedFlags reports whether a user has to change the bootstrap config of workers.
 func hasRemovedFlags(w *workload.ClusterState, config capi.Ref, flags []capi.Flag) bool {
-	return slices.ContainsFunc(w.Owners, func(g workload.NodeGroup) bool {
+	return slices.ContainsFunc(w.Groups, func(g workload.NodeGroup) bool {
 		g.Flags = flags
 		return !g.ControlPlane && g.Kubeadm == config && len(removedFlags(g)) > 0
 	})

@@ -57,7 +57,7 @@ func otherImageFields(w *workload.ClusterState, number string) []string {
 // isInTemplate reports whether a variable is the image of a machine template, or a value beside it such as the checksum. The inventory
 // shows those values anyway.
 func isInTemplate(w *workload.ClusterState, field, value string) bool {
-	return slices.ContainsFunc(w.Owners, func(g workload.NodeGroup) bool {
+	return slices.ContainsFunc(w.Groups, func(g workload.NodeGroup) bool {
 		if g.Source.Image() == "" {
 			return false
 		}

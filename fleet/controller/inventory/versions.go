@@ -22,7 +22,7 @@ func countKubelets(w workload.ClusterState) (machines int32, byVersion map[strin
 		byVersion[known(m.KubeletVersion)]++
 	}
 	machines = int32(len(w.Machines))
-	for _, o := range w.Owners {
+	for _, o := range w.Groups {
 		if o.Summary == nil || o.NeedsNodes() && !w.WorkloadAccess || slices.ContainsFunc(w.Machines, o.Owns) {
 			continue
 		}
@@ -55,7 +55,7 @@ func kubeletsText(count map[string]int32) string {
 // an in-place upgrade. New machines would get these versions. It is empty if there are no such node groups.
 func templateText(w workload.ClusterState) string {
 	var versions []string
-	for _, o := range w.Owners {
+	for _, o := range w.Groups {
 		differs := slices.ContainsFunc(w.Machines, func(m capi.Machine) bool {
 			return o.Owns(m) && m.KubeletVersion != "" && !version.Same(m.KubeletVersion, o.Version)
 		})

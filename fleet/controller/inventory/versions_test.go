@@ -35,14 +35,14 @@ func TestStatusReportsKubeletAndTemplateVersions(t *testing.T) {
 		"a machine without a node":    {run("v1.33.4", "v1.33.4", ""), shown{"v1.33.4 (2), unknown (1)", ""}},
 		"templates that differ": {func(w *workload.ClusterState) {
 			run("v1.33.9", "v1.33.9", "v1.33.9")(w)
-			w.Owners[1].Version = "v1.32.8"
+			w.Groups[1].Version = "v1.32.8"
 		}, shown{"v1.33.9", "v1.33.4, v1.32.8"}},
 		"no machines, as a new cluster": {func(w *workload.ClusterState) { w.Machines = nil }, shown{}},
 		"more versions than a column holds": {func(w *workload.ClusterState) {
 			for i := range 5 {
 				w.Machines = append(w.Machines, machine(fmt.Sprint(i), "", fmt.Sprintf("v1.33.%d", i), ""))
 			}
-			w.Owners[0].Version = ""
+			w.Groups[0].Version = ""
 		}, shown{"v1.33.9 (2), unknown (1), v1.33.0 (1), …", ""}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -36,13 +36,13 @@ func (r *Reconciler) recoverOrDecide(ctx context.Context, h model.Hub) (reconcil
 
 // withRecovery returns a decision whose wait requires no action if the hub expects to end it by itself.
 func withRecovery(h model.Hub, f policy.Fleet, d policy.Decision, now time.Time) policy.Decision {
-	if !h.Policy.RecoversAutomatically(h.Rollout) || d.Waiting == nil || !d.Waiting.NeedsPerson {
+	if !h.Policy.RecoversAutomatically(h.Rollout) || d.Waiting == nil || !d.Waiting.RequiresAction {
 		return d
 	}
 	decided := *h.Rollout
 	decided.Status = outcome.Rollout(h.Rollout, f, d, now)
 	h.Rollout = &decided
-	if d.Waiting = h.AwaitRecovery(d.Waiting, now); !d.Waiting.NeedsPerson {
+	if d.Waiting = h.AwaitRecovery(d.Waiting, now); !d.Waiting.RequiresAction {
 		d.Recheck = policy.Earlier(d.Recheck, d.Waiting.Until)
 	}
 	return d

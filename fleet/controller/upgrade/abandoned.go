@@ -24,8 +24,8 @@ import (
 // record shows it: a MachineHealthCheck rebuilds a machine before it looks stuck, and some providers report a refused version exactly
 // like an upgrade in progress. The earlier upgrade must have ended: even if it is cancelled, it waits until its deadline.
 func (s *clusterSnapshot) markAbandoned(ctx context.Context, hub client.Reader) error {
-	owners := s.Observation.Owners
-	if cluster.Started(owners) || !slices.ContainsFunc(owners, rollsOut) {
+	groups := s.Observation.Groups
+	if cluster.Started(groups) || !slices.ContainsFunc(groups, rollsOut) {
 		return nil
 	}
 	upgrades, err := kube.Shared[fleetv1.ClusterUpgrade](ctx, hub, s.Object.Namespace)
@@ -43,13 +43,13 @@ func (s *clusterSnapshot) markAbandoned(ctx context.Context, hub client.Reader) 
 			earlier = append(earlier, cu)
 		}
 	}
-	for i, o := range owners {
+	for i, o := range groups {
 		g, _ := s.State.Group(o.ID())
 		abandoned := func(cu *fleetv1.ClusterUpgrade) bool {
 			return !succeededAt.After(cu.CreationTimestamp.Time) && leftUnfinished(cu, g)
 		}
 		if rollsOut(o) && slices.ContainsFunc(earlier, abandoned) {
-			owners[i].Replacement.Stalled = true
+			groups[i].Replacement.Stalled = true
 		}
 	}
 	return nil
@@ -57,10 +57,10 @@ func (s *clusterSnapshot) markAbandoned(ctx context.Context, hub client.Reader) 
 
 // awaitsProvider reports whether a step waits for a rollout that may be abandoned later, which causes no event for this upgrade.
 func (s *clusterSnapshot) awaitsProvider(step cluster.Step) bool {
-	return step.Reason == policy.ReasonForeignUpgrade && slices.ContainsFunc(s.Observation.Owners, rollsOut)
+	return step.Reason == policy.ReasonForeignUpgrade && slices.ContainsFunc(s.Observation.Groups, rollsOut)
 }
 
-func rollsOut(o cluster.Owner) bool { return o.Replacement.RollsOut }
+func rollsOut(o cluster.NodeGroup) bool { return o.Replacement.RollsOut }
 
 // failedTemplates returns status.failedTemplates after a step.
 func (s *clusterSnapshot) failedTemplates(step cluster.Step) string {

@@ -22,9 +22,9 @@ import (
 // refuseAdopted keeps a cluster from starting that a tool has adopted since the planning, if its policy omits such clusters. One that has
 // started is finished.
 func (s *clusterSnapshot) refuseAdopted(ctx context.Context, hub client.Reader, ro *fleetv1.Rollout, now time.Time) (*clusterSnapshot, error) {
-	cu, owners := s.Object, s.Observation.Owners
+	cu, groups := s.Object, s.Observation.Groups
 	isDirect := s.State.Present && s.Repository == nil && model.Traits(cu).WritesVersion
-	if !isDirect || !method.Unfinished(owners) || cluster.Started(owners) {
+	if !isDirect || !method.Unfinished(groups) || cluster.Started(groups) {
 		return s, nil
 	}
 	declarer := workload.DeclaredBy(&s.State)

@@ -35,7 +35,7 @@ func (r *Reconciler) readChecks(ctx context.Context, s *clusterSnapshot, ro *fle
 		return err
 	}
 	s.checks = model.NewChecks(ro, ro.Status.Checks, specs, s.runs)
-	s.checks.Verified = verifiedMachines(s.Observation.Owners)
+	s.checks.Verified = verifiedMachines(s.Observation.Groups)
 	s.checks.Refreshed = refreshedMachines(&s.Observation)
 	s.Observation.Checks = impossibleChecks(s, checksBetweenMachines(ro, cu, now))
 	for _, run := range s.checks.OfUpgrade(cu, now) {
@@ -62,7 +62,7 @@ func (s *clusterSnapshot) findUnrecordedRollback(ctx context.Context, hub client
 func (s *clusterSnapshot) findDeniedCheck(ctx context.Context, hub client.Reader, now time.Time) error {
 	cu := s.Object
 	level, name := s.checks.NeededAccess(cu)
-	reached := slices.ContainsFunc(s.Observation.Owners, func(o cluster.Owner) bool { return !o.GrantedAt.IsZero() })
+	reached := slices.ContainsFunc(s.Observation.Groups, func(o cluster.NodeGroup) bool { return !o.GrantedAt.IsZero() })
 	if name == "" || reached || s.checks.Rollout.IsRollback() || model.Bypasses(cu, fleetv1.BypassChecks, now) {
 		return nil
 	}
@@ -76,12 +76,12 @@ func (s *clusterSnapshot) findDeniedCheck(ctx context.Context, hub client.Reader
 }
 
 // verifiedMachines describes the verified machines, whatever their order. A node group without Machines has only their number.
-func verifiedMachines(owners []cluster.Owner) string {
+func verifiedMachines(groups []cluster.NodeGroup) string {
 	var all []string
-	for _, o := range owners {
+	for _, o := range groups {
 		all = append(all, fmt.Sprint(o.ID(), "=", o.Verified()))
 		for _, m := range o.Machines {
-			if m.Proven.Good() {
+			if m.Verified.Good() {
 				all = append(all, m.Name+"="+m.Kubelet)
 			}
 		}

@@ -55,7 +55,7 @@ func (r *Reconciler) workloadOf(ctx context.Context, s *clusterSnapshot) (*evide
 		return s.nodes.workload, s.nodes.err
 	}
 	key := workloadKey{cluster: s.State.Cluster.UID}
-	for _, g := range s.Observation.Owners {
+	for _, g := range s.Observation.Groups {
 		if g.Upgraded() {
 			key.upgraded++
 		}
@@ -74,7 +74,7 @@ func unreadable(err error) string {
 // needsWorkload is true before a node group starts, when all are upgraded, and while the cluster waits because of
 // an earlier read of the workload cluster.
 func (s *clusterSnapshot) needsWorkload() bool {
-	o, unfinished := s.Observation, method.Unfinished(s.Observation.Owners)
+	o, unfinished := s.Observation, method.Unfinished(s.Observation.Groups)
 	switch {
 	case s.workloadRead && s.guardsControlPlane():
 		return true
@@ -85,7 +85,7 @@ func (s *clusterSnapshot) needsWorkload() bool {
 	case policy.ReasonIs(o.Reason, policy.ForWorkload), s.workloadRead && s.installsSnap():
 		return true
 	case o.Intent == policy.Run:
-		return !slices.ContainsFunc(o.Owners, func(g cluster.Owner) bool { return g.InProgress() && !g.Held })
+		return !slices.ContainsFunc(o.Groups, func(g cluster.NodeGroup) bool { return g.InProgress() && !g.Held })
 	}
 	return !unfinished
 }
@@ -105,9 +105,9 @@ func (s *clusterSnapshot) countWorkloadVersions(w *evidence.Workload) {
 	for _, n := range w.Unmanaged(&s.State) {
 		o.OtherKubelets[cluster.Workers] = append(o.OtherKubelets[cluster.Workers], n.Kubelet)
 	}
-	for i, g := range o.Owners {
+	for i, g := range o.Groups {
 		if g.Role == cluster.ControlPlane && g.Summary != nil {
-			o.Owners[i].SpecVersions = append(o.Owners[i].SpecVersions, w.APIServer)
+			o.Groups[i].SpecVersions = append(o.Groups[i].SpecVersions, w.APIServer)
 		}
 	}
 }
@@ -118,8 +118,8 @@ func (s *clusterSnapshot) applyEvidence(w *evidence.Workload, unread string) {
 	o := &s.Observation
 	s.evidence = map[string][]fleetv1.Evidence{}
 	var all []fleetv1.Evidence
-	for i := range o.Owners {
-		g := &o.Owners[i]
+	for i := range o.Groups {
+		g := &o.Groups[i]
 		group, found := s.State.Group(g.ID())
 		if !found || g.Gone {
 			continue
@@ -139,9 +139,9 @@ func (s *clusterSnapshot) applyEvidence(w *evidence.Workload, unread string) {
 	}
 	s.requireAllMachines()
 	var notes []string
-	if s.installsSnap() && len(o.Owners) > 0 {
+	if s.installsSnap() && len(o.Groups) > 0 {
 		found, note := s.applyK8sd(w, unread)
-		first := o.Owners[0].ID()
+		first := o.Groups[0].ID()
 		s.evidence[first] = append(s.evidence[first], found...)
 		all = append(all, found...)
 		notes = []string{note, s.otherRevisions(), s.keptTemplates}
@@ -151,23 +151,23 @@ func (s *clusterSnapshot) applyEvidence(w *evidence.Workload, unread string) {
 
 // requireAllMachines keeps a cluster from succeeding while it has machines that belong to no node group, or pools that cannot be read.
 func (s *clusterSnapshot) requireAllMachines() {
-	owners := s.Observation.Owners
-	if i := slices.IndexFunc(owners, func(g cluster.Owner) bool { return !g.Gone }); i >= 0 && !method.Unfinished(s.Observation.Owners) {
+	groups := s.Observation.Groups
+	if i := slices.IndexFunc(groups, func(g cluster.NodeGroup) bool { return !g.Gone }); i >= 0 && !method.Unfinished(s.Observation.Groups) {
 		remaining := s.State.WithoutDeletedPools()
 		remaining.Machines = slices.DeleteFunc(slices.Clone(remaining.Machines), func(m capi.Machine) bool { return m.Deleting })
-		owners[i].Unverified = cmp.Or(owners[i].Unverified, remaining.Unaccounted())
+		groups[i].Unverified = cmp.Or(groups[i].Unverified, remaining.Unaccounted())
 	}
 }
 
 // earlierEvidence returns the stored results of the workload cluster, for as long as the hub may read it again.
-func (s *clusterSnapshot) earlierEvidence(g cluster.Owner) []fleetv1.Evidence {
+func (s *clusterSnapshot) earlierEvidence(g cluster.NodeGroup) []fleetv1.Evidence {
 	return slices.DeleteFunc(slices.Clone(s.Progress(g).Evidence), func(e fleetv1.Evidence) bool {
 		return !evidence.FromWorkload(e) || !s.reach.WorkloadAccess
 	})
 }
 
 // refuseUnverifiable keeps a node group from getting a target that no source could confirm.
-func (s *clusterSnapshot) refuseUnverifiable(g cluster.Owner, subject evidence.Subject, unread string) {
+func (s *clusterSnapshot) refuseUnverifiable(g cluster.NodeGroup, subject evidence.Subject, unread string) {
 	if subject.NeedsWorkload() && unread != "" && g.Replacement.Spec == cluster.SpecOutdated {
 		s.Observation.Refused = cmp.Or(s.Observation.Refused, subject.Unverified(nil)+", so its upgrade could not be verified; "+unread)
 	}

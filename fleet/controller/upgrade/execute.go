@@ -13,8 +13,8 @@ import (
 
 // execute performs the writes of a step.
 func (s *clusterSnapshot) execute(ctx context.Context, step cluster.Step, now time.Time) error {
-	group, found := s.State.Group(step.Owner)
-	if step.Owner != "" && !found {
+	group, found := s.State.Group(step.Group)
+	if step.Group != "" && !found {
 		return drive.ErrStale
 	}
 	switch step.Action { //nolint:exhaustive // the others belong to one method
@@ -27,7 +27,7 @@ func (s *clusterSnapshot) execute(ctx context.Context, step cluster.Step, now ti
 	case cluster.WithdrawOwner:
 		return s.method.Stop(ctx, s.Upgrade, group)
 	case cluster.SetTemplateRelease:
-		return s.Writer.SetTemplateRelease(ctx, s.State.Cluster, drive.Owner{Meta: group.Meta, GVK: group.GVK}, step.Release)
+		return s.Writer.SetTemplateRelease(ctx, s.State.Cluster, drive.NodeGroup{Meta: group.Meta, GVK: group.GVK}, step.Release)
 	case cluster.Settle:
 		return s.method.Finish(ctx, s.Upgrade, step)
 	}

@@ -31,7 +31,7 @@ func (r *Reconciler) applyGuarded(ctx context.Context, step cluster.Step, s *clu
 	if err := current.findObstacle(ctx, r.Hub, r.Clock.Now()); err != nil {
 		return reconcile.Result{}, true, err
 	}
-	if why := current.Observation.Guard(step.Owner, r.Clock.Now()); why != "" {
+	if why := current.Observation.Guard(step.Group, r.Clock.Now()); why != "" {
 		log.FromContext(ctx).Info("the cluster has changed since the decision", "change", why)
 		return reconcile.Result{RequeueAfter: retryDelay}, true, nil
 	}

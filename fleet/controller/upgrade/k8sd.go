@@ -43,7 +43,7 @@ func (s *clusterSnapshot) needsRevisions() bool {
 
 // expectedRevisions returns the value of evidence.Subject.Revisions. It omits a later revision that no refresh of this upgrade has
 // installed, such as that of a new machine.
-func (s *clusterSnapshot) expectedRevisions(g workload.NodeGroup, o cluster.Owner) map[string]string {
+func (s *clusterSnapshot) expectedRevisions(g workload.NodeGroup, o cluster.NodeGroup) map[string]string {
 	if s.Object.Spec.Snap == nil {
 		return nil
 	}
@@ -61,7 +61,7 @@ func (s *clusterSnapshot) expectedRevisions(g workload.NodeGroup, o cluster.Owne
 // otherRevisions names the machines that are accepted although their Node does not report the target's revision.
 func (s *clusterSnapshot) otherRevisions() string {
 	var others []string
-	for _, o := range s.Observation.Owners {
+	for _, o := range s.Observation.Groups {
 		for _, m := range o.Machines {
 			if want := s.Object.Spec.Snap.RevisionFor(m.Architecture); want != "" && s.NodeRevisions[m.Name] != want {
 				others = append(others, m.Name+" ("+cmp.Or(s.NodeRevisions[m.Name], "not reported")+")")
@@ -82,7 +82,7 @@ func (s *clusterSnapshot) applyK8sd(w *evidence.Workload, unread string) (found 
 		if !s.reach.WorkloadAccess {
 			return nil, "k8sd's Upgrade was not checked (no workload access)"
 		}
-		found = slices.DeleteFunc(slices.Clone(s.Progress(o.Owners[0]).Evidence), func(e fleetv1.Evidence) bool {
+		found = slices.DeleteFunc(slices.Clone(s.Progress(o.Groups[0]).Evidence), func(e fleetv1.Evidence) bool {
 			return e.Source != evidence.K8sdUpgradeSource || e.Contradiction == ""
 		})
 		if len(found) > 0 || s.Object.Spec.Snap != nil || s.reach.CompleteK8sdUpgrades {
@@ -104,7 +104,7 @@ func (s *clusterSnapshot) applyK8sd(w *evidence.Workload, unread string) (found 
 
 // verifiedMachines returns the machines of the upgrade and those that are being deleted, if all node groups are verified.
 func (s *clusterSnapshot) verifiedMachines() (verified, leaving []capi.Machine, all bool) {
-	for _, o := range s.Observation.Owners {
+	for _, o := range s.Observation.Groups {
 		switch g, found := s.State.Group(o.ID()); {
 		case o.Gone && !found:
 		case o.Gone:
@@ -122,11 +122,11 @@ func (s *clusterSnapshot) verifiedMachines() (verified, leaving []capi.Machine, 
 // beforeRefresh finds the Upgrade that is in the way of a control plane machine. One that only an undo would meet justifies a deletion,
 // but not a wait for a user.
 func (s *clusterSnapshot) beforeRefresh(w *evidence.Workload) evidence.K8sdFinding {
-	i := slices.IndexFunc(s.Observation.Owners, func(o cluster.Owner) bool { return o.Role == cluster.ControlPlane })
-	if i < 0 || s.Observation.Owners[i].Upgraded() {
+	i := slices.IndexFunc(s.Observation.Groups, func(o cluster.NodeGroup) bool { return o.Role == cluster.ControlPlane })
+	if i < 0 || s.Observation.Groups[i].Upgraded() {
 		return evidence.K8sdFinding{}
 	}
-	f := w.BeforeRefresh(s.pendingRevisions(w, s.Observation.Owners[i]))
+	f := w.BeforeRefresh(s.pendingRevisions(w, s.Observation.Groups[i]))
 	if f.State == "" && s.reach.CompleteK8sdUpgrades {
 		return w.FinishedUpgrade()
 	}
@@ -141,12 +141,12 @@ func (s *clusterSnapshot) guardsControlPlane() bool {
 
 // pendingRevisions returns the revisions that control plane machines have yet to install. That of a channel is unknown unless
 // revisions are followed. It is then likely that of an upgraded Node, which justifies a deletion but not a wait for a user.
-func (s *clusterSnapshot) pendingRevisions(w *evidence.Workload, cp cluster.Owner) (pending []string) {
+func (s *clusterSnapshot) pendingRevisions(w *evidence.Workload, cp cluster.NodeGroup) (pending []string) {
 	installed := w.Revisions(s.State.Machines)
 	for _, m := range cp.Machines {
 		want := cmp.Or(s.Object.Spec.Snap.RevisionFor(m.Architecture), protocol.RevisionOf(cp.Target))
 		switch {
-		case m.Proven.Good():
+		case m.Verified.Good():
 		case want == "" && s.reach.CompleteK8sdUpgrades:
 			for _, n := range w.Nodes {
 				if version.Fits(n.Kubelet, cp.Version) && n.Revision != installed[m.Name] {
@@ -162,7 +162,7 @@ func (s *clusterSnapshot) pendingRevisions(w *evidence.Workload, cp cluster.Owne
 
 // workloadCommand returns the value of status.workloadCommand.
 func (s *clusterSnapshot) workloadCommand(step cluster.Step) string {
-	if step.Reason != policy.ReasonWaitingForK8sd || !step.NeedsPerson {
+	if step.Reason != policy.ReasonWaitingForK8sd || !step.RequiresAction {
 		return ""
 	}
 	return s.Observation.K8sd.Command

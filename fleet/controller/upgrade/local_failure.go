@@ -53,7 +53,7 @@ func (r *Reconciler) addRecovery(ctx context.Context, s *clusterSnapshot, ro *fl
 // so it is searched for when the cluster is about to start.
 func (s *clusterSnapshot) mayInheritFailure() (anyFailure, revert bool) {
 	cu, o := s.Object, &s.Observation
-	if !o.Recovery.Automatic || cu.Status.LocalFailure != nil || cu.Spec.Retries > 0 || cluster.Started(o.Owners) {
+	if !o.Recovery.Automatic || cu.Status.LocalFailure != nil || cu.Spec.Retries > 0 || cluster.Started(o.Groups) {
 		return false, false
 	}
 	removes := o.Drain.Machine != "" || o.Deletion.Message != ""

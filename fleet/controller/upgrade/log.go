@@ -21,7 +21,7 @@ func logStep(ctx context.Context, step cluster.Step) {
 		logger = logger.V(1)
 	}
 	logger.Info("acting", "action", step.Action, "reason", step.Reason, "message", step.Message,
-		"phase", step.Phase, "owner", step.Owner, "machine", step.CurrentMachine)
+		"phase", step.Phase, "owner", step.Group, "machine", step.CurrentMachine)
 }
 
 // logStatusChange logs the end of an upgrade or a new wait, given the status that was stored before.

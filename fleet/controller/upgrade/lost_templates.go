@@ -48,7 +48,7 @@ type renamedTemplate struct {
 
 // renamed returns the distinct ones of the held pools.
 func (s heldTemplates) renamed() (all []renamedTemplate) {
-	for _, g := range s.State.Owners {
+	for _, g := range s.State.Groups {
 		if !s.State.HoldOn(g).Paused {
 			continue
 		}

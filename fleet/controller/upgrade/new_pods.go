@@ -31,7 +31,7 @@ func (r *Reconciler) pods() podReader { return podReader{&r.workloads, r.dialer(
 func (r podReader) addUnreadyBefore(ctx context.Context, s *clusterSnapshot) error {
 	o, now := &s.Observation, r.clock.Now()
 	s.unreadyBefore = s.Object.Status.UnreadyBefore
-	untouched := o.StartedAt.IsZero() && !cluster.Started(o.Owners) && !s.Object.Spec.Repair && s.Object.Spec.Retries == 0
+	untouched := o.StartedAt.IsZero() && !cluster.Started(o.Groups) && !s.Object.Spec.Repair && s.Object.Spec.Retries == 0
 	if !o.Recovery.Automatic || !s.reach.WorkloadAccess || o.Intent != policy.Run || !untouched || !cluster.Next(*o, now).Starts {
 		return nil
 	}

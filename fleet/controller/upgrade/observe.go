@@ -82,7 +82,7 @@ func (s *clusterSnapshot) observeAgain(w workload.ClusterState) *clusterSnapshot
 	state, unjoined := withoutRefusedMachines(cu, reach, s.nodes.workload.Complete(w))
 	next := &clusterSnapshot{
 		reach: reach, method: MethodFor(cu), nodes: s.nodes, whole: w,
-		Object: cu, Groups: owners(cu, w), State: state, Writer: s.Writer, Repository: s.Repository, Templates: s.Templates,
+		Object: cu, Groups: nodeGroups(cu, w), State: state, Writer: s.Writer, Repository: s.Repository, Templates: s.Templates,
 		Engine:        method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent, Batches: reach.batches},
 		NodeRevisions: s.nodes.workload.Revisions(w.Machines),
 	}
@@ -106,7 +106,7 @@ func (s *clusterSnapshot) setObservation(unjoined string) {
 	}
 	s.Observation = s.method.Observe(s.Upgrade)
 	s.observeTemplateReleases()
-	if hasProgressed(cu, s.Observation.Owners) {
+	if hasProgressed(cu, s.Observation.Groups) {
 		s.Observation.Blocked = policy.Clock{}
 		s.Observation.BlockedAttempt = cluster.BlockedAttempt{}
 	}
@@ -139,22 +139,22 @@ func baseObservation(cu *fleetv1.ClusterUpgrade, reach Reach, w *workload.Cluste
 			Since: cmp.Or(fleetv1.Instant(cu.Status.DeferredSince), reach.deferredSince),
 			Max:   deferralMax(cu),
 		},
-		BeforeStart:  cluster.BeforeStart(cu.Spec.Upgrade.BeforeStart),
-		SilentSince:  reach.SilentSince,
-		Phase:        policy.ClusterPhase(cu.Status.Phase),
-		Reason:       cu.Status.Reason,
-		Message:      cu.Status.Message,
-		Since:        fleetv1.Instant(cu.Status.Since),
-		LastError:    cu.Status.LastError,
-		Settled:      cu.Status.Settled,
-		StartedAt:    fleetv1.Instant(cu.Status.StartedAt),
-		ProvenSince:  fleetv1.Instant(cu.Status.ProvenSince),
-		Reachable:    reach.Ready,
-		ReachMessage: reach.Message,
-		Access:       reach.Access,
-		Present:      w.Present,
-		Deleting:     w.Cluster.Deleting,
-		Paused:       w.Cluster.IsPaused(),
+		BeforeStart:      cluster.BeforeStart(cu.Spec.Upgrade.BeforeStart),
+		UnreachableSince: reach.UnreachableSince,
+		Phase:            policy.ClusterPhase(cu.Status.Phase),
+		Reason:           cu.Status.Reason,
+		Message:          cu.Status.Message,
+		Since:            fleetv1.Instant(cu.Status.Since),
+		LastError:        cu.Status.LastError,
+		Settled:          cu.Status.Settled,
+		StartedAt:        fleetv1.Instant(cu.Status.StartedAt),
+		VerifiedSince:    fleetv1.Instant(cu.Status.ProvenSince),
+		Reachable:        reach.Ready,
+		ReachMessage:     reach.Message,
+		Access:           reach.Access,
+		Present:          w.Present,
+		Deleting:         w.Cluster.Deleting,
+		Paused:           w.Cluster.IsPaused(),
 	}
 }
 
@@ -189,15 +189,15 @@ func deferralMax(cu *fleetv1.ClusterUpgrade) time.Duration {
 	return ptr.Deref(cu.Spec.Upgrade.DeferralMax, metav1.Duration{Duration: fleetv1.DefaultDeferralMax}).Duration
 }
 
-// owners returns the planned node groups and the pools that were added later, whose machines must also be verified
+// nodeGroups returns the planned node groups and the pools that were added later, whose machines must also be verified
 // before the upgrade succeeds (invariant "Unknown is never success").
-func owners(cu *fleetv1.ClusterUpgrade, w workload.ClusterState) []fleetv1.UpgradeOwner {
+func nodeGroups(cu *fleetv1.ClusterUpgrade, w workload.ClusterState) []fleetv1.UpgradeOwner {
 	planned := cu.Spec.Owners
 	if cu.Spec.Upgrade.Order == fleetv1.OrderControlPlaneOnly || cu.Spec.Partial || len(planned) == 0 {
 		return planned
 	}
 	all := slices.Clone(planned)
-	for _, o := range w.Owners {
+	for _, o := range w.Groups {
 		joined := method.Planned(o, planned[0].Target, planned[0].Version)
 		same := func(p fleetv1.UpgradeOwner) bool { return p.Kind == joined.Kind && p.Name == joined.Name }
 		if !o.ControlPlane && !slices.ContainsFunc(planned, same) {
@@ -221,7 +221,7 @@ func (s *clusterSnapshot) otherKubelets() map[cluster.Role][]string {
 			planned = append(planned, g)
 		}
 	}
-	for _, g := range slices.Concat(s.State.Owners, s.State.Excluded) {
+	for _, g := range slices.Concat(s.State.Groups, s.State.Excluded) {
 		if role := cluster.Role(method.Planned(g, "", "").Role); g.Summary != nil && !slices.ContainsFunc(planned, func(p workload.NodeGroup) bool { return p.ID() == g.ID() }) {
 			versions[role] = slices.AppendSeq(versions[role], maps.Keys(g.Summary.Versions))
 		}
@@ -240,12 +240,12 @@ func (s *clusterSnapshot) otherKubelets() map[cluster.Role][]string {
 }
 
 // hasProgressed reports whether a machine was upgraded since the last status: the hub may not have run meanwhile.
-func hasProgressed(cu *fleetv1.ClusterUpgrade, owners []cluster.Owner) bool {
+func hasProgressed(cu *fleetv1.ClusterUpgrade, groups []cluster.NodeGroup) bool {
 	done := 0
 	for _, o := range cu.Status.Owners {
 		done -= int(o.Done)
 	}
-	for _, o := range owners {
+	for _, o := range groups {
 		if !o.Gone {
 			done += o.Verified()
 		}

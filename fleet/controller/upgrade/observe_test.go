@@ -67,7 +67,7 @@ func release(text string) map[string]string {
 // stateWith returns a healthy cluster with these machines.
 func stateWith(machines ...capi.Machine) workload.ClusterState {
 	good := capi.Verdict{Status: capi.True}
-	w := workload.ClusterState{Present: true, Machines: machines, Owners: []workload.NodeGroup{
+	w := workload.ClusterState{Present: true, Machines: machines, Groups: []workload.NodeGroup{
 		{Name: "cp", GVK: cpKind, ControlPlane: true, Replicas: new(int32(3)), Health: good},
 		{Name: "md", GVK: mdKind, Replicas: new(int32(2)), Health: good},
 	}}
@@ -101,7 +101,7 @@ func patchesOf(t *testing.T, cu *fleetv1.ClusterUpgrade, w workload.ClusterState
 // planFor returns the plan that is written when a node group starts.
 func planFor(t *testing.T, cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner, w workload.ClusterState) protocol.Plan {
 	t.Helper()
-	written := patchesOf(t, cu, w, cluster.Step{Action: cluster.GrantOwner, Owner: o.Kind + "/" + o.Name})
+	written := patchesOf(t, cu, w, cluster.Step{Action: cluster.GrantOwner, Group: o.Kind + "/" + o.Name})
 	plan, err := protocol.ParsePlan(written[o.Name][protocol.PlanKey])
 	if err != nil {
 		t.Fatal(err)
@@ -128,11 +128,11 @@ func TestObserveReadsTheClusterUpgrade(t *testing.T) {
 	want := cluster.Observation{
 		Intent: policy.Run, NotAfter: start.Add(time.Hour), NotAfterFor: cluster.NoRole, Order: policy.ControlPlaneFirst, AllowSingleControlPlane: true,
 		Phase: policy.Verifying, Reason: "Confirming", Message: "m", LastError: "e", Settled: true,
-		StartedAt: start.Add(time.Minute), ProvenSince: start.Add(2 * time.Minute), ReachMessage: "no answer", Access: true,
+		StartedAt: start.Add(time.Minute), VerifiedSince: start.Add(2 * time.Minute), ReachMessage: "no answer", Access: true,
 		ProgressDeadline: 4 * time.Hour, MachineTimeout: 45 * time.Minute, Worked: policy.Clock{Elapsed: 90 * time.Second, Since: at(3).Time},
-		WaveOpen: true, Deferral: cluster.Deferral{Since: at(4).Time, Max: 168 * time.Hour}, BeforeStart: cluster.BeforeStartWait, SilentSince: start,
+		WaveOpen: true, Deferral: cluster.Deferral{Since: at(4).Time, Max: 168 * time.Hour}, BeforeStart: cluster.BeforeStartWait, UnreachableSince: start,
 	}
-	got := observe(cu, Reach{Message: "no answer", Access: true, WaveOpen: true, SilentSince: start}, workload.ClusterState{}, ours)
+	got := observe(cu, Reach{Message: "no answer", Access: true, WaveOpen: true, UnreachableSince: start}, workload.ClusterState{}, ours)
 	if diff := cmp.Diff(want, got.Observation); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -203,14 +203,14 @@ func TestObserveReadsNodeGroups(t *testing.T) {
 	}
 	plan := planFor(t, cu, cu.Spec.Owners[1], stateWith()).Format()
 	w := stateWith()
-	w.Owners[1].Annotations = map[string]string{
+	w.Groups[1].Annotations = map[string]string{
 		keys.To: target, keys.Status: protocol.StatusInProgress, protocol.HolderKey: "hub-1/cu-1", protocol.PlanKey: plan,
 	}
-	w.Owners[0].Annotations = map[string]string{
+	w.Groups[0].Annotations = map[string]string{
 		protocol.Provider.To: target, protocol.HolderKey: "hub-1/cu-0", protocol.PlanKey: "{}",
 	}
-	w.Owners[0].Paused, w.Owners[0].Health = true, capi.Verdict{Status: capi.False, Message: "2 of 3 replicas ready"}
-	want := []cluster.Owner{
+	w.Groups[0].Paused, w.Groups[0].Health = true, capi.Verdict{Status: capi.False, Message: "2 of 3 replicas ready"}
+	want := []cluster.NodeGroup{
 		{
 			Kind: "CK8sControlPlane", Name: "cp", Role: cluster.ControlPlane, Target: target, Version: "v1.33.9",
 			Present: true, Paused: capi.PausedAnnotation, Replicas: 3, Write: cluster.WriteDue, MovedAt: start.Add(2 * time.Minute),
@@ -222,12 +222,12 @@ func TestObserveReadsNodeGroups(t *testing.T) {
 			Health: cluster.Verdict{Status: cluster.True}, Write: cluster.WriteApplied, GrantedAt: start, MovedAt: start.Add(time.Minute),
 		},
 	}
-	if diff := cmp.Diff(want, observe(cu, reachable, w, ours).Observation.Owners); diff != "" {
+	if diff := cmp.Diff(want, observe(cu, reachable, w, ours).Observation.Groups); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	w.Owners = w.Owners[:1]
-	w.Owners[0].GVK.Kind = "KubeadmControlPlane"
-	for _, o := range observe(cu, reachable, w, ours).Observation.Owners {
+	w.Groups = w.Groups[:1]
+	w.Groups[0].GVK.Kind = "KubeadmControlPlane"
+	for _, o := range observe(cu, reachable, w, ours).Observation.Groups {
 		if o.Present {
 			t.Errorf("an owner that is gone, or of another kind, is there: %+v", o)
 		}
@@ -272,7 +272,7 @@ func TestObserveReadsMachines(t *testing.T) {
 		want cluster.Machine
 	}{
 		"proven": {
-			healthy("m", "md", "v1.33.9", release(target)), cluster.Machine{Proven: cluster.Verdict{Status: cluster.True}},
+			healthy("m", "md", "v1.33.9", release(target)), cluster.Machine{Verified: cluster.Verdict{Status: cluster.True}},
 		},
 		"the right release and an older kubelet": {
 			healthy("m", "md", "v1.33.4", release(target)), cluster.Machine{},
@@ -303,22 +303,22 @@ func TestObserveReadsMachines(t *testing.T) {
 		},
 		"done, with our record still on it": {
 			healthy("m", "md", "v1.33.9", with(release(target), attempt(sent))),
-			cluster.Machine{Proven: cluster.Verdict{Status: cluster.True}, Leftovers: true, Attempts: 1},
+			cluster.Machine{Verified: cluster.Verdict{Status: cluster.True}, Leftovers: true, Attempts: 1},
 		},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			got := observe(planned("v1.33.9"), reachable, stateWith(c.m), ours).Observation.Owners[1].Machines
+			got := observe(planned("v1.33.9"), reachable, stateWith(c.m), ours).Observation.Groups[1].Machines
 			if len(got) != 1 {
 				t.Fatalf("%+v", got)
 			}
 			c.want.Name, c.want.Kubelet, c.want.Architecture = "m", c.m.KubeletVersion, "amd64"
 			c.want.Release = c.m.Annotations[keys.Release]
-			if !c.want.Proven.Good() {
-				if got[0].Proven.Status != cluster.False || got[0].Proven.Message == "" {
-					t.Errorf("proven: %+v", got[0].Proven)
+			if !c.want.Verified.Good() {
+				if got[0].Verified.Status != cluster.False || got[0].Verified.Message == "" {
+					t.Errorf("proven: %+v", got[0].Verified)
 				}
-				got[0].Proven = c.want.Proven
+				got[0].Verified = c.want.Verified
 			}
 			if diff := cmp.Diff(c.want, got[0]); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
@@ -329,7 +329,7 @@ func TestObserveReadsMachines(t *testing.T) {
 
 func TestAnInvalidAttemptIsTheLastError(t *testing.T) {
 	m := healthy("m", "md", "v1.33.4", map[string]string{protocol.AttemptKey: "once"})
-	got := observe(planned("v1.33.9"), reachable, stateWith(m), ours).Observation.Owners[1].Machines[0]
+	got := observe(planned("v1.33.9"), reachable, stateWith(m), ours).Observation.Groups[1].Machines[0]
 	if got.LastError == "" || !got.Leftovers || got.Quarantined {
 		t.Errorf("%+v", got)
 	}
@@ -381,8 +381,8 @@ func TestMachinesOfANodeGroupMustHaveTheSameKubelet(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := observe(planned(c.version), reachable, stateWith(c.machines...), ours)
 			var proven []string
-			for _, m := range s.Observation.Owners[1].Machines {
-				if m.Proven.Good() {
+			for _, m := range s.Observation.Groups[1].Machines {
+				if m.Verified.Good() {
 					proven = append(proven, m.Name)
 				}
 			}
@@ -404,7 +404,7 @@ func TestOnlyIdleMachinesAreCleanedUp(t *testing.T) {
 		healthy("md-3", "md", "v1.33.4", map[string]string{keys.To: target}),
 	), ours)
 	var names []string
-	for _, o := range s.Observation.Owners {
+	for _, o := range s.Observation.Groups {
 		for _, m := range o.Machines {
 			if m.Leftovers && !m.InFlight {
 				names = append(names, m.Name)

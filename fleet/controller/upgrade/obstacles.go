@@ -50,13 +50,13 @@ func (s *clusterSnapshot) findObstacle(ctx context.Context, hub client.Reader, n
 	if !bypassed {
 		s.Observation.Obstacle = model.FindObstacles(u).Certain()
 	}
-	u.Groups = awaitingWrite(u.Groups, s.Observation.Owners)
+	u.Groups = awaitingWrite(u.Groups, s.Observation.Groups)
 	s.Observation.Refused = cmp.Or(s.Observation.Refused, model.Obstacles(u.Refusals()).Certain())
 	return err
 }
 
 // awaitingWrite keeps the node groups whose spec lacks the target. While an earlier one is still rolling out, no write is due.
-func awaitingWrite(groups []fleetv1.OwnerStatus, observed []cluster.Owner) []fleetv1.OwnerStatus {
+func awaitingWrite(groups []fleetv1.OwnerStatus, observed []cluster.NodeGroup) []fleetv1.OwnerStatus {
 	var ids []string
 	for _, o := range observed {
 		if o.Replacement.Spec == cluster.SpecRollingOut && len(ids) == 0 {
@@ -73,10 +73,10 @@ func awaitingWrite(groups []fleetv1.OwnerStatus, observed []cluster.Owner) []fle
 func (s *clusterSnapshot) awaitingTarget() (ids []string) {
 	o := &s.Observation
 	due := o.Intent == policy.Run || o.Reason == "" || o.Reason == policy.ReasonKnownObstacle || o.Reason == policy.ReasonVersionRefused
-	if !due || !o.Access || cluster.Final(o.Phase) || slices.ContainsFunc(o.Owners, cluster.Owner.InProgress) {
+	if !due || !o.Access || cluster.Final(o.Phase) || slices.ContainsFunc(o.Groups, cluster.NodeGroup.InProgress) {
 		return nil
 	}
-	for _, g := range o.Owners {
+	for _, g := range o.Groups {
 		if !g.Upgraded() {
 			ids = append(ids, g.ID())
 		}

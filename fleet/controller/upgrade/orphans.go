@@ -151,7 +151,7 @@ func (o *Orphans) findOrphan(ctx context.Context, req mcreconcile.Request, w wor
 		o.clearing.Store(req, uid)
 		return uid, nil
 	}
-	if slices.ContainsFunc(w.Owners, func(g workload.NodeGroup) bool { return w.HoldOn(g).Any() || g.PreviousTemplate() != "" }) ||
+	if slices.ContainsFunc(w.Groups, func(g workload.NodeGroup) bool { return w.HoldOn(g).Any() || g.PreviousTemplate() != "" }) ||
 		hasRecord(w.Cluster.Annotations) {
 		o.clearing.Store(req, types.UID("")) // any change of the cluster may make them obsolete
 	} else {
@@ -208,7 +208,7 @@ func leftoverUpgrades(hub string, w workload.ClusterState) []types.UID {
 		add(claim.UID)
 	}
 	add(holderUID(hub, w.Cluster.Annotations))
-	for _, o := range w.Owners {
+	for _, o := range w.Groups {
 		add(holderUID(hub, o.Annotations))
 	}
 	for _, m := range w.Machines {
@@ -232,7 +232,7 @@ func leftoverUpgrades(hub string, w workload.ClusterState) []types.UID {
 
 // hasObsoleteAnnotations reports whether something that an upgrade has left on purpose is no longer needed.
 func hasObsoleteAnnotations(w workload.ClusterState) bool {
-	return slices.ContainsFunc(w.Owners, w.HoldIsObsolete) || w.MayDisownPools() || templateRecordIsObsolete(w) ||
+	return slices.ContainsFunc(w.Groups, w.HoldIsObsolete) || w.MayDisownPools() || templateRecordIsObsolete(w) ||
 		w.VariableRecordIsObsolete() || w.PendingCommitIsObsolete()
 }
 

@@ -88,8 +88,8 @@ func (a *orphan) clusterState() workload.ClusterState {
 	}
 	w := stateWith(machine("cp-1", ""), machine("md-1", "md"), machine("md-2", "md"))
 	w.Cluster = capi.ParseCluster(a.server.Get(kinds.Cluster, "eu-1"))
-	w.Owners[0].Meta = capi.ParseControlPlane(a.server.Get(cpKind, "cp")).Meta
-	w.Owners[1].Meta = capi.ParseMachineDeployment(a.server.Get(mdKind, "md")).Meta
+	w.Groups[0].Meta = capi.ParseControlPlane(a.server.Get(cpKind, "cp")).Meta
+	w.Groups[1].Meta = capi.ParseMachineDeployment(a.server.Get(mdKind, "md")).Meta
 	return w
 }
 
@@ -133,8 +133,8 @@ func (a *orphan) after() map[string]map[string]string {
 		}
 	}
 	add(w.Cluster.Meta)
-	add(w.Owners[0].Meta)
-	add(w.Owners[1].Meta)
+	add(w.Groups[0].Meta)
+	add(w.Groups[1].Meta)
 	for _, m := range w.Machines {
 		add(m.Meta)
 	}
@@ -220,8 +220,8 @@ func TestLeftoverUpgrades(t *testing.T) {
 	w := stateWith(healthy("cp-1", "", "v1.33.4", by("hub-1/cu-3", nil)),
 		healthy("md-1", "md", "v1.33.4", by("hub-10/cu-4", nil)))
 	w.Cluster.UID, w.Cluster.Annotations = "uid-eu-1", claimBy("hub-1", "cu-1")
-	w.Owners[0].Annotations = by("hub-1/cu-2", nil)
-	w.Owners[1].Annotations = by("hub-1/cu-1", nil)
+	w.Groups[0].Annotations = by("hub-1/cu-2", nil)
+	w.Groups[1].Annotations = by("hub-1/cu-1", nil)
 	if diff := cmp.Diff([]types.UID{"cu-1", "cu-2", "cu-3"}, leftoverUpgrades("hub-1", w)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}

@@ -15,15 +15,15 @@ import (
 
 func TestPoolsThatJoinedAfterPlanningAreUpgradedToo(t *testing.T) {
 	const target, version = "channel=1.33-classic/stable", "v1.33.9"
-	owner := func(kind, name string, role fleetv1.OwnerRole) fleetv1.UpgradeOwner {
+	group := func(kind, name string, role fleetv1.OwnerRole) fleetv1.UpgradeOwner {
 		return fleetv1.UpgradeOwner{Kind: kind, Name: name, Role: role, Target: target, Version: version}
 	}
-	cp := owner("CK8sControlPlane", "cp", fleetv1.RoleControlPlane)
-	old := owner("MachineDeployment", "old", fleetv1.RoleWorkers)
-	late := owner("MachineDeployment", "late", fleetv1.RoleWorkers)
+	cp := group("CK8sControlPlane", "cp", fleetv1.RoleControlPlane)
+	old := group("MachineDeployment", "old", fleetv1.RoleWorkers)
+	late := group("MachineDeployment", "late", fleetv1.RoleWorkers)
 	var w workload.ClusterState
 	for _, name := range []string{"late", "old"} {
-		w.Owners = append(w.Owners, workload.NodeGroup{
+		w.Groups = append(w.Groups, workload.NodeGroup{
 			Name: name, GVK: schema.GroupVersionKind{Kind: "MachineDeployment"},
 		})
 	}
@@ -44,7 +44,7 @@ func TestPoolsThatJoinedAfterPlanningAreUpgradedToo(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			cu := &fleetv1.ClusterUpgrade{}
 			cu.Spec.Owners, cu.Spec.Upgrade.Order = test.planned, test.order
-			if diff := cmp.Diff(test.want, owners(cu, w)); diff != "" {
+			if diff := cmp.Diff(test.want, nodeGroups(cu, w)); diff != "" {
 				t.Errorf("owners (-want +got):\n%s", diff)
 			}
 		})

@@ -17,7 +17,7 @@ import (
 // withNodes observes a cluster again with its Nodes, if a MachinePool reports no versions, the target has snap revisions, or k8sd's
 // Upgrades are watched. The only error is errBusy.
 func (r *Reconciler) withNodes(ctx context.Context, s *clusterSnapshot) (*clusterSnapshot, error) {
-	needed := s.needsRevisions() || s.guardsControlPlane() || slices.ContainsFunc(s.State.Owners, workload.NodeGroup.NeedsNodes)
+	needed := s.needsRevisions() || s.guardsControlPlane() || slices.ContainsFunc(s.State.Groups, workload.NodeGroup.NeedsNodes)
 	if !s.reach.WorkloadAccess || !needed {
 		return s, nil
 	}
@@ -44,7 +44,7 @@ func (s *clusterSnapshot) refuseUnreadPools() {
 	} else if s.nodes.err != nil {
 		why = unreadable(s.nodes.err)
 	}
-	for _, g := range s.State.Owners {
+	for _, g := range s.State.Groups {
 		if g.UnreadNodes() > 0 && !g.Deleting && (g.Health.Good() || s.nodes.workload == nil && len(g.Summary.Nodes) > 0) {
 			s.Observation.Refused = cmp.Or(s.Observation.Refused, g.ID()+" reports no kubelet versions, and "+why)
 		}
@@ -53,7 +53,7 @@ func (s *clusterSnapshot) refuseUnreadPools() {
 
 // awaitsPoolNodes reports whether the Nodes of a pool are unknown or behind its spec. No event announces their change.
 func (s *clusterSnapshot) awaitsPoolNodes() bool {
-	return slices.ContainsFunc(s.State.Owners, func(g workload.NodeGroup) bool {
+	return slices.ContainsFunc(s.State.Groups, func(g workload.NodeGroup) bool {
 		return g.UnreadNodes() > 0 || s.nodesAreBehind(g)
 	})
 }

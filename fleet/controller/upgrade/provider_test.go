@@ -55,20 +55,20 @@ func TestProviderRequestsOnNodeGroupsAreObserved(t *testing.T) {
 		healthy("cp-1", "", "v1.33.9", release(target)), healthy("md-1", "md", "v1.33.4", release("channel=1.31/stable")),
 		healthy("md-2", "md", "v1.33.4", nil),
 	)
-	w.Owners[1].Annotations = map[string]string{
+	w.Groups[1].Annotations = map[string]string{
 		protocol.Provider.Release: "channel=1.31/stable", protocol.Provider.Status: "done", protocol.Provider.To: "",
 	}
 	want := []cluster.ProviderOrders{
-		{Owner: "CK8sControlPlane/cp", Previous: target, CanReturn: true},
-		{Owner: "MachineDeployment/md", HasTo: true, Status: "done", Release: "channel=1.31/stable", Stale: true},
+		{Group: "CK8sControlPlane/cp", Previous: target, CanReturn: true},
+		{Group: "MachineDeployment/md", HasTo: true, Status: "done", Release: "channel=1.31/stable", Stale: true},
 	}
 	s := observe(cu, reachable, w, ours)
 	if diff := cmp.Diff(want, s.Observation.ProviderOrders); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	for _, orders := range want {
-		if _, found := s.State.Group(orders.Owner); !found {
-			t.Errorf("%s cannot be written to", orders.Owner)
+		if _, found := s.State.Group(orders.Group); !found {
+			t.Errorf("%s cannot be written to", orders.Group)
 		}
 	}
 }

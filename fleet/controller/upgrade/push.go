@@ -154,7 +154,7 @@ func (s *clusterSnapshot) recordValues(ctx context.Context, hub client.Client, s
 // committedValues adds the machine template of each node group to the values, as KIND/NAME:TEMPLATE. Another template may have other values.
 func (s *clusterSnapshot) committedValues() string {
 	entries := []string{s.Object.Spec.Repository.ValuesText()}
-	for _, g := range s.State.Owners {
+	for _, g := range s.State.Groups {
 		entries = append(entries, g.ID()+":"+g.Template.Name)
 	}
 	return strings.Join(entries, ",")

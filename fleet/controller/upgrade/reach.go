@@ -31,8 +31,8 @@ type Reach struct {
 	// Connecting means that the ManagementCluster is Ready, but this process has no working connection: the hub
 	// has just started, or is about to report an outage.
 	Connecting bool
-	// SilentSince is when it became unreachable or stopped being accepted, and zero otherwise.
-	SilentSince time.Time
+	// UnreachableSince is when it became unreachable or stopped being accepted, and zero otherwise.
+	UnreachableSince time.Time
 	// WaveOpen means that the wave of the cluster is open, so that its upgrade may start at any time.
 	WaveOpen bool
 	// deferredSince is the start of a deferral that the upgrade continues from an earlier one, or zero.

@@ -37,7 +37,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 		reach.Ready = false
 		reach.Message = "management cluster " + mc.Name + ": " + cluster.EngineTooOld
 	}
-	reach.SilentSince = unreachableSince(mc, cu)
+	reach.UnreachableSince = unreachableSince(mc, cu)
 	reach.ProviderAbsent, reach.EngineAbsent = providerAbsent(mc), engineAbsent(mc)
 	reach.engineTooOld = engineTooOld(mc)
 	reach.drainNotPermitted = model.LacksDrainPermission(cu, mc)

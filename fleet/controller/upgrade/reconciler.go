@@ -169,7 +169,7 @@ func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv
 	}
 	l := s.decide(now)
 	l.WatchedSince = r.runningSince
-	if mayRecover(cu) && !l.Step.AllProven && cu.Status.ProvenSince == nil {
+	if mayRecover(cu) && !l.Step.AllVerified && cu.Status.ProvenSince == nil {
 		return reconcile.Result{RequeueAfter: s.nextWorkloadRead(l.Step)}, nil // The status keeps the failure details, which the cluster no longer shows.
 	}
 	if wait := cmp.Or(known.failures.backoff(stored, l.Step, now), awaitIntent(ctx, r.Hub, r.Current, cu, l.Step)); wait > 0 {
@@ -271,14 +271,14 @@ func rolloutEnded(ctx context.Context, hub client.Reader, cu *fleetv1.ClusterUpg
 // decide returns the next step, with everything that is reported about it.
 func (s *clusterSnapshot) decide(now time.Time) outcome.Input {
 	l := outcome.Input{
-		Owners: s.Observation.Owners, Orders: s.Observation.ProviderOrders, Step: cluster.Next(s.Observation, now),
+		Groups: s.Observation.Groups, Orders: s.Observation.ProviderOrders, Step: cluster.Next(s.Observation, now),
 		Seen: s.reach.Ready && s.State.Present, States: map[string]string{}, Checked: len(s.checks.Rules) > 0, Evidence: s.evidence,
 		Together: s.Observation.Together, MissingNode: s.Observation.Replacement.MissingNode, DeferredSince: s.Observation.Deferral.Since,
 		Claimed: s.Observation.Claim.State == cluster.ClaimOurs || (s.Object.Status.Claimed && !s.reach.Ready),
 	}
 	l.Step = warnOfUnheldPool(l.Step, &s.State, s.Observation.Replacement.Commit)
 	if s.overdue && l.Step.Reason == s.Object.Status.Reason && !cluster.Final(l.Step.Phase) {
-		l.Step.NeedsPerson = true
+		l.Step.RequiresAction = true
 	}
 	if l.Step.Action == cluster.PushCommit {
 		l.Commit = Committer().NewCommit(s.Upgrade)

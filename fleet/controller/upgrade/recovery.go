@@ -36,8 +36,8 @@ func (w statusWriter) reportLateMachine(ctx context.Context, stored *fleetv1.Clu
 	status := s.Object.Status
 	status.FailedRequest = nil
 	if s.reach.Ready {
-		status.JoinedLate = hasJoined(&status, s.Observation.Owners) && !s.hasLaterRevision()
-		status.Owners = withJoined(status.Owners, s.Observation.Owners)
+		status.JoinedLate = hasJoined(&status, s.Observation.Groups) && !s.hasLaterRevision()
+		status.Owners = withJoined(status.Owners, s.Observation.Groups)
 	}
 	return reconcile.Result{RequeueAfter: kube.MaxRequeue}, w.write(ctx, stored, status) // An edit of the policy causes no event.
 }
@@ -59,18 +59,18 @@ func (s *clusterSnapshot) hasLaterRevision() bool {
 	return false
 }
 
-func withJoined(stored []fleetv1.OwnerProgress, groups []cluster.Owner) []fleetv1.OwnerProgress {
+func withJoined(stored []fleetv1.OwnerProgress, groups []cluster.NodeGroup) []fleetv1.OwnerProgress {
 	all := slices.Clone(stored)
 	for i := range all {
 		p := &all[i]
-		p.Joined = p.Joined || slices.ContainsFunc(groups, func(g cluster.Owner) bool { return g.ID() == p.Kind+"/"+p.Name && g.Replacement.Joined })
+		p.Joined = p.Joined || slices.ContainsFunc(groups, func(g cluster.NodeGroup) bool { return g.ID() == p.Kind+"/"+p.Name && g.Replacement.Joined })
 	}
 	return all
 }
 
 // hasJoined reports whether a machine with the target has joined since a failure, or the failure has left none to wait for. A cluster
 // can also become healthy because its stuck machine was deleted or its spec was reverted.
-func hasJoined(failed *fleetv1.ClusterUpgradeStatus, groups []cluster.Owner) bool {
+func hasJoined(failed *fleetv1.ClusterUpgradeStatus, groups []cluster.NodeGroup) bool {
 	started, awaited := false, false
 	for _, g := range groups {
 		i := slices.IndexFunc(failed.Owners, func(p fleetv1.OwnerProgress) bool { return p.Kind == g.Kind && p.Name == g.Name })

@@ -33,8 +33,8 @@ func TestOnlyAMachineWithTheTargetJoinsLate(t *testing.T) {
 		if c.stuck {
 			failed.Machines = []fleetv1.MachineProgress{{Owner: "md", Release: "target"}}
 		}
-		verified := slices.Repeat([]cluster.Machine{{Proven: cluster.Verdict{Status: cluster.True}}}, c.verifiedNow)
-		if diff := cmp.Diff(c.want, hasJoined(failed, []cluster.Owner{{Name: "md", Target: "target", Replicas: 3, Machines: verified}})); diff != "" {
+		verified := slices.Repeat([]cluster.Machine{{Verified: cluster.Verdict{Status: cluster.True}}}, c.verifiedNow)
+		if diff := cmp.Diff(c.want, hasJoined(failed, []cluster.NodeGroup{{Name: "md", Target: "target", Replicas: 3, Machines: verified}})); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}

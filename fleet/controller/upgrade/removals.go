@@ -50,7 +50,7 @@ func (r *removals) haveReturned(writer drive.Member, state workload.ClusterState
 		return false
 	}
 	return hasReturned(writer.Kinds.Cluster.Kind, state.Cluster.Meta) ||
-		slices.ContainsFunc(state.Owners, func(g workload.NodeGroup) bool { return hasReturned(g.GVK.Kind, g.Meta) })
+		slices.ContainsFunc(state.Groups, func(g workload.NodeGroup) bool { return hasReturned(g.GVK.Kind, g.Meta) })
 }
 
 func (r *removals) forget(cluster types.UID) {

@@ -150,7 +150,7 @@ func (w *replacementFixture) clusterState() workload.ClusterState {
 			md := capi.ParseMachineDeployment(w.server.Get(mdKind, name))
 			o.Meta, o.Version, o.SpecPaused = md.Meta, md.Version, md.SpecPaused
 		}
-		seen.Owners = append(seen.Owners, o)
+		seen.Groups = append(seen.Groups, o)
 		for i, v := range w.machines[name] {
 			pool := name
 			if name == "cp" {

@@ -29,11 +29,11 @@ func TestReplacementIsInProgressUntilAllMachinesAreNew(t *testing.T) {
 		return func(w *workload.ClusterState) { w.Cluster.Class, w.Cluster.TopologyVersion = "quick-start", version }
 	}
 	plain := func(version string) func(*workload.ClusterState) {
-		return func(w *workload.ClusterState) { w.Owners[0].Version = version }
+		return func(w *workload.ClusterState) { w.Groups[0].Version = version }
 	}
 	both := func(w *workload.ClusterState) { plain(after)(w); topology(after)(w) }
 	from := func(template string) func(*workload.ClusterState) {
-		return func(w *workload.ClusterState) { plain(after)(w); w.Owners[0].Template.Name = template }
+		return func(w *workload.ClusterState) { plain(after)(w); w.Groups[0].Template.Name = template }
 	}
 	type state struct{ Asked, AtWork, Next, Done bool }
 	for name, c := range map[string]struct {
@@ -59,12 +59,12 @@ func TestReplacementIsInProgressUntilAllMachinesAreNew(t *testing.T) {
 		"it has the version, and another machine template": {from("ubuntu-v1.33.4"), []capi.Machine{created("a", after)}, state{Next: true}},
 		"it has both": {from("ubuntu-v1.34.2"), []capi.Machine{created("a", after)}, state{Done: true}},
 		"it has both, but is not reconciled yet": {
-			func(w *workload.ClusterState) { from("ubuntu-v1.34.2")(w); w.Owners[0].SpecNotObserved = true },
+			func(w *workload.ClusterState) { from("ubuntu-v1.34.2")(w); w.Groups[0].SpecNotObserved = true },
 			[]capi.Machine{created("a", after)},
 			state{Asked: true},
 		},
 		"machine templates of a ClusterClass are its own": {
-			func(w *workload.ClusterState) { both(w); w.Owners[0].Template.Name = "quick-start" },
+			func(w *workload.ClusterState) { both(w); w.Groups[0].Template.Name = "quick-start" },
 			[]capi.Machine{created("a", after)},
 			state{Done: true},
 		},
@@ -75,16 +75,16 @@ func TestReplacementIsInProgressUntilAllMachinesAreNew(t *testing.T) {
 			cu.Spec.ClusterAPI.Templates.ControlPlane = "ubuntu-v1.34.2"
 			cu.Spec.Upgrade.Order = fleetv1.OrderControlPlaneOnly
 			w := stateWith(c.machines...)
-			w.Owners = w.Owners[:1]
-			w.Owners[0].Replicas, w.Owners[0].Template.Name = new(int32(1)), "ubuntu-v1.34.2"
+			w.Groups = w.Groups[:1]
+			w.Groups[0].Replicas, w.Groups[0].Template.Name = new(int32(1)), "ubuntu-v1.34.2"
 			c.clusterState(&w)
 			w.Cluster.UID, w.Cluster.Annotations = "uid-eu-1", claimBy("hub-1", "cu-1")
 			cu.Status.Owners = []fleetv1.OwnerProgress{{Kind: cpKind.Kind, Name: "cp", GrantedAt: fleetv1.WholeSeconds(start)}}
 			s := observe(cu, reachable, w, ours)
-			o := s.Observation.Owners[0]
+			o := s.Observation.Groups[0]
 			spec := o.Replacement.Spec
 			asked := spec == cluster.SpecRollingOut
-			got := state{asked, asked && !o.Machines[len(o.Machines)-1].Proven.Good(), spec == cluster.SpecOutdated, spec == cluster.SpecApplied}
+			got := state{asked, asked && !o.Machines[len(o.Machines)-1].Verified.Good(), spec == cluster.SpecOutdated, spec == cluster.SpecApplied}
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s\n%+v", diff, o)
 			}
@@ -111,10 +111,10 @@ func TestANewBuildOfTheSameVersionIsRolledOut(t *testing.T) {
 		m := healthy("a", "", "v1.33.4", nil) // its kubelet does not report the build
 		m.Version = c.machine
 		w := stateWith(m)
-		w.Owners = w.Owners[:1]
-		w.Owners[0].Replicas, w.Owners[0].Version = new(int32(1)), c.owner
+		w.Groups = w.Groups[:1]
+		w.Groups[0].Replicas, w.Groups[0].Version = new(int32(1)), c.owner
 		s := observe(cu, reachable, w, ours)
-		spec := s.Observation.Owners[0].Replacement.Spec
+		spec := s.Observation.Groups[0].Replacement.Spec
 		if diff := cmp.Diff(c.want, state{spec == cluster.SpecOutdated, spec == cluster.SpecRollingOut, spec == cluster.SpecApplied}); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
@@ -128,11 +128,11 @@ func TestAPoolWithoutMachinesIsGivenTheVersionToo(t *testing.T) {
 	m.Version = after
 	cu, w := planned(after), stateWith(m)
 	cu.Spec.ClusterAPI = &fleetv1.ClusterAPITarget{}
-	w.Owners[0].Version, w.Owners[0].Replicas = after, new(int32(1))
-	w.Owners[1].Version, w.Owners[1].Replicas = before, new(int32(0))
+	w.Groups[0].Version, w.Groups[0].Replicas = after, new(int32(1))
+	w.Groups[1].Version, w.Groups[1].Replicas = before, new(int32(0))
 	s := observe(cu, reachable, w, ours)
 	s.Observation.Claim.State = cluster.ClaimOurs
-	if step := cluster.Next(s.Observation, start); step.Action != cluster.GrantOwner || step.Owner != "MachineDeployment/md" {
+	if step := cluster.Next(s.Observation, start); step.Action != cluster.GrantOwner || step.Group != "MachineDeployment/md" {
 		t.Errorf("%+v", step)
 	}
 }

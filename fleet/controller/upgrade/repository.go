@@ -105,8 +105,8 @@ func updateCommit(s *fleetv1.ClusterUpgradeStatus, confirmed *fleetv1.CommitStat
 
 // refuseDirectWrite keeps a cluster from starting that a repository has declared since the planning. One that has started is finished.
 func (s *clusterSnapshot) refuseDirectWrite(hub client.Reader, repository *fleetv1.ClusterRepository, now time.Time) *clusterSnapshot {
-	owners := s.Observation.Owners
-	if repository == nil || !method.Unfinished(owners) || cluster.Started(owners) {
+	groups := s.Observation.Groups
+	if repository == nil || !method.Unfinished(groups) || cluster.Started(groups) {
 		return s
 	}
 	why := errors.New("it did not declare the cluster when the rollout was planned; to commit the target, retry the cluster once it is deferred, " +
@@ -170,7 +170,7 @@ func (s *clusterSnapshot) untilRepositoryRead(status *fleetv1.ClusterUpgradeStat
 // specsOf identifies the fields of a cluster that a commit changes.
 func specsOf(w workload.ClusterState) string {
 	specs := []string{w.Cluster.Class, w.Cluster.TopologyVersion, fmt.Sprint(w.Cluster.Variables)}
-	for _, g := range w.Owners {
+	for _, g := range w.Groups {
 		specs = append(specs, g.Version, g.Template.Name, g.Bootstrap)
 	}
 	return strings.Join(specs, " ")

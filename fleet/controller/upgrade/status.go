@@ -150,13 +150,13 @@ func canWait(cu *fleetv1.ClusterUpgrade, l outcome.Input, now time.Time) bool {
 	step := l.Step
 	atOnce := !step.Recheck.IsZero() && !step.Recheck.After(now)
 	return step.Action == cluster.None && fleetv1.UpgradePhase(step.Phase) == cu.Status.Phase && !atOnce &&
-		step.Stopped == cu.Status.Stopped && maxAttempts(l.Owners) <= cu.Status.Attempts
+		step.Stopped == cu.Status.Stopped && maxAttempts(l.Groups) <= cu.Status.Attempts
 }
 
 // maxAttempts is the highest number of attempts of any machine.
-func maxAttempts(owners []cluster.Owner) int32 {
+func maxAttempts(groups []cluster.NodeGroup) int32 {
 	most := 0
-	for _, o := range owners {
+	for _, o := range groups {
 		for _, m := range o.Machines {
 			most = max(most, m.Attempts)
 		}

@@ -22,7 +22,7 @@ func TestANewAttemptIsWrittenAtOnce(t *testing.T) {
 	seen := func(attempts int) outcome.Input {
 		return outcome.Input{
 			Step:   cluster.Step{Phase: policy.Progressing, Action: cluster.None},
-			Owners: []cluster.Owner{{Machines: []cluster.Machine{{Attempts: 0}, {Attempts: attempts}}}},
+			Groups: []cluster.NodeGroup{{Machines: []cluster.Machine{{Attempts: 0}, {Attempts: attempts}}}},
 		}
 	}
 	for attempts, want := range map[int]bool{0: true, 1: true, 2: false} {

@@ -24,7 +24,7 @@ import (
 func (a *orphan) advance(cu *fleetv1.ClusterUpgrade) error {
 	a.t.Helper()
 	w, d, now := a.clusterState(), a.driver(cu), a.server.Clock.Now()
-	w.Owners[0].Replicas = new(int32(1))
+	w.Groups[0].Replicas = new(int32(1))
 	s := observe(cu, a.reach, w, d)
 	l := s.decide(now)
 	cu.Status = outcome.Upgrade(cu, l, now)
@@ -45,7 +45,7 @@ func TestAConflictIsARefusedWrite(t *testing.T) {
 		return apierrors.NewConflict(schema.GroupResource{Resource: "clusters"}, "eu", errors.New("changed"))
 	}
 	w, d := a.clusterState(), a.driver(cu)
-	w.Owners[0].Replicas = new(int32(1))
+	w.Groups[0].Replicas = new(int32(1))
 	s := observe(cu, a.reach, w, d)
 	if _, refused, err := a.Upgrades.apply(t.Context(), s.decide(a.server.Clock.Now()).Step, s); err != nil || !refused {
 		t.Errorf("refused: %t, %v", refused, err)

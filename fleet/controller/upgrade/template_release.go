@@ -33,7 +33,7 @@ func (s *clusterSnapshot) observeTemplateReleases() {
 			if why := s.whyTemplateIsKept(g, release); why != "" {
 				kept = append(kept, g.ID()+" ("+why+")")
 			} else if g.TemplateRelease != release {
-				s.Observation.TemplateReleases = append(s.Observation.TemplateReleases, cluster.TemplateRelease{Owner: g.ID(), Release: release})
+				s.Observation.TemplateReleases = append(s.Observation.TemplateReleases, cluster.TemplateRelease{Group: g.ID(), Release: release})
 			}
 		}
 	}
@@ -94,7 +94,7 @@ func (s *clusterSnapshot) planReleaseRemoval(g workload.NodeGroup, p fleetv1.Upg
 	o := &s.Observation
 	own := g.TemplateRelease == g.Annotations[drive.TemplateReleaseKey]
 	if own && s.reach.SetWorkerRelease && s.templateOwner(g) == "" {
-		o.TemplateReleases = append(o.TemplateReleases, cluster.TemplateRelease{Owner: g.ID()})
+		o.TemplateReleases = append(o.TemplateReleases, cluster.TemplateRelease{Group: g.ID()})
 		return
 	}
 	earlierRevision := own && !isChannel(g.TemplateRelease)

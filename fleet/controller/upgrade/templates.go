@@ -23,7 +23,7 @@ func (s *clusterSnapshot) withTemplates(ctx context.Context, mc *fleetv1.Managem
 		return s
 	}
 	s.Templates = method.Templates{Read: map[capi.Ref]*unstructured.Unstructured{}, Registration: mc}
-	for _, g := range s.State.Owners {
+	for _, g := range s.State.Groups {
 		if g.Template.Name == "" || s.Templates.Read[g.Template.Ref] != nil || s.Templates.Err != nil {
 			continue
 		}
@@ -44,7 +44,7 @@ func (s *clusterSnapshot) templateError(now time.Time) error {
 	}
 	step := cluster.Next(s.Observation, now)
 	stops := s.Observation.Intent == policy.Hold || s.Observation.Intent == policy.Withdraw || step.Action == cluster.WithdrawOwner
-	if stops && !step.AllProven && s.Observation.ProvenSince.IsZero() {
+	if stops && !step.AllVerified && s.Observation.VerifiedSince.IsZero() {
 		return nil
 	}
 	return s.Templates.Err

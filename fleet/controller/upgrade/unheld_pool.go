@@ -20,7 +20,7 @@ func warnOfUnheldPool(step cluster.Step, state *workload.ClusterState, c *cluste
 		return step
 	}
 	var pools []string
-	for _, g := range slices.Concat(state.Owners, state.Excluded) {
+	for _, g := range slices.Concat(state.Groups, state.Excluded) {
 		if g.GVK.Kind == capi.MachinePoolKind && !g.Deleting {
 			pools = append(pools, g.ID())
 		}
@@ -32,7 +32,7 @@ func warnOfUnheldPool(step cluster.Step, state *workload.ClusterState, c *cluste
 	// The warning comes first, because a long message is truncated.
 	step.Message = fmt.Sprintf("%s cannot be held without a ClusterClass, so the commit may upgrade workers together with the control plane. "+
 		"To prevent that, delete the pool, or %s; %s", policy.JoinNames(pools), prevention, step.Message)
-	step.NeedsPerson = true
+	step.RequiresAction = true
 	return step
 }
 

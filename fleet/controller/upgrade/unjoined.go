@@ -24,8 +24,8 @@ func withoutRefusedMachines(cu *fleetv1.ClusterUpgrade, reach Reach, w workload.
 	}
 	rest := w
 	rest.Machines = slices.DeleteFunc(slices.Clone(w.Machines), capi.Machine.Unjoined)
-	rest.Owners = slices.Clone(w.Owners)
-	cp := &rest.Owners[0]
+	rest.Groups = slices.Clone(w.Groups)
+	cp := &rest.Groups[0]
 	joined := int32(len(rest.MachinesOf(*cp)))
 	if joined == 0 || cp.Deleting || cp.Unavailable || !refusesJoins(cu, reach, &rest) {
 		return w, ""
@@ -43,7 +43,7 @@ func refusesJoins(cu *fleetv1.ClusterUpgrade, reach Reach, joined *workload.Clus
 	if reach.OpenUpgrade || cu.Spec.Repair || stored.FirstWrite(&cu.Status).Started() {
 		return true
 	}
-	cp := joined.Owners[0]
+	cp := joined.Groups[0]
 	runs := joined.MachinesOf(cp)[0].KubeletVersion
 	if slices.ContainsFunc(joined.Machines, func(m capi.Machine) bool { return m.KubeletVersion != "" && m.KubeletVersion != runs }) {
 		return true

@@ -58,8 +58,8 @@ func TestEngineWaitReasonsArePropagated(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := stateWith()
-			w.Owners[0].Annotations = by("hub-1/cu-1", map[string]string{protocol.WaitingKey: c.text})
-			o := observe(planned("v1.33.9"), reachable, w, ours).Observation.Owners[0]
+			w.Groups[0].Annotations = by("hub-1/cu-1", map[string]string{protocol.WaitingKey: c.text})
+			o := observe(planned("v1.33.9"), reachable, w, ours).Observation.Groups[0]
 			if diff := cmp.Diff(c.want, [2]string{o.EngineWaits, o.EngineError}); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}

@@ -97,7 +97,7 @@ func TestClusterAnnotationDefersTheUpgrade(t *testing.T) {
 		now := start.Add(time.Duration(hours) * time.Hour)
 		s := observe(cu, reach, w, ours)
 		step := cluster.Next(s.Observation, now)
-		cu.Status = outcome.Upgrade(cu, outcome.Input{Owners: s.Observation.Owners, Step: step, Seen: true}, now)
+		cu.Status = outcome.Upgrade(cu, outcome.Input{Groups: s.Observation.Groups, Step: step, Seen: true}, now)
 		return cu.Status
 	}
 	deferred := map[string]string{fleetv1.DeferUntilAnnotation: "2026-12-01T02:00Z; sale"}
@@ -171,9 +171,9 @@ func TestRefreshedAfterIgnoresOldReleases(t *testing.T) {
 		healthy("md-1", "md", "v1.33.9", release(target)))
 	proven := func(cu *fleetv1.ClusterUpgrade) map[string]cluster.Status {
 		of := map[string]cluster.Status{}
-		for _, o := range observe(cu, reachable, w, ours).Observation.Owners {
+		for _, o := range observe(cu, reachable, w, ours).Observation.Groups {
 			for _, m := range o.Machines {
-				of[m.Name] = m.Proven.Status
+				of[m.Name] = m.Verified.Status
 			}
 		}
 		return of
@@ -188,15 +188,15 @@ func TestRefreshedAfterIgnoresOldReleases(t *testing.T) {
 	}
 	s := observe(cu, reachable, w, ours)
 	const cp = "CK8sControlPlane/cp"
-	step := cluster.Step{Phase: policy.Progressing, Action: cluster.GrantOwner, Owner: cp}
+	step := cluster.Step{Phase: policy.Progressing, Action: cluster.GrantOwner, Group: cp}
 	for range 2 { // the second time changes nothing
-		cu.Status = outcome.Upgrade(cu, outcome.Input{Owners: s.Observation.Owners, Step: step, Seen: true}, start)
-		step.Action, step.Owner = cluster.None, ""
+		cu.Status = outcome.Upgrade(cu, outcome.Input{Groups: s.Observation.Groups, Step: step, Seen: true}, start)
+		step.Action, step.Group = cluster.None, ""
 	}
 	if diff := cmp.Diff(map[string]cluster.Status{"cp-1": "True", "cp-2": "False", "md-1": "False"}, proven(cu)); diff != "" {
 		t.Errorf("after the releases of the control plane came off (-want +got):\n%s", diff)
 	}
-	names := slices.Sorted(maps.Keys(patchesOf(t, cu, w, cluster.Step{Action: cluster.ClearReleases, Owner: cp})))
+	names := slices.Sorted(maps.Keys(patchesOf(t, cu, w, cluster.Step{Action: cluster.ClearReleases, Group: cp})))
 	if diff := cmp.Diff([]string{"cp-1"}, names); diff != "" {
 		t.Errorf("those that carry it (-want +got):\n%s", diff)
 	}

@@ -74,7 +74,7 @@ func Denied(ro *fleetv1.Rollout, reason string, err error, now time.Time) fleetv
 	if s.Waiting != nil && s.Waiting.Reason == reason { // Parallel writes fail in varying order.
 		return s
 	}
-	why := &policy.Waiting{Reason: reason, Message: "the hub's API server denies a write: " + err.Error(), NeedsPerson: true}
+	why := &policy.Waiting{Reason: reason, Message: "the hub's API server denies a write: " + err.Error(), RequiresAction: true}
 	s.Phase = cmp.Or(s.Phase, fleetv1.RolloutPlanning)
 	s.Waiting, s.Until = waiting(why, s.Waiting, at)
 	return s

@@ -11,9 +11,9 @@ import (
 )
 
 // removedReleases returns the node groups, by ID, whose release was removed or is removed by this step.
-func removedReleases(owners []fleetv1.OwnerProgress, in Input) map[string]fleetv1.OwnerProgress {
+func removedReleases(groups []fleetv1.OwnerProgress, in Input) map[string]fleetv1.OwnerProgress {
 	rows := map[string]fleetv1.OwnerProgress{}
-	for _, o := range owners {
+	for _, o := range groups {
 		if o.PreviousRelease != "" {
 			rows[o.Kind+"/"+o.Name] = fleetv1.OwnerProgress{
 				Kind: o.Kind, Name: o.Name, Role: o.Role, PreviousRelease: o.PreviousRelease,
@@ -24,10 +24,10 @@ func removedReleases(owners []fleetv1.OwnerProgress, in Input) map[string]fleetv
 		return rows
 	}
 	for _, orders := range in.Orders {
-		if orders.Owner != in.Step.Owner || orders.Release == "" {
+		if orders.Group != in.Step.Group || orders.Release == "" {
 			continue
 		}
-		kind, name, _ := strings.Cut(orders.Owner, "/")
+		kind, name, _ := strings.Cut(orders.Group, "/")
 		row := fleetv1.OwnerProgress{
 			Kind: kind, Name: name, Role: fleetv1.RoleControlPlane,
 			PreviousRelease: fleetv1.BoundTo(fleetv1.MaxText, orders.Release),
@@ -35,7 +35,7 @@ func removedReleases(owners []fleetv1.OwnerProgress, in Input) map[string]fleetv
 		if kind == "MachineDeployment" {
 			row.Role = fleetv1.RoleWorkers
 		}
-		rows[orders.Owner] = row
+		rows[orders.Group] = row
 	}
 	return rows
 }

@@ -16,9 +16,9 @@ import (
 // removingRelease returns the input when a step removes the release of a node group.
 func removingRelease(id, release string) outcome.Input {
 	return outcome.Input{
-		Seen: true, Orders: []cluster.ProviderOrders{{Owner: id, Release: release, Status: "done"}},
-		Step: cluster.Step{Phase: policy.Progressing, Action: cluster.RetireOwner, Owner: id},
-		Owners: []cluster.Owner{
+		Seen: true, Orders: []cluster.ProviderOrders{{Group: id, Release: release, Status: "done"}},
+		Step: cluster.Step{Phase: policy.Progressing, Action: cluster.RetireOwner, Group: id},
+		Groups: []cluster.NodeGroup{
 			{Kind: "CK8sControlPlane", Name: "cp", Role: cluster.ControlPlane},
 		},
 	}

@@ -33,7 +33,7 @@ func Committed(s fleetv1.RolloutStatus, p plan.Plan, now time.Time) fleetv1.Roll
 			Pending: int32(w.Planned), MaxConcurrency: int32(w.MaxConcurrency), MaxFailures: int32(w.MaxFailures),
 		})
 	}
-	next.Total, next.Proven = next.Plan.Total, versions(p.Proven)
+	next.Total, next.Proven = next.Plan.Total, versions(p.Verified)
 	return next
 }
 
@@ -43,7 +43,7 @@ func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Ti
 	s := *ro.Status.DeepCopy()
 	at := metav1.NewTime(now.Truncate(time.Second))
 	s.ObservedGeneration, s.Phase, s.Wave = ro.Generation, fleetv1.RolloutPhase(d.Phase), d.Current
-	s.Proven, s.RequestedBy = versions(d.Proven), requesters(f)
+	s.Proven, s.RequestedBy = versions(d.Verified), requesters(f)
 	s.Artifacts = Artifacts(d.Artifacts)
 	s.FrozenByName = int32(d.FrozenByName)
 	s.Done, s.Active, s.Failed, s.Deferred, s.Skipped, s.UpgradedElsewhere = 0, 0, 0, 0, 0, 0
@@ -70,7 +70,7 @@ func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Ti
 		s.EndedAt, s.ETA = &at, nil
 	}
 	working := d.Phase == policy.PhaseProgressing || d.Phase == policy.PhasePlanning || d.Phase == policy.PhaseCatchingUp
-	stalled := d.Phase == policy.PhaseHalted || (d.Waiting != nil && d.Waiting.NeedsPerson)
+	stalled := d.Phase == policy.PhaseHalted || (d.Waiting != nil && d.Waiting.RequiresAction)
 	setConditions(&s.Conditions, metav1.Condition{
 		Reason: cmp.Or(d.Reason, string(d.Phase)), Message: d.Message, ObservedGeneration: ro.Generation,
 		LastTransitionTime: at,
@@ -129,7 +129,7 @@ func waiting(w *policy.Waiting, before *fleetv1.Waiting, at metav1.Time) (*fleet
 	case !now.Until.IsZero():
 		shown.Until = new(metav1.NewTime(now.Until))
 		return shown, fleetv1.UntilText(shown.Until)
-	case now.NeedsPerson:
+	case now.RequiresAction:
 		return shown, fleetv1.UntilAct
 	default:
 		return shown, fleetv1.UntilEvent

@@ -21,7 +21,7 @@ import (
 // samplePlan has one canary and a wave of three, of six selected clusters.
 var samplePlan = plan.Plan{
 	Hash: "h", Patch: 3, Minor: 1, Total: 6, AtTarget: []string{"mgmt-a/shop/e"},
-	Ineligible: []plan.Ineligible{{Path: "mgmt-a/shop/f"}}, Proven: map[string]string{"arm64": "v1.33.9"},
+	Ineligible: []plan.Ineligible{{Path: "mgmt-a/shop/f"}}, Verified: map[string]string{"arm64": "v1.33.9"},
 	Waves: []plan.Wave{
 		{Name: "canaries", Canary: true, Planned: 1, Selected: 1, MaxConcurrency: 1},
 		{Name: "early", Planned: 3, Selected: 5, MaxConcurrency: 2, MaxFailures: 1},
@@ -83,7 +83,7 @@ func progressing() policy.Decision {
 	wait := &policy.Waiting{Reason: policy.ReasonMaxConcurrency, Message: "2 of 2", Until: minute(90)}
 	return policy.Decision{
 		Phase: policy.PhaseProgressing, Reason: policy.ReasonProgressing, Message: "m", Current: "early",
-		Waiting: wait, Recheck: minute(90), Proven: map[string]string{"amd64": "v1.33.9"},
+		Waiting: wait, Recheck: minute(90), Verified: map[string]string{"amd64": "v1.33.9"},
 		Waves: []policy.WaveState{
 			{Name: "canaries", Phase: policy.WaveSucceeded, Planned: 1, Succeeded: 1},
 			{Name: "early", Phase: policy.WaveProgressing, Planned: 3, Failed: 1, Active: 2, Waiting: wait},
@@ -182,7 +182,7 @@ func TestRolloutUntilShowsHowAWaitEnds(t *testing.T) {
 		"nothing waits":     {nil, ""},
 		"an event ends it":  {&policy.Waiting{Reason: "A"}, fleetv1.UntilEvent},
 		"time ends it":      {&policy.Waiting{Reason: "A", Until: minute(5)}, "2026-11-30T02:05:00Z"},
-		"an action ends it": {&policy.Waiting{Reason: "A", NeedsPerson: true}, "act"},
+		"an action ends it": {&policy.Waiting{Reason: "A", RequiresAction: true}, "act"},
 	} {
 		d := progressing()
 		d.Waiting = c.waiting
@@ -240,7 +240,7 @@ func TestRolloutListsAreLimited(t *testing.T) {
 }
 
 func TestRolloutConditionsFollowKstatus(t *testing.T) {
-	act := &policy.Waiting{Reason: "A", NeedsPerson: true}
+	act := &policy.Waiting{Reason: "A", RequiresAction: true}
 	cases := map[string]struct {
 		d    policy.Decision
 		want []string

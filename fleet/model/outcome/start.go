@@ -123,7 +123,7 @@ func (r *StartRecorder) addApprovals(s *fleetv1.UpgradeStart, wave string) {
 // startVersions returns the kubelet versions of the node groups that an upgrade includes, like spec.from.
 func startVersions(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []string {
 	var kubelets []string
-	for _, group := range model.OwnersOf(wc, policy.Order(cu.Spec.Upgrade.Order)) {
+	for _, group := range model.NodeGroupsOf(wc, policy.Order(cu.Spec.Upgrade.Order)) {
 		for _, kubelet := range group.ByKubelet {
 			kubelets = append(kubelets, kubelet.Name)
 		}

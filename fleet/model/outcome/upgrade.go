@@ -22,7 +22,7 @@ import (
 
 // Input holds the observations and the decision from which Upgrade builds a status.
 type Input struct {
-	Owners []cluster.Owner
+	Groups []cluster.NodeGroup
 	// Orders are the instructions for a provider's controllers on all node groups of the cluster.
 	Orders []cluster.ProviderOrders
 	Step   cluster.Step
@@ -93,7 +93,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	setConditions(&s.Conditions, metav1.Condition{
 		Reason: cmp.Or(step.Reason, string(step.Phase)), Message: step.Message, ObservedGeneration: cu.Generation,
 		LastTransitionTime: at,
-	}, step.Phase == policy.Succeeded, working, step.Phase == policy.Failed || step.NeedsPerson)
+	}, step.Phase == policy.Succeeded, working, step.Phase == policy.Failed || step.RequiresAction)
 	return s
 }
 
@@ -124,7 +124,7 @@ func missingNode(s *fleetv1.ClusterUpgradeStatus, in Input, restart bool) string
 // untilText returns the value of status.until. It is never empty for an upgrade that is waiting or has failed.
 func untilText(step cluster.Step) string {
 	switch {
-	case step.NeedsPerson, step.Phase == policy.Failed:
+	case step.RequiresAction, step.Phase == policy.Failed:
 		return fleetv1.UntilAct
 	case !step.WaitUntil.IsZero():
 		return fleetv1.UntilText(new(metav1.NewTime(step.WaitUntil)))
@@ -153,7 +153,7 @@ func machineToShow(cu *fleetv1.ClusterUpgrade, in Input) string {
 }
 
 func setTimes(s *fleetv1.ClusterUpgradeStatus, previous fleetv1.UpgradePhase, step cluster.Step, at metav1.Time) {
-	s.ProvenSince = since(step.AllProven, s.ProvenSince, at)
+	s.ProvenSince = since(step.AllVerified, s.ProvenSince, at)
 	switch {
 	case step.Starts && s.StartedAt == nil:
 		s.StartedAt = &at
@@ -201,26 +201,26 @@ type machineChanges struct {
 // setProgress lists node groups and machines, unfinished machines first. The duration of a machine is dropped if it
 // may have ended unseen: during an outage of its management cluster or of the hub, or in a paused cluster.
 func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at metav1.Time) machineChanges {
-	before, owners := map[string]fleetv1.MachineProgress{}, map[string]fleetv1.OwnerProgress{}
+	before, groups := map[string]fleetv1.MachineProgress{}, map[string]fleetv1.OwnerProgress{}
 	for _, m := range s.Machines {
 		before[m.Name] = m
 	}
 	proven := 0
 	for _, o := range s.Owners {
-		owners[o.Kind+"/"+o.Name] = o
+		groups[o.Kind+"/"+o.Name] = o
 		proven += int(o.Done)
 	}
 	previous := removedReleases(s.Owners, in)
 	s.Owners, s.Machines = nil, nil
 	var unfinished, done []fleetv1.MachineProgress
 	var changes machineChanges
-	for _, o := range in.Owners {
-		p := groupProgress(o, owners[o.ID()], in.Evidence[o.ID()])
+	for _, o := range in.Groups {
+		p := groupProgress(o, groups[o.ID()], in.Evidence[o.ID()])
 		p.PreviousRelease = previous[o.ID()].PreviousRelease
 		delete(previous, o.ID())
 		recordWrites(&p, o, in, at)
 		if o.Gone {
-			proven -= int(owners[o.ID()].Done)
+			proven -= int(groups[o.ID()].Done)
 			s.Owners = append(s.Owners, deletedGroupProgress(o, p))
 			continue
 		}
@@ -228,7 +228,7 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 			row := machineRow(o, m, in.States[m.Name], before[m.Name], at)
 			changes.note(&row, before[m.Name], unseen || fleetv1.Instant(row.StartedAt).Before(in.WatchedSince))
 			s.Attempts = max(s.Attempts, row.Attempts)
-			if m.Proven.Good() {
+			if m.Verified.Good() {
 				p.Done = min(p.Done+1, p.Total)
 				done = append(done, row)
 				continue
@@ -253,7 +253,7 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 }
 
 // groupProgress starts the new status of a node group with the history from its last one.
-func groupProgress(o cluster.Owner, last fleetv1.OwnerProgress, evidence []fleetv1.Evidence) fleetv1.OwnerProgress {
+func groupProgress(o cluster.NodeGroup, last fleetv1.OwnerProgress, evidence []fleetv1.Evidence) fleetv1.OwnerProgress {
 	p := fleetv1.OwnerProgress{
 		Kind: o.Kind, Name: o.Name, Role: fleetv1.OwnerRole(o.Role), Total: machineTotal(o),
 		GrantedAt: last.GrantedAt, ClearedAt: last.ClearedAt, TemplateSince: last.TemplateSince, Write: last.Write, Hold: last.Hold,
@@ -266,12 +266,12 @@ func groupProgress(o cluster.Owner, last fleetv1.OwnerProgress, evidence []fleet
 }
 
 // recordWrites records the write of a step before it is sent.
-func recordWrites(p *fleetv1.OwnerProgress, o cluster.Owner, in Input, at metav1.Time) {
+func recordWrites(p *fleetv1.OwnerProgress, o cluster.NodeGroup, in Input, at metav1.Time) {
 	step := in.Step
 	o.GrantedAt = fleetv1.Instant(p.GrantedAt)
 	p.Written, p.Hold = o.Replacement.Spec != 0, stored.WriteStatus(p.Hold, stored.HoldWrite(o, step), at.Time)
 	stored.StoreWrite(p, stored.TargetWrite(o, step, in.Together), at.Time)
-	if grants := step.Action == cluster.GrantOwner || step.Action == cluster.PushCommit; !grants || step.Owner != o.ID() {
+	if grants := step.Action == cluster.GrantOwner || step.Action == cluster.PushCommit; !grants || step.Group != o.ID() {
 		return
 	}
 	p.GrantedAt, p.TemplateSince = &at, fleetv1.WholeSeconds(o.Replacement.TemplateSince)
@@ -285,7 +285,7 @@ func recordWrites(p *fleetv1.OwnerProgress, o cluster.Owner, in Input, at metav1
 
 // deletedGroupProgress returns the progress of a pool that was deleted. It has no work left, and a new pool of its name starts
 // from the beginning.
-func deletedGroupProgress(o cluster.Owner, p fleetv1.OwnerProgress) fleetv1.OwnerProgress {
+func deletedGroupProgress(o cluster.NodeGroup, p fleetv1.OwnerProgress) fleetv1.OwnerProgress {
 	p.Phase, p.Total = fleetv1.UpgradeRemoved, 0
 	if !o.Present {
 		p.ClearedAt = nil
@@ -306,7 +306,7 @@ func (m *machineChanges) note(row *fleetv1.MachineProgress, before fleetv1.Machi
 }
 
 func machineRow(
-	o cluster.Owner, m cluster.Machine, state string, old fleetv1.MachineProgress, at metav1.Time,
+	o cluster.NodeGroup, m cluster.Machine, state string, old fleetv1.MachineProgress, at metav1.Time,
 ) fleetv1.MachineProgress {
 	row := fleetv1.MachineProgress{
 		Name: m.Name, Owner: o.Name, State: state, Release: fleetv1.BoundTo(fleetv1.MaxText, m.Release), Kubelet: m.Kubelet,
@@ -314,7 +314,7 @@ func machineRow(
 		LastError: fleetv1.Bound(m.LastError), StartedAt: old.StartedAt, EndedAt: old.EndedAt,
 	}
 	setMachineTimes(&row, o, m, at)
-	if row.Attempts == 0 && m.Proven.Good() && hasChanged(old, row) {
+	if row.Attempts == 0 && m.Verified.Good() && hasChanged(old, row) {
 		row.Attempts = 1 // It started and finished since the last status, and finishing removes the attempt count.
 	}
 	return row
@@ -327,8 +327,8 @@ func hasChanged(old, row fleetv1.MachineProgress) bool {
 
 // setMachineTimes stores when a machine started and ended. A new attempt resets them. The times are removed if the
 // machine is no longer verified after its end, or if its request was withdrawn.
-func setMachineTimes(row *fleetv1.MachineProgress, o cluster.Owner, m cluster.Machine, at metav1.Time) {
-	requested, ended := m.InFlight || m.Requested, m.Proven.Good() || m.Quarantined
+func setMachineTimes(row *fleetv1.MachineProgress, o cluster.NodeGroup, m cluster.Machine, at metav1.Time) {
+	requested, ended := m.InFlight || m.Requested, m.Verified.Good() || m.Quarantined
 	switch {
 	case requested && !ended && (row.StartedAt == nil || row.EndedAt != nil):
 		row.StartedAt, row.EndedAt = &at, nil
@@ -341,7 +341,7 @@ func setMachineTimes(row *fleetv1.MachineProgress, o cluster.Owner, m cluster.Ma
 
 // machineTotal returns the number of machines in a node group, without the surge machines that Cluster API creates
 // during a replacement.
-func machineTotal(o cluster.Owner) int32 {
+func machineTotal(o cluster.NodeGroup) int32 {
 	if o.Summary != nil {
 		return int32(o.Replicas)
 	}
@@ -351,7 +351,7 @@ func machineTotal(o cluster.Owner) int32 {
 	return int32(len(o.Machines))
 }
 
-func groupPhase(o cluster.Owner, p fleetv1.OwnerProgress) fleetv1.UpgradePhase {
+func groupPhase(o cluster.NodeGroup, p fleetv1.OwnerProgress) fleetv1.UpgradePhase {
 	failed := slices.ContainsFunc(o.Machines, func(m cluster.Machine) bool { return m.Quarantined })
 	switch {
 	case failed:

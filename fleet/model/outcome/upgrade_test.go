@@ -46,7 +46,7 @@ func (h *history) report(n int, l outcome.Input) fleetv1.ClusterUpgradeStatus {
 }
 
 func proven(name string) cluster.Machine {
-	return cluster.Machine{Name: name, Proven: cluster.Verdict{Status: cluster.True}, Kubelet: "v1.33.9"}
+	return cluster.Machine{Name: name, Verified: cluster.Verdict{Status: cluster.True}, Kubelet: "v1.33.9"}
 }
 
 func waitingMachine(name string) cluster.Machine {
@@ -61,7 +61,7 @@ func working(machines ...cluster.Machine) outcome.Input {
 			Phase: policy.Progressing, Reason: policy.ReasonUpgrading, Message: "m", CurrentMachine: "cp-2",
 			WaitUntil: minute(30),
 		},
-		Owners: []cluster.Owner{{
+		Groups: []cluster.NodeGroup{{
 			Kind: "CK8sControlPlane", Name: "cp", Role: cluster.ControlPlane, Replicas: len(machines), HasTo: true, Ours: true,
 			Machines: machines,
 		}},
@@ -77,10 +77,10 @@ func inFlight(name string) cluster.Machine {
 
 func TestUpgradeShowsNodeGroupsAndMachines(t *testing.T) {
 	h := newHistory()
-	pools := cluster.Owner{Kind: "MachineDeployment", Name: "md", Role: cluster.Workers, Replicas: 1}
+	pools := cluster.NodeGroup{Kind: "MachineDeployment", Name: "md", Role: cluster.Workers, Replicas: 1}
 	pools.Machines = []cluster.Machine{waitingMachine("md-1")}
 	l := working(proven("cp-1"), inFlight("cp-2"), waitingMachine("cp-3"))
-	l.Owners = append(l.Owners, pools)
+	l.Groups = append(l.Groups, pools)
 	got := h.report(0, l)
 	want := fleetv1.ClusterUpgradeStatus{
 		ObservedGeneration: 2, Phase: fleetv1.UpgradeProgressing, Reason: "Upgrading", Message: "m", Since: at(0),
@@ -136,10 +136,10 @@ func TestAMachineUpgradedBetweenTwoReportsHasOneAttempt(t *testing.T) {
 // The same input again changes nothing.
 func TestUpgradeStatusIsStable(t *testing.T) {
 	ended := working(proven("cp-1"), proven("cp-2"))
-	ended.Step = cluster.Step{Phase: policy.Succeeded, Reason: policy.ReasonProven, AllProven: true, Settled: true}
+	ended.Step = cluster.Step{Phase: policy.Succeeded, Reason: policy.ReasonProven, AllVerified: true, Settled: true}
 	many := working()
 	for i := range fleetv1.MaxMachines + 20 {
-		many.Owners[0].Machines = append(many.Owners[0].Machines, proven(fmt.Sprintf("cp-%d", i)))
+		many.Groups[0].Machines = append(many.Groups[0].Machines, proven(fmt.Sprintf("cp-%d", i)))
 	}
 	granting := working(waitingMachine("cp-1"))
 	granting.Step.Starts = true
@@ -189,16 +189,16 @@ func TestUpgradeKeepsItsTimes(t *testing.T) {
 	h := newHistory()
 	l := working(waitingMachine("cp-1"), waitingMachine("cp-2"))
 	l.Step.Starts = true
-	l.Step.Action, l.Step.Owner = cluster.GrantOwner, "CK8sControlPlane/cp"
+	l.Step.Action, l.Step.Group = cluster.GrantOwner, "CK8sControlPlane/cp"
 	if s := h.report(1, l); !s.StartedAt.Equal(at(1)) || !s.Owners[0].GrantedAt.Equal(at(1)) {
 		t.Errorf("started %s, granted %s", s.StartedAt, s.Owners[0].GrantedAt)
 	}
-	l.Step.Action, l.Step.Owner = cluster.None, ""
-	l.Owners[0].Machines = []cluster.Machine{inFlight("cp-1"), waitingMachine("cp-2")}
+	l.Step.Action, l.Step.Group = cluster.None, ""
+	l.Groups[0].Machines = []cluster.Machine{inFlight("cp-1"), waitingMachine("cp-2")}
 	if s := h.report(2, l); !s.StartedAt.Equal(at(1)) || !s.Machines[0].StartedAt.Equal(at(2)) || s.LastProgressAt != nil {
 		t.Errorf("started %s, machine %s, progress %s", s.StartedAt, s.Machines[0].StartedAt, s.LastProgressAt)
 	}
-	l.Owners[0].Machines = []cluster.Machine{proven("cp-1"), inFlight("cp-2")}
+	l.Groups[0].Machines = []cluster.Machine{proven("cp-1"), inFlight("cp-2")}
 	s := h.report(3, l)
 	if done := s.Machines[1]; done.Name != "cp-1" || !done.EndedAt.Equal(at(3)) || !done.StartedAt.Equal(at(2)) {
 		t.Errorf("the machine that is done: %+v", done)
@@ -206,16 +206,16 @@ func TestUpgradeKeepsItsTimes(t *testing.T) {
 	if !s.LastProgressAt.Equal(at(3)) || !s.Owners[0].GrantedAt.Equal(at(1)) {
 		t.Errorf("progress %s, granted %s", s.LastProgressAt, s.Owners[0].GrantedAt)
 	}
-	l.Owners[0].Machines = []cluster.Machine{proven("cp-1"), proven("cp-2")}
-	l.Step.AllProven, l.Step.Phase = true, policy.Verifying
+	l.Groups[0].Machines = []cluster.Machine{proven("cp-1"), proven("cp-2")}
+	l.Step.AllVerified, l.Step.Phase = true, policy.Verifying
 	if s := h.report(4, l); !s.ProvenSince.Equal(at(4)) || s.EndedAt != nil {
 		t.Errorf("proven %s, ended %s", s.ProvenSince, s.EndedAt)
 	}
-	l.Step.AllProven = false
+	l.Step.AllVerified = false
 	if s := h.report(5, l); s.ProvenSince != nil {
 		t.Errorf("one look without the proof forgets it: %s", s.ProvenSince)
 	}
-	l.Step.AllProven, l.Step.Phase, l.Step.Versions = true, policy.Succeeded, map[string]string{"b": "v2", "a": "v1"}
+	l.Step.AllVerified, l.Step.Phase, l.Step.Versions = true, policy.Succeeded, map[string]string{"b": "v2", "a": "v1"}
 	s = h.report(6, l)
 	versions := []fleetv1.ProvenVersion{{Architecture: "a", Version: "v1"}, {Architecture: "b", Version: "v2"}}
 	if diff := cmp.Diff(versions, s.Versions); diff != "" || !s.EndedAt.Equal(at(6)) {
@@ -227,11 +227,11 @@ func TestMachinesThatAreNotListedCountAsProgress(t *testing.T) {
 	h := newHistory()
 	l := working()
 	for i := range fleetv1.MaxMachines + 20 {
-		l.Owners[0].Machines = append(l.Owners[0].Machines, waitingMachine(fmt.Sprintf("cp-%02d", i)))
+		l.Groups[0].Machines = append(l.Groups[0].Machines, waitingMachine(fmt.Sprintf("cp-%02d", i)))
 	}
 	h.report(0, l)
-	last := len(l.Owners[0].Machines) - 1
-	l.Owners[0].Machines[last] = proven(l.Owners[0].Machines[last].Name)
+	last := len(l.Groups[0].Machines) - 1
+	l.Groups[0].Machines[last] = proven(l.Groups[0].Machines[last].Name)
 	if s := h.report(1, l); !s.LastProgressAt.Equal(at(1)) {
 		t.Errorf("progress %s", s.LastProgressAt)
 	}
@@ -265,7 +265,7 @@ func TestUpgradeListsAreLimited(t *testing.T) {
 		if i%100 == 99 {
 			m = cluster.Machine{Name: m.Name, LastError: long}
 		}
-		l.Owners[0].Machines = append(l.Owners[0].Machines, m)
+		l.Groups[0].Machines = append(l.Groups[0].Machines, m)
 	}
 	l.Step.Message, l.Step.LastError = long, long
 	s := newHistory().report(0, l)
@@ -291,12 +291,12 @@ func TestUpgradeListsAreLimited(t *testing.T) {
 func TestNodeGroupPhaseFollowsItsMachines(t *testing.T) {
 	bad := cluster.Machine{Name: "b", Quarantined: true, Attempts: 3}
 	left := waitingMachine("b")
-	of := func(replicas int, granted bool, machines ...cluster.Machine) cluster.Owner {
-		return cluster.Owner{Replicas: replicas, HasTo: granted, Ours: granted, Machines: machines}
+	of := func(replicas int, granted bool, machines ...cluster.Machine) cluster.NodeGroup {
+		return cluster.NodeGroup{Replicas: replicas, HasTo: granted, Ours: granted, Machines: machines}
 	}
-	foreign := cluster.Owner{Replicas: 1, HasTo: true, Machines: []cluster.Machine{left}}
+	foreign := cluster.NodeGroup{Replicas: 1, HasTo: true, Machines: []cluster.Machine{left}}
 	cases := map[string]struct {
-		owner cluster.Owner
+		owner cluster.NodeGroup
 		want  fleetv1.UpgradePhase
 	}{
 		"not granted":               {of(2, false, proven("a"), left), fleetv1.UpgradePending},
@@ -309,7 +309,7 @@ func TestNodeGroupPhaseFollowsItsMachines(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			s := newHistory().report(0, outcome.Input{Seen: true, Owners: []cluster.Owner{c.owner}})
+			s := newHistory().report(0, outcome.Input{Seen: true, Groups: []cluster.NodeGroup{c.owner}})
 			if got := s.Owners[0].Phase; got != c.want {
 				t.Errorf("it is %s", got)
 			}
@@ -359,7 +359,7 @@ func TestUpgradeConditionsFollowKstatus(t *testing.T) {
 		"verifying":   {cluster.Step{Phase: policy.Verifying, Reason: "Confirming"}, []string{"Reconciling"}},
 		"holding":     {cluster.Step{Phase: policy.Holding, Reason: "OnHold"}, []string{"Reconciling"}},
 		"held until an action": {
-			cluster.Step{Phase: policy.Holding, Reason: "OnHold", NeedsPerson: true}, []string{"Reconciling", "Stalled"},
+			cluster.Step{Phase: policy.Holding, Reason: "OnHold", RequiresAction: true}, []string{"Reconciling", "Stalled"},
 		},
 		"succeeded":             {cluster.Step{Phase: policy.Succeeded, Reason: "Proven"}, []string{"Ready"}},
 		"failed":                {cluster.Step{Phase: policy.Failed, Reason: "MachineQuarantined"}, []string{"Stalled"}},
@@ -411,8 +411,8 @@ func TestUpgradeUntilShowsHowAWaitEnds(t *testing.T) {
 		"it succeeded":                         {cluster.Step{Phase: policy.Succeeded}, ""},
 		"it was skipped":                       {cluster.Step{Phase: policy.Skipped}, ""},
 		"time ends it":                         {cluster.Step{WaitUntil: minute(5)}, "2026-11-30T02:05:00Z"},
-		"an action ends it":                    {cluster.Step{NeedsPerson: true}, "act"},
-		"an action takes precedence over time": {cluster.Step{NeedsPerson: true, WaitUntil: minute(5)}, "act"},
+		"an action ends it":                    {cluster.Step{RequiresAction: true}, "act"},
+		"an action takes precedence over time": {cluster.Step{RequiresAction: true, WaitUntil: minute(5)}, "act"},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {

@@ -51,7 +51,7 @@ func blockedAttempt(step cluster.Step) *fleetv1.BlockedAttempt {
 		return nil
 	}
 	b.Message = fleetv1.Bound(b.Message)
-	if step.NeedsPerson && step.Reason == b.Reason {
+	if step.RequiresAction && step.Reason == b.Reason {
 		b.RequiresAction = true
 	}
 	return &b
@@ -116,8 +116,8 @@ func reportLateMachines(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeSta
 	if end.IsZero() || !in.Seen || cu.Spec.Intent == fleetv1.IntentWait || before != nil && before.Status == metav1.ConditionTrue {
 		return
 	}
-	late, unfinished := lateMachines(in.Owners, end)
-	overran := unstoppableSummary(cu, in.Owners)
+	late, unfinished := lateMachines(in.Groups, end)
+	overran := unstoppableSummary(cu, in.Groups)
 	switch stopped := cu.Spec.Intent == fleetv1.IntentWithdraw || s.Phase == fleetv1.UpgradeFailed; {
 	case len(late) > 0:
 		setOutsideWindowCondition(cu, s, metav1.ConditionTrue, fleetv1.OutsideWindowReason, fmt.Sprintf("Cluster API created %s after the "+
@@ -141,8 +141,8 @@ func windowEnd(cu *fleetv1.ClusterUpgrade, now time.Time) time.Time {
 }
 
 // lateMachines returns the new machines that were created after an instant, and a group that is still being replaced and cannot be stopped.
-func lateMachines(owners []cluster.Owner, end time.Time) (late []string, unfinished string) {
-	for _, o := range owners {
+func lateMachines(groups []cluster.NodeGroup, end time.Time) (late []string, unfinished string) {
+	for _, o := range groups {
 		if unstoppable := o.Role == cluster.ControlPlane || o.Summary != nil && o.HasVersion; unstoppable && o.Replacement.Spec == cluster.SpecRollingOut {
 			unfinished = o.ID()
 		}
@@ -156,8 +156,8 @@ func lateMachines(owners []cluster.Owner, end time.Time) (late []string, unfinis
 }
 
 // unstoppableSummary returns a summarized group that was being upgraded according to the previous status.
-func unstoppableSummary(cu *fleetv1.ClusterUpgrade, owners []cluster.Owner) string {
-	for _, o := range owners {
+func unstoppableSummary(cu *fleetv1.ClusterUpgrade, groups []cluster.NodeGroup) string {
+	for _, o := range groups {
 		running := func(p fleetv1.OwnerProgress) bool {
 			return p.Kind == o.Kind && p.Name == o.Name && p.GrantedAt != nil && p.Phase != fleetv1.UpgradeSucceeded
 		}

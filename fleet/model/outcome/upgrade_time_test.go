@@ -234,7 +234,7 @@ func TestMachineStartAndEndTimesAreRecorded(t *testing.T) {
 	row := func(h *history) fleetv1.MachineProgress { return h.cu.Status.Machines[0] }
 	inputWith := func(m cluster.Machine) outcome.Input {
 		l := working(m)
-		l.Owners[0].Target = "t"
+		l.Groups[0].Target = "t"
 		return l
 	}
 	away := outcome.Input{Claimed: true, Step: cluster.Step{Phase: policy.Holding, Reason: policy.ReasonMemberUnreachable}}
@@ -271,14 +271,14 @@ func TestMachinesInProgressAndTheLastFinishedAreListed(t *testing.T) {
 	h := newHistory()
 	l := working()
 	for i := range 200 {
-		l.Owners[0].Machines = append(l.Owners[0].Machines, waitingMachine(fmt.Sprintf("cp-%03d", i)))
+		l.Groups[0].Machines = append(l.Groups[0].Machines, waitingMachine(fmt.Sprintf("cp-%03d", i)))
 	}
 	for i := range 20 {
-		l.Owners[0].Machines[180+i] = inFlight(l.Owners[0].Machines[180+i].Name)
+		l.Groups[0].Machines[180+i] = inFlight(l.Groups[0].Machines[180+i].Name)
 	}
 	h.report(0, l)
 	for i := range 19 {
-		l.Owners[0].Machines[180+i] = proven(l.Owners[0].Machines[180+i].Name)
+		l.Groups[0].Machines[180+i] = proven(l.Groups[0].Machines[180+i].Name)
 		h.report(1+i, l)
 	}
 	s := h.cu.Status
@@ -291,13 +291,13 @@ func TestMachinesInProgressAndTheLastFinishedAreListed(t *testing.T) {
 }
 
 func TestAPartlyUpgradedClusterIsCountedButHasNotSucceeded(t *testing.T) {
-	owner := func(role cluster.Role, name string, machines ...cluster.Machine) cluster.Owner {
-		return cluster.Owner{Kind: "K", Name: name, Role: role, Replicas: len(machines), Machines: machines}
+	group := func(role cluster.Role, name string, machines ...cluster.Machine) cluster.NodeGroup {
+		return cluster.NodeGroup{Kind: "K", Name: name, Role: role, Replicas: len(machines), Machines: machines}
 	}
-	l := outcome.Input{Seen: true, Owners: []cluster.Owner{
-		owner(cluster.ControlPlane, "cp", proven("cp-1"), proven("cp-2"), proven("cp-3")),
-		owner(cluster.Workers, "md-a", proven("a-1"), proven("a-2"), proven("a-3")),
-		owner(cluster.Workers, "md-b", proven("b-1"), cluster.Machine{Name: "b-2", Quarantined: true, Attempts: 3}, waitingMachine("b-3")),
+	l := outcome.Input{Seen: true, Groups: []cluster.NodeGroup{
+		group(cluster.ControlPlane, "cp", proven("cp-1"), proven("cp-2"), proven("cp-3")),
+		group(cluster.Workers, "md-a", proven("a-1"), proven("a-2"), proven("a-3")),
+		group(cluster.Workers, "md-b", proven("b-1"), cluster.Machine{Name: "b-2", Quarantined: true, Attempts: 3}, waitingMachine("b-3")),
 	}, Step: cluster.Step{Phase: policy.Failed, Reason: policy.ReasonMachineQuarantined, CurrentMachine: "b-2"}}
 	s := newHistory().report(0, l)
 	want := &fleetv1.UpgradeSummary{Cluster: "mgmt-a/shop/eu-1", CP: "3/3", Workers: "4/6", Tries: "3/3"}

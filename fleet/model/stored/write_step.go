@@ -10,10 +10,10 @@ import (
 
 // TargetWrite returns the state to store for the target of a node group before a step is executed (invariant "Intent before effect").
 // together has the meaning of cluster.Observation.Together.
-func TargetWrite(o cluster.Owner, step cluster.Step, together bool) cluster.WriteState {
+func TargetWrite(o cluster.NodeGroup, step cluster.Step, together bool) cluster.WriteState {
 	state, inPlace := o.WriteState(), o.Replacement.Spec == 0
 	sends := step.Action == cluster.GrantOwner || step.Action == cluster.PushCommit
-	reaches := together || step.Owner == o.ID()
+	reaches := together || step.Group == o.ID()
 	switch {
 	case o.Gone && !o.Present: // A new pool of its name starts from the beginning.
 		return NextWrite(state, WriteReset)
@@ -28,13 +28,13 @@ func TargetWrite(o cluster.Owner, step cluster.Step, together bool) cluster.Writ
 }
 
 // HoldWrite is TargetWrite for the hold of a pool. The cluster itself records a hold, even across upgrades, so no stored state is needed.
-func HoldWrite(o cluster.Owner, step cluster.Step) cluster.WriteState {
+func HoldWrite(o cluster.NodeGroup, step cluster.Step) cluster.WriteState {
 	switch {
 	case o.Held:
 		return NextWrite(due, WritePresent)
 	case o.Released:
 		return NextWrite(due, WriteOverwritten)
-	case step.Action == cluster.WithdrawOwner && step.Owner == o.ID() && o.Replacement.Spec != 0:
+	case step.Action == cluster.WithdrawOwner && step.Group == o.ID() && o.Replacement.Spec != 0:
 		return NextWrite(due, WriteSend)
 	}
 	return due

@@ -72,7 +72,7 @@ func (s Scanner) WithDeclarations(declared map[string]model.Declaration) Scanner
 
 func namesOf(wc *fleetv1.WorkloadCluster) []string {
 	names := []string{wc.Spec.Cluster.Name}
-	for _, o := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, o := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		names = append(names, o.Name)
 	}
 	return names

@@ -23,7 +23,7 @@ var scriptField = regexp.MustCompile(`^(.*?)/(preKubeadmCommands|bootCommands|fi
 func (c Content) CheckScripts(edits []Edit, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClusterStatus) error {
 	for _, line := range c.KeptScripts(edits, cu) {
 		key := scriptField.FindStringSubmatch(line.Field)[2]
-		for _, group := range model.OwnersOf(&fleetv1.WorkloadCluster{Status: *wc}, policy.ControlPlaneFirst) {
+		for _, group := range model.NodeGroupsOf(&fleetv1.WorkloadCluster{Status: *wc}, policy.ControlPlaneFirst) {
 			source := group.KubeletSource
 			if source == nil || source.Type != fleetv1.KubeletScript || group.Version != "v"+line.Text {
 				continue

@@ -18,10 +18,10 @@ func (m Member) MarkCluster(ctx context.Context, seen capi.Cluster, annotations 
 			c[key] = &value
 		}
 	}
-	return m.patchOwner(ctx, seen, Owner{Meta: seen.Meta, GVK: m.Kinds.Cluster}, c)
+	return m.patchGroup(ctx, seen, NodeGroup{Meta: seen.Meta, GVK: m.Kinds.Cluster}, c)
 }
 
 // ForgetCommit removes the announcement of a commit from a Cluster.
 func (m Member) ForgetCommit(ctx context.Context, seen capi.Cluster) error {
-	return m.patchOwner(ctx, seen, Owner{Meta: seen.Meta, GVK: m.Kinds.Cluster}, remove(workload.PendingCommitKey))
+	return m.patchGroup(ctx, seen, NodeGroup{Meta: seen.Meta, GVK: m.Kinds.Cluster}, remove(workload.PendingCommitKey))
 }

@@ -21,9 +21,9 @@ import (
 // LastWriter describes the other client that last wrote to a cluster or its node groups, or returns an empty
 // string if none is known (invariant "Other clients are respected"). The cache drops managedFields, so the objects
 // are read live.
-func (m Member) LastWriter(ctx context.Context, seen capi.Cluster, owners []Owner) (string, error) {
+func (m Member) LastWriter(ctx context.Context, seen capi.Cluster, groups []NodeGroup) (string, error) {
 	last, text := metav1.ManagedFieldsEntry{}, ""
-	for _, of := range append([]Owner{{Meta: seen.Meta, GVK: m.Kinds.Cluster}}, owners...) {
+	for _, of := range append([]NodeGroup{{Meta: seen.Meta, GVK: m.Kinds.Cluster}}, groups...) {
 		o := capi.Object(of.GVK)
 		if err := m.Live.Get(ctx, of.Key(), o); err != nil {
 			return "", fmt.Errorf("reading the field managers of %s %s: %w", of.GVK.Kind, of.Key(), err)
@@ -56,7 +56,7 @@ func ownsWindlassAnnotation(e metav1.ManagedFieldsEntry) bool {
 }
 
 // FieldManagers returns the managers other than Windlass that own a field of an object. A reference may be owned as a whole.
-func (m Member) FieldManagers(ctx context.Context, of Owner, field []string) ([]string, error) {
+func (m Member) FieldManagers(ctx context.Context, of NodeGroup, field []string) ([]string, error) {
 	o := capi.Object(of.GVK)
 	if err := m.Live.Get(ctx, of.Key(), o); err != nil {
 		return nil, fmt.Errorf("reading the field managers of %s %s: %w", of.GVK.Kind, of.Key(), err)

@@ -55,7 +55,7 @@ func TestLastWriterNamesTheOtherFieldManager(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			m := drive.Member{Live: writers{"eu-1": c.cluster, "cp": c.owner}, Kinds: kinds}
 			seen := capi.Cluster{Name: "eu-1"}
-			got, err := m.LastWriter(t.Context(), seen, []drive.Owner{{Name: "cp", GVK: cp}})
+			got, err := m.LastWriter(t.Context(), seen, []drive.NodeGroup{{Name: "cp", GVK: cp}})
 			if got != c.want || err != nil {
 				t.Errorf("%q, %v", got, err)
 			}

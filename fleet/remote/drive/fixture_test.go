@@ -76,8 +76,8 @@ func (w *fixture) cluster() capi.Cluster {
 	return capi.ParseCluster(w.Get(kinds.Cluster, "eu-1"))
 }
 
-func (w *fixture) owner(gvk schema.GroupVersionKind, name string) drive.Owner {
-	return drive.Owner{
+func (w *fixture) owner(gvk schema.GroupVersionKind, name string) drive.NodeGroup {
+	return drive.NodeGroup{
 		Meta: capi.ParseControlPlane(w.Get(gvk, name)).Meta, GVK: gvk, Target: "channel=1.33/stable",
 		Plan: protocol.Plan{ExpectedVersion: "v1.33.9"},
 	}

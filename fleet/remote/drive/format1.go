@@ -35,9 +35,9 @@ func (m Member) Migrations(w workload.ClusterState, hub, target string, now time
 		}
 	}
 	holder := m.Holder.String()
-	for _, o := range w.Owners {
+	for _, o := range w.Groups {
 		if o.Annotations[protocol.HolderKey] == holder {
-			add(o.GVK, o.Meta, migrateOwner(o.Annotations, hub))
+			add(o.GVK, o.Meta, migrateGroup(o.Annotations, hub))
 		}
 	}
 	for _, machine := range w.Machines {
@@ -58,10 +58,10 @@ func (m Member) Migrate(ctx context.Context, all []Migration) error {
 	return nil
 }
 
-func migrateOwner(annotations map[string]string, hub string) changes {
+func migrateGroup(annotations map[string]string, hub string) changes {
 	c := addHubToPlan(annotations, hub)
 	if own := protocol.Own.Read(annotations); !own.HasTo && own.Status == "" {
-		c.move(annotations, ownerKeys)
+		c.move(annotations, groupKeys)
 	}
 	return c
 }
@@ -114,7 +114,7 @@ func addHubToPlan(annotations map[string]string, hub string) changes {
 // These map the annotation keys of format 1 to the current ones. The release of a machine has the same key in both
 // formats.
 var (
-	ownerKeys = map[string]string{
+	groupKeys = map[string]string{
 		protocol.Provider.To: protocol.Own.To, protocol.Provider.Status: protocol.Own.Status, protocol.Provider.Release: protocol.Own.Release,
 	}
 	machineKeys = map[string]string{

@@ -20,7 +20,7 @@ import (
 )
 
 // SetDeferred keeps a pool from getting the version of spec.topology, or ends that. It does not stop a pool that has the version.
-func (m Member) SetDeferred(ctx context.Context, seen capi.Cluster, pool Owner, deferred bool) error {
+func (m Member) SetDeferred(ctx context.Context, seen capi.Cluster, pool NodeGroup, deferred bool) error {
 	c, err := m.readForHold(ctx, seen, deferred)
 	if err != nil {
 		return err
@@ -88,7 +88,7 @@ func (m Member) DisownPools(ctx context.Context, seen capi.Cluster) error {
 // SetPaused keeps Cluster API from replacing further machines of a pool, or ends that. The machine in progress is finished. With
 // spec.paused Cluster API would still scale the pool up to its surge, so that field is only the fallback for registrations whose admission
 // policy rejects the annotation.
-func (m Member) SetPaused(ctx context.Context, seen capi.Cluster, pool Owner, paused bool) error {
+func (m Member) SetPaused(ctx context.Context, seen capi.Cluster, pool NodeGroup, paused bool) error {
 	if _, err := m.readForHold(ctx, seen, paused); err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (m Member) SetPaused(ctx context.Context, seen capi.Cluster, pool Owner, pa
 	return m.removeByValue(ctx, o, func(HeldField) bool { return true })
 }
 
-func (m Member) pause(ctx context.Context, pool Owner, options ...client.PatchOption) error {
+func (m Member) pause(ctx context.Context, pool NodeGroup, options ...client.PatchOption) error {
 	h := holds{annotations: map[string]string{workload.HeldKey: m.Holder.String(), capi.PausedAnnotation: capi.PausedByWindlass}}
 	h.fits = func(o *unstructured.Unstructured) bool {
 		paused, _, _ := unstructured.NestedBool(o.Object, "spec", "paused")
@@ -118,12 +118,12 @@ func (m Member) pause(ctx context.Context, pool Owner, options ...client.PatchOp
 }
 
 // TryPause returns the error that pausing a pool would have. It changes nothing.
-func (m Member) TryPause(ctx context.Context, pool Owner) error {
+func (m Member) TryPause(ctx context.Context, pool NodeGroup) error {
 	return m.pause(ctx, pool, client.DryRunAll)
 }
 
 // TryDeferral returns the error that deferring a pool would have. It changes nothing.
-func (m Member) TryDeferral(ctx context.Context, c capi.Cluster, pool Owner) error {
+func (m Member) TryDeferral(ctx context.Context, c capi.Cluster, pool NodeGroup) error {
 	_, err := m.applyHolds(ctx, m.Kinds.Cluster, c.Meta, deferrals(c, c.Pool(pool.Meta), true), client.DryRunAll)
 	return err
 }

@@ -34,8 +34,8 @@ type Member struct {
 	MinorUpgrade fleetv1.MinorUpgradeRecord
 }
 
-// Owner is an observed node group, with the target and plan to write to it.
-type Owner struct {
+// NodeGroup is an observed node group, with the target and plan to write to it.
+type NodeGroup struct {
 	capi.Meta
 	GVK    schema.GroupVersionKind
 	Target string
@@ -87,31 +87,31 @@ func (m Member) SetPermission(ctx context.Context, seen capi.Cluster, until time
 }
 
 // Grant sets the target of a node group and the plan and goal for the engine, in one patch.
-func (m Member) Grant(ctx context.Context, seen capi.Cluster, o Owner) error {
+func (m Member) Grant(ctx context.Context, seen capi.Cluster, o NodeGroup) error {
 	write := changes{
 		protocol.Own.To: &o.Target, protocol.PlanKey: new(o.Plan.Format()), protocol.GoalKey: nil, protocol.HolderKey: new(m.Holder.String()),
 	}
 	if goal := o.Goal.Format(); goal != "" {
 		write[protocol.GoalKey] = &goal
 	}
-	return m.patchOwner(ctx, seen, o, write)
+	return m.patchGroup(ctx, seen, o, write)
 }
 
 // Withdraw removes a node group's target. The engine finishes the current machine and then stops.
-func (m Member) Withdraw(ctx context.Context, seen capi.Cluster, o Owner) error {
-	return m.patchOwner(ctx, seen, o, remove(
+func (m Member) Withdraw(ctx context.Context, seen capi.Cluster, o NodeGroup) error {
+	return m.patchGroup(ctx, seen, o, remove(
 		protocol.Own.To, protocol.Own.Status, protocol.PlanKey, protocol.GoalKey, protocol.HolderKey, protocol.WaitingKey))
 }
 
 // Settle cleans up after a finished upgrade. It removes our annotations from node groups, then the protocol
 // annotations from machines that are not being refreshed, and then the permission (invariant "Nothing is left
 // behind"). The release and the record of the last refresh stay.
-func (m Member) Settle(ctx context.Context, seen capi.Cluster, owners []Owner, machines []capi.Machine) error {
+func (m Member) Settle(ctx context.Context, seen capi.Cluster, groups []NodeGroup, machines []capi.Machine) error {
 	c, err := m.readClaimed(ctx, seen)
 	if err != nil {
 		return err
 	}
-	for _, o := range owners {
+	for _, o := range groups {
 		if _, ours := o.Annotations[protocol.HolderKey]; !ours {
 			continue
 		}

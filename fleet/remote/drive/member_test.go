@@ -47,7 +47,7 @@ var writes = map[string]func(context.Context, *fixture) error{
 		return w.member.Withdraw(ctx, w.cluster(), w.owner(cp, "eu-1-cp"))
 	},
 	"Settle": func(ctx context.Context, w *fixture) error {
-		return w.member.Settle(ctx, w.cluster(), []drive.Owner{w.owner(cp, "eu-1-cp")},
+		return w.member.Settle(ctx, w.cluster(), []drive.NodeGroup{w.owner(cp, "eu-1-cp")},
 			[]capi.Machine{w.machine("eu-1-md-a")})
 	},
 }
@@ -271,7 +271,7 @@ func endedUpgrade(t *testing.T) *fixture {
 
 func settle(ctx context.Context, w *fixture) error {
 	return w.member.Settle(ctx, w.cluster(),
-		[]drive.Owner{w.owner(cp, "eu-1-cp"), w.owner(kinds.MachineDeployment, "eu-1-md")},
+		[]drive.NodeGroup{w.owner(cp, "eu-1-cp"), w.owner(kinds.MachineDeployment, "eu-1-md")},
 		[]capi.Machine{w.machine("eu-1-cp-a"), w.machine("eu-1-md-a"), w.machine("eu-1-md-b")})
 }
 

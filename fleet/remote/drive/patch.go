@@ -54,8 +54,8 @@ func (c changes) withoutUnchanged(now map[string]string) changes {
 	return small
 }
 
-// patchOwner writes annotations to a node group, if the claim on its cluster is still ours.
-func (m Member) patchOwner(ctx context.Context, seen capi.Cluster, o Owner, c changes) error {
+// patchGroup writes annotations to a node group, if the claim on its cluster is still ours.
+func (m Member) patchGroup(ctx context.Context, seen capi.Cluster, o NodeGroup, c changes) error {
 	if _, err := m.readClaimed(ctx, seen); err != nil {
 		return err
 	}

@@ -22,7 +22,7 @@ func (m Member) RecordFailures(ctx context.Context, seen capi.Cluster, artifacts
 }
 
 // RecordVerified sets the verified version of a node group, or removes it if that is empty. It needs no claim either.
-func RecordVerified(ctx context.Context, m Member, o Owner, version string) error {
+func RecordVerified(ctx context.Context, m Member, o NodeGroup, version string) error {
 	write := remove(fleetv1.VerifiedVersionAnnotation)
 	if version != "" {
 		write = set(fleetv1.VerifiedVersionAnnotation, version)

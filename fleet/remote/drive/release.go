@@ -13,13 +13,13 @@ import (
 
 // Retire removes the annotations of a node group that a provider's controllers act on: its target, status and
 // release. They are removed in one patch, not set to empty: an empty target has an effect, too.
-func (m Member) Retire(ctx context.Context, seen capi.Cluster, o Owner) error {
-	return m.patchOwner(ctx, seen, o, remove(protocol.Provider.OnOwner()...))
+func (m Member) Retire(ctx context.Context, seen capi.Cluster, o NodeGroup) error {
+	return m.patchGroup(ctx, seen, o, remove(protocol.Provider.OnNodeGroup()...))
 }
 
 // ClearReleases removes the release from a node group, and then calls ForgetRefreshes.
-func (m Member) ClearReleases(ctx context.Context, seen capi.Cluster, o Owner, machines []capi.Machine) error {
-	if err := m.patchOwner(ctx, seen, o, remove(protocol.Own.Release)); err != nil {
+func (m Member) ClearReleases(ctx context.Context, seen capi.Cluster, o NodeGroup, machines []capi.Machine) error {
+	if err := m.patchGroup(ctx, seen, o, remove(protocol.Own.Release)); err != nil {
 		return err
 	}
 	return m.ForgetRefreshes(ctx, seen, machines, o.Plan.ExpectedVersion)
@@ -53,6 +53,6 @@ func (m Member) ForgetRefreshes(ctx context.Context, seen capi.Cluster, machines
 }
 
 // ReturnRelease restores the release that Retire removed from a node group.
-func (m Member) ReturnRelease(ctx context.Context, seen capi.Cluster, o Owner, release string) error {
-	return m.patchOwner(ctx, seen, o, set(protocol.Provider.Release, release))
+func (m Member) ReturnRelease(ctx context.Context, seen capi.Cluster, o NodeGroup, release string) error {
+	return m.patchGroup(ctx, seen, o, set(protocol.Provider.Release, release))
 }

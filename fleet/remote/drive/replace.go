@@ -33,7 +33,7 @@ type Version struct {
 
 // Replace makes Cluster API replace the machines of a node group with machines of the given version. With a
 // ClusterClass, the version is set for the whole cluster, and Cluster API upgrades one node group after another.
-func (m Member) Replace(ctx context.Context, seen capi.Cluster, o Owner, v Version) error {
+func (m Member) Replace(ctx context.Context, seen capi.Cluster, o NodeGroup, v Version) error {
 	if _, err := m.readClaimed(ctx, seen); err != nil {
 		return err
 	}
@@ -48,17 +48,17 @@ func (m Member) Replace(ctx context.Context, seen capi.Cluster, o Owner, v Versi
 }
 
 // Unmark removes the annotation that Replace has written together with the version.
-func (m Member) Unmark(ctx context.Context, seen capi.Cluster, o Owner) error {
-	return m.patchOwner(ctx, seen, o, remove(workload.ReplacingKey))
+func (m Member) Unmark(ctx context.Context, seen capi.Cluster, o NodeGroup) error {
+	return m.patchGroup(ctx, seen, o, remove(workload.ReplacingKey))
 }
 
 // ForgetTemplate removes the record of a MachineDeployment's previous template.
-func (m Member) ForgetTemplate(ctx context.Context, seen capi.Cluster, o Owner) error {
-	return m.patchOwner(ctx, seen, o, remove(workload.PreviousTemplateKey))
+func (m Member) ForgetTemplate(ctx context.Context, seen capi.Cluster, o NodeGroup) error {
+	return m.patchGroup(ctx, seen, o, remove(workload.PreviousTemplateKey))
 }
 
 // Refusal returns why Cluster API would refuse a Replace, or warns against it; empty if it does neither. It changes nothing.
-func (m Member) Refusal(ctx context.Context, seen capi.Cluster, o Owner, v Version) (string, error) {
+func (m Member) Refusal(ctx context.Context, seen capi.Cluster, o NodeGroup, v Version) (string, error) {
 	var warnings []string
 	err := m.writeVersion(member.CollectWarnings(ctx, &warnings), seen, o, v, client.DryRunAll)
 	if err == nil && len(warnings) > 0 {
@@ -78,9 +78,9 @@ func (m Member) Refusal(ctx context.Context, seen capi.Cluster, o Owner, v Versi
 
 // relevantWarning returns a warning about the ClusterClass, or one that the change causes. Others, such as deprecations, come with every
 // write to the object.
-func (m Member) relevantWarning(ctx context.Context, seen capi.Cluster, o Owner, warnings []string) (string, error) {
+func (m Member) relevantWarning(ctx context.Context, seen capi.Cluster, o NodeGroup, warnings []string) (string, error) {
 	if seen.Class != "" {
-		o = Owner{Meta: seen.Meta, GVK: m.Kinds.Cluster}
+		o = NodeGroup{Meta: seen.Meta, GVK: m.Kinds.Cluster}
 	}
 	var always []string
 	if err := m.merge(member.CollectWarnings(ctx, &always), o.GVK, o.Meta, nil, nil, client.DryRunAll); err != nil {
@@ -95,7 +95,7 @@ func (m Member) relevantWarning(ctx context.Context, seen capi.Cluster, o Owner,
 }
 
 // writeVersion writes a version to the field from which Cluster API reads it.
-func (m Member) writeVersion(ctx context.Context, seen capi.Cluster, o Owner, v Version, options ...client.PatchOption) error {
+func (m Member) writeVersion(ctx context.Context, seen capi.Cluster, o NodeGroup, v Version, options ...client.PatchOption) error {
 	kind, of, spec := o.GVK, o.Meta, object{"version": v.Version}
 	switch {
 	case v.Variables != nil && len(v.Variables.Changes) > 0:

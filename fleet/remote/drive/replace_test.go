@@ -163,9 +163,9 @@ func TestAMachineTemplateMustExist(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			owners := []drive.Owner{w.owner(cp, "eu-1-cp"), w.owner(kinds.MachineDeployment, "eu-1-md")}
-			owners[0].Template, owners[1].Template = c.controlPlane, c.pool
-			got, err := w.member.MissingTemplate(t.Context(), owners)
+			groups := []drive.NodeGroup{w.owner(cp, "eu-1-cp"), w.owner(kinds.MachineDeployment, "eu-1-md")}
+			groups[0].Template, groups[1].Template = c.controlPlane, c.pool
+			got, err := w.member.MissingTemplate(t.Context(), groups)
 			if got != c.want || err != nil {
 				t.Errorf("%q, %v", got, err)
 			}

@@ -21,8 +21,8 @@ import (
 
 // MissingTemplate describes the first machine template that a node group cannot switch to, and the fix. It returns
 // an empty string if all exist. Cluster API accepts the name of a missing template, and then creates no machine.
-func (m Member) MissingTemplate(ctx context.Context, owners []Owner) (string, error) {
-	for _, o := range owners {
+func (m Member) MissingTemplate(ctx context.Context, groups []NodeGroup) (string, error) {
+	for _, o := range groups {
 		t := o.Template
 		if t.Name == "" {
 			continue

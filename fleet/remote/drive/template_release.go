@@ -17,7 +17,7 @@ const TemplateReleaseKey = "windlass.dev/template-release"
 
 // SetTemplateRelease sets the release annotation in the machine template of a MachineDeployment, or removes it if release is empty.
 // Neither replaces a machine. The same patch records that the hub has written it.
-func (m Member) SetTemplateRelease(ctx context.Context, seen capi.Cluster, o Owner, release string) error {
+func (m Member) SetTemplateRelease(ctx context.Context, seen capi.Cluster, o NodeGroup, release string) error {
 	if err := m.CheckClaim(ctx, seen); err != nil {
 		return err
 	}

@@ -62,12 +62,12 @@ func (m Member) writeVariables(ctx context.Context, seen capi.Cluster, v Version
 
 // ForgetVariables removes the record of a Cluster's previous variables.
 func (m Member) ForgetVariables(ctx context.Context, seen capi.Cluster) error {
-	return m.patchOwner(ctx, seen, Owner{Meta: seen.Meta, GVK: m.Kinds.Cluster}, remove(workload.PreviousVariablesKey))
+	return m.patchGroup(ctx, seen, NodeGroup{Meta: seen.Meta, GVK: m.Kinds.Cluster}, remove(workload.PreviousVariablesKey))
 }
 
 // RecordVariables replaces the record of a Cluster's previous variables.
 func (m Member) RecordVariables(ctx context.Context, seen capi.Cluster, record string) error {
-	return m.patchOwner(ctx, seen, Owner{Meta: seen.Meta, GVK: m.Kinds.Cluster}, set(workload.PreviousVariablesKey, record))
+	return m.patchGroup(ctx, seen, NodeGroup{Meta: seen.Meta, GVK: m.Kinds.Cluster}, set(workload.PreviousVariablesKey, record))
 }
 
 // VariableManagers returns the managers other than Windlass that own a string in the variables of a Cluster.

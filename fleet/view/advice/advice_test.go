@@ -29,7 +29,7 @@ func TestEveryWaitThatCanRequireActionHasARow(t *testing.T) {
 	for _, r := range policy.Reasons() {
 		clears := r.Ends == policy.NoWait || slices.Contains(strings.Fields(selfClearing), r.Name)
 		defersCanary := policy.ReasonIs(r.Name, policy.ReleasesSlot)
-		if (!clears || defersCanary || r.Ends == policy.ByPerson || policy.Patience(r.Name) > 0) && len(table[r.Name]) == 0 {
+		if (!clears || defersCanary || r.Ends == policy.ByAction || policy.Patience(r.Name) > 0) && len(table[r.Name]) == 0 {
 			t.Errorf("%s has no row", r.Name)
 		}
 	}

@@ -57,7 +57,7 @@ func groupsWithUndoneRelease(wc *fleetv1.WorkloadCluster, undone, rollback *flee
 	undoesVersion := false
 	for _, planned := range rollback.Spec.Owners {
 		undoesVersion = undoesVersion || planned.Undoes != ""
-		for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, group := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 			if group.Kind == planned.Kind && group.Name == planned.Name && planned.Undoes != "" && version.Same(group.Version, planned.Undoes) {
 				names = append(names, strings.ToLower(group.Kind)+"/"+group.Name)
 			}

@@ -43,7 +43,7 @@ func mayAbort(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) bool {
 	if p.Spec.RollbackOf(nil) != fleetv1.RollbackPatches || !writesVersion || wc.Status.ClusterClass != "" {
 		return false
 	}
-	for _, group := range model.OwnersOf(wc, policy.Order(p.Spec.Upgrade.Settings().Order)) {
+	for _, group := range model.NodeGroupsOf(wc, policy.Order(p.Spec.Upgrade.Settings().Order)) {
 		if group.Kind == "KubeadmControlPlane" || group.Kind == "MachineDeployment" {
 			return true
 		}

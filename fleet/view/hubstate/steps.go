@@ -32,7 +32,7 @@ func (s *State) Steps(p *fleetv1.RolloutPolicy) []fleetv1.PolicyStep {
 // or was cancelled.
 func StopsRelease(reason string) bool {
 	declared := policy.LookupReason(reason)
-	awaitsUser := declared.Of == policy.OfStep && declared.Ends == policy.ByPerson
+	awaitsUser := declared.Of == policy.OfStep && declared.Ends == policy.ByAction
 	return awaitsUser || reason == policy.ReasonVersionBlocked || policy.ReasonIs(reason, policy.LostRelease)
 }
 

@@ -32,7 +32,7 @@ func (s *State) Recovered(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool 
 
 // hasUndoneVersion reports whether a node group still has the patch that a rollback undoes. That is newer than its target.
 func hasUndoneVersion(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
-	for _, group := range model.OwnersOf(wc, policy.ControlPlaneFirst) {
+	for _, group := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 		i := slices.IndexFunc(cu.Spec.Owners, func(o fleetv1.UpgradeOwner) bool { return o.Kind == group.Kind && o.Name == group.Name })
 		if i >= 0 && cu.Spec.Owners[i].Undoes != "" && (group.Version != cu.Spec.Owners[i].Version || group.Outdated > 0) {
 			return true
@@ -64,7 +64,7 @@ func Reached(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
 
 // Kubelets returns the distinct versions in the node groups that an order includes.
 func Kubelets(wc *fleetv1.WorkloadCluster, order policy.Order) (all []string) {
-	for _, o := range model.OwnersOf(wc, order) {
+	for _, o := range model.NodeGroupsOf(wc, order) {
 		for _, v := range o.ByKubelet {
 			all = append(all, v.Name)
 		}

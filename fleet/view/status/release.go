@@ -212,7 +212,7 @@ func (all *comparison) mayLackUnmanagedImage(c *Cluster) bool {
 	for _, v := range c.Object.Status.Variables {
 		shown = append(shown, v.Value)
 	}
-	for _, group := range model.OwnersOf(c.Object, policy.ControlPlaneFirst) {
+	for _, group := range model.NodeGroupsOf(c.Object, policy.ControlPlaneFirst) {
 		if group.KubeletSource != nil && group.KubeletSource.Image() != "" {
 			shown = append(shown, group.KubeletSource.Image())
 		}

@@ -179,7 +179,7 @@ func (c wording) halfUpgraded() string {
 
 // machinesWith counts the machines whose kubelet has a version, and all machines.
 func (c wording) machinesWith(target string) (done, total int32) {
-	for _, group := range model.OwnersOf(c.Object, policy.ControlPlaneFirst) {
+	for _, group := range model.NodeGroupsOf(c.Object, policy.ControlPlaneFirst) {
 		for _, kubelets := range group.ByKubelet {
 			total += kubelets.Count
 			if version.Fits(kubelets.Name, target) {

@@ -198,7 +198,7 @@ var _ = Describe("the admission policy of a management cluster", Ordered, Contin
 
 	It("makes the hub report both versions, and no missing permission", func(ctx SpecContext) {
 		o := createVersioned(ctx, poolKind, "v1.34.2")
-		pool := drive.Owner{GVK: poolKind, Namespace: o.GetNamespace(), Name: o.GetName(), UID: o.GetUID(), ResourceVersion: o.GetResourceVersion()}
+		pool := drive.NodeGroup{GVK: poolKind, Namespace: o.GetNamespace(), Name: o.GetName(), UID: o.GetUID(), ResourceVersion: o.GetResourceVersion()}
 		writer := drive.Member{Client: windlass, Kinds: capi.Kinds{Cluster: clusterKind, MachineDeployment: poolKind}}
 		Expect(writer.Refusal(ctx, capi.Cluster{}, pool, drive.Version{Version: "v1.33.10"})).To(
 			MatchRegexp(`windlass-member-writes.*: Windlass may not downgrade from v1\.34\.2 to v1\.33\.10$`))

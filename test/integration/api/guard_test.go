@@ -249,7 +249,7 @@ func guardSpecs() {
 	It("recognizes the hub's own request, also after the owner has applied the current version", func(ctx SpecContext) {
 		g := createGroup(ctx, poolShape, "")
 		writer := drive.Member{Client: withoutDryRun{windlass}, Kinds: capi.Kinds{Cluster: clusterKind, MachineDeployment: poolKind}}
-		pool := drive.Owner{GVK: poolKind, Namespace: g.GetNamespace(), Name: g.GetName(), UID: g.GetUID(), ResourceVersion: g.GetResourceVersion()}
+		pool := drive.NodeGroup{GVK: poolKind, Namespace: g.GetNamespace(), Name: g.GetName(), UID: g.GetUID(), ResourceVersion: g.GetResourceVersion()}
 		Eventually(writer.Refusal).WithArguments(ctx, capi.Cluster{}, pool, drive.Version{Version: "v1.33.10"}).Should(BeEmpty())
 		Expect(g.try(ctx, declared)).To(beGuarded)
 		Expect(g.apply(ctx, groupValues{"v1.33.10", "eu-1"})).To(Succeed())

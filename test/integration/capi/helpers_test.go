@@ -67,7 +67,7 @@ func grant(ctx context.Context, owners ...client.Object) {
 }
 
 // marks reads the current protocol annotations of a node group.
-func marks(ctx context.Context, g Gomega, o client.Object) protocol.Marks {
+func marks(ctx context.Context, g Gomega, o client.Object) protocol.Annotations {
 	g.Expect(stack.Client.Get(ctx, client.ObjectKeyFromObject(o), o)).To(Succeed())
 	return protocol.Own.Read(o.GetAnnotations())
 }

@@ -33,7 +33,7 @@ var _ = Describe("a node group with a release annotation that the providers act 
 		for _, m := range machines {
 			Expect(s.refreshes(m)).To(Equal([]string{ourTarget}), m)
 			Expect(testEnv.Sim().Version(s.Node(m))).To(Equal(ourVersion), m)
-			proven := protocol.Marks{Status: protocol.StatusDone, Release: ourTarget}
+			proven := protocol.Annotations{Status: protocol.StatusDone, Release: ourTarget}
 			Expect(s.marks(ctx, Default, ours, m)).To(Equal(proven), m)
 			Expect(s.marks(ctx, Default, theirs, m).Release).To(Equal(ourTarget), "%s: what prepares machines reads this", m)
 		}
@@ -50,7 +50,7 @@ var _ = Describe("a node group with a release annotation that the providers act 
 		unblock()
 
 		Eventually(func(g Gomega) {
-			g.Expect(s.marks(ctx, g, ours, first)).To(Equal(protocol.Marks{Status: protocol.StatusDone, Release: ourTarget}))
+			g.Expect(s.marks(ctx, g, ours, first)).To(Equal(protocol.Annotations{Status: protocol.StatusDone, Release: ourTarget}))
 			g.Expect(s.object(ctx, g, first).GetAnnotations()).NotTo(HaveKey(protocol.PlanKey))
 			g.Expect(s.marks(ctx, g, ours, "eu-a").Status).To(BeEmpty())
 		}).WithContext(ctx).Should(Succeed())
@@ -91,7 +91,7 @@ var _ = Describe("a node group with a release annotation that the providers act 
 
 		Eventually(func(g Gomega) {
 			for _, m := range []string{"eu-a-1", "eu-a-2"} {
-				g.Expect(s.marks(ctx, g, ours, m)).To(Equal(protocol.Marks{Status: protocol.StatusDone, Release: ourTarget}), m)
+				g.Expect(s.marks(ctx, g, ours, m)).To(Equal(protocol.Annotations{Status: protocol.StatusDone, Release: ourTarget}), m)
 			}
 		}).WithContext(ctx).Should(Succeed())
 		s.expectNoMoreRefreshes(ctx, poolMachines...)
@@ -110,7 +110,7 @@ var _ = Describe("a node group with a release annotation that the providers act 
 				g.Expect(s.targets(m)).NotTo(ContainElement(Not(Equal(theirTarget))), m)
 				marks := s.marks(ctx, g, ours, m)
 				marks.Release = "" // The engine and the providers share this annotation.
-				g.Expect(marks).To(Equal(protocol.Marks{}), m)
+				g.Expect(marks).To(Equal(protocol.Annotations{}), m)
 			}
 		}).WithContext(ctx).Should(Succeed())
 	})

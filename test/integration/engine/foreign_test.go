@@ -25,7 +25,7 @@ var _ = Describe("a machine that the providers are upgrading", func() {
 		}).WithContext(ctx).Should(Succeed())
 		Expect(s.marks(ctx, Default, theirs, "eu-a-1").State()).To(Equal(protocol.InProgress), "it is still at work")
 		Expect(s.refreshes("eu-a-0")).To(BeEmpty(), "it counts as at work")
-		Expect(s.marks(ctx, Default, ours, "eu-a-1")).To(Equal(protocol.Marks{}))
+		Expect(s.marks(ctx, Default, ours, "eu-a-1")).To(Equal(protocol.Annotations{}))
 		unblock()
 		s.awaitDone(ctx, "eu-a")
 

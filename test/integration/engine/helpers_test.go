@@ -144,7 +144,7 @@ func (s *fixture) object(ctx context.Context, g Gomega, name string) *unstructur
 
 // marks reads the annotations of an object under the given keys. The engine's keys differ between node groups and
 // machines.
-func (s *fixture) marks(ctx context.Context, g Gomega, k protocol.Keys, name string) protocol.Marks {
+func (s *fixture) marks(ctx context.Context, g Gomega, k protocol.Keys, name string) protocol.Annotations {
 	GinkgoHelper()
 	if k == ours && kindOf(name) != testEnv.kinds.Machine {
 		k = protocol.Own
@@ -229,7 +229,7 @@ func (s *fixture) awaitDone(ctx context.Context, owners ...string) {
 	for _, name := range owners {
 		Eventually(func(g Gomega) {
 			g.Expect(s.marks(ctx, g, ours, name)).To(
-				Equal(protocol.Marks{Status: protocol.StatusDone, Release: ourTarget}), name)
+				Equal(protocol.Annotations{Status: protocol.StatusDone, Release: ourTarget}), name)
 		}).WithContext(ctx).Should(Succeed())
 	}
 }
@@ -238,7 +238,7 @@ func (s *fixture) awaitDone(ctx context.Context, owners ...string) {
 func (s *fixture) expectRetired(ctx context.Context, g Gomega, owners ...string) {
 	GinkgoHelper()
 	for _, name := range owners {
-		g.Expect(s.marks(ctx, g, theirs, name)).To(Equal(protocol.Marks{}), name)
+		g.Expect(s.marks(ctx, g, theirs, name)).To(Equal(protocol.Annotations{}), name)
 	}
 }
 

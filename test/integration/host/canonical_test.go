@@ -165,7 +165,7 @@ func (s *standalone) annotations(name string) map[string]string {
 	return get(GinkgoTB(), s.Client, s.kindOf(name), name).GetAnnotations()
 }
 
-func (s *standalone) marks(name string) protocol.Marks { return theirs.Read(s.annotations(name)) }
+func (s *standalone) marks(name string) protocol.Annotations { return theirs.Read(s.annotations(name)) }
 
 func (s *standalone) awaitDone(release string, names ...string) {
 	GinkgoHelper()
@@ -276,7 +276,7 @@ var _ = Describe("Canonical's annotation", Ordered, ContinueOnFailure, func() {
 		c := s.add(ctx, "kill", "v1.34.0", 1, 2)
 		s.setKills(map[string]bool{})
 		s.set("kill-md", protocol.PlanKey, `{"timeout":"8s","backoff":"100ms"}`)
-		reapply := func() protocol.Marks {
+		reapply := func() protocol.Annotations {
 			if s.process.Ended() != nil {
 				s.restart(ctx, withoutControllers)
 			}

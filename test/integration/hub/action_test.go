@@ -65,7 +65,7 @@ func cancelled(ctx context.Context, g Gomega) {
 	g.Eventually(func(g Gomega) { // Until then, the engine may start the next machine.
 		of, err := world.Objects(ctx, path)
 		g.Expect(err).NotTo(HaveOccurred())
-		for _, o := range of.Owners {
+		for _, o := range of.Groups {
 			g.Expect(o.GetAnnotations()).NotTo(HaveKey(protocol.Own.To))
 		}
 	}).WithContext(ctx).Should(Succeed())

@@ -22,7 +22,7 @@ func canonicalAnnotation(ctx context.Context, g Gomega) {
 	g.Expect(err).NotTo(HaveOccurred())
 	objects, err := world.Objects(ctx, path)
 	g.Expect(err).NotTo(HaveOccurred())
-	controlPlane, member := objects.Owners[0], world.Members[south].Server.Client
+	controlPlane, member := objects.Groups[0], world.Members[south].Server.Client
 	request := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, protocol.Provider.To, nextTarget)
 	g.Expect(member.Patch(ctx, controlPlane, client.RawPatch(types.MergePatchType, request))).To(Succeed())
 	g.Eventually(ctx, func() (map[string]string, error) {

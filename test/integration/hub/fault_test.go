@@ -49,9 +49,9 @@ func changedByOther(ctx context.Context, g Gomega) {
 	g.Eventually(func(g Gomega) {
 		now, err := world.Objects(ctx, path)
 		g.Expect(err).NotTo(HaveOccurred())
-		for i, o := range now.Owners {
+		for i, o := range now.Groups {
 			if holder := o.GetAnnotations()[protocol.HolderKey]; holder != "" && holder != script {
-				patch(ctx, g, path, of.Owners[i], script, `{"metadata":{"annotations":{"`+protocol.HolderKey+`":"`+script+`"}}}`)
+				patch(ctx, g, path, of.Groups[i], script, `{"metadata":{"annotations":{"`+protocol.HolderKey+`":"`+script+`"}}}`)
 			}
 		}
 		status := upgrade(ctx, g, name, path).Status

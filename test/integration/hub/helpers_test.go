@@ -243,7 +243,7 @@ func expectAtTarget(ctx context.Context, g Gomega, target, version, path string)
 	at := client.ObjectKey{Namespace: of.Cluster.GetNamespace(), Name: protocol.LockName(of.Cluster.GetName())}
 	err = world.Members[strings.Split(path, "/")[0]].Client.Get(ctx, at, lock)
 	g.Expect(apierrors.IsNotFound(err)).To(BeTrue(), "the lock of %s is left: %v %v", path, lock.Data, err)
-	for _, o := range of.Owners {
+	for _, o := range of.Groups {
 		expectClean(g, o)
 		g.Expect(o.GetAnnotations()).To(HaveKeyWithValue(protocol.Own.Release, target), o.GetName())
 	}

@@ -63,7 +63,7 @@ func (d orphanedUpgrade) expectCleanup(ctx context.Context, g Gomega) {
 	g.Eventually(func(g Gomega) {
 		of, err := world.Objects(ctx, d.path)
 		g.Expect(err).NotTo(HaveOccurred())
-		for _, o := range of.Owners {
+		for _, o := range of.Groups {
 			g.Expect(o.GetAnnotations()).NotTo(Or(HaveKey(keys.To), HaveKey(protocol.HolderKey)))
 		}
 		g.Expect(of.Cluster.GetAnnotations()).To(HaveKey(drive.ClaimKey), "a machine is in flight")

@@ -160,7 +160,7 @@ func releases(ctx context.Context, g Gomega, path string, under protocol.Keys) (
 	for _, m := range of.Machines {
 		machines[m.GetName()] = m.GetAnnotations()[under.Release]
 	}
-	for _, o := range of.Owners {
+	for _, o := range of.Groups {
 		owners[o.GetName()] = o.GetAnnotations()[under.Release]
 	}
 	return machines, owners
@@ -185,7 +185,7 @@ func expectCleanedUp(ctx context.Context, g Gomega, path string, failed ...strin
 			}
 		}
 	}
-	for _, o := range of.Owners {
+	for _, o := range of.Groups {
 		g.Expect(o.GetAnnotations()).NotTo(Or(HaveKey(keys.Release), HaveKey(keys.Status)), o.GetName())
 	}
 }

@@ -231,21 +231,21 @@ var _ = Describe("refresh: Provider", func() {
 		gate := make(chan struct{})
 		script(path, "eu-1-cp-1", k8sd.Error(0, refused).Until(gate))
 		Expect(testEnv.Hub.Create(ctx, policyFor(name))).To(Succeed())
-		await := func(machine string, is func(protocol.Marks) bool) {
+		await := func(machine string, is func(protocol.Annotations) bool) {
 			GinkgoHelper()
 			_, err := testEnv.AwaitMachine(ctx, path, func(m *clusterv1.Machine) bool {
 				return m.Name == machine && is(keys.Read(m.Annotations))
 			})
 			Expect(err).NotTo(HaveOccurred())
 		}
-		requested := func(m protocol.Marks) bool { return m.HasTo }
+		requested := func(m protocol.Annotations) bool { return m.HasTo }
 		await("eu-1-cp-0", requested)
 		testEnv.KillHub()
 		Expect(testEnv.StartHub()).To(Succeed())
 		await("eu-1-cp-1", requested)
 		testEnv.KillHub()
 		close(gate)
-		await("eu-1-cp-1", func(m protocol.Marks) bool { return m.Release == nextTarget }) // It failed and was retried in the meantime.
+		await("eu-1-cp-1", func(m protocol.Annotations) bool { return m.Release == nextTarget }) // It failed and was retried in the meantime.
 		Expect(testEnv.StartHub()).To(Succeed())
 		phase(ctx, name, fleetv1.RolloutSucceeded)
 		counted := posts(ctx, Default, path)

@@ -52,7 +52,7 @@ var _ = Describe("a stolen hub credential for a management cluster", func() {
 
 	DescribeTable("changes nothing of a pool or a control plane but our annotations",
 		func(ctx SpecContext, change, says string) {
-			for _, o := range objects.Owners {
+			for _, o := range objects.Groups {
 				err := patch(ctx, o, change)
 				if says == "" {
 					Expect(err).NotTo(HaveOccurred(), o.GetKind())

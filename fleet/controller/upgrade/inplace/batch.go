@@ -26,7 +26,7 @@ func nextBatch(machines []capi.Machine, observed []cluster.Machine, target strin
 		switch {
 		case m.InFlight, m.Requested, machines[i].Annotations[protocol.RequestKey] != "":
 			all = append(all, candidate{m.Name, 0})
-		case m.Proven.Good(), machines[i].Deleting:
+		case m.Verified.Good(), machines[i].Deleting:
 		case m.Unready == cluster.UnreadyBeforeRepair:
 			all = append(all, candidate{m.Name, 1})
 		case machines[i].Health().Good() && !machines[i].Paused:
@@ -46,7 +46,7 @@ func nextBatch(machines []capi.Machine, observed []cluster.Machine, target strin
 }
 
 // observeBatch returns the value of Plan.Only, and records the end of the last batch. A request keeps its machines.
-func observeBatch(u method.Upgrade, g workload.NodeGroup, o *cluster.Owner, size int) (only string) {
+func observeBatch(u method.Upgrade, g workload.NodeGroup, o *cluster.NodeGroup, size int) (only string) {
 	if u.Engine.Batches {
 		only = nextBatch(u.State.MachinesOf(g), o.Machines, o.Target, size)
 	}

@@ -17,7 +17,7 @@ import (
 // keep the control plane from starting. The health of the cluster covers unhealthy and deleted machines, and this file the other causes.
 
 // predictWaits sets PausedMachine and ForeignChange of a node group whose machines are observed.
-func predictWaits(u method.Upgrade, g workload.NodeGroup, o *cluster.Owner) {
+func predictWaits(u method.Upgrade, g workload.NodeGroup, o *cluster.NodeGroup) {
 	if u.Observation.Quorum != nil { // A repair cannot wait: the broken machine may be why a rollout does not finish.
 		return
 	}

@@ -41,20 +41,20 @@ func (Method) Inspect(ctx context.Context, u method.Upgrade) (o cluster.Observat
 
 // Prepare writes the permission, and removes or restores the annotations that the provider's orchestrators follow.
 func (Method) Prepare(ctx context.Context, u method.Upgrade, step cluster.Step) error {
-	g, _ := u.State.Group(step.Owner)
-	c, o := u.State.Cluster, drive.Owner{Meta: g.Meta, GVK: g.GVK}
+	g, _ := u.State.Group(step.Group)
+	c, o := u.State.Cluster, drive.NodeGroup{Meta: g.Meta, GVK: g.GVK}
 	switch step.Action { //nolint:exhaustive // the others are common to all methods, or belong to another one
 	case cluster.SetPermission:
 		return u.Writer.SetPermission(ctx, c, step.Until)
 	case cluster.RetireOwner:
 		return u.Writer.Retire(ctx, c, o)
 	case cluster.ReturnRelease:
-		return u.Writer.ReturnRelease(ctx, c, o, previousRelease(u, step.Owner))
+		return u.Writer.ReturnRelease(ctx, c, o, previousRelease(u, step.Group))
 	case cluster.ClearReleases:
 		if i := slices.IndexFunc(u.Groups, func(p fleetv1.UpgradeOwner) bool { return p.Kind == g.GVK.Kind && p.Name == g.Name }); i >= 0 {
 			o.Plan.ExpectedVersion = u.Groups[i].Version
 		}
-		return u.Writer.ClearReleases(ctx, c, o, machinesWithRelease(u, step.Owner))
+		return u.Writer.ClearReleases(ctx, c, o, machinesWithRelease(u, step.Group))
 	}
 	return fmt.Errorf("unknown action %q", step.Action)
 }
@@ -73,14 +73,14 @@ func (Method) Start(ctx context.Context, u method.Upgrade, g workload.NodeGroup)
 				return err
 			}
 		}
-		return u.Writer.Grant(ctx, u.State.Cluster, drive.Owner{Meta: g.Meta, GVK: g.GVK, Target: p.Target, Plan: plan, Goal: goal})
+		return u.Writer.Grant(ctx, u.State.Cluster, drive.NodeGroup{Meta: g.Meta, GVK: g.GVK, Target: p.Target, Plan: plan, Goal: goal})
 	}
 	return fmt.Errorf("%s is not planned", g.ID())
 }
 
 // Stop removes the target from a node group.
 func (Method) Stop(ctx context.Context, u method.Upgrade, g workload.NodeGroup) error {
-	return u.Writer.Withdraw(ctx, u.State.Cluster, drive.Owner{Meta: g.Meta, GVK: g.GVK})
+	return u.Writer.Withdraw(ctx, u.State.Cluster, drive.NodeGroup{Meta: g.Meta, GVK: g.GVK})
 }
 
 // Finish removes the permission, and the annotations of node groups and of the machines that the step names.
@@ -97,18 +97,18 @@ func (m Method) Cleanup(ctx context.Context, u method.Upgrade, now time.Time) (t
 	foreign := func(o capi.Meta) bool { return o.Annotations[protocol.HolderKey] != u.Writer.Holder.String() }
 	u.Object = &fleetv1.ClusterUpgrade{Spec: fleetv1.ClusterUpgradeSpec{Upgrade: (*fleetv1.PolicyUpgrade)(nil).Settings()}}
 	u.Object.Status.StartedAt = new(metav1.NewTime(now))
-	for _, g := range u.State.Owners {
+	for _, g := range u.State.Groups {
 		u.Groups = append(u.Groups, method.Planned(g, unknown, unknown))
 	}
 	u.Observation.Intent, u.Observation.StartedAt = policy.Withdraw, now
 	u.Observation = m.Observe(u)
-	for _, o := range u.Observation.Owners {
+	for _, o := range u.Observation.Groups {
 		for i, machine := range o.Machines {
 			o.Machines[i].Leftovers = machine.Leftovers && !foreign(machinesNamed(u, []string{machine.Name})[0].Meta)
 		}
 	}
 	step := cluster.Next(u.Observation, now)
-	switch g, _ := u.State.Group(step.Owner); step.Action { //nolint:exhaustive // Prepare has the rest
+	switch g, _ := u.State.Group(step.Group); step.Action { //nolint:exhaustive // Prepare has the rest
 	case cluster.ReleaseClaim:
 		return 0, nil
 	case cluster.None: // a machine is being refreshed, and its end is an event
@@ -116,17 +116,17 @@ func (m Method) Cleanup(ctx context.Context, u method.Upgrade, now time.Time) (t
 	case cluster.WithdrawOwner:
 		return method.RetryDelay, m.Stop(ctx, u, g)
 	case cluster.Settle:
-		own := slices.DeleteFunc(plannedGroups(u), func(o drive.Owner) bool { return foreign(o.Meta) })
+		own := slices.DeleteFunc(plannedGroups(u), func(o drive.NodeGroup) bool { return foreign(o.Meta) })
 		return method.RetryDelay, u.Writer.Settle(ctx, u.State.Cluster, own, machinesNamed(u, step.Machines))
 	}
 	return method.RetryDelay, m.Prepare(ctx, u, step)
 }
 
-func plannedGroups(u method.Upgrade) []drive.Owner {
-	var all []drive.Owner
+func plannedGroups(u method.Upgrade) []drive.NodeGroup {
+	var all []drive.NodeGroup
 	for _, p := range u.Groups {
 		if g, found := u.State.Group(p.Kind + "/" + p.Name); found {
-			all = append(all, drive.Owner{Meta: g.Meta, GVK: g.GVK})
+			all = append(all, drive.NodeGroup{Meta: g.Meta, GVK: g.GVK})
 		}
 	}
 	return all
@@ -145,7 +145,7 @@ func machinesNamed(u method.Upgrade, names []string) []capi.Machine {
 // previousRelease is the release that was removed from a node group.
 func previousRelease(u method.Upgrade, id string) string {
 	for _, orders := range u.Observation.ProviderOrders {
-		if orders.Owner == id {
+		if orders.Group == id {
 			return orders.Previous
 		}
 	}

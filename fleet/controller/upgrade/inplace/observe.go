@@ -35,15 +35,15 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 		o.RefusedClass = u.State.Cluster.Class
 	}
 	for _, p := range u.Groups {
-		owner, _ := observeGroup(u, p)
-		o.Owners = append(o.Owners, owner)
+		group, _ := observeGroup(u, p)
+		o.Groups = append(o.Groups, group)
 	}
 	o.ForeignMachine, o.ProviderOrders = foreignMachine(u.State), providerOrders(u.Object, u.State)
 	return o
 }
 
 // observeGroup returns the state of a node group, and the plan that it should have.
-func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, protocol.Plan) {
+func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.NodeGroup, protocol.Plan) {
 	plan := planFor(u, p)
 	g, o := u.ObserveGroup(p)
 	if !o.Present {
@@ -107,7 +107,7 @@ func wasInProgress(s *fleetv1.ClusterUpgradeStatus, machine string) bool {
 }
 
 // seeRequest compares a node group with its upgrade request. The engine removes the target when it has finished, and the hub the holder.
-func seeRequest(o cluster.Owner) stored.WriteEvent {
+func seeRequest(o cluster.NodeGroup) stored.WriteEvent {
 	switch {
 	case o.InProgress():
 		return stored.WritePresent
@@ -150,7 +150,7 @@ func newMachine(m capi.Machine, v verifier, paused bool) cluster.Machine {
 	verdict, release := v.verify(m)
 	return cluster.Machine{
 		Name:        m.Name,
-		Proven:      method.Verdict(verdict),
+		Verified:    method.Verdict(verdict),
 		InFlight:    marks.InFlight(attempt) || !repeatEnds.IsZero(),
 		EndsBy:      policy.Later(attemptEnds(m, attempt, paused), repeatEnds),
 		Requested:   marks.HasTo,
@@ -178,7 +178,7 @@ func attemptEnds(m capi.Machine, a protocol.Attempt, paused bool) time.Time {
 }
 
 // isPreparing reports whether the engine drains the node of a machine, or pauses before its next attempt.
-func isPreparing(m capi.Machine, marks protocol.Marks, a protocol.Attempt) bool {
+func isPreparing(m capi.Machine, marks protocol.Annotations, a protocol.Attempt) bool {
 	_, drains := m.Annotations[protocol.DrainKey]
 	hasStarted := drains || !a.FailedAt.IsZero()
 	return marks.HasTo && hasStarted && !marks.InFlight(a) && !a.Quarantined && !m.Paused

@@ -24,7 +24,7 @@ func foreignMachine(w workload.ClusterState) string {
 // providerOrders returns the instructions for a provider's controllers on the node groups of a cluster.
 func providerOrders(cu *fleetv1.ClusterUpgrade, w workload.ClusterState) []cluster.ProviderOrders {
 	var all []cluster.ProviderOrders
-	for _, o := range w.Owners {
+	for _, o := range w.Groups {
 		all = append(all, ordersOf(cu, o, w.MachinesOf(o)))
 	}
 	return all
@@ -33,7 +33,7 @@ func providerOrders(cu *fleetv1.ClusterUpgrade, w workload.ClusterState) []clust
 func ordersOf(cu *fleetv1.ClusterUpgrade, o workload.NodeGroup, machines []capi.Machine) cluster.ProviderOrders {
 	marks := protocol.Provider.Read(o.Annotations)
 	orders := cluster.ProviderOrders{
-		Owner: o.ID(), HasTo: marks.HasTo, Status: marks.Status, Release: marks.Release, CanReturn: len(machines) > 0,
+		Group: o.ID(), HasTo: marks.HasTo, Status: marks.Status, Release: marks.Release, CanReturn: len(machines) > 0,
 	}
 	for _, p := range cu.Status.Owners {
 		if p.Kind == o.GVK.Kind && p.Name == o.Name {

@@ -17,7 +17,7 @@ import (
 // refreshAgain implements refreshedAfter. Nothing records when a machine was refreshed, so an existing record
 // proves nothing (invariant "Unknown is never success"). The records are removed first; a machine that has one
 // after that was refreshed.
-func refreshAgain(cu *fleetv1.ClusterUpgrade, o *cluster.Owner) {
+func refreshAgain(cu *fleetv1.ClusterUpgrade, o *cluster.NodeGroup) {
 	after := cu.Spec.Upgrade.RefreshedAfter
 	cleared := slices.ContainsFunc(cu.Status.Owners, func(p fleetv1.OwnerProgress) bool {
 		return p.Kind == o.Kind && p.Name == o.Name && p.ClearedAt != nil
@@ -27,8 +27,8 @@ func refreshAgain(cu *fleetv1.ClusterUpgrade, o *cluster.Owner) {
 	}
 	o.RefreshAgain = true
 	for i := range o.Machines {
-		if m := &o.Machines[i]; m.Proven.Status != cluster.False {
-			m.Proven = cluster.Verdict{Status: cluster.False, Message: "machine " + m.Name + " is not known to have been refreshed " +
+		if m := &o.Machines[i]; m.Verified.Status != cluster.False {
+			m.Verified = cluster.Verdict{Status: cluster.False, Message: "machine " + m.Name + " is not known to have been refreshed " +
 				"after " + after.UTC().Format(time.RFC3339) + " (refreshedAfter)"}
 		}
 	}
@@ -37,7 +37,7 @@ func refreshAgain(cu *fleetv1.ClusterUpgrade, o *cluster.Owner) {
 // machinesWithRelease returns the machines of a node group that were refreshed to its target.
 func machinesWithRelease(u method.Upgrade, id string) []capi.Machine {
 	var names []string
-	for _, o := range u.Observation.Owners {
+	for _, o := range u.Observation.Groups {
 		for _, m := range o.Machines {
 			if o.ID() == id && m.Release == o.Target {
 				names = append(names, m.Name)
@@ -56,14 +56,14 @@ func requireSameKubelet(machines []cluster.Machine, expected string) (behind str
 	}
 	newest := map[string]string{}
 	for _, m := range machines {
-		if m.Proven.Good() && (newest[m.Architecture] == "" || version.Fits(m.Kubelet, newest[m.Architecture])) {
+		if m.Verified.Good() && (newest[m.Architecture] == "" || version.Fits(m.Kubelet, newest[m.Architecture])) {
 			newest[m.Architecture] = m.Kubelet
 		}
 	}
 	for i, m := range machines {
-		if n := newest[m.Architecture]; m.Proven.Good() && m.Kubelet != n {
+		if n := newest[m.Architecture]; m.Verified.Good() && m.Kubelet != n {
 			behind = n
-			machines[i].Proven = cluster.Verdict{
+			machines[i].Verified = cluster.Verdict{
 				Status:  cluster.False,
 				Message: "machine " + m.Name + " runs kubelet " + m.Kubelet + ", its peers run " + n,
 			}

@@ -13,12 +13,12 @@ import (
 
 // verifier applies the engine's rule, capi.Machine.Runs, to the machines of one node group.
 type verifier struct {
-	group         *cluster.Owner
+	group         *cluster.NodeGroup
 	goal          protocol.Goal
 	nodeRevisions map[string]string
 }
 
-func newVerifier(u method.Upgrade, group *cluster.Owner, goal protocol.Goal) verifier {
+func newVerifier(u method.Upgrade, group *cluster.NodeGroup, goal protocol.Goal) verifier {
 	return verifier{group: group, goal: goal, nodeRevisions: u.NodeRevisions}
 }
 

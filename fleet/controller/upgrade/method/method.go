@@ -133,8 +133,8 @@ func Planned(g workload.NodeGroup, target, version string) fleetv1.UpgradeOwner 
 }
 
 // ObserveGroup finds a planned node group, and returns the observation that all methods share.
-func (u Upgrade) ObserveGroup(p fleetv1.UpgradeOwner) (workload.NodeGroup, cluster.Owner) {
-	o := cluster.Owner{Kind: p.Kind, Name: p.Name, Role: cluster.Role(p.Role), Target: p.Target, Version: p.Version}
+func (u Upgrade) ObserveGroup(p fleetv1.UpgradeOwner) (workload.NodeGroup, cluster.NodeGroup) {
+	o := cluster.NodeGroup{Kind: p.Kind, Name: p.Name, Role: cluster.Role(p.Role), Target: p.Target, Version: p.Version}
 	previous := u.Progress(o)
 	o.GrantedAt, o.Write = fleetv1.Instant(previous.GrantedAt), stored.LoadWrite(&u.Object.Status, previous)
 	o.MovedAt = fleetv1.Instant(u.Object.Status.LastProgressAt) // The status lists only some machines.
@@ -176,7 +176,7 @@ func (u Upgrade) AllowsSingleControlPlane() bool {
 }
 
 // Progress returns the stored progress of a node group.
-func (u Upgrade) Progress(o cluster.Owner) fleetv1.OwnerProgress {
+func (u Upgrade) Progress(o cluster.NodeGroup) fleetv1.OwnerProgress {
 	for _, p := range u.Object.Status.Owners {
 		if p.Kind == o.Kind && p.Name == o.Name {
 			return p
@@ -191,8 +191,8 @@ func Verdict(v capi.Verdict) cluster.Verdict {
 }
 
 // Unfinished reports whether a node group that still exists is not upgraded yet.
-func Unfinished(groups []cluster.Owner) bool {
-	return slices.ContainsFunc(groups, func(g cluster.Owner) bool { return !g.Gone && !g.Upgraded() })
+func Unfinished(groups []cluster.NodeGroup) bool {
+	return slices.ContainsFunc(groups, func(g cluster.NodeGroup) bool { return !g.Gone && !g.Upgraded() })
 }
 
 // setsTopologyImage reports whether the target has a ClusterClass or variables for the cluster.

@@ -87,7 +87,7 @@ const neverFinishesAdvice = "Use a release of Cluster API that fixes its issue 1
 // neverFinishes describes a pool that has its version, and that Cluster API still reports as upgrading; empty if
 // there is none.
 func neverFinishes(state *workload.ClusterState) string {
-	for _, g := range state.Owners {
+	for _, g := range state.Groups {
 		kubelets := slices.Sorted(maps.Keys(state.Kubelets(g)))
 		other := slices.IndexFunc(kubelets, func(runs string) bool { return runs != g.Version })
 		older := slices.ContainsFunc(kubelets, func(runs string) bool {

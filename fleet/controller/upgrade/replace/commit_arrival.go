@@ -21,7 +21,7 @@ func versionPart(group string) string { return "the version of " + group }
 // missingParts returns CommitStatus.Missing for the cluster as it is now.
 func missingParts(u method.Upgrade) []string {
 	parts, target := missingInTopology(u), u.Groups[0].Version
-	for _, g := range u.State.Owners {
+	for _, g := range u.State.Groups {
 		if !version.SpecFits(g.Version, target) {
 			parts = append(parts, versionPart(g.ID()))
 		}
@@ -51,7 +51,7 @@ func arrivedPart(u method.Upgrade) string {
 			return part + " has changed to the target"
 		}
 	}
-	for _, g := range u.State.Owners {
+	for _, g := range u.State.Groups {
 		if part := arrivedInGroup(u, g); part != "" {
 			return part
 		}

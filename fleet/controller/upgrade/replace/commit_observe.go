@@ -111,7 +111,7 @@ func missingInSpecs(u method.Upgrade) string {
 
 // missingImage describes a node group whose machine template lacks an image of the target; empty if there is none.
 func missingImage(u method.Upgrade) string {
-	for _, g := range u.State.Owners {
+	for _, g := range u.State.Groups {
 		if (group{NodeGroup: g, upgrade: u}).lacksImages() {
 			return "the machine template of " + g.ID() + " lacks the new image"
 		}

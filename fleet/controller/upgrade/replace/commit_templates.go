@@ -26,13 +26,13 @@ func inspectTemplates(ctx context.Context, u method.Upgrade, c *cluster.Commit) 
 	case c.Restores:
 		c.Restores, err = clusterHasCommit(ctx, u)
 	case len(u.Object.Spec.ClusterAPI.MarkedValues()) == 0:
-	case c.Phase == cluster.CommitApplied && u.Object.Status.Phase == fleetv1.UpgradeFailed && !method.Unfinished(u.Observation.Owners):
+	case c.Phase == cluster.CommitApplied && u.Object.Status.Phase == fleetv1.UpgradeFailed && !method.Unfinished(u.Observation.Groups):
 		return inspectRecovered(ctx, u, c)
 	case c.Phase == cluster.CommitPushed && c.Missing == "", c.Phase == cluster.CommitApplied && mayBeRolledBack(u):
-		all, err := readConfigs(ctx, u, u.State.Owners)
+		all, err := readConfigs(ctx, u, u.State.Groups)
 		c.Missing = all.previousValue(u, u.Object.Status.Commit.PreviousValues)
 		return err
-	case c.Phase == cluster.CommitNone && c.Problem.Reason == "" && u.Object.Spec.Repository != nil && !method.Unfinished(u.Observation.Owners):
+	case c.Phase == cluster.CommitNone && c.Problem.Reason == "" && u.Object.Spec.Repository != nil && !method.Unfinished(u.Observation.Groups):
 		return inspectUncommitted(ctx, u, c)
 	}
 	return err
@@ -51,14 +51,14 @@ func inspectRecovered(ctx context.Context, u method.Upgrade, c *cluster.Commit) 
 // mayBeRolledBack reports whether the templates are read again after the sync: when they have their previous names, as after a Helm
 // rollback, and before the success.
 func mayBeRolledBack(u method.Upgrade) bool {
-	return lacksNewTemplates(u) || !method.Unfinished(u.Observation.Owners)
+	return lacksNewTemplates(u) || !method.Unfinished(u.Observation.Groups)
 }
 
 // clusterHasCommit reports whether the cluster has each marked value, and its machine templates none that the commit replaces.
 // The specs must have the target.
 func clusterHasCommit(ctx context.Context, u method.Upgrade) (bool, error) {
 	unverified := slices.DeleteFunc(slices.Clone(u.Repository.Markers), func(m commit.Marker) bool { return showsInSpecs(u, m) })
-	all, err := readConfigs(ctx, u, u.State.Owners)
+	all, err := readConfigs(ctx, u, u.State.Groups)
 	if err != nil || slices.ContainsFunc(unverified, func(m commit.Marker) bool { return !all.have(m.Bare()) }) {
 		return false, err
 	}
@@ -87,7 +87,7 @@ func inspectUncommitted(ctx context.Context, u method.Upgrade, c *cluster.Commit
 	current := slices.Concat(valuesAfter(u.Repository.Markers, nil, commit.Marker.Bare), slices.Collect(maps.Values(u.Object.Spec.Repository.Values)))
 	previous := append(slices.Sorted(maps.Values(u.Repository.VerifiedValues)), u.Repository.ReplacedValues...)
 	previous = slices.DeleteFunc(previous, func(v string) bool { return slices.Contains(current, v) })
-	all, err := readConfigs(ctx, u, u.State.Owners)
+	all, err := readConfigs(ctx, u, u.State.Groups)
 	if err != nil {
 		return err
 	}
@@ -113,7 +113,7 @@ func (all configs) previousValue(u method.Upgrade, previous []string) string {
 	current := slices.DeleteFunc(slices.Clone(u.Repository.Markers), func(m commit.Marker) bool {
 		return m.Version() != "" || slices.Contains(previous, m.Bare())
 	})
-	for _, g := range u.State.Owners {
+	for _, g := range u.State.Groups {
 		// The name of a template before its first rollout identifies no image. A tag, a label or a Secret may keep the same name.
 		searched := slices.DeleteFunc(slices.Clone(previous), func(v string) bool {
 			return v != g.Template.Name && slices.ContainsFunc(current, func(m commit.Marker) bool { return m.Extends(v) })
@@ -133,7 +133,7 @@ func (all configs) previousValue(u method.Upgrade, previous []string) string {
 // pools has no template, so a new image would never show there, and no machine lacks it.
 func lacksNewTemplates(u method.Upgrade) bool {
 	c := u.Object.Status.Commit
-	hasMachines := slices.ContainsFunc(u.State.Owners, func(g workload.NodeGroup) bool { return !g.Hosted() })
+	hasMachines := slices.ContainsFunc(u.State.Groups, func(g workload.NodeGroup) bool { return !g.Hosted() })
 	return c.OnlyTemplates && hasMachines && !u.State.TemplateChanged(c.Templates)
 }
 

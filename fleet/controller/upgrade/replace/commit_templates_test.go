@@ -30,7 +30,7 @@ func TestTheFirstNameOfATemplateMayStayInOtherFields(t *testing.T) {
 		g.Template.Name = tc.template
 		u := method.Upgrade{Repository: &method.Repository{}}
 		u.Repository.Markers = markers
-		u.State.Owners = []workload.NodeGroup{g}
+		u.State.Groups = []workload.NodeGroup{g}
 		all := configs{g.ID(): {{Value: tc.template}, {Value: tc.field}}}
 		if diff := cmp.Diff(tc.want, all.previousValue(u, []string{"workers", "os-1"})); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)

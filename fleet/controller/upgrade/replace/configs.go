@@ -86,10 +86,10 @@ func unseenValues(ctx context.Context, u method.Upgrade) (string, error) {
 	if u.Repository != nil && len(u.Object.Spec.ClusterAPI.MarkedValues()) > 0 {
 		values = append(values, markedValues(u)...)
 	}
-	if o := u.Observation; len(values) == 0 || o.ProvenSince.IsZero() || o.Claim.State == cluster.ClaimOurs {
+	if o := u.Observation; len(values) == 0 || o.VerifiedSince.IsZero() || o.Claim.State == cluster.ClaimOurs {
 		return "", nil
 	}
-	all, err := readConfigs(ctx, u, u.State.Owners)
+	all, err := readConfigs(ctx, u, u.State.Groups)
 	for _, id := range slices.Sorted(maps.Keys(all)) {
 		if found, _ := all[id].Find(nil, values); found != workload.HasNew {
 			unseen = append(unseen, id)
@@ -104,7 +104,7 @@ func unseenValues(ctx context.Context, u method.Upgrade) (string, error) {
 // emptyPools returns a suffix for the message of a success that names the pools in which no machine could show the kubelet.
 func emptyPools(u method.Upgrade) string {
 	var empty []string
-	for _, o := range u.Observation.Owners {
+	for _, o := range u.Observation.Groups {
 		if o.Present && !o.Gone && o.Role == cluster.Workers && o.Replicas == 0 {
 			empty = append(empty, o.ID())
 		}

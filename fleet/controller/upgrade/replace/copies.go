@@ -88,7 +88,7 @@ func wantedCopies(u method.Upgrade) (map[string]*unstructured.Unstructured, erro
 	owner := metav1.OwnerReference{APIVersion: u.Writer.Kinds.Cluster.GroupVersion().String(), Kind: "Cluster", Name: c.Name, UID: c.UID}
 	copies := map[string]*unstructured.Unstructured{}
 	var kinds []string
-	for _, g := range u.State.Owners {
+	for _, g := range u.State.Groups {
 		if own := nodeimage.Of(changes, g.ID()); len(own) > 0 {
 			copies[g.ID()] = nodeimage.Copy(u.Templates.Read[g.Template.Ref], own, owner)
 			kinds = append(kinds, capi.TemplateKind(g.Template.Ref))
@@ -101,7 +101,7 @@ func wantedCopies(u method.Upgrade) (map[string]*unstructured.Unstructured, erro
 }
 
 // imageRefusal returns why the images of the target cannot be written; empty if they can, or if no write is due.
-func imageRefusal(u method.Upgrade, groups []cluster.Owner) string {
+func imageRefusal(u method.Upgrade, groups []cluster.NodeGroup) string {
 	if len(u.Object.Spec.ClusterAPI.ImageList()) == 0 || !writeIsDue(u, groups) {
 		return ""
 	}

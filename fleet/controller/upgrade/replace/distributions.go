@@ -21,7 +21,7 @@ func stuckRebuild(state *workload.ClusterState) cluster.Blocker {
 	if !c.Topology.Failed() || !strings.Contains(c.Topology.Message, "to determine version") {
 		return cluster.Blocker{}
 	}
-	for _, g := range state.Owners {
+	for _, g := range state.Groups {
 		if !g.ControlPlane && release.ChangesOnlyBuild(g.Version, c.TopologyVersion) {
 			return cluster.Blocker{
 				Cause: fmt.Sprintf("Cluster API cannot order the builds %s and %s, so it neither upgrades nor scales the workers", g.Version, c.TopologyVersion),

@@ -72,7 +72,7 @@ type refused struct {
 // refusal returns why the next node group cannot be upgraded; empty if it can, or if an earlier one is in progress.
 func refusal(ctx context.Context, u method.Upgrade) (refused, error) {
 	var outdated []group
-	for _, o := range u.Observation.Owners {
+	for _, o := range u.Observation.Groups {
 		switch g, _ := plannedGroup(u, o.ID()); {
 		case o.Replacement.Spec == cluster.SpecRollingOut && len(outdated) == 0:
 			return refused{}, nil
@@ -103,7 +103,7 @@ func firstRefusal(ctx context.Context, u method.Upgrade, outdated []group, check
 }
 
 func missingTemplate(ctx context.Context, u method.Upgrade, outdated []group) (string, error) {
-	var writes []drive.Owner
+	var writes []drive.NodeGroup
 	for _, g := range outdated {
 		writes = append(writes, g.writable())
 	}
@@ -148,7 +148,7 @@ func unmetPrecondition(ctx context.Context, u method.Upgrade, outdated []group) 
 		return why, nil
 	}
 	u.State.RegisteredVariables = workload.VariableFields(u.Object.Spec.ClusterAPI)
-	if !cluster.Started(u.Observation.Owners) {
+	if !cluster.Started(u.Observation.Groups) {
 		target := model.Target(fleetv1.Target{Version: u.Groups[0].Version, ClusterAPI: u.Object.Spec.ClusterAPI})
 		if w := model.ReplacementRefusal(new(inventory.Status("", u.State.WithoutDeletedPools())), target); w.Reason != "" {
 			return w.Message, nil
@@ -199,9 +199,9 @@ func describeRevert(ctx context.Context, u method.Upgrade, id string) (string, e
 	case c.Class != "" && g.versionWritten() && !variablesWritten(u):
 		return describeVariableRevert(ctx, u)
 	case c.Class != "" && g.versionWritten():
-		object, field, value = drive.Owner{Meta: c.Meta, GVK: u.Writer.Kinds.Cluster}, u.Writer.ClassField(), c.Class
+		object, field, value = drive.NodeGroup{Meta: c.Meta, GVK: u.Writer.Kinds.Cluster}, u.Writer.ClassField(), c.Class
 	case c.Class != "":
-		object, field, value = drive.Owner{Meta: c.Meta, GVK: u.Writer.Kinds.Cluster}, capi.VersionField("Cluster"), c.TopologyVersion
+		object, field, value = drive.NodeGroup{Meta: c.Meta, GVK: u.Writer.Kinds.Cluster}, capi.VersionField("Cluster"), c.TopologyVersion
 	case g.versionWritten():
 		field, value = append(slices.Clone(g.Template.Field), "name"), g.Template.Name
 	}

@@ -14,13 +14,13 @@ import (
 
 // missingLater names a ClusterClass or a machine template of a later step that does not exist, before the first write of this one.
 func missingLater(ctx context.Context, u method.Upgrade, groups []group) (string, error) {
-	if cluster.Started(u.Observation.Owners) {
+	if cluster.Started(u.Observation.Groups) {
 		return "", nil
 	}
 	for _, target := range u.Object.Spec.LaterSteps {
 		later, object := u, *u.Object
 		object.Spec.ClusterAPI, later.Object = &target, &object
-		var writes []drive.Owner
+		var writes []drive.NodeGroup
 		for _, g := range groups {
 			g.upgrade = later
 			writes = append(writes, g.writable())

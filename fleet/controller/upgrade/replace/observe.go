@@ -41,7 +41,7 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	var rolling []group
 	for _, p := range u.Groups {
 		g := newGroup(u, p)
-		o.Owners = append(o.Owners, g.observed)
+		o.Groups = append(o.Groups, g.observed)
 		g.adjustLimits(&o)
 		o.Drain = g.oldestDrain(o.Drain)
 		o.Deletion = g.oldestDeletion(o.Deletion)
@@ -53,8 +53,8 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 			rolling = append(rolling, g)
 		}
 	}
-	undo := checkUndo(u, o.Owners)
-	o.Refused = cmp.Or(unheldReach(u, o.Owners), undo.refusal, imageRefusal(u, o.Owners), rebuildRefusal(u))
+	undo := checkUndo(u, o.Groups)
+	o.Refused = cmp.Or(unheldReach(u, o.Groups), undo.refusal, imageRefusal(u, o.Groups), rebuildRefusal(u))
 	o.Replacement.UndoWaits = undo.wait
 	o.Replacement.Halfway = halfwayVersion(u)
 	o.Replacement.TopologyPending = topologyPending(&u.State, &o)
@@ -81,11 +81,11 @@ func topologyPending(state *workload.ClusterState, o *cluster.Observation) bool 
 		return false
 	case topology.Failed(), topology.BlockingHook() != "":
 		return true
-	case topology.Stale && o.ProvenSince.IsZero(): // releasing holds after the verification makes it stale again, without any effect
+	case topology.Stale && o.VerifiedSince.IsZero(): // releasing holds after the verification makes it stale again, without any effect
 		return true
 	}
 	// The last hooks are pending during the whole upgrade. Waiting for them before a held pool continues would never end.
-	return !method.Unfinished(o.Owners) && evidence.Hook(state) != ""
+	return !method.Unfinished(o.Groups) && evidence.Hook(state) != ""
 }
 
 func awaitsLastHooks(state *workload.ClusterState) bool {
@@ -116,7 +116,7 @@ type group struct {
 	upgrade  method.Upgrade
 	planned  fleetv1.UpgradeOwner
 	machines []capi.Machine
-	observed cluster.Owner
+	observed cluster.NodeGroup
 }
 
 func newGroup(u method.Upgrade, p fleetv1.UpgradeOwner) group {
@@ -179,7 +179,7 @@ func (g group) specState(written bool) (state cluster.SpecState, ours bool) {
 	o, u := g.observed, g.upgrade
 	started := u.Observation.Claim.State == cluster.ClaimOurs && g.isOwn()
 	// Releasing a hold after the verification may change the generation, but not the machines. After a failure, any change is another client's.
-	releasing := !u.Observation.ProvenSince.IsZero() && u.Object.Status.Phase != fleetv1.UpgradeFailed
+	releasing := !u.Observation.VerifiedSince.IsZero() && u.Object.Status.Phase != fleetv1.UpgradeFailed
 	applied := o.HasVersion && (!g.SpecNotObserved || releasing)
 	switch {
 	case !written:
@@ -285,7 +285,7 @@ func (g group) observeRollout() cluster.GroupReplacement {
 		}
 	}
 	// Preflight checks keep Cluster API from adding a machine to a pool that is behind its control plane.
-	if behind := !version.SpecFits(g.Version, state.Owners[0].Version); behind && len(g.machines) <= g.observed.Replicas {
+	if behind := !version.SpecFits(g.Version, state.Groups[0].Version); behind && len(g.machines) <= g.observed.Replicas {
 		r.RollsOut = false
 	}
 	return r
@@ -302,7 +302,7 @@ func (g group) observeMachine(m capi.Machine, written bool) cluster.Machine {
 		m.SpecUpToDate = capi.False // it has the spec that is about to change
 	}
 	o := g.observed
-	is := cluster.Machine{Name: m.Name, Proven: method.Verdict(g.verify(m)), Kubelet: m.KubeletVersion, Architecture: m.Architecture}
+	is := cluster.Machine{Name: m.Name, Verified: method.Verdict(g.verify(m)), Kubelet: m.KubeletVersion, Architecture: m.Architecture}
 	current := g.isTarget(m.Version) && m.SpecUpToDate != capi.False
 	switch health, waits := m.Health(), !g.ControlPlane && (o.Held || !written); {
 	case current:
@@ -311,7 +311,7 @@ func (g group) observeMachine(m capi.Machine, written bool) cluster.Machine {
 	case waits && !m.Deleting && health.Status == capi.False:
 		is.LastError = health.Message
 	}
-	is.InFlight = written && !is.Proven.Good() && (current || m.Deleting)
+	is.InFlight = written && !is.Verified.Good() && (current || m.Deleting)
 	return is
 }
 
@@ -328,10 +328,10 @@ func (g group) verify(m capi.Machine) capi.Verdict {
 }
 
 // verified reports whether a node group has exactly the desired number of machines, all verified.
-func verified(o cluster.Owner) bool {
+func verified(o cluster.NodeGroup) bool {
 	if o.Summary != nil {
 		return o.Summary.Verdict.Good()
 	}
-	unverified := func(m cluster.Machine) bool { return !m.Proven.Good() }
+	unverified := func(m cluster.Machine) bool { return !m.Verified.Good() }
 	return len(o.Machines) == o.Replicas && o.Health.Status != cluster.False && !slices.ContainsFunc(o.Machines, unverified)
 }

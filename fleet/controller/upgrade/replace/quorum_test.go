@@ -61,7 +61,7 @@ func TestK0sNamesItsPlanOnlyInPlace(t *testing.T) {
 func TestAStuckRebuildGetsThePatchOfItsPool(t *testing.T) {
 	pool := workload.NodeGroup{Namespace: "shop", Name: "eu-md", Version: "v1.33.4+rke2r1"}
 	pool.GVK.Kind = "MachineDeployment"
-	state := &workload.ClusterState{Owners: []workload.NodeGroup{pool}}
+	state := &workload.ClusterState{Groups: []workload.NodeGroup{pool}}
 	state.Cluster.TopologyVersion = "v1.33.4+rke2r2"
 	state.Cluster.Topology.Reason = "ReconcileFailed"
 	state.Cluster.Topology.Message = "error computing the desired state of the Cluster topology: failer to determine version v1.33.4+rke2r1 order"

@@ -30,14 +30,14 @@ const (
 )
 
 // unheldReach returns why the next write must not be made, if it can reach a pool that nothing would hold; otherwise it is empty.
-func unheldReach(u method.Upgrade, groups []cluster.Owner) string {
+func unheldReach(u method.Upgrade, groups []cluster.NodeGroup) string {
 	if !together(u) || !writeIsDue(u, groups) {
 		return ""
 	}
 	if why := u.State.VariableRefusal(u.Object.Spec.ClusterAPI); why != "" {
 		return why
 	}
-	for _, g := range u.State.Owners {
+	for _, g := range u.State.Groups {
 		// checkMachinePools covers the values of a commit.
 		if g.GVK.Kind == capi.MachinePoolKind && changesClass(u) && reachOf(u, g) == atOnce {
 			return fmt.Sprintf("ClusterClass %s would reach %s at once, because it has that version already, and its node image can be neither "+
@@ -52,11 +52,11 @@ func unheldReach(u method.Upgrade, groups []cluster.Owner) string {
 	return ""
 }
 
-func writeIsDue(u method.Upgrade, groups []cluster.Owner) bool {
+func writeIsDue(u method.Upgrade, groups []cluster.NodeGroup) bool {
 	if c := u.Observation.Replacement.Commit; c != nil {
 		return c.Phase == cluster.CommitDue
 	}
-	return slices.ContainsFunc(groups, func(o cluster.Owner) bool { return o.Replacement.Spec == cluster.SpecOutdated })
+	return slices.ContainsFunc(groups, func(o cluster.NodeGroup) bool { return o.Replacement.Spec == cluster.SpecOutdated })
 }
 
 func reachOf(u method.Upgrade, g workload.NodeGroup) reach {

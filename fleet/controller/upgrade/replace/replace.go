@@ -87,7 +87,7 @@ func (Method) Prepare(ctx context.Context, u method.Upgrade, step cluster.Step) 
 	if step.Action == cluster.DisownPools {
 		return u.Writer.DisownPools(ctx, u.State.Cluster)
 	}
-	if g, found := u.State.Group(step.Owner); found && step.Action == cluster.RefillPool {
+	if g, found := u.State.Group(step.Group); found && step.Action == cluster.RefillPool {
 		return releaseHold(ctx, u, g)
 	}
 	i := slices.IndexFunc(u.State.Machines, func(m capi.Machine) bool { return slices.Contains(step.Machines, m.Name) })
@@ -129,13 +129,13 @@ func (Method) Stop(ctx context.Context, u method.Upgrade, g workload.NodeGroup) 
 
 // Finish removes one obsolete hold, or one of the annotations that mark the upgrade's writes.
 func (Method) Finish(ctx context.Context, u method.Upgrade, step cluster.Step) error {
-	if g, found := u.State.Group(step.Owner); found { // The upgrade continues, and needs its other annotations.
+	if g, found := u.State.Group(step.Group); found { // The upgrade continues, and needs its other annotations.
 		return releaseHold(ctx, u, g)
 	}
 	if u.Observation.Replacement.ObsoleteRecord { // first, because removing a deferral makes the topology stale
 		return u.Writer.ForgetVariables(ctx, u.State.Cluster)
 	}
-	for _, o := range u.Observation.Owners {
+	for _, o := range u.Observation.Groups {
 		if g, found := u.State.Group(o.ID()); found && holdMustGo(u, o) {
 			return releaseHold(ctx, u, g)
 		}
@@ -147,7 +147,7 @@ func (Method) Finish(ctx context.Context, u method.Upgrade, step cluster.Step) e
 	return err
 }
 
-func holdMustGo(u method.Upgrade, o cluster.Owner) bool {
+func holdMustGo(u method.Upgrade, o cluster.NodeGroup) bool {
 	return o.HasObsoleteHold() || o.HoldBlocksDeletion(u.State.Cluster.Deleting)
 }
 
@@ -155,7 +155,7 @@ func holdMustGo(u method.Upgrade, o cluster.Owner) bool {
 // for a control plane: the next upgrade does.
 func (Method) Cleanup(ctx context.Context, u method.Upgrade, _ time.Time) (time.Duration, error) {
 	state := u.State
-	for _, g := range state.Owners {
+	for _, g := range state.Groups {
 		switch {
 		case !marks(u, g.Meta) && !marks(u, state.Cluster.Meta), !mayContinue(state, g):
 		case g.Summary == nil:
@@ -170,8 +170,8 @@ func (Method) Cleanup(ctx context.Context, u method.Upgrade, _ time.Time) (time.
 	if wrote, err := unmark(ctx, u); wrote {
 		return method.RetryDelay, err
 	}
-	if i := slices.IndexFunc(state.Owners, state.HoldIsObsolete); i >= 0 {
-		return method.RetryDelay, releaseHold(ctx, u, state.Owners[i])
+	if i := slices.IndexFunc(state.Groups, state.HoldIsObsolete); i >= 0 {
+		return method.RetryDelay, releaseHold(ctx, u, state.Groups[i])
 	}
 	if u.Writer.Unclaimed && state.MayDisownPools() { // otherwise that follows the release of the claim
 		return method.RetryDelay, u.Writer.DisownPools(ctx, state.Cluster)
@@ -200,8 +200,8 @@ func unmark(ctx context.Context, u method.Upgrade) (bool, error) {
 	if g, found := u.State.ObsoleteTemplateRecord(); found {
 		return true, u.Writer.ForgetTemplate(ctx, u.State.Cluster, writable(g))
 	}
-	objects := []drive.Owner{{Meta: u.State.Cluster.Meta, GVK: u.Writer.Kinds.Cluster}}
-	for _, g := range u.State.Owners {
+	objects := []drive.NodeGroup{{Meta: u.State.Cluster.Meta, GVK: u.Writer.Kinds.Cluster}}
+	for _, g := range u.State.Groups {
 		objects = append(objects, writable(g))
 	}
 	for _, o := range objects {
@@ -230,10 +230,10 @@ func plannedGroup(u method.Upgrade, id string) (group, bool) {
 	return group{}, false
 }
 
-func writable(g workload.NodeGroup) drive.Owner { return drive.Owner{Meta: g.Meta, GVK: g.GVK} }
+func writable(g workload.NodeGroup) drive.NodeGroup { return drive.NodeGroup{Meta: g.Meta, GVK: g.GVK} }
 
-func (g group) writable() drive.Owner {
-	return drive.Owner{Meta: g.Meta, GVK: g.GVK, Template: g.newTemplate()}
+func (g group) writable() drive.NodeGroup {
+	return drive.NodeGroup{Meta: g.Meta, GVK: g.GVK, Template: g.newTemplate()}
 }
 
 // wanted returns the target to write. A version that is newer than the target stays, unless a rollback undoes it.

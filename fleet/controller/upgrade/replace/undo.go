@@ -36,8 +36,8 @@ func (g group) joinedAfter(previous string) string {
 type undoCheck struct{ refusal, wait string }
 
 // checkUndo checks the next node group that gets its target.
-func checkUndo(u method.Upgrade, groups []cluster.Owner) undoCheck {
-	i := slices.IndexFunc(groups, func(o cluster.Owner) bool { return !o.Gone && !o.Upgraded() })
+func checkUndo(u method.Upgrade, groups []cluster.NodeGroup) undoCheck {
+	i := slices.IndexFunc(groups, func(o cluster.NodeGroup) bool { return !o.Gone && !o.Upgraded() })
 	if i < 0 || groups[i].Replacement.Undoes == "" || groups[i].Replacement.Spec != cluster.SpecOutdated {
 		return undoCheck{}
 	}
@@ -72,7 +72,7 @@ func (g group) checkAbort() undoCheck {
 // checkControlPlaneOf lets a pool return only under a control plane that has finished and is healthy.
 func checkControlPlaneOf(pool group) undoCheck {
 	state := pool.upgrade.State
-	cp := state.Owners[0]
+	cp := state.Groups[0]
 	unhealthy := func(m capi.Machine) bool { return !m.Health().Good() }
 	switch {
 	case !state.Idle(cp):

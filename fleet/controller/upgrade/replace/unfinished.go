@@ -23,14 +23,14 @@ import (
 // refusalOfWrite returns why the next write cannot be made. Where the holds of an earlier upgrade are the cause, it names the choices.
 func refusalOfWrite(ctx context.Context, u method.Upgrade, outdated []group) (string, error) {
 	state, c := u.State, u.State.Cluster
-	if c.Class == "" || outdated[0].versionWritten() || !state.HasTopology(state.Owners[0]) {
+	if c.Class == "" || outdated[0].versionWritten() || !state.HasTopology(state.Groups[0]) {
 		return dryRun(ctx, u, outdated)
 	}
 	earlier, next := c.TopologyVersion, outdated[0].observed.Version
-	if i := slices.IndexFunc(state.Owners, func(g workload.NodeGroup) bool { return pausedHalfway(state, g) }); i >= 0 {
+	if i := slices.IndexFunc(state.Groups, func(g workload.NodeGroup) bool { return pausedHalfway(state, g) }); i >= 0 {
 		return fmt.Sprintf("an earlier upgrade stopped while %s was being upgraded to %s. Cluster API has no safe way to start %s before "+
 			"that pool has finished. Either skip this cluster, or release the hold of that pool alone, which installs %[2]s on its "+
-			"remaining machines even if that version is blocked: windlass status -n <namespace> has the command", state.Owners[i].ID(), earlier, next), nil
+			"remaining machines even if that version is blocked: windlass status -n <namespace> has the command", state.Groups[i].ID(), earlier, next), nil
 	}
 	why, err := dryRun(ctx, u, outdated)
 	if why == "" || !defersVersion(state) {
@@ -48,7 +48,7 @@ func halfwayVersion(u method.Upgrade) string {
 	if c.Class == "" || len(u.Groups) == 0 || !version.LaterMinor(u.Groups[0].Version, c.TopologyVersion) {
 		return ""
 	}
-	if defersVersion(state) || slices.ContainsFunc(state.Owners, func(g workload.NodeGroup) bool { return pausedHalfway(state, g) }) {
+	if defersVersion(state) || slices.ContainsFunc(state.Groups, func(g workload.NodeGroup) bool { return pausedHalfway(state, g) }) {
 		return c.TopologyVersion
 	}
 	return ""
@@ -57,7 +57,7 @@ func halfwayVersion(u method.Upgrade) string {
 // defersVersion reports whether a hold keeps spec.topology.version from a pool, and Cluster API therefore refuses another version.
 func defersVersion(state workload.ClusterState) bool {
 	isDeferred := func(g workload.NodeGroup) bool { return state.HoldOn(g).Any() && !state.HasTopology(g) }
-	return !skipsVersionCheck(state.Cluster) && slices.ContainsFunc(state.Owners, isDeferred)
+	return !skipsVersionCheck(state.Cluster) && slices.ContainsFunc(state.Groups, isDeferred)
 }
 
 // stuckOnEarlierVersion describes a control plane that is still upgrading, with a machine that has no Node. Even without its version check,
@@ -92,13 +92,13 @@ func (g group) machineWithoutNode() string {
 // only after that pool, and the hub releases a held pool only after the control plane.
 func revertedControlPlane(state *workload.ClusterState, rolling []group) cluster.Blocker {
 	cp := slices.IndexFunc(rolling, func(g group) bool { return g.ControlPlane && !state.HasTopology(g.NodeGroup) })
-	pool := slices.IndexFunc(state.Owners, func(g workload.NodeGroup) bool { return pausedHalfway(*state, g) })
+	pool := slices.IndexFunc(state.Groups, func(g workload.NodeGroup) bool { return pausedHalfway(*state, g) })
 	if cp < 0 || pool < 0 {
 		return cluster.Blocker{}
 	}
 	return cluster.Blocker{
 		Cause: fmt.Sprintf("%s was set back to %s, and Cluster API does not correct that while %s is partly upgraded",
-			rolling[cp].ID(), rolling[cp].Version, state.Owners[pool].ID()),
+			rolling[cp].ID(), rolling[cp].Version, state.Groups[pool].ID()),
 		Advice:         fmt.Sprintf("Set spec.version of %s to %s", rolling[cp].ID(), state.Cluster.TopologyVersion),
 		ActionRequired: true,
 	}

@@ -65,7 +65,7 @@ func keptMachines(u method.Upgrade) string {
 		return ""
 	}
 	var kept []string
-	for _, g := range u.State.Owners {
+	for _, g := range u.State.Groups {
 		old := func(m capi.Machine) bool {
 			return g.Owns(m) && policy.Later(m.Created, m.UpToDateSince).Add(clockSkew).Before(u.Object.CreationTimestamp.Time)
 		}

@@ -30,7 +30,7 @@ func (r *Reconciler) withdrawn(ctx context.Context, from client.Reader, m capi.M
 	if _, marked := m.Annotations[protocol.PlanKey]; !marked {
 		return r.yields(ctx, m.Annotations, m, c)
 	}
-	gvk, name := r.ownerOf(m, c)
+	gvk, name := r.groupOf(m, c)
 	if name == "" {
 		return false, nil
 	}
@@ -73,8 +73,8 @@ func requests(group map[string]string, m capi.Machine) bool {
 	return err == nil && plan.ByRevision && goal.RevisionTarget(m.Architecture) == target
 }
 
-// ownerOf returns the node group that can request a machine's upgrade. The name is empty if there is no supported node group.
-func (r *Reconciler) ownerOf(m capi.Machine, c capi.Cluster) (schema.GroupVersionKind, string) {
+// groupOf returns the node group that can request a machine's upgrade. The name is empty if there is no supported node group.
+func (r *Reconciler) groupOf(m capi.Machine, c capi.Cluster) (schema.GroupVersionKind, string) {
 	if !m.ControlPlane {
 		return r.Member.Kinds.MachineDeployment, m.Deployment
 	}
@@ -85,8 +85,8 @@ func (r *Reconciler) ownerOf(m capi.Machine, c capi.Cluster) (schema.GroupVersio
 	return gvk, c.ControlPlaneRef.Name
 }
 
-// machinesOfOwner returns the machines that may wait for a node group, if that node group has a request.
-func (r *Reconciler) machinesOfOwner(ctx context.Context, o *unstructured.Unstructured) []reconcile.Request {
+// machinesOfGroup returns the machines that may wait for a node group, if that node group has a request.
+func (r *Reconciler) machinesOfGroup(ctx context.Context, o *unstructured.Unstructured) []reconcile.Request {
 	if !protocol.Own.Read(o.GetAnnotations()).HasTo {
 		return nil
 	}

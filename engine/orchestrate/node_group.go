@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// Owner abstracts the differences between the kinds of node groups.
-type Owner interface {
+// NodeGroup abstracts the differences between the kinds of node groups.
+type NodeGroup interface {
 	// Subject reads an object of the kind.
 	Subject(o *unstructured.Unstructured) Subject
 	// Owns reports whether a machine of the subject's cluster belongs to the subject.

@@ -25,8 +25,8 @@ const (
 	NoRole Role = "None"
 )
 
-// Owner is a node group (a control plane, MachineDeployment or MachinePool) with its upgrade target.
-type Owner struct {
+// NodeGroup is a node group (a control plane, MachineDeployment or MachinePool) with its upgrade target.
+type NodeGroup struct {
 	// Kind and Name identify the object.
 	Kind, Name string
 	Role       Role
@@ -101,13 +101,13 @@ type Summary struct {
 }
 
 // Verified counts the machines that are verified.
-func (o Owner) Verified() int {
+func (o NodeGroup) Verified() int {
 	if o.Summary != nil {
 		return o.Summary.Verified
 	}
 	count := 0
 	for _, m := range o.Machines {
-		if m.Proven.Good() {
+		if m.Verified.Good() {
 			count++
 		}
 	}
@@ -115,10 +115,10 @@ func (o Owner) Verified() int {
 }
 
 // machinePool reports whether it is a pool that cannot be stopped.
-func (o Owner) machinePool() bool { return o.Role == Workers && o.Summary != nil }
+func (o NodeGroup) machinePool() bool { return o.Role == Workers && o.Summary != nil }
 
 // ID returns "Kind/Name", as used in Step.Owner.
-func (o Owner) ID() string { return o.Kind + "/" + o.Name }
+func (o NodeGroup) ID() string { return o.Kind + "/" + o.Name }
 
 // Machine is one machine of a node group.
 type Machine struct {
@@ -126,8 +126,8 @@ type Machine struct {
 	// RevisionTarget, such as revision=4002, is set if the machine gets that instead of the channel of its node group. It is only
 	// for messages.
 	RevisionTarget string
-	// Proven is the result of verifying the machine against this target (invariant "Unknown is never success").
-	Proven Verdict
+	// Verified is the result of verifying the machine against this target (invariant "Unknown is never success").
+	Verified Verdict
 	// InFlight means that a refresh was sent and has not finished. Requested means that the machine has an upgrade request.
 	InFlight, Requested bool
 	// EndsBy is when the current attempt times out, if known.
@@ -159,7 +159,7 @@ type Machine struct {
 }
 
 // next returns the node group to upgrade next. A pool that only lacks machines yields to the others.
-func (all nodeGroups) next() (Owner, bool) {
+func (all nodeGroups) next() (NodeGroup, bool) {
 	first := -1
 	for i := range all {
 		switch {
@@ -171,7 +171,7 @@ func (all nodeGroups) next() (Owner, bool) {
 		}
 	}
 	if first < 0 {
-		return Owner{}, false
+		return NodeGroup{}, false
 	}
 	return all[first], true
 }
@@ -183,17 +183,17 @@ func (all nodeGroups) nextMachine() string {
 	if !found {
 		return ""
 	}
-	if m, failed := find(o.Machines, func(m Machine) bool { return m.LastError != "" && !m.Proven.Good() }); failed {
+	if m, failed := find(o.Machines, func(m Machine) bool { return m.LastError != "" && !m.Verified.Good() }); failed {
 		return m.Name
 	}
-	if m, old := find(o.Machines, func(m Machine) bool { return !m.Proven.Good() }); old {
+	if m, old := find(o.Machines, func(m Machine) bool { return !m.Verified.Good() }); old {
 		return m.Name
 	}
 	return o.ID()
 }
 
 // lacksMachines reports whether a pool is unfinished only because machines are missing.
-func (o Owner) lacksMachines() bool {
+func (o NodeGroup) lacksMachines() bool {
 	if o.Role != Workers || o.Summary != nil || len(o.Machines) >= o.Replicas {
 		return false
 	}
@@ -202,10 +202,10 @@ func (o Owner) lacksMachines() bool {
 }
 
 // done reports whether the node group is upgraded and the evidence confirms it.
-func (o Owner) done() bool { return o.Upgraded() && o.Unverified == "" }
+func (o NodeGroup) done() bool { return o.Upgraded() && o.Unverified == "" }
 
 // Upgraded reports whether the method has nothing more to do for a node group. Only then is other evidence considered.
-func (o Owner) Upgraded() bool {
+func (o NodeGroup) Upgraded() bool {
 	if !o.Present || o.Deleting || o.hasPendingWork() || o.RefreshAgain || o.Health.Status == False {
 		return false
 	}
@@ -216,31 +216,31 @@ func (o Owner) Upgraded() bool {
 }
 
 // requested reports whether the node group already has everything that GrantOwner writes.
-func (o Owner) requested() bool {
+func (o NodeGroup) requested() bool {
 	return o.Ours && o.hasTarget() && !o.hasOutdatedPlan() && !o.Held
 }
 
-func (o Owner) hasOutdatedPlan() bool { return o.HasTo && !o.PlanMatches }
+func (o NodeGroup) hasOutdatedPlan() bool { return o.HasTo && !o.PlanMatches }
 
 // hasOwnRequest reports whether the node group has an in-place upgrade request of this upgrade.
-func (o Owner) hasOwnRequest() bool { return o.Ours && o.HasTo }
+func (o NodeGroup) hasOwnRequest() bool { return o.Ours && o.HasTo }
 
 // hasTarget reports whether the target of this upgrade is written, and not reached yet.
-func (o Owner) hasTarget() bool {
+func (o NodeGroup) hasTarget() bool {
 	return o.HasTo && o.To == o.Target || o.Replacement.Spec == SpecRollingOut
 }
 
 // hasPendingWork reports whether something is left to do for a node group, whatever state its machines are in.
-func (o Owner) hasPendingWork() bool {
+func (o NodeGroup) hasPendingWork() bool {
 	return o.HasTo || o.Replacement.Spec == SpecOutdated || o.Replacement.Spec == SpecRollingOut
 }
 
 // InProgress reports whether this upgrade has started a node group that is not done yet.
-func (o Owner) InProgress() bool { return o.Ours && o.hasPendingWork() }
+func (o NodeGroup) InProgress() bool { return o.Ours && o.hasPendingWork() }
 
 // needsRefresh reports whether a machine must be refreshed again, lacks the target release, or has it with a kubelet version
 // that does not match (invariant "Unknown is never success").
-func (o Owner) needsRefresh() bool {
+func (o NodeGroup) needsRefresh() bool {
 	want := o.Version
 	if o.AnyPatch {
 		want = version.MinorOf(want)
@@ -249,23 +249,23 @@ func (o Owner) needsRefresh() bool {
 }
 
 // anyMachine reports whether any machine matches the predicate.
-func (o Owner) anyMachine(is func(Machine) bool) bool { return slices.ContainsFunc(o.Machines, is) }
+func (o NodeGroup) anyMachine(is func(Machine) bool) bool { return slices.ContainsFunc(o.Machines, is) }
 
-func (o Owner) inFlight() (Machine, bool) { return find(o.Machines, Machine.inFlight) }
+func (o NodeGroup) inFlight() (Machine, bool) { return find(o.Machines, Machine.inFlight) }
 
-func (m Machine) unfinished() bool { return !m.Proven.Good() || m.InFlight || m.Requested }
+func (m Machine) unfinished() bool { return !m.Verified.Good() || m.InFlight || m.Requested }
 
 func (m Machine) inFlight() bool { return m.InFlight }
 
 // awaitsRefresh reports whether the machine has an upgrade request and has not started.
 func (m Machine) awaitsRefresh() bool { return m.Requested && !m.InFlight }
 
-type nodeGroups []Owner
+type nodeGroups []NodeGroup
 
 // inOrder returns the node groups to upgrade: the control plane, then MachineDeployments, then MachinePools, each sorted by
 // name.
 func (all nodeGroups) inOrder(order policy.Order) nodeGroups {
-	leftOut := func(o Owner) bool {
+	leftOut := func(o NodeGroup) bool {
 		if o.Role == ControlPlane {
 			return o.Gone || order == policy.WorkersOnly
 		}
@@ -274,7 +274,7 @@ func (all nodeGroups) inOrder(order policy.Order) nodeGroups {
 	if slices.ContainsFunc(all, leftOut) {
 		all = slices.DeleteFunc(slices.Clone(all), leftOut)
 	}
-	workers := func(o Owner) int {
+	workers := func(o NodeGroup) int {
 		switch {
 		case o.Role == ControlPlane:
 			return 0
@@ -283,13 +283,13 @@ func (all nodeGroups) inOrder(order policy.Order) nodeGroups {
 		}
 		return 1
 	}
-	return all.sorted(func(a, b Owner) int {
+	return all.sorted(func(a, b NodeGroup) int {
 		return cmp.Or(workers(a)-workers(b), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind))
 	})
 }
 
 // sorted returns a sorted copy, or the node groups themselves if they are in order.
-func (all nodeGroups) sorted(compare func(a, b Owner) int) nodeGroups {
+func (all nodeGroups) sorted(compare func(a, b NodeGroup) int) nodeGroups {
 	if !slices.IsSortedFunc(all, compare) {
 		all = slices.Clone(all)
 		slices.SortStableFunc(all, compare)
