@@ -18,9 +18,9 @@ const Group = "cluster.x-k8s.io"
 const (
 	ClusterNameLabel      = Group + "/cluster-name"
 	DeploymentNameLabel   = Group + "/deployment-name"
-	SetNameLabel          = Group + "/set-name"
+	setNameLabel          = Group + "/set-name"
 	ControlPlaneLabel     = Group + "/control-plane"
-	ControlPlaneNameLabel = Group + "/control-plane-name"
+	controlPlaneNameLabel = Group + "/control-plane-name"
 	PoolNameLabel         = Group + "/pool-name"
 	PausedAnnotation      = Group + "/paused"
 	// PausedByWindlass is the value of PausedAnnotation when Windlass has set it.

@@ -66,11 +66,11 @@ type Options struct {
 
 // Defaults of Options.
 const (
-	DefaultTimeout       = time.Minute
+	defaultTimeout       = time.Minute
 	DefaultStatusTimeout = 15 * time.Second
-	DefaultDialTimeout   = 10 * time.Second
+	defaultDialTimeout   = 10 * time.Second
 	DefaultIdle          = 30 * time.Second
-	DefaultPort          = 2380
+	defaultPort          = 2380
 )
 
 // Client connects to the nodes of all clusters of one management cluster. It is safe for concurrent use. Calls to the
@@ -86,11 +86,11 @@ type Client struct {
 
 // New returns a client. It opens no connection yet.
 func New(opts Options) *Client {
-	opts.Timeout = orDefault(opts.Timeout, DefaultTimeout)
+	opts.Timeout = orDefault(opts.Timeout, defaultTimeout)
 	opts.StatusTimeout = orDefault(opts.StatusTimeout, DefaultStatusTimeout)
-	opts.DialTimeout = orDefault(opts.DialTimeout, DefaultDialTimeout)
+	opts.DialTimeout = orDefault(opts.DialTimeout, defaultDialTimeout)
 	opts.Idle = orDefault(opts.Idle, DefaultIdle)
-	opts.Port = cmp.Or(opts.Port, DefaultPort)
+	opts.Port = cmp.Or(opts.Port, defaultPort)
 	return &Client{
 		opts: opts, pins: &pins{seen: map[Node]string{}},
 		workloads: map[types.NamespacedName]*workload{}, links: map[Node]*link{},

@@ -56,8 +56,8 @@ type DrainOptions struct {
 	Connect func(ctx context.Context, cluster types.NamespacedName) (kubernetes.Interface, error)
 }
 
-// DefaultDrainTimeout is the default of DrainOptions.Timeout.
-const DefaultDrainTimeout = 10 * time.Second
+// defaultDrainTimeout is the default of DrainOptions.Timeout.
+const defaultDrainTimeout = 10 * time.Second
 
 // DrainClient drains nodes of all clusters of one management cluster. It is safe for concurrent use.
 type DrainClient struct{ opts DrainOptions }
@@ -68,7 +68,7 @@ func NewDrainClient(opts DrainOptions) *DrainClient {
 		opts.MayWrite = func() error { return nil }
 	}
 	if opts.Timeout <= 0 {
-		opts.Timeout = DefaultDrainTimeout
+		opts.Timeout = defaultDrainTimeout
 	}
 	if opts.Connect == nil {
 		opts.Connect = func(ctx context.Context, cluster types.NamespacedName) (kubernetes.Interface, error) {

@@ -20,9 +20,9 @@ import (
 // upgrade has failed then, and a retry erases the failure of one that has. The cluster is broken all the same. This file derives that from
 // the time at which its fault has started, and from the times of its upgrades in any policy.
 
-// BrokenBy returns the upgrade during which a cluster has become unhealthy, if it still is and that upgrade has not succeeded. Otherwise it
+// brokenBy returns the upgrade during which a cluster has become unhealthy, if it still is and that upgrade has not succeeded. Otherwise it
 // returns nil. upgrades may include those of other clusters.
-func BrokenBy(wc *fleetv1.WorkloadCluster, upgrades []*fleetv1.ClusterUpgrade) (cause *fleetv1.ClusterUpgrade) {
+func brokenBy(wc *fleetv1.WorkloadCluster, upgrades []*fleetv1.ClusterUpgrade) (cause *fleetv1.ClusterUpgrade) {
 	since := faultSince(wc)
 	if since.IsZero() {
 		return nil
@@ -40,9 +40,9 @@ func BrokenBy(wc *fleetv1.WorkloadCluster, upgrades []*fleetv1.ClusterUpgrade) (
 	return cause
 }
 
-// BrokenAtRest is BrokenBy while no upgrade works on the cluster. A machine in progress is not ready either.
+// BrokenAtRest is brokenBy while no upgrade works on the cluster. A machine in progress is not ready either.
 func BrokenAtRest(wc *fleetv1.WorkloadCluster, upgrades []*fleetv1.ClusterUpgrade, now time.Time) *fleetv1.ClusterUpgrade {
-	cause := BrokenBy(wc, upgrades)
+	cause := brokenBy(wc, upgrades)
 	isWorking := func(cu *fleetv1.ClusterUpgrade) bool {
 		isRunning := cu.Status.Phase == fleetv1.UpgradeProgressing || cu.Status.Phase == fleetv1.UpgradeVerifying
 		return isRunning && cu.Spec.Intent == fleetv1.IntentRun && cu.Spec.WorkloadCluster.UID == wc.UID

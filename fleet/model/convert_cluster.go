@@ -42,7 +42,7 @@ func (c *converter) workload(wc *fleetv1.WorkloadCluster) *release.Workload {
 	w.Health, w.HealthSince = health(wc, c.series.Inventory.Members[wc.Spec.ManagementCluster])
 	w.Deleting = wc.Status.Deleting
 	w.Changing = wc.Status.Changing
-	w.LeftBroken = BrokenBy(wc, c.series.Inventory.Upgrades) != nil
+	w.LeftBroken = brokenBy(wc, c.series.Inventory.Upgrades) != nil
 	w.Unsupported = wc.Status.Unsupported != ""
 	w.Claimed = wc.Status.ClaimedBy != ""
 	w.Held = len(wc.Status.Holds) > 0

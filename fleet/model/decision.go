@@ -26,7 +26,7 @@ type Decision struct {
 	Rollbacks []fleetv1.RolloutSpec
 	// Next has the Rollout to create, and why the policy is not ready. Only a policy with several versions has its other fields.
 	Next Steps
-	// Current, Behind and Withheld mean the same as in VersionStep, for a policy with one version.
+	// Current, Behind and Withheld mean the same as in versionStep, for a policy with one version.
 	Current  *fleetv1.Rollout
 	Behind   *fleetv1.ClustersBehind
 	Withheld policy.Waiting
@@ -65,8 +65,8 @@ type Steps struct {
 	Recheck time.Time
 }
 
-// VersionStep is the decision about a policy with one version.
-type VersionStep struct {
+// versionStep is the decision about a policy with one version.
+type versionStep struct {
 	// Start is the Rollout to create now, if any.
 	Start *fleetv1.RolloutSpec
 	// Current is the newest Rollout if that has the target of the policy, and Behind the clusters that it leaves behind.
@@ -131,8 +131,8 @@ func (c *converter) steps(selection release.Selection, v release.Verdict) Steps 
 	return steps
 }
 
-func (c *converter) versionStep(v release.Verdict) VersionStep {
-	step := VersionStep{Start: c.specOf(v.Start), Behind: clustersBehind(v.Behind), Withheld: v.Withheld}
+func (c *converter) versionStep(v release.Verdict) versionStep {
+	step := versionStep{Start: c.specOf(v.Start), Behind: clustersBehind(v.Behind), Withheld: v.Withheld}
 	if v.Current != nil {
 		step.Current = ByName(c.series.Rollouts)[v.Current.Name]
 	}

@@ -12,9 +12,9 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// HasVendorSupport reports whether the vendor of a provider has its own support periods, so that the end-of-life dates of upstream
+// hasVendorSupport reports whether the vendor of a provider has its own support periods, so that the end-of-life dates of upstream
 // Kubernetes do not apply.
-func HasVendorSupport(p capi.Provider) bool {
+func hasVendorSupport(p capi.Provider) bool {
 	return slices.Contains([]string{"Canonical", "AKS", "EKS", "GKE"}, p.Name)
 }
 
@@ -31,7 +31,7 @@ func EndOfLifeURL(p capi.Provider) string {
 	if product := serviceProducts[p.Name]; product != "" {
 		return endOfLifeProducts + product
 	}
-	if HasVendorSupport(p) {
+	if hasVendorSupport(p) {
 		return ""
 	}
 	return endOfLifeProducts + upstreamProduct
@@ -53,7 +53,7 @@ func isOfOtherService(c *fleetv1.VersionCatalog, wc *fleetv1.WorkloadCluster) bo
 func EndOfSupport(c *fleetv1.VersionCatalog, wc *fleetv1.WorkloadCluster, minor string) time.Time {
 	listed := slices.ContainsFunc(c.Spec.Minors, func(m fleetv1.CatalogMinor) bool { return m.Minor == minor })
 	fromUpstream := !listed && productOf(c) == upstreamProduct
-	if fromUpstream && HasVendorSupport(capi.ProviderOf(value(wc.Status.ControlPlane).Kind)) {
+	if fromUpstream && hasVendorSupport(capi.ProviderOf(value(wc.Status.ControlPlane).Kind)) {
 		return time.Time{}
 	}
 	end, _ := time.Parse(time.DateOnly, c.EndOfLife(minor))

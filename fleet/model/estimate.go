@@ -158,14 +158,14 @@ func (e workEstimator) unfinishedGroups(cu *fleetv1.ClusterUpgrade, wc *fleetv1.
 	return slices.DeleteFunc(list, func(p groupWork) bool { return p.machines <= 0 })
 }
 
-// NextRole returns the role of the machine that starts next in a cluster, or an empty string if unknown. The start
+// nextRole returns the role of the machine that starts next in a cluster, or an empty string if unknown. The start
 // deadline depends on how long such a machine takes.
-func NextRole(h Hub, cu *fleetv1.ClusterUpgrade) fleetv1.OwnerRole {
+func nextRole(h Hub, cu *fleetv1.ClusterUpgrade) fleetv1.OwnerRole {
 	role, _ := NextGroup(h, cu)
 	return role
 }
 
-// NextGroup is NextRole, with the name of the MachinePool if one starts next.
+// NextGroup is nextRole, with the name of the MachinePool if one starts next.
 func NextGroup(h Hub, cu *fleetv1.ClusterUpgrade) (role fleetv1.OwnerRole, pool string) {
 	var wc *fleetv1.WorkloadCluster
 	if len(cu.Status.Owners) == 0 {
@@ -215,7 +215,7 @@ func (e workEstimator) machinesLeft(
 	default:
 		return max(seen.Replicas-kubelets, seen.Outdated) // A replaced machine has no release.
 	}
-	return max(seen.Replicas-min(releases, kubelets), UnverifiedRevisions(cu.Spec.Snap, o.Version, *seen))
+	return max(seen.Replicas-min(releases, kubelets), unverifiedRevisions(cu.Spec.Snap, o.Version, *seen))
 }
 
 // changesImage reports whether an upgrade may replace the machines of a node group regardless of their version.

@@ -27,7 +27,7 @@ func reviewPeriod(cu *fleetv1.ClusterUpgrade, now time.Time) string {
 
 // PrecedesMerge reports whether the intent of an upgrade is decided without its maintenance windows, because it has or needs a proposal.
 func PrecedesMerge(h Hub, cu *fleetv1.ClusterUpgrade) bool {
-	review := reviewOf(h.Repositories, cu, func() bool { return NextRole(h, cu) == fleetv1.RoleControlPlane })
+	review := reviewOf(h.Repositories, cu, func() bool { return nextRole(h, cu) == fleetv1.RoleControlPlane })
 	return review == policy.ReviewDue || review == policy.ReviewOpen
 }
 

@@ -69,9 +69,9 @@ func revisionsFor(snap *fleetv1.SnapTarget, wc *fleetv1.WorkloadCluster) (own ma
 	return own, missing
 }
 
-// UnverifiedRevisions counts the machines of node groups that are not known to run the revisions of a version, or later ones. It
+// unverifiedRevisions counts the machines of node groups that are not known to run the revisions of a version, or later ones. It
 // returns 0 if want is nil.
-func UnverifiedRevisions(want *fleetv1.SnapTarget, wantVersion string, groups ...fleetv1.OwnerStatus) int32 {
+func unverifiedRevisions(want *fleetv1.SnapTarget, wantVersion string, groups ...fleetv1.OwnerStatus) int32 {
 	return int32(revisionsOf(want).Unverified(wantVersion, groupsOf(groups)))
 }
 

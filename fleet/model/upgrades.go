@@ -23,9 +23,9 @@ import (
 const (
 	// PolicyLabel names the RolloutPolicy of a Rollout or ClusterUpgrade.
 	PolicyLabel = "fleet.windlass.dev/policy"
-	// RolloutLabel and WaveLabel name the Rollout and the wave of a ClusterUpgrade.
+	// RolloutLabel and waveLabel name the Rollout and the wave of a ClusterUpgrade.
 	RolloutLabel = "fleet.windlass.dev/rollout"
-	WaveLabel    = "fleet.windlass.dev/wave"
+	waveLabel    = "fleet.windlass.dev/wave"
 	// ClusterLabel of a ClusterUpgrade is the name of its Cluster, cut to 63 characters.
 	ClusterLabel = "fleet.windlass.dev/cluster"
 )
@@ -107,7 +107,7 @@ func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.Workload
 	cu := &fleetv1.ClusterUpgrade{
 		Namespace: ro.Namespace, Name: ro.Name + "-" + wc.Name[strings.LastIndex(wc.Name, "-")+1:],
 		Labels: map[string]string{
-			RolloutLabel: ro.Name, WaveLabel: wave, PolicyLabel: ro.Spec.Policy.Name,
+			RolloutLabel: ro.Name, waveLabel: wave, PolicyLabel: ro.Spec.Policy.Name,
 			ClusterLabel: strings.TrimRight(text.Truncate(wc.Spec.Cluster.Name, validation.LabelValueMaxLength, ""), ".-"),
 		},
 		Annotations: fleetv1.NotPruned(),

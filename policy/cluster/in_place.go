@@ -15,8 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Permission is how long machines may keep starting without the hub. It is renewed when half of it has elapsed.
-const Permission = time.Hour
+// permission is how long machines may keep starting without the hub. It is renewed when half of it has elapsed.
+const permission = time.Hour
 
 // inPlace has the rules of in-place upgrades. The engine upgrades a node group that has a target, while the cluster has a permission.
 type inPlace struct{}
@@ -117,12 +117,12 @@ func (inPlace) prepare(s *clusterSnapshot, step Step) Step {
 	if orders, found := find(s.ProviderOrders, ProviderOrders.present); found {
 		return orders.retire(step)
 	}
-	until, end := s.now.Add(Permission), s.now.Add(Permission+Quiet)
+	until, end := s.now.Add(permission), s.now.Add(permission+Quiet)
 	if !s.NotAfter.IsZero() {
 		until, end = policy.Earlier(until, s.NotAfter), policy.Earlier(end, s.NotAfter)
 	}
 	until = until.Truncate(time.Second)
-	renewal := s.StartBefore.Add(-Permission / 2)
+	renewal := s.StartBefore.Add(-permission / 2)
 	due := !s.now.Before(renewal) && until.After(s.StartBefore)
 	if due || s.StartBefore.After(end) {
 		step.Action, step.Group, step.Until = SetPermission, "", until
@@ -157,7 +157,7 @@ func (inPlace) failure(s *clusterSnapshot, timedOut bool) (Step, bool) {
 
 func (inPlace) observesDrains() bool { return false }
 
-func (inPlace) maxRewrites() int { return MaxRewrites }
+func (inPlace) maxRewrites() int { return maxRewrites }
 
 func (r inPlace) explainStop(s *clusterSnapshot, stop policy.Waiting) policy.Waiting {
 	if stop.Reason == "" && s.started {

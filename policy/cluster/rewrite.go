@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// MaxRewrites is how often an in-place upgrade repeats writes that another client has reverted.
-const MaxRewrites = 3
+// maxRewrites is how often an in-place upgrade repeats writes that another client has reverted.
+const maxRewrites = 3
 
 // MayRewrite reports whether another reverted write may be repeated.
 func (o Observation) MayRewrite() bool { return o.Rewrites < o.rules().maxRewrites() }

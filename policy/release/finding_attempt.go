@@ -24,8 +24,8 @@ func (a Attempt) State() FindingState {
 	return FoundCancelled
 }
 
-// Repair is the upgrade of a correction.
-type Repair struct {
+// repair is the upgrade of a correction.
+type repair struct {
 	Attempt
 	// FailsChecks is its result. FailedChecksBefore was the fault that it should repair, and HasRecovered means that this has ended since.
 	FailsChecks, FailedChecksBefore, HasRecovered bool
@@ -36,7 +36,7 @@ type Repair struct {
 }
 
 // State is like Attempt.State. A repair only repairs: one that leaves its cluster as it was neither passes nor fails.
-func (r Repair) State() FindingState {
+func (r repair) State() FindingState {
 	switch {
 	case r.PassedElsewhere, r.FailsChecks && r.HasRecovered, !r.FailsChecks && !r.MayBlameArtifact:
 		return ""

@@ -214,7 +214,7 @@ func (c *collector) readCorrection(r *Record) {
 		hasPassed := func(other *Record) bool { return other.hasPassedFor(u) }
 		endedUnverified := u.succeeded() && r.Phase == policy.PhaseSuperseded // Its end hides that a Soak check has failed.
 		failsAsBefore := u.Machine != "" && u.Machine == undone.Machine && u.Reason == undone.Reason
-		c.add(Repair{
+		c.add(repair{
 			MayBlameArtifact: u.MayBlameArtifact(), PassedElsewhere: slices.ContainsFunc(s.releases(), hasPassed),
 			FailsChecks:        s.hasFailedItsChecks(r) || endedUnverified,
 			FailedChecksBefore: x.Cause == CauseCheck,

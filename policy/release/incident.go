@@ -17,8 +17,8 @@ import (
 const (
 	// SuspendAfter is how long a witness must be broken until its artifact is suspended.
 	SuspendAfter = 30 * time.Minute
-	// UndoAfter is how long a cluster must be broken until its upgrade is undone.
-	UndoAfter = policy.RecoveryPeriod
+	// undoAfter is how long a cluster must be broken until its upgrade is undone.
+	undoAfter = policy.RecoveryPeriod
 	// ObservationPeriod is how long after its upgrade a fault of a cluster may be undone.
 	ObservationPeriod = 72 * time.Hour
 	// MaxIncidents limits the incidents of a policy.

@@ -110,7 +110,7 @@ func (o *observer) next(x Incident) Incident { //nolint:cyclop,funlen // The cas
 func (o *observer) whileInstalled(x Incident, u *Upgrade) Incident { //nolint:cyclop // See next.
 	seen := o.look(u, x)
 	isUnknown := seen.cause == "" && !seen.well && !seen.since.IsZero()
-	isLostFromSight := isUnknown && x.IsOpen() && x.Result == "" && o.now.Sub(seen.since) >= UndoAfter
+	isLostFromSight := isUnknown && x.IsOpen() && x.Result == "" && o.now.Sub(seen.since) >= undoAfter
 	switch {
 	case seen.cause != "":
 		x = o.whileBroken(x, u, seen)
@@ -162,7 +162,7 @@ func (o *observer) whileBroken(x Incident, u *Upgrade, seen sighting) Incident {
 		if !x.Witness && !o.counts(u, seen) {
 			return o.dueAt(x, time.Time{}) // See IsOnlyReported.
 		}
-		x = o.dueAt(x, policy.Later(seen.since, o.now.Add(-maxGap)).Add(UndoAfter))
+		x = o.dueAt(x, policy.Later(seen.since, o.now.Add(-maxGap)).Add(undoAfter))
 	}
 	// The message of a suspension stays, unless another cause says more.
 	saysMore := seen.cause != x.Cause && seen.cause != CauseMachine
@@ -177,7 +177,7 @@ func (o *observer) whileBroken(x Incident, u *Upgrade, seen sighting) Incident {
 	}
 	for _, stored := range o.Status.otherSuspensions() { // An earlier release has started that clock without an incident.
 		if isFirst && stored.State == Suspended && stored.Cluster == x.Cluster && stored.Artifact == x.Artifact {
-			x = o.dueAt(o.suspend(x), cmp.Or(stored.GraceUntil, stored.Since.Add(UndoAfter)))
+			x = o.dueAt(o.suspend(x), cmp.Or(stored.GraceUntil, stored.Since.Add(undoAfter)))
 		}
 	}
 	switch {
@@ -187,7 +187,7 @@ func (o *observer) whileBroken(x Incident, u *Upgrade, seen sighting) Incident {
 	case isFirst && seen.final: // The rollout has already waited.
 		x = o.dueAt(x, o.now)
 	case x.DueAt.IsZero():
-		x = o.dueAt(x, o.now.Add(UndoAfter))
+		x = o.dueAt(x, o.now.Add(undoAfter))
 	}
 	if x = o.tick(x); !o.now.Before(x.suspendsAt()) {
 		x = o.suspend(x)
@@ -318,4 +318,4 @@ func (o *observer) fail(x Incident) Incident {
 	return o.enter(x, IncidentFailed)
 }
 
-func (x Incident) suspendsAt() time.Time { return x.DueAt.Add(SuspendAfter - UndoAfter) }
+func (x Incident) suspendsAt() time.Time { return x.DueAt.Add(SuspendAfter - undoAfter) }

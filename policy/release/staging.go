@@ -64,7 +64,7 @@ func (s *State) ReviewStaging(now time.Time) Staging {
 		}
 		o.noteDamage(&result, x)
 	}
-	result.Suspensions = result.Suspensions[max(0, len(result.Suspensions)-MaxSuspensions):]
+	result.Suspensions = result.Suspensions[max(0, len(result.Suspensions)-maxSuspensions):]
 	result.Sampled = map[string]bool{}
 	result.Observed = policy.Filter(s.Fleet.Upgrades(), o.isObserved)
 	for _, u := range result.Observed {

@@ -15,8 +15,8 @@ import (
 // rollout of an artifact in staging. Review keeps the suspensions for such cases. Those of broken clusters follow from their incidents
 // (incident.go).
 
-// MaxSuspensions limits the result of Review.
-const MaxSuspensions = 100
+// maxSuspensions limits the result of Review.
+const maxSuspensions = 100
 
 // SuspensionState is how long a Suspension lasts.
 type SuspensionState string
@@ -71,7 +71,7 @@ func Review(stored []Suspension, clusters []Installation, now time.Time) (all []
 			all = append(all, Suspension{Artifact: c.Artifact, Cluster: c.Cluster, State: OnTrial, Message: "it is being upgraded", Since: now})
 		}
 	}
-	return all[max(0, len(all)-MaxSuspensions):]
+	return all[max(0, len(all)-maxSuspensions):]
 }
 
 func (c Installation) causes(s Suspension) bool {

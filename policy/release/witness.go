@@ -233,7 +233,7 @@ func (o *observer) look(u *Upgrade, x Incident) sighting {
 	case failure.cause != "":
 		return failure
 	case !u.FinalAt.IsZero():
-		failing := sighting{cause: CauseCheck, message: "a check fails after its upgrade", since: u.FinalAt.Add(-UndoAfter)}
+		failing := sighting{cause: CauseCheck, message: "a check fails after its upgrade", since: u.FinalAt.Add(-undoAfter)}
 		if seen := o.observe(u); seen.cause == CauseCheck {
 			failing.message = seen.message
 		}

@@ -40,7 +40,7 @@ func (p *Commands) Expedite(ctx context.Context, r ExpediteRequest, read func() 
 	if err != nil {
 		return err
 	}
-	resolved, err := ResolveExpedite(r, all, p.Now)
+	resolved, err := resolveExpedite(r, all, p.Now)
 	if err != nil {
 		return err
 	}

@@ -48,8 +48,8 @@ type scope struct {
 	steps    []advice.Step
 }
 
-// ResolveExpedite looks up the releases in each policy.
-func ResolveExpedite(r ExpediteRequest, all *input.Objects, now time.Time) (*ExpeditePlan, error) {
+// resolveExpedite looks up the releases in each policy.
+func resolveExpedite(r ExpediteRequest, all *input.Objects, now time.Time) (*ExpeditePlan, error) {
 	for _, name := range r.Policies {
 		switch known := model.ByName(all.Policies); {
 		case known[name] == nil:

@@ -42,8 +42,8 @@ var groups = map[string]string{
 	applicationKind: "argoproj.io", configMap: "", clusterKind: capi.Group,
 }
 
-// ErrOtherCluster means that the client is not for the management cluster of a WorkloadCluster.
-var ErrOtherCluster = errors.New("it does not have this Cluster")
+// errOtherCluster means that the client is not for the management cluster of a WorkloadCluster.
+var errOtherCluster = errors.New("it does not have this Cluster")
 
 // Applier is a Kustomization, a HelmRelease or an Application.
 type Applier struct {
@@ -101,7 +101,7 @@ func (r *ApplierReader) Chain(ctx context.Context, wc *fleetv1.WorkloadCluster) 
 		return nil, err
 	}
 	if o == nil || o.GetUID() != wc.Spec.Cluster.UID {
-		return nil, ErrOtherCluster
+		return nil, errOtherCluster
 	}
 	for len(chain) < longestChain {
 		o, err = r.get(ctx, applierOf(o))

@@ -26,9 +26,9 @@ type Origin struct {
 // scpAddress matches git@host:path.
 var scpAddress = regexp.MustCompile(`^((?:[\w.-]+@)?[\w.-]+):([^@:]+)$`)
 
-// CleanURL returns the address of a repository as a URL without a password, a token or a query. It is empty for an address that
+// cleanURL returns the address of a repository as a URL without a password, a token or a query. It is empty for an address that
 // cannot be parsed, since any part of that may be a credential.
-func CleanURL(address string) string {
+func cleanURL(address string) string {
 	if parts := scpAddress.FindStringSubmatch(address); parts != nil && !strings.Contains(address, "://") {
 		address = "ssh://" + parts[1] + "/" + strings.TrimPrefix(parts[2], "/")
 	}
@@ -43,9 +43,9 @@ func CleanURL(address string) string {
 	return clean.String()
 }
 
-// SameRepository compares two results of CleanURL as the hub does. It ignores the host, because a server often has another name for SSH or
+// sameRepository compares two results of cleanURL as the hub does. It ignores the host, because a server often has another name for SSH or
 // inside a cluster, and the segments that Azure DevOps and Bitbucket add for one protocol.
-func SameRepository(a, b string) bool {
+func sameRepository(a, b string) bool {
 	path := comparablePath(a)
 	return path != "" && path == comparablePath(b)
 }
@@ -64,7 +64,7 @@ func comparablePath(address string) string {
 // fluxOrigin returns what a GitRepository follows. The cases are in Flux's order of precedence.
 func fluxOrigin(repository *unstructured.Unstructured) Origin {
 	ref, _, _ := unstructured.NestedStringMap(repository.Object, "spec", "ref")
-	o := Origin{URL: CleanURL(text(repository, "spec", "url"))}
+	o := Origin{URL: cleanURL(text(repository, "spec", "url"))}
 	branch, isBranch := strings.CutPrefix(ref["name"], "refs/heads/")
 	switch pinned := cmp.Or(ref["commit"], ref["name"], ref["semver"], ref["tag"]); {
 	case ref["commit"] == "" && isBranch:
@@ -94,5 +94,5 @@ func (s originSource) origin() Origin {
 	if revision == "HEAD" {
 		revision = ""
 	}
-	return Origin{URL: CleanURL(s.RepoURL), Revision: revision, Pinned: commitOrTag.MatchString(revision)}
+	return Origin{URL: cleanURL(s.RepoURL), Revision: revision, Pinned: commitOrTag.MatchString(revision)}
 }

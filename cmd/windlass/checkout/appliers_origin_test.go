@@ -23,7 +23,7 @@ func TestAURLLosesItsCredential(t *testing.T) {
 		"https://bot:1#secret@git.example.com/a":     "",
 		"/srv/git/a.git":                             "",
 	} {
-		if got := CleanURL(address); got != want {
+		if got := cleanURL(address); got != want {
 			t.Errorf("%s: got %q, want %q", address, got, want)
 		}
 	}

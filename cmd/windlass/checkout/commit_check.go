@@ -44,7 +44,7 @@ func NewCommitChecker(dir, url string) (*CommitChecker, error) {
 		return nil, fmt.Errorf("opening the checkout: %w", err)
 	}
 	checkout.URL = url
-	return &CommitChecker{checkout: checkout, url: CleanURL(url), builds: map[string]*appliedBuild{}}, nil
+	return &CommitChecker{checkout: checkout, url: cleanURL(url), builds: map[string]*appliedBuild{}}, nil
 }
 
 // Close releases the checkout.
@@ -74,12 +74,12 @@ func (c *CommitChecker) compare(own *appliedBuild, predicted findings.CommitPred
 	}
 	result := findings.Rendering{}
 	after, err := c.render(own.sources, newFiles)
-	diff := Compare(before, after)
+	diff := compare(before, after)
 	if err == nil && len(diff.Failures) > 0 {
 		err = diff.Failures[0]
 	}
 	switch {
-	case IsBroken(err):
+	case isBroken(err):
 		result.Warnings = []string{brokenBuild(err, predicted.Edits)}
 		addPruning(&result, predicted.Cluster, before.Objects, renamedBy(predicted.Edits, before.Objects))
 		return result
@@ -146,14 +146,14 @@ func (c *CommitChecker) changeOf(other findings.DeclaredCluster, predicted findi
 		return "" // Its own commit reports that.
 	}
 	after, err := c.render(b.sources, newFiles)
-	if IsBroken(err) {
+	if isBroken(err) {
 		return fmt.Sprintf("after the commit, %.400s. That stops cluster %s", err, other.Cluster.Path())
 	}
 	if err != nil {
 		return ""
 	}
 	name := other.Cluster.Spec.Cluster.Name
-	e := newEffect(predicted, before, after, Compare(before, after))
+	e := newEffect(predicted, before, after, compare(before, after))
 	for _, change := range e.changes {
 		if id := change.id(); slices.Contains(e.owners[id], name) && !own.has(id) {
 			return reachesCluster(other.Cluster.Path(), change)

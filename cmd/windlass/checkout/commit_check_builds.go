@@ -45,7 +45,7 @@ func (c *CommitChecker) buildOf(d findings.DeclaredCluster) *appliedBuild {
 // sourcesIn takes the last object of a chain that reads the repository, since its output includes the earlier ones.
 func (c *CommitChecker) sourcesIn(chain []Applier) ([]Source, error) {
 	for _, a := range slices.Backward(chain) {
-		if !slices.ContainsFunc(a.Origins, func(o Origin) bool { return SameRepository(o.URL, c.url) }) {
+		if !slices.ContainsFunc(a.Origins, func(o Origin) bool { return sameRepository(o.URL, c.url) }) {
 			continue
 		}
 		sources, err := c.checkout.SourcesOf(a.Object)

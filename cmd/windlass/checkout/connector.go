@@ -41,9 +41,9 @@ type Connection struct {
 	isSecretInUse bool
 
 	dir, branch string
-	files       []MarkedFile
-	connected   []MarkOutcome
-	omitted     []MarkOutcome
+	files       []markedFile
+	connected   []markOutcome
+	omitted     []markOutcome
 }
 
 // Draft decides what to change.
@@ -69,9 +69,9 @@ func (r ConnectRequest) Draft(ctx context.Context) (*Connection, error) {
 	checkout.URL = result.URL
 	// A cluster that the hub would refuse must get no markers, so the others are marked again without it.
 	for len(found) > 0 {
-		var clusters []ClusterToMark
+		var clusters []clusterToMark
 		for _, l := range found {
-			clusters = append(clusters, ClusterToMark{Inventory: l.cluster, Source: l.source})
+			clusters = append(clusters, clusterToMark{Inventory: l.cluster, Source: l.source})
 		}
 		marked := Mark(checkout, r.Dir, clusters)
 		connected := slices.DeleteFunc(slices.Clone(marked.Clusters), hasProblem)
@@ -83,21 +83,21 @@ func (r ConnectRequest) Draft(ctx context.Context) (*Connection, error) {
 			result.isSecretInUse = slices.ContainsFunc(r.Repositories, func(old *fleetv1.ClusterRepository) bool { return old.Spec.SecretRef.Name == secret })
 			result.files = marked.Files
 			result.connected = connected
-			result.omitted = append(result.omitted, slices.DeleteFunc(marked.Clusters, func(o MarkOutcome) bool { return !hasProblem(o) })...)
+			result.omitted = append(result.omitted, slices.DeleteFunc(marked.Clusters, func(o markOutcome) bool { return !hasProblem(o) })...)
 			break
 		}
 		result.omitted = append(result.omitted, refused...)
 		found = slices.DeleteFunc(found, func(l located) bool {
-			return slices.ContainsFunc(refused, func(o MarkOutcome) bool { return o.Cluster == l.cluster })
+			return slices.ContainsFunc(refused, func(o markOutcome) bool { return o.Cluster == l.cluster })
 		})
 	}
 	return result, nil
 }
 
-func hasProblem(o MarkOutcome) bool { return o.Problem != "" }
+func hasProblem(o markOutcome) bool { return o.Problem != "" }
 
 func (r *Connection) omit(wc *fleetv1.WorkloadCluster, problem string) {
-	r.omitted = append(r.omitted, MarkOutcome{Cluster: wc, Problem: problem})
+	r.omitted = append(r.omitted, markOutcome{Cluster: wc, Problem: problem})
 }
 
 // locateAll fails if no tool applies a cluster, or if all are in other repositories.

@@ -39,7 +39,7 @@ func openClone(dir string) (clone, error) {
 		return c, fmt.Errorf("--checkout %q: its Git configuration cannot be parsed; check it with git config --list", dir)
 	}
 	for _, remote := range settings.Section("remote").Subsections {
-		if address := CleanURL(remote.Option("url")); address != "" {
+		if address := cleanURL(remote.Option("url")); address != "" {
 			c.remotes = append(c.remotes, address)
 		}
 		refs := "refs/remotes/" + remote.Name + "/"
@@ -93,7 +93,7 @@ func resolve(base, path string) string {
 
 // remoteFor returns the remote that is the same repository as a URL; empty if there is none.
 func (c clone) remoteFor(url string) string {
-	if i := slices.IndexFunc(c.remotes, func(remote string) bool { return SameRepository(remote, url) }); i >= 0 {
+	if i := slices.IndexFunc(c.remotes, func(remote string) bool { return sameRepository(remote, url) }); i >= 0 {
 		return c.remotes[i]
 	}
 	return ""

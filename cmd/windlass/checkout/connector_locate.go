@@ -27,17 +27,17 @@ var errElsewhere = errors.New("it is applied from another repository")
 
 // chain asks each context that may be that of the management cluster. The UID of the Cluster shows which one is.
 func (r ConnectRequest) chain(ctx context.Context, wc *fleetv1.WorkloadCluster) ([]Applier, error) {
-	failure := ErrOtherCluster
+	failure := errOtherCluster
 	for _, reader := range r.Readers(wc.Spec.ManagementCluster) {
 		chain, err := reader.Chain(ctx, wc)
 		if err == nil {
 			return chain, nil
 		}
-		if !errors.Is(err, ErrOtherCluster) {
+		if !errors.Is(err, errOtherCluster) {
 			failure = err
 		}
 	}
-	if errors.Is(failure, ErrOtherCluster) {
+	if errors.Is(failure, errOtherCluster) {
 		return nil, fmt.Errorf("no context has this Cluster; name that of management cluster %s with --member-context", wc.Spec.ManagementCluster)
 	}
 	return nil, failure

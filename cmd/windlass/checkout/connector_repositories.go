@@ -22,7 +22,7 @@ const maxNames = 500
 
 // repositories gives the clusters whose paths have the same pattern one ClusterRepository. An existing one keeps its settings, so
 // that applying the output again changes nothing, and a new one copies them from another of the same branch.
-func (r ConnectRequest) repositories(url, branch string, clusters []MarkOutcome) (printed []*fleetv1.ClusterRepository, secret string) {
+func (r ConnectRequest) repositories(url, branch string, clusters []markOutcome) (printed []*fleetv1.ClusterRepository, secret string) {
 	var all []*fleetv1.ClusterRepository
 	for _, repo := range r.Repositories {
 		all = append(all, repo.DeepCopy())
@@ -95,7 +95,7 @@ func (r ConnectRequest) pathPattern(literal string, wc *fleetv1.WorkloadCluster)
 }
 
 // refusals returns the clusters that the hub would refuse, or whose markers it would not find, once the drafted objects are applied.
-func (r ConnectRequest) refusals(drafted []*fleetv1.ClusterRepository, clusters []MarkOutcome) (refused []MarkOutcome) {
+func (r ConnectRequest) refusals(drafted []*fleetv1.ClusterRepository, clusters []markOutcome) (refused []markOutcome) {
 	replaced := model.ByName(drafted)
 	kept := slices.DeleteFunc(slices.Clone(r.Repositories), func(repo *fleetv1.ClusterRepository) bool { return replaced[repo.Name] != nil })
 	declared := model.Declarations(append(kept, drafted...), r.Clusters)
@@ -107,7 +107,7 @@ func (r ConnectRequest) refusals(drafted []*fleetv1.ClusterRepository, clusters 
 			problem = fmt.Sprintf("ClusterRepository %s declares it at %q, but %s needs a marker; set spec.path to %q", d.Repository.Name, d.Path, c.Files[i], c.Path)
 		}
 		if problem != "" {
-			refused = append(refused, MarkOutcome{Cluster: c.Cluster, Problem: problem})
+			refused = append(refused, markOutcome{Cluster: c.Cluster, Problem: problem})
 		}
 	}
 	return refused

@@ -62,7 +62,7 @@ func indented(patch string) string {
 	return b.String()
 }
 
-func neededValue(v MarkedValue) string {
+func neededValue(v markedValue) string {
 	text := "Each release in the catalog needs a value named " + v.Name
 	if v.Current != "" {
 		text += ", to replace " + v.Current
@@ -83,7 +83,7 @@ func toolFindings(wc *fleetv1.WorkloadCluster) string {
 }
 
 // markedLines lists a cluster's markers in the edited files. It omits the rest of each line, which git diff shows.
-func (r *Connection) markedLines(c MarkOutcome) string {
+func (r *Connection) markedLines(c markOutcome) string {
 	var b strings.Builder
 	for _, f := range r.files {
 		for i, text := range strings.Split(string(f.Data), "\n") {
@@ -95,7 +95,7 @@ func (r *Connection) markedLines(c MarkOutcome) string {
 	return b.String()
 }
 
-func doubts(c MarkOutcome) string {
+func doubts(c markOutcome) string {
 	var b strings.Builder
 	for _, unsure := range c.Unsure {
 		b.WriteString(wrappedLine("  ", "Unsure: "+unsure.String()))

@@ -21,36 +21,36 @@ import (
 // at all: its markers must change nothing now, and a trial release that the hub's own code writes must change only its versions, its
 // node images and the names of its templates.
 
-// ClusterToMark is a cluster to mark.
-type ClusterToMark struct {
+// clusterToMark is a cluster to mark.
+type clusterToMark struct {
 	Inventory *fleetv1.WorkloadCluster
 	// Source renders its objects, and may render those of other clusters too.
 	Source Source
 }
 
-// Marking is the proposed change of a checkout.
-type Marking struct {
+// marking is the proposed change of a checkout.
+type marking struct {
 	// Files are the edited files, sorted by path.
-	Files []MarkedFile
+	Files []markedFile
 	// Clusters has the order of the argument of Mark.
-	Clusters []MarkOutcome
+	Clusters []markOutcome
 }
 
-// MarkedFile is the new content of a file, with its path from the root of the checkout.
-type MarkedFile struct {
+// markedFile is the new content of a file, with its path from the root of the checkout.
+type markedFile struct {
 	Path string
 	Data []byte
 }
 
-// MarkOutcome describes one cluster.
-type MarkOutcome struct {
+// markOutcome describes one cluster.
+type markOutcome struct {
 	Cluster *fleetv1.WorkloadCluster
 	// Path is the directory or the file with all its markers. It is empty if there is a Problem.
 	Path string
 	// Files have its markers, and are sorted.
 	Files []string
 	// Values are those that its markers need from each release, sorted by name.
-	Values []MarkedValue
+	Values []markedValue
 	// Markers counts all its markers, and Added the new ones.
 	Markers, Added int
 	// Kept are the templates that get the annotation against pruning, each as its kind and name.
@@ -58,36 +58,36 @@ type MarkOutcome struct {
 	// Problem is why the cluster is not marked. Nothing is edited for it then.
 	Problem string
 	// Unsure are the lines that may belong to a release, and get no marker.
-	Unsure []MarkedLine
+	Unsure []markedLine
 	// Patch gives a cluster that inherits its version or its image values of its own. It is among the edits, unless there is a Problem.
-	Patch    *Patch
+	Patch    *patch
 	Warnings []string
 }
 
-func (o *MarkOutcome) warn(warning string) {
+func (o *markOutcome) warn(warning string) {
 	if !slices.Contains(o.Warnings, warning) {
 		o.Warnings = append(o.Warnings, warning)
 	}
 }
 
-// MarkedValue is a value of a release, with the text that the cluster has now. That is empty if an existing marker does not show it.
-type MarkedValue struct{ Name, Current string }
+// markedValue is a value of a release, with the text that the cluster has now. That is empty if an existing marker does not show it.
+type markedValue struct{ Name, Current string }
 
-// MarkedLine is a line without a marker.
-type MarkedLine struct {
+// markedLine is a line without a marker.
+type markedLine struct {
 	Path   string
 	Number int
 	Why    string
 }
 
 // String returns the place of the line, and why it has no marker.
-func (l MarkedLine) String() string { return fmt.Sprintf("%s:%d: %s", l.Path, l.Number, l.Why) }
+func (l markedLine) String() string { return fmt.Sprintf("%s:%d: %s", l.Path, l.Number, l.Why) }
 
-// Patch has items for the list "patches" in the file Path.
-type Patch struct{ Path, Text string }
+// patch has items for the list "patches" in the file Path.
+type patch struct{ Path, Text string }
 
 // Mark returns the edits for the clusters of a checkout, whose root is dir.
-func Mark(checkout *Checkout, dir string, clusters []ClusterToMark) Marking {
+func Mark(checkout *Checkout, dir string, clusters []clusterToMark) marking {
 	w := newWorkspace(checkout, dir, clusters)
 	var jobs []*job
 	for i := range clusters {
@@ -101,7 +101,7 @@ func Mark(checkout *Checkout, dir string, clusters []ClusterToMark) Marking {
 	}
 	refuseOverlaps(jobs)
 
-	var result Marking
+	var result marking
 	var insertions []edit
 	for _, j := range jobs {
 		insertions = append(insertions, j.edits...)
@@ -109,7 +109,7 @@ func Mark(checkout *Checkout, dir string, clusters []ClusterToMark) Marking {
 	}
 	edited := w.apply(insertions)
 	for _, path := range slices.Sorted(maps.Keys(edited)) {
-		result.Files = append(result.Files, MarkedFile{path, edited[path]})
+		result.Files = append(result.Files, markedFile{path, edited[path]})
 	}
 	return result
 }

@@ -27,7 +27,7 @@ func marked(text string) string { return addition.ReplaceAllString(text, "$1") }
 // with replaces pairs of texts.
 func with(text string, pairs ...string) string { return strings.NewReplacer(pairs...).Replace(text) }
 
-func mark(t *testing.T, files tree, content func(string) string, clusters []ClusterToMark) Marking {
+func mark(t *testing.T, files tree, content func(string) string, clusters []clusterToMark) marking {
 	t.Helper()
 	dir := t.TempDir()
 	for name, text := range files {
@@ -48,8 +48,8 @@ func mark(t *testing.T, files tree, content func(string) string, clusters []Clus
 }
 
 // testCluster runs v1.34.3 with the image ami-0a4 in its machine template, and has only a control plane.
-func testCluster(name, path string, options ...func(*ClusterToMark)) ClusterToMark {
-	c := ClusterToMark{Source: Source{Tool: Flux, Path: path}, Inventory: &fleetv1.WorkloadCluster{
+func testCluster(name, path string, options ...func(*clusterToMark)) clusterToMark {
+	c := clusterToMark{Source: Source{Tool: Flux, Path: path}, Inventory: &fleetv1.WorkloadCluster{
 		Name: name,
 		Spec: fleetv1.WorkloadClusterSpec{ManagementCluster: "mgmt", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name}},
 		Status: fleetv1.WorkloadClusterStatus{NotInPlace: "it uses kubeadm", ControlPlane: &fleetv1.OwnerStatus{
@@ -71,24 +71,24 @@ func inTemplate(image string) *fleetv1.KubeletSource {
 	}
 }
 
-func withImage(image string) func(*ClusterToMark) {
-	return func(c *ClusterToMark) { c.Inventory.Status.ControlPlane.KubeletSource = inTemplate(image) }
+func withImage(image string) func(*clusterToMark) {
+	return func(c *clusterToMark) { c.Inventory.Status.ControlPlane.KubeletSource = inTemplate(image) }
 }
 
-func withSource(source fleetv1.KubeletSourceType) func(*ClusterToMark) {
-	return func(c *ClusterToMark) {
+func withSource(source fleetv1.KubeletSourceType) func(*clusterToMark) {
+	return func(c *clusterToMark) {
 		c.Inventory.Status.ControlPlane.KubeletSource = &fleetv1.KubeletSource{Type: source}
 	}
 }
 
-func withPool(name, image string) func(*ClusterToMark) {
-	return func(c *ClusterToMark) {
+func withPool(name, image string) func(*clusterToMark) {
+	return func(c *clusterToMark) {
 		c.Inventory.Status.Pools = append(c.Inventory.Status.Pools,
 			fleetv1.OwnerStatus{Kind: "MachineDeployment", Name: name, Version: "v1.34.3", KubeletSource: inTemplate(image)})
 	}
 }
 
-func withClass(c *ClusterToMark) {
+func withClass(c *clusterToMark) {
 	s := &c.Inventory.Status
 	s.ClusterClass = "aws"
 	s.Variables = []fleetv1.ClusterVariable{{Name: "amiID", Value: "ami-0a4"}}
@@ -96,7 +96,7 @@ func withClass(c *ClusterToMark) {
 	s.ControlPlane.KubeletSource.Variable = "amiID"
 }
 
-func byArgoCD(c *ClusterToMark) { c.Source.Tool = ArgoCD }
+func byArgoCD(c *clusterToMark) { c.Source.Tool = ArgoCD }
 
 const (
 	versionMarker = "« # windlass: ${version}»"
@@ -228,7 +228,7 @@ func chartTemplate(name, annotations string) string {
 	return with(text, "ANNOTATIONS", annotations)
 }
 
-func fromChart(c *ClusterToMark) {
+func fromChart(c *clusterToMark) {
 	c.Source.Namespace = "shop"
 	c.Source.Helm = &Helm{Release: "web", ValuesFiles: []string{"values/web.yaml"}}
 }

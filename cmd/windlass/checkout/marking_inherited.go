@@ -16,7 +16,7 @@ import (
 // inheritanceError means that the user has to give a cluster its own value. patch is nil if it has no kustomization.
 type inheritanceError struct {
 	target target
-	patch  *Patch
+	patch  *patch
 }
 
 func (e *inheritanceError) Error() string {
@@ -47,7 +47,7 @@ func (j *job) patchInherited() error {
 
 // suggestPatch returns the patch for a kustomization that cannot be edited, such as one in flow style. It has no markers, so that the
 // cluster is marked as a whole by the next run.
-func (j *job) suggestPatch(targets []target) *Patch {
+func (j *job) suggestPatch(targets []target) *patch {
 	own := slices.DeleteFunc(slices.Clone(j.baseline().Files), func(file string) bool { return !isKustomization(file) || j.isBase(file) })
 	if len(own) == 0 {
 		return nil
@@ -57,5 +57,5 @@ func (j *job) suggestPatch(targets []target) *Patch {
 		lines = append(lines, jsonPatch{t, t.id.Name, t.current}.item(t.current)...)
 	}
 	nearest := slices.MaxFunc(own, func(a, b string) int { return cmp.Compare(j.nearness(a), j.nearness(b)) })
-	return &Patch{Path: nearest, Text: strings.Join(lines, "\n") + "\n"}
+	return &patch{Path: nearest, Text: strings.Join(lines, "\n") + "\n"}
 }

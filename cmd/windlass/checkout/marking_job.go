@@ -36,13 +36,13 @@ type job struct {
 	inherited map[field]bool
 	doubts    []doubt
 	edits     []edit
-	outcome   MarkOutcome
+	outcome   markOutcome
 }
 
 func newJob(w *workspace, index int) *job {
 	wc := w.clusters[index].Inventory
 	return &job{
-		workspace: w, index: index, wc: wc, outcome: MarkOutcome{Cluster: wc},
+		workspace: w, index: index, wc: wc, outcome: markOutcome{Cluster: wc},
 		reached: map[field]bool{}, chosen: map[field]bool{}, inherited: map[field]bool{}, values: map[string]string{}, marked: map[line]bool{},
 	}
 }
@@ -68,7 +68,7 @@ func (j *job) run() error {
 // fail withdraws all edits, because half of a cluster's markers can replace its machines with a wrong image.
 func (j *job) fail(err error) {
 	j.edits = nil
-	j.outcome = MarkOutcome{Cluster: j.wc, Problem: err.Error(), Unsure: j.outcome.Unsure}
+	j.outcome = markOutcome{Cluster: j.wc, Problem: err.Error(), Unsure: j.outcome.Unsure}
 	if inherits, is := errors.AsType[*inheritanceError](err); is {
 		j.outcome.Patch = inherits.patch
 	}

@@ -170,7 +170,7 @@ func renamesSeveral(e effect) bool {
 }
 
 // addPatch adds a marked patch for a field, and returns it; nil if no list can have it. marker returns the marker for its value.
-func (j *job) addPatch(t target, marker func(value string) string) *Patch {
+func (j *job) addPatch(t target, marker func(value string) string) *patch {
 	list, p, e, found := j.placePatch(t, j.patchLists())
 	if !found {
 		return nil
@@ -179,7 +179,7 @@ func (j *job) addPatch(t target, marker func(value string) string) *Patch {
 	j.edits = append(j.edits, list.edits(item)...)
 	j.outcome.Added++
 	j.record(line{path: list.after.path}, e)
-	return &Patch{Path: list.after.path, Text: strings.Join(item, "\n") + "\n"}
+	return &patch{Path: list.after.path, Text: strings.Join(item, "\n") + "\n"}
 }
 
 // commonDirectory returns the deepest directory that has all files.

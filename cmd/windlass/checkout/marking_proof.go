@@ -77,7 +77,7 @@ func (j *job) writeTrial(files map[string][]byte) error {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(values)) {
-		j.outcome.Values = append(j.outcome.Values, MarkedValue{name, j.values[name]})
+		j.outcome.Values = append(j.outcome.Values, markedValue{name, j.values[name]})
 	}
 	j.outcome.Markers = len(content.Markers)
 	edits, err := upgrade.Edits(content.Markers, &fleetv1.ClusterUpgrade{Spec: fleetv1.ClusterUpgradeSpec{

@@ -16,12 +16,12 @@ import (
 
 type scenario struct {
 	files    tree
-	clusters []ClusterToMark
+	clusters []clusterToMark
 	// want has the lines of summary.
 	want []string
 }
 
-func summary(r Marking) (lines []string) {
+func summary(r marking) (lines []string) {
 	for _, o := range r.Clusters {
 		if o.Problem != "" {
 			problem, _, _ := strings.Cut(o.Problem, " does not build: ") // The rest is the text of kustomize.
@@ -62,8 +62,8 @@ func run(t *testing.T, scenarios map[string]scenario) {
 				t.Fatalf("files (-want +got):\n%s", diff)
 			}
 			second := mark(t, s.files, marked, s.clusters)
-			ignored := []cmp.Option{cmpopts.IgnoreFields(MarkOutcome{}, "Cluster", "Added", "Kept", "Warnings", "Patch"), cmpopts.IgnoreFields(MarkedLine{}, "Number")}
-			if diff := cmp.Diff(Marking{Clusters: first.Clusters}, second, ignored...); diff != "" {
+			ignored := []cmp.Option{cmpopts.IgnoreFields(markOutcome{}, "Cluster", "Added", "Kept", "Warnings", "Patch"), cmpopts.IgnoreFields(markedLine{}, "Number")}
+			if diff := cmp.Diff(marking{Clusters: first.Clusters}, second, ignored...); diff != "" {
 				t.Errorf("second run (-want +got):\n%s", diff)
 			}
 		})
@@ -71,7 +71,7 @@ func run(t *testing.T, scenarios map[string]scenario) {
 }
 
 func TestManifests(t *testing.T) {
-	web := []ClusterToMark{testCluster("web", "web")}
+	web := []clusterToMark{testCluster("web", "web")}
 	four := []string{"web: 4 markers in web [{image ami-0a4}]"}
 	annotated := func(metadata string) tree {
 		return tree{"web/all.yaml": with(plain, keep, metadata)}
@@ -87,7 +87,7 @@ func TestManifests(t *testing.T) {
 		"annotations in block style":  {annotated("\n  annotations:«\n      " + pruneEntry + "»\n      team: shop"), web, four},
 		"annotations in flow style":   {annotated("\n  annotations: {«" + pruneEntry + ", »team: shop}"), web, four},
 		"already kept":                {annotated("\n  annotations: {" + pruneEntry + "}"), web, four},
-		"Argo CD needs no annotation": {annotated(""), []ClusterToMark{testCluster("web", "web", byArgoCD)}, four},
+		"Argo CD needs no annotation": {annotated(""), []clusterToMark{testCluster("web", "web", byArgoCD)}, four},
 		"the name has the image": {
 			tree{"web/all.yaml": with(plain, "web"+nameMarker, "web-ami-0a4"+nameMarker)}, web, four,
 		},
@@ -99,12 +99,12 @@ func TestManifests(t *testing.T) {
 		"a pool with its own image": {
 			tree{"web/all.yaml": plain, "web/gpu.yaml": with(poolManifest+templateManifest, "name: web«", "name: gpu«", "web-${values.image", "gpu-${values.imageGpu",
 				"values.image", "values.imageGpu", "ami-0a4", "nvidia-7")},
-			[]ClusterToMark{testCluster("web", "web", withPool("web-gpu", "nvidia-7"))},
+			[]clusterToMark{testCluster("web", "web", withPool("web-gpu", "nvidia-7"))},
 			[]string{"web: 8 markers in web [{image ami-0a4} {imageGpu nvidia-7}]"},
 		},
 		"an image with a version, which is not valid in a name": {
 			tree{"web/all.yaml": with(plain, "ami-0a4", "/dc/vm/kube-v1.34.3", "web-${values.image}", "web-${version}")},
-			[]ClusterToMark{testCluster("web", "web", withImage("/dc/vm/kube-v1.34.3"))},
+			[]clusterToMark{testCluster("web", "web", withImage("/dc/vm/kube-v1.34.3"))},
 			[]string{
 				"web: 4 markers in web [{image /dc/vm/kube-v1.34.3}]",
 				"/dc/vm/kube-v1.34.3 cannot be a part of a name, so AWSMachineTemplate web gets a new name only with a new version; " +
@@ -113,19 +113,19 @@ func TestManifests(t *testing.T) {
 		},
 		"nodes that download the kubelet keep their image": {
 			tree{"web/all.yaml": with(plain, nameMarker, "", imageMarker, "", keep, "")},
-			[]ClusterToMark{testCluster("web", "web", withSource(fleetv1.KubeletDownload))},
+			[]clusterToMark{testCluster("web", "web", withSource(fleetv1.KubeletDownload))},
 			[]string{"web: 1 markers in web []"},
 		},
 		"a ClusterClass, with a file for each cluster": {
 			tree{"all/web.yaml": topology, "all/api.yaml": with(topology, "web", "api"), "all/other.yaml": unmarked(with(topology, "web", "other"))},
-			[]ClusterToMark{testCluster("web", "all", withClass), testCluster("api", "all", withClass)},
+			[]clusterToMark{testCluster("web", "all", withClass), testCluster("api", "all", withClass)},
 			[]string{"web: 2 markers in all/web.yaml [{image ami-0a4}]", "api: 2 markers in all/api.yaml [{image ami-0a4}]"},
 		},
 	})
 }
 
 func TestOverlays(t *testing.T) {
-	web := []ClusterToMark{testCluster("web", "web")}
+	web := []clusterToMark{testCluster("web", "web")}
 	base := unmarked(with(plain, "v1.34.3", "v1.34.1", "ami-0a4", "ami-001"))
 	const overlay = "resources: [../base]\npatches:\n- path: release.yaml"
 	const withNames = "resources: [all.yaml]\nconfigurations: [names.yaml]\n"
@@ -141,10 +141,10 @@ func TestOverlays(t *testing.T) {
 		"an inherited version gets a patch": {tree{
 			"base/all.yaml": unmarked(topology), "base/kustomization.yaml": "resources: [all.yaml]\n",
 			"web/kustomization.yaml": "resources: [../base]\n«patches:\n" + marked(ownValues) + "»",
-		}, []ClusterToMark{testCluster("web", "web", withClass)}, []string{"web: 2 markers in web [{image ami-0a4}]", "web/kustomization.yaml\n" + marked(ownValues)}},
+		}, []clusterToMark{testCluster("web", "web", withClass)}, []string{"web: 2 markers in web [{image ami-0a4}]", "web/kustomization.yaml\n" + marked(ownValues)}},
 		"a kustomization in flow style needs the patch from its owner": {tree{
 			"base/all.yaml": unmarked(topology), "base/kustomization.yaml": "resources: [all.yaml]\n", "web/kustomization.yaml": "{resources: [../base]}\n",
-		}, []ClusterToMark{testCluster("web", "web", withClass)}, []string{
+		}, []clusterToMark{testCluster("web", "web", withClass)}, []string{
 			"web: it inherits spec.topology.version of Cluster web from a file that other clusters can use too; set it to v1.34.3 in a file of its own",
 			"base/all.yaml:9: this line is in a base, which other clusters can use too",
 			"base/all.yaml:12: this line is in a base, which other clusters can use too",
@@ -166,7 +166,7 @@ func TestOverlays(t *testing.T) {
 				"a/kustomization.yaml":    "namePrefix: a-\nresources: [../base]\n«patches:\n" + prefixed + with(renamePatch[1:], "web", "x") + "\n»",
 				"b/kustomization.yaml":    "namePrefix: b-\nresources: [../base]\n«patches:\n" + prefixed + with(renamePatch[1:], "web", "x") + "\n»",
 			},
-			[]ClusterToMark{testCluster("a-x", "a"), testCluster("b-x", "b")},
+			[]clusterToMark{testCluster("a-x", "a"), testCluster("b-x", "b")},
 			[]string{
 				"a-x: 3 markers in a/kustomization.yaml [{image ami-0a4}]", "a/kustomization.yaml\n" + prefixed,
 				"b-x: 3 markers in b/kustomization.yaml [{image ami-0a4}]", "b/kustomization.yaml\n" + prefixed,
@@ -175,7 +175,7 @@ func TestOverlays(t *testing.T) {
 		"the printed patch is marked by the next run": {tree{
 			"base/all.yaml": unmarked(topology), "base/kustomization.yaml": "resources: [all.yaml]\n",
 			"web/kustomization.yaml": "resources: [../base]\npatches:\n" + ownValues,
-		}, []ClusterToMark{testCluster("web", "web", withClass)}, []string{"web: 2 markers in web [{image ami-0a4}]"}},
+		}, []clusterToMark{testCluster("web", "web", withClass)}, []string{"web: 2 markers in web [{image ami-0a4}]"}},
 	})
 }
 
@@ -213,19 +213,19 @@ func TestSubstitution(t *testing.T) {
 	run(t, map[string]scenario{
 		"the name has the image": {
 			tree{"base/all.yaml": base("${NAME}-${AMI}"), "flux/web.yaml": fluxKustomization, "flux/api.yaml": with(fluxKustomization, "web", "api")},
-			[]ClusterToMark{testCluster("web", "flux"), testCluster("api", "flux")},
+			[]clusterToMark{testCluster("web", "flux"), testCluster("api", "flux")},
 			[]string{"web: 2 markers in flux/web.yaml [{image ami-0a4}]", "api: 2 markers in flux/api.yaml [{image ami-0a4}]"},
 		},
 		"the name needs a patch": {
 			tree{"base/all.yaml": base("${NAME}"), "flux/web.yaml": fluxKustomization + "«" + patches + "»\n"},
-			[]ClusterToMark{testCluster("web", "flux")},
+			[]clusterToMark{testCluster("web", "flux")},
 			[]string{"web: 4 markers in flux/web.yaml [{image ami-0a4}]"},
 		},
 	})
 }
 
 func TestCharts(t *testing.T) {
-	web := []ClusterToMark{testCluster("web", "chart", fromChart)}
+	web := []clusterToMark{testCluster("web", "chart", fromChart)}
 	files := func(name, annotation, values string) tree {
 		return tree{"chart/Chart.yaml": chartManifest, "chart/templates/all.yaml": chartTemplate(name, annotation), "values/web.yaml": values}
 	}
@@ -252,7 +252,7 @@ data:
 		"renames and keeps":       {files(checksum, kept, chartValues), web, marks},
 		"has no annotations":      {bare, web, marks},
 		"a byte order mark, CRLF": {files(checksum, kept, "\ufeff"+with(chartValues, "\n", "\r\n")), web, marks},
-		"values in a ConfigMap": {released, []ClusterToMark{testCluster("web", "flux")}, []string{
+		"values in a ConfigMap": {released, []clusterToMark{testCluster("web", "flux")}, []string{
 			"web: 2 markers in flux/web.yaml [{image ami-0a4}]",
 			"HelmRelease shop/web ignores the new annotation in chart/templates/all.yaml until you raise the version in Chart.yaml",
 		}},
@@ -269,7 +269,7 @@ data:
 }
 
 func TestUnsureLines(t *testing.T) {
-	web := []ClusterToMark{testCluster("web", "web", withClass)}
+	web := []clusterToMark{testCluster("web", "web", withClass)}
 	const kubectl = "apiVersion: batch/v1\nkind: Job\nmetadata: {name: tidy, namespace: shop}\nspec:\n  image: kubectl:v1.34.3\n"
 	const script = "  kubeadmConfigSpec:\n    preKubeadmCommands:\n    - install kubelet 1.34.3\n"
 	const foreign = "; mark it yourself if it has to change with each release"
@@ -287,12 +287,12 @@ func TestUnsureLines(t *testing.T) {
 				"flux/web.yaml": with(fluxKustomization, versionMarker, "") + "«" + with("\npatches:\n"+strings.TrimSuffix(ownVersion, "\n"), "\n", "\n  ") + "»",
 				"flux/api.yaml": unmarked(with(fluxKustomization, "web", "api")),
 			},
-			[]ClusterToMark{testCluster("web", "flux", withClass)},
+			[]clusterToMark{testCluster("web", "flux", withClass)},
 			[]string{"web: 2 markers in flux/web.yaml [{image ami-0a4}]", "flux/web.yaml\n" + ownVersion},
 		},
 		"two clusters share a file": {
 			tree{"all/both.yaml": unmarked(topology + "---\n" + with(topology, "web", "api"))},
-			[]ClusterToMark{testCluster("web", "all", withClass), testCluster("api", "all", withClass)},
+			[]clusterToMark{testCluster("web", "all", withClass), testCluster("api", "all", withClass)},
 			[]string{
 				"web: its markers would be in all/both.yaml, and those of mgmt/shop/api in all/both.yaml; give each cluster its own file or directory",
 				"api: its markers would be in all/both.yaml, and those of mgmt/shop/web in all/both.yaml; give each cluster its own file or directory",
@@ -304,7 +304,7 @@ func TestUnsureLines(t *testing.T) {
 				"web/all.json": `{"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Cluster", "metadata": {"name": "web", "namespace": "shop"},` +
 					"\n" + `"spec": {"topology": {"version": "v1.34.3"}}}`,
 			},
-			[]ClusterToMark{testCluster("web", "web", withClass, withSource(fleetv1.KubeletDownload))},
+			[]clusterToMark{testCluster("web", "web", withClass, withSource(fleetv1.KubeletDownload))},
 			[]string{noVersion, "web/all.json:2: JSON has no comments, so it cannot have a marker; move the value to a YAML file"},
 		},
 		"an image in flow style leaves the version unmarked too": {
@@ -314,7 +314,7 @@ func TestUnsureLines(t *testing.T) {
 		},
 		"a script installs the kubelet": {
 			tree{"web/all.yaml": unmarked(controlPlane + script)},
-			[]ClusterToMark{testCluster("web", "web", withSource(fleetv1.KubeletScript))},
+			[]clusterToMark{testCluster("web", "web", withSource(fleetv1.KubeletScript))},
 			[]string{
 				"web: the bootstrap commands of KubeadmControlPlane web-cp install a fixed version, which a release would not change; " +
 					`add "# windlass: ${version.number}" after that command`,
@@ -323,7 +323,7 @@ func TestUnsureLines(t *testing.T) {
 		},
 		"the user has marked the script": {
 			tree{"web/all.yaml": with(controlPlane+script, nameMarker, "", "install kubelet 1.34.3", "KUBELET=1.34.3 # windlass: KUBELET=${version.number}")},
-			[]ClusterToMark{testCluster("web", "web", withSource(fleetv1.KubeletScript))},
+			[]clusterToMark{testCluster("web", "web", withSource(fleetv1.KubeletScript))},
 			[]string{"web: 2 markers in web []"},
 		},
 		"the user has marked a command in another file": {
@@ -332,7 +332,7 @@ func TestUnsureLines(t *testing.T) {
 				"web/script.yaml": "apiVersion: controlplane.cluster.x-k8s.io/v1beta2\nkind: KubeadmControlPlane\nmetadata: {name: web-cp, namespace: shop}\nspec:\n" +
 					with(script, "1.34.3", "1.34.3 # windlass: ${version.number}"),
 			},
-			[]ClusterToMark{testCluster("web", "web", withSource(fleetv1.KubeletScript))},
+			[]clusterToMark{testCluster("web", "web", withSource(fleetv1.KubeletScript))},
 			[]string{"web: 2 markers in web []"},
 		},
 		"Git has another version": {tree{"web/all.yaml": unmarked(with(topology, "v1.34.3", "v1.34.2"))}, web, []string{

@@ -194,16 +194,16 @@ type doubt struct {
 }
 
 // unsureLines returns the doubts that remain, in the order of the files.
-func (j *job) unsureLines() (all []MarkedLine) {
+func (j *job) unsureLines() (all []markedLine) {
 	for _, d := range j.doubts {
 		own := slices.DeleteFunc(slices.Clone(d.effect.changes), func(c change) bool { return !j.owns(c.object.ID()) })
 		isOverridden := len(own) > 0 && !slices.ContainsFunc(own, func(c change) bool { return !j.reached[c.field()] })
 		gotMarker := j.marked[d.line] && d.marker() == ""
-		isListed := slices.ContainsFunc(all, func(l MarkedLine) bool { return l.Path == d.path && l.Number == d.number })
+		isListed := slices.ContainsFunc(all, func(l markedLine) bool { return l.Path == d.path && l.Number == d.number })
 		if !isOverridden && !gotMarker && !isListed {
-			all = append(all, MarkedLine{d.path, d.number, d.why})
+			all = append(all, markedLine{d.path, d.number, d.why})
 		}
 	}
-	slices.SortFunc(all, func(a, b MarkedLine) int { return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Number, b.Number)) })
+	slices.SortFunc(all, func(a, b markedLine) int { return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Number, b.Number)) })
 	return all
 }

@@ -32,7 +32,7 @@ func (e edit) rank() int {
 type workspace struct {
 	checkout *Checkout
 	dir      string
-	clusters []ClusterToMark
+	clusters []clusterToMark
 	// baselines has the unedited result of each cluster's Source, and failures why there is none.
 	baselines []Rendering
 	failures  []error
@@ -53,10 +53,10 @@ type trialResult struct {
 	err     error
 }
 
-func newWorkspace(checkout *Checkout, dir string, clusters []ClusterToMark) *workspace {
+func newWorkspace(checkout *Checkout, dir string, clusters []clusterToMark) *workspace {
 	w := &workspace{checkout: checkout, dir: dir, clusters: clusters, lines: map[string][]line{}, trials: map[trialKey]trialResult{}}
 	for _, c := range clusters {
-		w.sameSource = append(w.sameSource, slices.IndexFunc(clusters, func(other ClusterToMark) bool { return reflect.DeepEqual(c.Source, other.Source) }))
+		w.sameSource = append(w.sameSource, slices.IndexFunc(clusters, func(other clusterToMark) bool { return reflect.DeepEqual(c.Source, other.Source) }))
 		result, err := checkout.Render(c.Source, nil)
 		w.baselines = append(w.baselines, result)
 		w.failures = append(w.failures, err)
@@ -140,7 +140,7 @@ func (w *workspace) compare(cluster int, files map[string][]byte) ([]change, err
 	if err != nil {
 		return nil, err
 	}
-	diff := Compare(w.baselines[cluster], after)
+	diff := compare(w.baselines[cluster], after)
 	if len(diff.Failures) > 0 {
 		return nil, diff.Failures[0]
 	}

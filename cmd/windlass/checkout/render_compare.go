@@ -35,8 +35,8 @@ type Field struct {
 	Before, After string
 }
 
-// Compare returns what changes from before to after. An object counts as renamed if the same file has a new one of its kind.
-func Compare(before, after Rendering) Diff {
+// compare returns what changes from before to after. An object counts as renamed if the same file has a new one of its kind.
+func compare(before, after Rendering) Diff {
 	var diff Diff
 	type key struct {
 		ObjectID

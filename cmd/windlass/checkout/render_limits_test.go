@@ -86,7 +86,7 @@ func TestNothingIsFetchedOrRun(t *testing.T) {
 			c.URL = "https://git.example.com/fleet.git"
 			switch _, err := firstFailure(c); {
 			case tc.want == "" && err == nil:
-			case tc.want == "", err == nil, IsBroken(err), !strings.Contains(err.Error(), tc.want):
+			case tc.want == "", err == nil, isBroken(err), !strings.Contains(err.Error(), tc.want):
 				t.Errorf("got %v, want it to say that it cannot render: %s", err, tc.want)
 			}
 			if _, err := os.Stat(trace); err == nil || requests.Swap(0) > 0 {
@@ -113,7 +113,7 @@ func TestNothingOutsideTheCheckoutIsRead(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			content["../outside/pool.yaml"], content["../outside/Chart.yaml"] = pool("outside", "1"), chartFile
 			result, err := firstFailure(open(t, content))
-			if err == nil || IsBroken(err) || !strings.Contains(err.Error(), "the checkout") || strings.Contains(strings.Join(result.Files, " "), "outside") {
+			if err == nil || isBroken(err) || !strings.Contains(err.Error(), "the checkout") || strings.Contains(strings.Join(result.Files, " "), "outside") {
 				t.Errorf("got %v with the files %q, want a refusal", err, result.Files)
 			}
 		})

@@ -161,8 +161,8 @@ func (e *RenderError) Error() string {
 	return fmt.Sprintf("could not render %s, because %s", e.Source, e.Cause)
 }
 
-// IsBroken reports whether err says that the GitOps tool would fail too.
-func IsBroken(err error) bool {
+// isBroken reports whether err says that the GitOps tool would fail too.
+func isBroken(err error) bool {
 	failure, is := errors.AsType[*RenderError](err)
 	return is && failure.Broken
 }

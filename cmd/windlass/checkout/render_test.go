@@ -79,7 +79,7 @@ func TestAnEditChangesTheRenderedObjects(t *testing.T) {
 				t.Fatal(err)
 			}
 			var got []string
-			for _, change := range Compare(before, after).Changed {
+			for _, change := range compare(before, after).Changed {
 				for _, field := range change.Fields {
 					got = append(got, change.Before.ID().String()+" "+field.Path+" "+field.After)
 				}
@@ -108,7 +108,7 @@ func TestABrokenBuildDiffersFromOneThatCannotBeRendered(t *testing.T) {
 				"web/link.yaml": "-> ../../outside.yaml", "../outside.yaml": pool("outside", "v1"),
 			})
 			_, err := c.Render(Source{Path: "web"}, nil)
-			if err == nil || !strings.HasPrefix(err.Error(), want) || IsBroken(err) == strings.HasPrefix(want, refused) {
+			if err == nil || !strings.HasPrefix(err.Error(), want) || isBroken(err) == strings.HasPrefix(want, refused) {
 				t.Errorf("got %v, want %s", err, want)
 			}
 		})

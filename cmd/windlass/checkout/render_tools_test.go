@@ -136,7 +136,7 @@ func TestRenamedObjectsArePairedWithTheMostSimilarOnes(t *testing.T) {
 	before, _ := c.Render(source, nil)
 	after, _ := c.Render(source, map[string][]byte{"all.yaml": []byte(pool("b-2", "large") + "---\n" + pool("a-2", "small"))})
 	var got []string
-	diff := Compare(before, after)
+	diff := compare(before, after)
 	for _, change := range diff.Changed {
 		got = append(got, change.Before.GetName()+" to "+change.After.GetName())
 	}

@@ -23,8 +23,8 @@ func awaitsConsent(wc *fleetv1.WorkloadCluster) bool {
 	return model.SupportsInPlace(wc) || cp.RestartsInPlace
 }
 
-// AllowDowntime returns a step for each of the clusters that is upgraded only once its owner accepts downtime of its API.
-func AllowDowntime(clusters []*fleetv1.WorkloadCluster) (steps []Step) {
+// allowDowntime returns a step for each of the clusters that is upgraded only once its owner accepts downtime of its API.
+func allowDowntime(clusters []*fleetv1.WorkloadCluster) (steps []Step) {
 	for _, wc := range clusters {
 		if !awaitsConsent(wc) {
 			continue

@@ -70,7 +70,7 @@ func (d *drafter) setSingleControlPlane(spec *fleetv1.RolloutPolicySpec, f *flee
 	for _, s := range f.stages {
 		switch s.Spec.Settings().SingleControlPlane {
 		case fleetv1.SingleControlPlaneAllow:
-			d.result.Steps = append(d.result.Steps, AllowDowntime(s.clusters)...)
+			d.result.Steps = append(d.result.Steps, allowDowntime(s.clusters)...)
 		case fleetv1.SingleControlPlaneRefuse:
 			for _, c := range s.plan.Ineligible {
 				if c.Reason == policy.ReasonSingleControlPlane {

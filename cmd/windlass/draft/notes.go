@@ -81,7 +81,7 @@ func (r *Result) addNotes(d *draft, g group) {
 				"of its patches waits for afterTimeout. To have them tried there, add such a cluster")
 		}
 	}
-	r.Steps = append(r.Steps, AllowDowntime(g.clusters)...)
+	r.Steps = append(r.Steps, allowDowntime(g.clusters)...)
 	if slices.ContainsFunc(g.clusters, model.SupportsInPlace) {
 		r.Risks = append(r.Risks, inPlaceRisks(g.clusters)...)
 		return

@@ -18,8 +18,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// DefaultValue is the name of the value with which clusters are compared if no policy uses values or variables.
-const DefaultValue = "image"
+// defaultValue is the name of the value with which clusters are compared if no policy uses values or variables.
+const defaultValue = "image"
 
 // ImageStatus compares the node images of a cluster with those of its version.
 type ImageStatus struct {
@@ -196,7 +196,7 @@ func namesIn(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) (names []
 	return names
 }
 
-// defaultImage is a catalog with the outlook of a policy that would follow its DefaultValue.
+// defaultImage is a catalog with the outlook of a policy that would follow its defaultValue.
 type defaultImage struct {
 	catalog *fleetv1.VersionCatalog
 	outlook model.Outlook
@@ -206,13 +206,13 @@ func defaultImages(catalogs []*fleetv1.VersionCatalog) (all []defaultImage) {
 	for _, c := range catalogs {
 		p := &fleetv1.RolloutPolicy{}
 		p.Spec.Target.Follow = &fleetv1.Follow{Catalog: c.Name}
-		p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{ClusterClass: "${values." + DefaultValue + "}"}
+		p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{ClusterClass: "${values." + defaultValue + "}"}
 		all = append(all, defaultImage{c, model.Namespace{Catalogs: []*fleetv1.VersionCatalog{c}}.Series(p).Outlook()})
 	}
 	return all
 }
 
-// byCatalog compares a cluster with the DefaultValue of each catalog. It is up to date if it has one of them.
+// byCatalog compares a cluster with the defaultValue of each catalog. It is up to date if it has one of them.
 func byCatalog(wc *fleetv1.WorkloadCluster, catalogs []defaultImage) ImageStatus {
 	current, v := currentImages(wc), ClusterVersion(wc)
 	has := func(value string) bool {
@@ -220,10 +220,10 @@ func byCatalog(wc *fleetv1.WorkloadCluster, catalogs []defaultImage) ImageStatus
 	}
 	s := ImageStatus{Image: join(current)}
 	for _, c := range catalogs {
-		newest, found := fleetv1.ValueFor(c.catalog.ValuesOf(v), DefaultValue, wc.Labels)
+		newest, found := fleetv1.ValueFor(c.catalog.ValuesOf(v), defaultValue, wc.Labels)
 		if found && !has(newest) {
 			offered, _ := c.outlook.Newest(v)
-			newest, found = fleetv1.ValueFor(offered.Values, DefaultValue, wc.Labels)
+			newest, found = fleetv1.ValueFor(offered.Values, defaultValue, wc.Labels)
 		}
 		if found && len(current) > 0 && inNamespace(c.catalog, wc.Namespace) && (s.Newest == "" || s.Old) {
 			machines, _ := model.ImageStanding(fleetv1.Target{}, wc)

@@ -176,7 +176,7 @@ func (u ImageUsage) Refusal(release string) string {
 		target := p.Spec.Target.ForVersion(release).WithValues(u.catalog.ValuesOf(release))
 		series := model.Namespace{Catalogs: []*fleetv1.VersionCatalog{u.catalog}}.Series(p)
 		for _, wc := range u.selected[p] {
-			if err := CheckValues(target, series.WithPublishedImages(wc, target)); err != nil && u.installs(p, release, wc) {
+			if err := checkValues(target, series.WithPublishedImages(wc, target)); err != nil && u.installs(p, release, wc) {
 				return fmt.Sprintf("the hub would refuse to upgrade %s, because %v", wc.Path(), err)
 			}
 		}
@@ -184,8 +184,8 @@ func (u ImageUsage) Refusal(release string) string {
 	return ""
 }
 
-// CheckValues returns why the hub would not write the values of a target to a cluster, such as a name to an integer.
-func CheckValues(t fleetv1.Target, wc *fleetv1.WorkloadCluster) error {
+// checkValues returns why the hub would not write the values of a target to a cluster, such as a name to an integer.
+func checkValues(t fleetv1.Target, wc *fleetv1.WorkloadCluster) error {
 	if filled, missing := model.ClusterTarget(t, wc); len(missing) == 0 {
 		if _, err := model.ImageChanges(filled.ClusterAPI, wc); err != nil && !errors.Is(err, nodeimage.ErrUnread) {
 			return err

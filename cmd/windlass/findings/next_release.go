@@ -37,7 +37,7 @@ func WithExampleValues(t fleetv1.Target, clusters ...*fleetv1.WorkloadCluster) f
 	for i, name := range t.ClusterAPI.ValueNames() {
 		t.Values = append(t.Values, fleetv1.ReleaseValue{Name: name, Value: strconv.Itoa(firstInteger + i)})
 	}
-	refuses := func(wc *fleetv1.WorkloadCluster) bool { return CheckValues(t, wc) != nil }
+	refuses := func(wc *fleetv1.WorkloadCluster) bool { return checkValues(t, wc) != nil }
 	accepting := slices.DeleteFunc(slices.Clone(clusters), refuses)
 	for i, integer := range t.Values {
 		t.Values[i].Value = strings.TrimSuffix("example-"+strings.ToLower(integer.Name)+"-"+fleetv1.ImageVersion(t.Version), "-")

@@ -149,7 +149,7 @@ func (n *ImageTarget) addTemplates(clusters []*fleetv1.WorkloadCluster) {
 			return
 		}
 		first := pools[pool][0]
-		image := n.addValue(DefaultValue+ValueSuffix(pool), current)
+		image := n.addValue(defaultValue+ValueSuffix(pool), current)
 		n.Images = append(n.Images, entry([][2]string{{"field", first.field}, {"pool", pool}, {"value", image}}))
 		for _, f := range companions {
 			value := n.addValue(CompanionValue(f)+ValueSuffix(pool), nil)
@@ -164,7 +164,7 @@ func CompanionValue(f fleetv1.ImageField) string {
 	if f.Role == fleetv1.ImageRoleChecksum {
 		return "checksum"
 	}
-	name := DefaultValue + ValueSuffix(strings.ToLower(f.Field[strings.LastIndex(f.Field, ".")+1:]))
+	name := defaultValue + ValueSuffix(strings.ToLower(f.Field[strings.LastIndex(f.Field, ".")+1:]))
 	return name[:min(len(name), longest)]
 }
 

@@ -114,7 +114,7 @@ func (n *ImageTarget) addVariables(clusters []*fleetv1.WorkloadCluster) {
 		case companions[ref] != "":
 			value = n.addValue(companions[ref], nil)
 		default:
-			value = n.addValue(DefaultValue, current[ref])
+			value = n.addValue(defaultValue, current[ref])
 		}
 		n.Variables = append(n.Variables, entry([][2]string{{"name", ref.Name}, {"path", ref.Path}, {"pool", ref.Pool}, {"value", value}}))
 	}

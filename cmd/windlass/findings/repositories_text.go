@@ -32,8 +32,8 @@ func InNamespace[T metav1.Object](all []T, namespace string) []T {
 	return slices.DeleteFunc(slices.Clone(all), func(o T) bool { return o.GetNamespace() != namespace })
 }
 
-// CommitHash returns the hash of the commit of an upgrade. It is empty until the push is confirmed.
-func CommitHash(cu *fleetv1.ClusterUpgrade) string {
+// commitHash returns the hash of the commit of an upgrade. It is empty until the push is confirmed.
+func commitHash(cu *fleetv1.ClusterUpgrade) string {
 	if cu.Status.Commit == nil {
 		return ""
 	}
@@ -42,7 +42,7 @@ func CommitHash(cu *fleetv1.ClusterUpgrade) string {
 
 // DescribeCommit returns Hash with the state and the warnings of the commit.
 func DescribeCommit(cu *fleetv1.ClusterUpgrade) string {
-	text := CommitHash(cu)
+	text := commitHash(cu)
 	if text == "" {
 		return ""
 	}

@@ -87,7 +87,7 @@ func (p *printer) registrations(r registrations) {
 	}
 	p.missing("The hub is not yet allowed to upgrade %s of this plan:", r.missing)
 	p.missing("Warning: rollbacks are limited in %s of this plan:", r.optional)
-	p.b.WriteString(RegisterText(r.assumed))
+	p.b.WriteString(registerText(r.assumed))
 }
 
 // missing prints a list under a title, into which it formats the number of management clusters.
@@ -103,8 +103,8 @@ func (p *printer) missing(title string, missing []Missing) {
 	}
 }
 
-// RegisterText formats the commands of Overview.Register, without duplicates.
-func RegisterText(commands []string) string {
+// registerText formats the commands of Overview.Register, without duplicates.
+func registerText(commands []string) string {
 	if len(commands) == 0 {
 		return ""
 	}

@@ -46,7 +46,7 @@ func (c CommonOptions) forecast(r request) (o SeriesSummary, err error) {
 	s.Progress = func(done, total int) { c.progress(fmt.Sprintf("Simulating: %d of %d clusters", done, total)) }
 	if r.stored != nil {
 		c.progress("")
-		_, _ = io.WriteString(r.edits, DescribeEdit(s, r.stored))
+		_, _ = io.WriteString(r.edits, describeEdit(s, r.stored))
 	}
 	if r.events != "" {
 		if r.in.Events, err = s.ReadEvents(r.events); err != nil {
@@ -68,7 +68,7 @@ func (c CommonOptions) forecast(r request) (o SeriesSummary, err error) {
 
 // printForecast prints the result. For a policy with one version, programs get that of its first release, which lists any other rollouts.
 func (c CommonOptions) printForecast(out io.Writer, r request, o SeriesSummary) error {
-	if HasSteps(r.objects, c.Policy) {
+	if hasSteps(r.objects, c.Policy) {
 		return term.Print(out, c.Output, o, func(out io.Writer) error { return o.Text(out, r.zone) })
 	}
 	first := slices.IndexFunc(o.Steps, func(s StepSummary) bool { return s.RollbackOf == "" })

@@ -65,7 +65,7 @@ func (p PlanCommand) Run(out io.Writer, now time.Time, hub func(namespace string
 		}
 		register = append(register, commands...)
 	}
-	_, _ = io.WriteString(out, RegisterText(register))
+	_, _ = io.WriteString(out, registerText(register))
 	return errors.Join(errs...)
 }
 

@@ -105,7 +105,7 @@ func (s SimulateCommand) report(out io.Writer, r request, o SeriesSummary) error
 	}
 	for i := 0; s.Log && i < len(o.Steps); i++ {
 		step, prefix := o.Steps[i], ""
-		if len(o.Steps) > 1 || HasSteps(r.objects, s.Policy) {
+		if len(o.Steps) > 1 || hasSteps(r.objects, s.Policy) {
 			prefix = fmt.Sprintf("%s %s: ", step.Name, step.Version)
 		}
 		if err := printLog(out, prefix, step.Result, r.zone); err != nil {

@@ -24,9 +24,9 @@ const (
 	nextRollout effect = "Applies from the next rollout on"
 )
 
-// DescribeEdit returns what applying the chosen policy over a stored one does. It must be called before Simulate, and is empty if
+// describeEdit returns what applying the chosen policy over a stored one does. It must be called before Simulate, and is empty if
 // nothing changes.
-func DescribeEdit(s *Series, stored *fleetv1.RolloutPolicy) string {
+func describeEdit(s *Series, stored *fleetv1.RolloutPolicy) string {
 	changed := changedFields(&stored.Spec, &s.chosen().Spec)
 	var lines []string
 	for _, when := range []effect{atOnce, nextRollout} {

@@ -39,7 +39,7 @@ func newReplay(objects *input.Objects, namespace string, in simulate.Input) Repl
 
 // record returns an input whose steps are also recorded.
 func (t *Simulation) record(r *Rollout, in simulate.Input) simulate.Input {
-	t.recording = NewRecording(r.Hub, r.Fleet, in.From)
+	t.recording = newRecording(r.Hub, r.Fleet, in.From)
 	watch := in.Watch
 	in.Watch = func(step simulate.Step) {
 		if t.recording.Watch(step); watch != nil {

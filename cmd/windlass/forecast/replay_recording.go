@@ -36,8 +36,8 @@ type decision struct {
 	status fleetv1.RolloutStatus
 }
 
-// NewRecording returns an empty recording of a rollout that was planned at a time.
-func NewRecording(hub model.Hub, fleet policy.Fleet, at time.Time) *Recording {
+// newRecording returns an empty recording of a rollout that was planned at a time.
+func newRecording(hub model.Hub, fleet policy.Fleet, at time.Time) *Recording {
 	hub.Rollout = hub.Rollout.DeepCopy() // a series changes its status later
 	r := &Recording{hub: hub, planned: fleet, start: at, batches: map[string][]simulate.Batch{}}
 	r.clusters = make([]history[policy.Cluster], len(fleet.Clusters))

@@ -12,8 +12,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// AwaitNextImage replaces the wait of a simulated Rollout that requires action if the hub would report RolledBack instead.
-func AwaitNextImage(h model.Hub, now time.Time) {
+// awaitNextImage replaces the wait of a simulated Rollout that requires action if the hub would report RolledBack instead.
+func awaitNextImage(h model.Hub, now time.Time) {
 	status := &h.Rollout.Status
 	if status.Waiting == nil {
 		return
@@ -46,7 +46,7 @@ func applyRollbacks(hubs []model.Hub, now time.Time) {
 		}
 		if slices.ContainsFunc(h.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.RolledBackBy != "" }) {
 			h.Rollouts = rollouts
-			AwaitNextImage(h, now)
+			awaitNextImage(h, now)
 		}
 	}
 }

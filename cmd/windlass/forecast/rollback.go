@@ -114,7 +114,7 @@ func (s *Series) applyRollbacks(p *fleetv1.RolloutPolicy) {
 		h.Members = s.inv.Members
 		h.WorkloadClusters = s.inv.Clusters
 		h.CheckRuns = runs
-		AwaitNextImage(h, s.now)
+		awaitNextImage(h, s.now)
 		if w := ro.Status.Waiting; w != nil && w.Reason == policy.ReasonRolledBack {
 			step.rolledBackAt = cmp.Or(step.rolledBackAt, s.now)
 		}

@@ -73,8 +73,8 @@ type seriesStep struct {
 	channelMoves []simulate.ChannelMove
 }
 
-// HasSteps reports whether the chosen policy has several versions.
-func HasSteps(objects *input.Objects, name string) bool {
+// hasSteps reports whether the chosen policy has several versions.
+func hasSteps(objects *input.Objects, name string) bool {
 	p, err := selectPolicy(objects.Policies, name)
 	return err == nil && p.Spec.Target.HasSteps()
 }
@@ -143,7 +143,7 @@ func (s *Series) note(text string) {
 
 // Rollouts returns the rollouts of a policy, which has one unless it has several versions. Like New, it ignores running rollouts.
 func Rollouts(objects *input.Objects, name, hubNamespace string, at time.Time) (all []*Rollout, err error) {
-	if !HasSteps(objects, name) {
+	if !hasSteps(objects, name) {
 		r, err := New(objects, name, hubNamespace, at)
 		return []*Rollout{r}, err
 	}

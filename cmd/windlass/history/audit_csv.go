@@ -40,12 +40,12 @@ func (r RolloutReport) CSV(w io.Writer) error {
 	}
 	for _, c := range r.Clusters {
 		row := []string{
-			r.Rollout.Name, c.Name, string(c.UID), c.Wave, string(c.Result), c.Reason, text.List(AsStarted(c).From), text.List(c.To),
+			r.Rollout.Name, c.Name, string(c.UID), c.Wave, string(c.Result), c.Reason, text.List(asStarted(c).From), text.List(c.To),
 			stamp(c.StartedAt), stamp(c.EndedAt), fmt.Sprint(c.Attempts), fmt.Sprint(c.Windows), c.OutsideWindow, c.Action,
 			text.List(c.Bypass), c.Message,
 		}
 		if hasImages {
-			row = append(row, findings.ImageChanges(AsStarted(c).Variables), values)
+			row = append(row, findings.ImageChanges(asStarted(c).Variables), values)
 		}
 		if inGit {
 			row = append(row, c.Repository, c.Commit)

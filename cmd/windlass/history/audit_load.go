@@ -23,8 +23,8 @@ import (
 // This file, with the other files audit*.go, prints the record of a rollout that has ended: its approvals and actions, and when each
 // cluster was upgraded.
 
-// RolloutReportKind is the kind of a Report in JSON. Its API version is that of package report.
-const RolloutReportKind = "RolloutReport"
+// rolloutReportKind is the kind of a Report in JSON. Its API version is that of package report.
+const rolloutReportKind = "RolloutReport"
 
 // RolloutReport is a RolloutRecord with the clusters of all its parts.
 type RolloutReport struct {
@@ -49,7 +49,7 @@ func LoadRollout(ctx context.Context, hub client.Reader, namespace, rollout stri
 		spec.Clusters = append(spec.Clusters, next.Clusters...)
 	}
 	spec.Parts = 1
-	return RolloutReport{show.APIVersion, RolloutReportKind, namespace, spec}, err
+	return RolloutReport{show.APIVersion, rolloutReportKind, namespace, spec}, err
 }
 
 func part(ctx context.Context, hub client.Reader, namespace, rolloutName string, number int) (fleetv1.RolloutRecordSpec, error) {

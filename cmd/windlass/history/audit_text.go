@@ -66,7 +66,7 @@ func (p *page) title(format string, args ...any) { fmt.Fprintf(&p.text, "\n"+for
 func (p *page) head(r RolloutReport) {
 	p.wrap("", indent, fmt.Sprintf("Rollout %s of policy %s: %s", r.Rollout.Name, r.Policy, Words(r.Phase)))
 	if r.Message != "" {
-		p.wrap(indent, indent, RecordedMessage(r.Message))
+		p.wrap(indent, indent, recordedMessage(r.Message))
 	}
 	p.text.WriteString("\n")
 	if r.Repair != "" { // Its version may be that of one pool.
@@ -88,8 +88,8 @@ func (p *page) head(r RolloutReport) {
 	default:
 		p.row("restart", "by RolloutAction "+r.Action)
 	}
-	p.row("started", cmp.Or(RecordedTime(r.StartedAt), "never"))
-	p.row("ended", RecordedTime(r.EndedAt))
+	p.row("started", cmp.Or(recordedTime(r.StartedAt), "never"))
+	p.row("ended", recordedTime(r.EndedAt))
 	if r.Plan != nil {
 		p.row("clusters", fmt.Sprintf("%d planned: %d succeeded, %d failed, %d deferred; %d already at the target, %d ineligible", r.Plan.Total, r.Done, r.Failed, r.Deferred, r.Plan.AtTarget, r.Plan.Ineligible))
 	}
@@ -117,9 +117,9 @@ func (p *page) approvals(all []fleetv1.RecordedApproval, edits []fleetv1.Lowered
 	for _, a := range all {
 		text := fmt.Sprintf("%s %s wave %s: %s", a.By, strings.ToLower(string(a.Decision)), a.Wave,
 			reason(a.Reason, a.Reference))
-		switch withdrawn := WithdrawnAt(a, all); {
+		switch withdrawn := withdrawnAt(a, all); {
 		case a.Decision == fleetv1.DecisionRejected && withdrawn != nil:
-			text += "; withdrawn on " + RecordedTime(withdrawn)
+			text += "; withdrawn on " + recordedTime(withdrawn)
 		case a.Valid == fleetv1.CountedReason:
 		case a.Used:
 			text += "; valid when it was used, but not at the end of the rollout: " + whyInvalid(a)
@@ -148,7 +148,7 @@ func (p *page) actions(all []fleetv1.RecordedAction) {
 		p.title("ACTIONS")
 	}
 	for _, a := range all {
-		p.dated(&a.At, fmt.Sprintf("%s, %s (%s): %s; %s", a.By, Words(a.Verb), a.Name, reason(a.Reason, a.Reference), RecordedMessage(a.Message)))
+		p.dated(&a.At, fmt.Sprintf("%s, %s (%s): %s; %s", a.By, Words(a.Verb), a.Name, reason(a.Reason, a.Reference), recordedMessage(a.Message)))
 	}
 }
 
@@ -159,7 +159,7 @@ func (p *page) freezes(all []fleetv1.RecordedFreeze) {
 	for _, fz := range all {
 		until := "until further notice"
 		if fz.Until != nil {
-			until = "until " + RecordedTime(fz.Until)
+			until = "until " + recordedTime(fz.Until)
 		}
 		if fz.LiftedBy != "" {
 			until += ", ended by " + fz.LiftedBy
@@ -174,9 +174,9 @@ func (p *page) blocks(all []fleetv1.RecordedBlock) {
 		p.title("BLOCKS")
 	}
 	for _, b := range all {
-		text := RecordedRelease(b) + " was blocked"
+		text := recordedRelease(b) + " was blocked"
 		if b.Until != nil {
-			text += " until " + RecordedTime(b.Until)
+			text += " until " + recordedTime(b.Until)
 		}
 		p.dated(b.From, strings.TrimSuffix(text+": "+b.Reason, ": "))
 	}
@@ -185,7 +185,7 @@ func (p *page) blocks(all []fleetv1.RecordedBlock) {
 // dated writes an entry with its timestamp.
 func (p *page) dated(at *metav1.Time, text string) {
 	const column = len("  Mon 18 Jan 2027 14:45 UTC  ")
-	p.wrap(fmt.Sprintf("%-*s", column, indent+RecordedTime(at)), strings.Repeat(" ", column), text)
+	p.wrap(fmt.Sprintf("%-*s", column, indent+recordedTime(at)), strings.Repeat(" ", column), text)
 }
 
 func reason(text, reference string) string {

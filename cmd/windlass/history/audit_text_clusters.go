@@ -24,7 +24,7 @@ func (p *page) wave(r RolloutReport, name string) {
 			continue
 		}
 		n++
-		p.startWidth = max(p.startWidth, len(RecordedTime(c.StartedAt)))
+		p.startWidth = max(p.startWidth, len(recordedTime(c.StartedAt)))
 		p.endWidth = max(p.endWidth, len(endOf(c)))
 		ineligible = ineligible && c.Result == fleetv1.UpgradeIneligible
 		if p.usual == "" && c.Result == fleetv1.UpgradeSucceeded {
@@ -59,14 +59,14 @@ func (p *page) columns(started, ended, result, cluster string) {
 // endOf omits the parts of the end of an upgrade that its start has already.
 func endOf(c fleetv1.RecordedCluster) string {
 	if c.StartedAt == nil || c.EndedAt == nil {
-		return RecordedTime(c.EndedAt)
+		return recordedTime(c.EndedAt)
 	}
 	return text.When(c.EndedAt.UTC(), c.StartedAt.Time)
 }
 
 // cluster writes the row of a cluster, followed by the details in which it differs from its wave.
 func (p *page) cluster(c fleetv1.RecordedCluster) {
-	p.columns(RecordedTime(c.StartedAt), endOf(c), string(c.Result), c.Name)
+	p.columns(recordedTime(c.StartedAt), endOf(c), string(c.Result), c.Name)
 	var notes []string
 	if v := versions(c); v != p.usual {
 		notes = append(notes, v)
@@ -87,10 +87,10 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 		notes = append(notes, "in "+term.Plural(int(c.Windows), "period"))
 	}
 	if len(c.Bypass) > 0 {
-		notes = append(notes, "bypassed: "+Bypassed(c.Bypass))
+		notes = append(notes, "bypassed: "+bypassed(c.Bypass))
 	}
 	for _, check := range c.Checks {
-		notes = append(notes, strings.TrimSuffix(DescribeCheck(check)+": "+RecordedMessage(check.Message), ": "))
+		notes = append(notes, strings.TrimSuffix(describeCheck(check)+": "+recordedMessage(check.Message), ": "))
 	}
 	if c.Action != "" {
 		notes = append(notes, "see action "+c.Action)
@@ -131,7 +131,7 @@ func versions(c fleetv1.RecordedCluster) string {
 		planned := strings.TrimSuffix("planned from "+strings.Join(c.From, " and ")+", "+findings.ImageChanges(c.Variables), ", ")
 		return "to " + strings.Join(c.To, " and ") + ", " + planned
 	}
-	c = AsStarted(c)
+	c = asStarted(c)
 	change := "from " + strings.Join(c.From, " and ") + " to " + strings.Join(c.To, " and ")
 	if slices.Equal(c.From, c.To) {
 		change = "still at " + strings.Join(c.To, " and ")

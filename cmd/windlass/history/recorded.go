@@ -11,8 +11,8 @@ import (
 
 // This file, with the other files recorded*.go, has what the record of a rollout and the history of a cluster print alike.
 
-// AsStarted returns a cluster with the versions and values of its start in place of the planned ones, if the hub has recorded those.
-func AsStarted(c fleetv1.RecordedCluster) fleetv1.RecordedCluster {
+// asStarted returns a cluster with the versions and values of its start in place of the planned ones, if the hub has recorded those.
+func asStarted(c fleetv1.RecordedCluster) fleetv1.RecordedCluster {
 	if c.Start != nil {
 		c.From = c.Start.From
 		c.Variables = c.Start.Variables
@@ -28,8 +28,8 @@ func Approvers(c fleetv1.RecordedCluster) (users []string) {
 	return users
 }
 
-// RecordedRelease names what a block is about, such as "image=ami-0b7 of v1.34.2".
-func RecordedRelease(b fleetv1.RecordedBlock) string {
+// recordedRelease names what a block is about, such as "image=ami-0b7 of v1.34.2".
+func recordedRelease(b fleetv1.RecordedBlock) string {
 	if b.Value == "" {
 		return b.Version
 	}

@@ -25,24 +25,24 @@ func Words[T ~string](name T) string {
 	return text.Capitalize(strings.ToLower(wordStart.ReplaceAllString(string(name), "$1 $2")))
 }
 
-// RecordedTime formats a time in UTC for a report, which may be read much later. It is empty for nil.
-func RecordedTime(t *metav1.Time) string {
+// recordedTime formats a time in UTC for a report, which may be read much later. It is empty for nil.
+func recordedTime(t *metav1.Time) string {
 	if t.IsZero() {
 		return ""
 	}
 	return text.Time(t.UTC())
 }
 
-// RecordedMessage rewrites the times in a message of the hub. Each has its day and its year, since none is near the zero time.
-func RecordedMessage(message string) string { return text.WithTimes(message, time.Time{}) }
+// recordedMessage rewrites the times in a message of the hub. Each has its day and its year, since none is near the zero time.
+func recordedMessage(message string) string { return text.WithTimes(message, time.Time{}) }
 
 // RecordedReason returns a message, or else the phrase of its reason.
 func RecordedReason(reason, message string) string {
-	return cmp.Or(RecordedMessage(message), policy.Phrase(reason))
+	return cmp.Or(recordedMessage(message), policy.Phrase(reason))
 }
 
-// Bypassed lists what an upgrade has not waited for, such as "calendar, wave order".
-func Bypassed(all []fleetv1.Bypass) string {
+// bypassed lists what an upgrade has not waited for, such as "calendar, wave order".
+func bypassed(all []fleetv1.Bypass) string {
 	var words []string
 	for _, b := range all {
 		words = append(words, strings.ToLower(Words(b)))
@@ -59,8 +59,8 @@ func CheckPoint(at fleetv1.CheckPoint) string {
 	return cmp.Or(phrases[at], strings.ToLower(Words(at)))
 }
 
-// DescribeCheck describes a result without its message, such as "check errors passed during the soak".
-func DescribeCheck(c fleetv1.RecordedCheck) string {
+// describeCheck describes a result without its message, such as "check errors passed during the soak".
+func describeCheck(c fleetv1.RecordedCheck) string {
 	result := "had no result"
 	if c.Result == fleetv1.CheckPassed || c.Result == fleetv1.CheckFailed {
 		result = strings.ToLower(string(c.Result))
@@ -70,7 +70,7 @@ func DescribeCheck(c fleetv1.RecordedCheck) string {
 
 // CheckFailure describes an occasion on which a check did not pass, and what came of it.
 func CheckFailure(f fleetv1.CheckFailure) string {
-	words := cmp.Or(f.Cluster, "a wave") + ": " + DescribeCheck(f.RecordedCheck) + ": " + cmp.Or(RecordedMessage(f.Message), "no message")
+	words := cmp.Or(f.Cluster, "a wave") + ": " + describeCheck(f.RecordedCheck) + ": " + cmp.Or(recordedMessage(f.Message), "no message")
 	switch {
 	case f.PassedLater:
 		return words + "; it passed later"
@@ -80,9 +80,9 @@ func CheckFailure(f fleetv1.CheckFailure) string {
 	return words
 }
 
-// WithdrawnAt returns when the author of a rejection next approved its wave, which withdraws it. It is nil if they never have.
+// withdrawnAt returns when the author of a rejection next approved its wave, which withdraws it. It is nil if they never have.
 // The approvals are those of one record, the oldest first.
-func WithdrawnAt(rejection fleetv1.RecordedApproval, approvals []fleetv1.RecordedApproval) *metav1.Time {
+func withdrawnAt(rejection fleetv1.RecordedApproval, approvals []fleetv1.RecordedApproval) *metav1.Time {
 	for _, a := range approvals {
 		isOfSameReview := a.By == rejection.By && a.Wave == rejection.Wave
 		isVerifiedApproval := a.Decision != fleetv1.DecisionRejected && a.Valid != fleetv1.AuthorUnverifiedReason

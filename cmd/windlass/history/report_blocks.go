@@ -66,13 +66,13 @@ func (r *recordedRollout) hasBlock(block fleetv1.RecordedBlock) bool {
 
 // blockEvent describes a block as it was at a time.
 func blockEvent(block fleetv1.RecordedBlock, at time.Time) Event {
-	e := Event{At: fleetv1.Instant(block.From), Kind: blockKind, Subject: block.Version, Message: RecordedRelease(block) + " was blocked", Reason: block.Reason}
+	e := Event{At: fleetv1.Instant(block.From), Kind: blockKind, Subject: block.Version, Message: recordedRelease(block) + " was blocked", Reason: block.Reason}
 	if block.From != nil {
-		e.Message += " on " + RecordedTime(block.From)
+		e.Message += " on " + recordedTime(block.From)
 	}
 	if block.Until != nil && !block.Until.After(at) {
 		e.Until = block.Until.UTC()
-		e.Message += ", until " + RecordedTime(block.Until)
+		e.Message += ", until " + recordedTime(block.Until)
 	}
 	return e
 }

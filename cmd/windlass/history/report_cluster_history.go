@@ -178,10 +178,10 @@ func (u upgrade) approvals() (all []fleetv1.RecordedApproval) {
 // Notes returns a line for each approval, bypass and exception.
 func (e HistoryEntry) Notes() (all []string) {
 	for _, a := range e.Approvals {
-		all = append(all, strings.TrimSuffix("Approved by "+a.By+" on "+RecordedTime(a.At)+": "+a.Reason, ": "))
+		all = append(all, strings.TrimSuffix("Approved by "+a.By+" on "+recordedTime(a.At)+": "+a.Reason, ": "))
 	}
 	if len(e.Bypass) > 0 {
-		all = append(all, "Bypassed: "+Bypassed(e.Bypass))
+		all = append(all, "Bypassed: "+bypassed(e.Bypass))
 	}
 	if e.Start == nil && e.StartedAt != nil {
 		all = append(all, "An earlier hub has started it, and has not recorded its approvers or what the cluster ran then")
@@ -244,10 +244,10 @@ func (e HistoryEntry) facts() []string {
 	}
 	all := []string{strings.TrimSuffix(place+", wave "+e.Wave, ", wave "), "Planned " + text.Time(e.PlannedAt)}
 	if e.StartedAt != nil {
-		all[1] = "Started " + RecordedTime(e.StartedAt)
+		all[1] = "Started " + recordedTime(e.StartedAt)
 	}
 	if e.EndedAt != nil {
-		all[1] += ", ended " + RecordedTime(e.EndedAt)
+		all[1] += ", ended " + recordedTime(e.EndedAt)
 	}
 	if e.Image != "" {
 		all = append(all, "With "+e.Image)
@@ -259,7 +259,7 @@ func (e HistoryEntry) facts() []string {
 		all = append(all, "Why: "+RecordedReason(e.Reason, e.Message))
 	}
 	for _, c := range e.Checks {
-		all = append(all, text.Capitalize(DescribeCheck(c)))
+		all = append(all, text.Capitalize(describeCheck(c)))
 	}
 	return all
 }

@@ -156,7 +156,7 @@ func (e Event) details() string {
 	if e.By != "" {
 		details += " by " + e.By
 	}
-	details += ": " + RecordedMessage(e.Message)
+	details += ": " + recordedMessage(e.Message)
 	if e.Reason != "" {
 		details += ". Reason: " + e.Reason
 	}
@@ -215,8 +215,8 @@ func (r *recordedRollout) objections(approvals []fleetv1.RecordedApproval) (all 
 			continue
 		}
 		message := "wave " + a.Wave
-		if at := WithdrawnAt(a, r.Approvals); at != nil {
-			message += ", withdrawn on " + RecordedTime(at)
+		if at := withdrawnAt(a, r.Approvals); at != nil {
+			message += ", withdrawn on " + recordedTime(at)
 		} else if a.Valid == fleetv1.ExpiredReason {
 			message += ", which has expired"
 		}

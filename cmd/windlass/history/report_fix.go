@@ -209,7 +209,7 @@ func (r FixReport) text(w io.Writer) error {
 		}
 		rows = append(rows, term.Row{Cells: []string{c.Cluster, string(c.State), cmp.Or(c.Version, "-"), cmp.Or(c.fixedAt(text.Time), "-"), cmp.Or(c.Rollout, "-")}})
 		if c.Why != "" {
-			notes.WriteString(term.Wrap(term.DefaultWidth, "", "  ", term.Line(c.Cluster+": "+RecordedMessage(c.Why))))
+			notes.WriteString(term.Wrap(term.DefaultWidth, "", "  ", term.Line(c.Cluster+": "+recordedMessage(c.Why))))
 		}
 	}
 	page := fmt.Sprintf("Clusters with the fix of %s: %d of %d\n", text.List(r.Versions), fixed, len(r.Clusters))

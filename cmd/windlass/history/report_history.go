@@ -53,7 +53,7 @@ func rolloutsOf(s *hubstate.State, now time.Time) (all []*recordedRollout) {
 			all = append(all, r)
 		}
 		for _, c := range spec.Clusters {
-			r.Clusters = append(r.Clusters, AsStarted(c))
+			r.Clusters = append(r.Clusters, asStarted(c))
 		}
 		r.missingParts--
 	}

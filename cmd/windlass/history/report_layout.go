@@ -197,7 +197,7 @@ func (r Report) rowSection(title string, result Result, maxNames int) section {
 	}
 	s := section{Title: title, Prose: true, Header: []string{"Clusters", "Behind", "Details"}}
 	for _, f := range order {
-		s.Rows = append(s.Rows, []string{text.Abbreviate(names[f], maxNames), f.behind, RecordedMessage(f.details)})
+		s.Rows = append(s.Rows, []string{text.Abbreviate(names[f], maxNames), f.behind, recordedMessage(f.details)})
 	}
 	return s
 }

@@ -21,7 +21,7 @@ import (
 func (b *builder) limits() (all []string) {
 	status, _ := show.ReportOf(&hubstate.State{Leader: b.state.Leader}, "", b.now) // It fails only for a named policy.
 	if problem := status.Hub.Problem(); problem != "" {
-		all = append(all, "The hub is not running, so the state of the clusters may be out of date: "+RecordedMessage(problem)+".")
+		all = append(all, "The hub is not running, so the state of the clusters may be out of date: "+recordedMessage(problem)+".")
 	}
 	for _, warning := range b.state.Warnings() {
 		all = append(all, "Some objects are missing: "+warning)

@@ -34,10 +34,10 @@ const (
 // Stdin is the path that means standard input.
 const Stdin = "-"
 
-// LimitError reports input that exceeds a limit. Reading stops at the first.
-type LimitError struct{ Message string }
+// limitError reports input that exceeds a limit. Reading stops at the first.
+type limitError struct{ Message string }
 
-func (e *LimitError) Error() string { return e.Message }
+func (e *limitError) Error() string { return e.Message }
 
 // ManifestReader reads the files of one command. The zero value is ready for use.
 type ManifestReader struct {
@@ -73,10 +73,10 @@ func (r *ManifestReader) record(err error) bool {
 		return true
 	}
 	if len(r.errs) == maxErrors {
-		err = &LimitError{fmt.Sprintf("stopped after %d errors", maxErrors)}
+		err = &limitError{fmt.Sprintf("stopped after %d errors", maxErrors)}
 	}
 	r.errs = append(r.errs, err)
-	limit := (*LimitError)(nil)
+	limit := (*limitError)(nil)
 	return !errors.As(err, &limit)
 }
 
@@ -126,7 +126,7 @@ func (r *ManifestReader) isManifest(name string) bool {
 
 // Bytes returns the content of a file or of standard input.
 func (r *ManifestReader) Bytes(name string) ([]byte, error) {
-	in, tooLarge := r.Stdin, &LimitError{fmt.Sprintf("the input exceeds the limit of %d MiB", MaxBytes>>20)}
+	in, tooLarge := r.Stdin, &limitError{fmt.Sprintf("the input exceeds the limit of %d MiB", MaxBytes>>20)}
 	if name != Stdin {
 		file, err := os.Open(name)
 		if err != nil {

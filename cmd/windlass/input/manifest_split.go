@@ -157,14 +157,14 @@ func (f *file) each(d Document) bool {
 
 func (f *file) count(place string) bool {
 	f.objects++
-	return f.objects <= MaxObjects || f.record(&LimitError{fmt.Sprintf("%s: the input exceeds the limit of %d objects", place, MaxObjects)})
+	return f.objects <= MaxObjects || f.record(&limitError{fmt.Sprintf("%s: the input exceeds the limit of %d objects", place, MaxObjects)})
 }
 
 // readLargeList parses one item at a time, since parsing takes about 40 times the size of the text in memory.
 func (f *file) readLargeList(place string, p part) bool {
 	f.empty = false
 	tooLarge := func(place string) bool {
-		return f.record(&LimitError{fmt.Sprintf("%s: the object exceeds the limit of %d MiB", place, MaxObjectBytes>>20)})
+		return f.record(&limitError{fmt.Sprintf("%s: the object exceeds the limit of %d MiB", place, MaxObjectBytes>>20)})
 	}
 	split := yamlItems
 	if p.json {

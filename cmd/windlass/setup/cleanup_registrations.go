@@ -19,7 +19,7 @@ import (
 
 // printRegistrations names each registration, with the command that removes it.
 func (c Cleaner) printRegistrations(ctx context.Context) {
-	all, err := FindRegistrations(ctx, c.Client)
+	all, err := findRegistrations(ctx, c.Client)
 	if err != nil {
 		c.print("Warning: the registrations of this management cluster are unknown: " + err.Error())
 	}
@@ -29,14 +29,14 @@ func (c Cleaner) printRegistrations(ctx context.Context) {
 	}
 }
 
-func describeRegistration(r FoundRegistration) string {
+func describeRegistration(r foundRegistration) string {
 	var notable []string
 	for _, account := range r.Accounts {
 		scope := cmp.Or(text.Abbreviate(r.Namespaces, 5), "no namespace")
 		if slices.Contains(r.Namespaces, "") {
 			scope = "all namespaces"
 		}
-		notable = append(notable, "the hub's "+ObjectKey(account)+" (with access to "+scope+")")
+		notable = append(notable, "the hub's "+objectKey(account)+" (with access to "+scope+")")
 	}
 	if r.Guards {
 		notable = append(notable, "the admission policy of --guard-versions")
@@ -56,7 +56,7 @@ func (c Cleaner) RemoveRegistration(ctx context.Context, name string) error {
 		c.Client = client.NewDryRunClient(c.Client)
 		result = "Would remove"
 	}
-	all, err := FindRegistrations(ctx, c.Client)
+	all, err := findRegistrations(ctx, c.Client)
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (c Cleaner) RemoveRegistration(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	if err := DeleteRegistered(ctx, c.Client, r.Accounts); err != nil {
+	if err := deleteRegistered(ctx, c.Client, r.Accounts); err != nil {
 		return err
 	}
 	if slices.ContainsFunc(all, r.Overlaps) {
@@ -75,7 +75,7 @@ func (c Cleaner) RemoveRegistration(ctx context.Context, name string) error {
 			return err
 		}
 	}
-	if err := DeleteRegistered(ctx, c.Client, r.Others); err != nil {
+	if err := deleteRegistered(ctx, c.Client, r.Others); err != nil {
 		return fmt.Errorf("%w; run this command again to complete the removal", err)
 	}
 	c.print(result + " registration " + name + ": " + describeRegistration(r) + ".")
@@ -86,7 +86,7 @@ func (c Cleaner) RemoveRegistration(ctx context.Context, name string) error {
 	return nil
 }
 
-func find(all []FoundRegistration, name string) (FoundRegistration, error) {
+func find(all []foundRegistration, name string) (foundRegistration, error) {
 	var names []string
 	for _, r := range all {
 		if r.HasName(name) {
@@ -94,7 +94,7 @@ func find(all []FoundRegistration, name string) (FoundRegistration, error) {
 		}
 		names = append(names, r.Name)
 	}
-	return FoundRegistration{}, fmt.Errorf("--registration %q is not a registration of this management cluster, which has %s",
+	return foundRegistration{}, fmt.Errorf("--registration %q is not a registration of this management cluster, which has %s",
 		name, cmp.Or(strings.Join(names, ", "), "none"))
 }
 

@@ -23,7 +23,7 @@ func (h Installer) reportPods(ctx context.Context) (stop func()) {
 	running.Go(func() {
 		reported := map[string]bool{}
 		_ = wait.PollUntilContextCancel(ctx, 10*time.Second, false, func(ctx context.Context) (bool, error) {
-			problems, _ := ReadPods(ctx, h.Client, hubKey, h.Flags) // the Deployment may not exist yet
+			problems, _ := readPods(ctx, h.Client, hubKey, h.Flags) // the Deployment may not exist yet
 			for _, p := range problems {
 				if key := p.Object + " " + p.Reason; !p.Starting && !reported[key] {
 					reported[key] = true
@@ -45,15 +45,15 @@ func (h Installer) withCause(ctx context.Context, err error) error {
 	if err == nil {
 		return nil
 	}
-	problems, unread := ReadPods(ctx, h.Client, hubKey, h.Flags)
+	problems, unread := readPods(ctx, h.Client, hubKey, h.Flags)
 	switch {
 	case unread != nil:
 		return err
 	case !errors.Is(err, context.DeadlineExceeded):
-		return fmt.Errorf("%w%s", err, DescribePods(problems))
+		return fmt.Errorf("%w%s", err, describePods(problems))
 	case len(problems) == 0:
 		return errors.New("the hub is not ready after " + text.Duration(h.Timeout) + ": " + err.Error())
 	}
 	return fmt.Errorf("the hub is not ready after %s; fix the cause, or change a value with --set, and run this command again:%s",
-		text.Duration(h.Timeout), DescribePods(problems))
+		text.Duration(h.Timeout), describePods(problems))
 }

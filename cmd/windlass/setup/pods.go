@@ -40,8 +40,8 @@ func (p PodProblem) String() string {
 	return strings.TrimSuffix(fmt.Sprintf("%s with image %s is not ready: %s: %s", p.Object, p.Image, p.Reason, p.Message), ": ")
 }
 
-// DescribePods lists problems for an error message, each with its command.
-func DescribePods(problems []PodProblem) string {
+// describePods lists problems for an error message, each with its command.
+func describePods(problems []PodProblem) string {
 	var lines strings.Builder
 	for _, p := range problems {
 		fmt.Fprintf(&lines, "\n  %s\n    %s", p, p.Command)
@@ -49,14 +49,14 @@ func DescribePods(problems []PodProblem) string {
 	return lines.String()
 }
 
-// RolledOut reports whether all replicas have the current template and are available.
-func RolledOut(d *appsv1.Deployment) bool {
+// rolledOut reports whether all replicas have the current template and are available.
+func rolledOut(d *appsv1.Deployment) bool {
 	s, want := d.Status, ptr.Deref(d.Spec.Replicas, 1)
 	return s.ObservedGeneration >= d.Generation && s.UpdatedReplicas == want && s.Replicas == want && s.AvailableReplicas == want
 }
 
-// ReadPods returns the problems of a Deployment. flags select its cluster in commands.
-func ReadPods(ctx context.Context, c client.Reader, key client.ObjectKey, flags string) ([]PodProblem, error) {
+// readPods returns the problems of a Deployment. flags select its cluster in commands.
+func readPods(ctx context.Context, c client.Reader, key client.ObjectKey, flags string) ([]PodProblem, error) {
 	var d appsv1.Deployment
 	if err := c.Get(ctx, key, &d); err != nil {
 		return nil, fmt.Errorf("reading Deployment %s: %w", key, err)

@@ -48,7 +48,7 @@ func TestProblems(t *testing.T) {
 		const spec = `spec: {containers: [{name: hub, image: "hub:2"}]}`
 		p := merged[corev1.Pod](t, "metadata: {namespace: ns, name: p, labels: {app: hub}}", spec, c.pod)
 		d := merged[appsv1.Deployment](t, "metadata: {namespace: ns, name: d}", "spec: {selector: {matchLabels: {app: hub}}, template: {"+spec+"}}", c.deployment)
-		got := DescribePods(PodProblems(&d, []corev1.Pod{p}, "--context=c"))
+		got := describePods(PodProblems(&d, []corev1.Pod{p}, "--context=c"))
 		if diff := cmp.Diff(c.want, strings.Join(strings.Fields(got), " ")); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
@@ -59,7 +59,7 @@ func TestRolledOut(t *testing.T) {
 	for change, want := range map[string]bool{
 		"": true, "metadata: {generation: 1}": false, "status: {replicas: 2}": false, "status: {updatedReplicas: 0}": false, "status: {availableReplicas: 0}": false,
 	} {
-		if d := merged[appsv1.Deployment](t, "status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}", change); RolledOut(&d) != want {
+		if d := merged[appsv1.Deployment](t, "status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}", change); rolledOut(&d) != want {
 			t.Errorf("%q: want %t", change, want)
 		}
 	}

@@ -109,12 +109,12 @@ func (r Registration) agent() ([]*unstructured.Unstructured, error) {
 func edit[T any](o *unstructured.Unstructured, change func(*T)) error {
 	typed := new(T)
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed); err != nil {
-		return fmt.Errorf("decoding %s: %w", ObjectKey(o), err)
+		return fmt.Errorf("decoding %s: %w", objectKey(o), err)
 	}
 	change(typed)
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
 	if err != nil {
-		return fmt.Errorf("encoding %s: %w", ObjectKey(o), err)
+		return fmt.Errorf("encoding %s: %w", objectKey(o), err)
 	}
 	delete(fields, "status")
 	o.Object = fields

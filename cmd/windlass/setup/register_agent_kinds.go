@@ -62,8 +62,8 @@ func allowResource(o *unstructured.Unstructured, resource schema.GroupResource) 
 			role.Rules = append(role.Rules, rbacv1.PolicyRule{APIGroups: groups, Resources: resources, Verbs: verbs})
 		})
 	}
-	switch name := ObjectKey(o); {
-	case name == "ClusterRole "+AgentAccount:
+	switch name := objectKey(o); {
+	case name == "ClusterRole "+agentAccount:
 		return grant("get", "list", "watch", "patch")
 	case name == "ClusterRole windlass-member-upgrade":
 		return grant("get", "patch")

@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-var agentKey = client.ObjectKey{Namespace: system, Name: AgentAccount}
+var agentKey = client.ObjectKey{Namespace: system, Name: agentAccount}
 
 // awaitAgent waits until an agent that was applied is running, and updates the status of the ManagementCluster.
 func (p *Registrar) awaitAgent(ctx context.Context, r Registration, o Options, mc *fleetv1.ManagementCluster) error {
@@ -35,10 +35,10 @@ func (p *Registrar) awaitAgent(ctx context.Context, r Registration, o Options, m
 	case ctx.Err() != nil:
 		return errors.New("interrupted while waiting for windlass-engine; the registration is complete")
 	}
-	problems, unread := ReadPods(ctx, p.Member, agentKey, strings.ReplaceAll(p.MemberFlags, "--member-", "--"))
+	problems, unread := readPods(ctx, p.Member, agentKey, strings.ReplaceAll(p.MemberFlags, "--member-", "--"))
 	return errors.Join(fmt.Errorf("%s is registered, but its agent is not ready after %s: %w. Fix the cause in the management cluster, or run "+
 		"this command again with another --engine-image, --engine-values or --timeout%s",
-		r.Name, text.Duration(o.Timeout), err, DescribePods(problems)), unread)
+		r.Name, text.Duration(o.Timeout), err, describePods(problems)), unread)
 }
 
 // poll calls check until it succeeds or the timeout expires, and returns its last error.
@@ -55,7 +55,7 @@ func (m Member) checkAgentRolledOut(ctx context.Context) error {
 	if err := m.Get(ctx, agentKey, &d); err != nil {
 		return fmt.Errorf("reading Deployment %s: %w", agentKey, err)
 	}
-	if !RolledOut(&d) {
+	if !rolledOut(&d) {
 		return fmt.Errorf("the rollout of Deployment %s has not finished", agentKey)
 	}
 	return nil

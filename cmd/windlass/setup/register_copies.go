@@ -56,7 +56,7 @@ func (s Settings) checkCopyTemplates(r Registration) error {
 
 // allowCopies writes the kinds into the role and the admission policy. It runs after personalize, which could rename their groups.
 func (r Registration) allowCopies(o *unstructured.Unstructured) error {
-	switch name := copiesRole + r.Identity.Suffix; ObjectKey(o) {
+	switch name := copiesRole + r.Identity.Suffix; objectKey(o) {
 	case "ClusterRole " + name:
 		return edit(o, func(role *rbacv1.ClusterRole) {
 			for _, kind := range r.Spec.CopyTemplates {

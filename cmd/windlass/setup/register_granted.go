@@ -41,7 +41,7 @@ func (m Member) readGrants(ctx context.Context, r Registration) (grants, error) 
 	all := grants{}
 	add := func(namespace string, role rbacv1.RoleRef, subjects []rbacv1.Subject) {
 		for _, s := range subjects {
-			isOwn := s.Name == r.Identity.account() || s.Name == AgentAccount
+			isOwn := s.Name == r.Identity.account() || s.Name == agentAccount
 			if s.Namespace == system && isOwn {
 				name := strings.TrimSuffix(role.Name, r.Identity.Suffix)
 				for _, included := range append([]string{name}, formerRoles[name]...) {
@@ -95,8 +95,8 @@ func (g grants) missingFlags(r Registration, given Settings) (flags []string) {
 		{"--gitops-namespaces=" + strings.Join(r.GitOpsNamespaces, ","), len(r.GitOpsNamespaces) > 0, given.GitOpsNamespaces != nil, g.covers(gitOpsRole, r.GitOpsNamespaces)},
 		{"--rollback-patches", r.Spec.RollbackPatches, given.RollbackPatches != nil, has(rollbackRole)},
 		{"--set-worker-release", r.Spec.SetWorkerRelease, given.SetWorkerRelease != nil, has(releaseRole)},
-		{"--engine=Agent", r.hasAgent(), given.Engine != "", has(AgentAccount)},
-		{"--refresh=K8sd", r.callsK8sd(), given.Refresh != "", has(k8sdRole) || given.Engine != "" && has(AgentAccount)},
+		{"--engine=Agent", r.hasAgent(), given.Engine != "", has(agentAccount)},
+		{"--refresh=K8sd", r.callsK8sd(), given.Refresh != "", has(k8sdRole) || given.Engine != "" && has(agentAccount)},
 		{"--refresh=Provider", slices.Contains(r.roles(), providerRole), given.Refresh != "" || given.Access != "", has(providerRole)},
 		{"--drain", r.engineRunsInHub() && r.Drain, given.Drain != nil, has(secretsRole)},
 		{"--workload-access=" + string(r.Spec.WorkloadAccess), reads, given.WorkloadAccess != "", has(secretsRole)},

@@ -33,7 +33,7 @@ func checkGuardVersions(r Registration) error {
 
 // limitGuard limits the guard to the namespaces of the registration. It runs after personalize, which could rename them.
 func (r Registration) limitGuard(o *unstructured.Unstructured) error {
-	if len(r.Spec.Namespaces) == 0 || ObjectKey(o) != "ValidatingAdmissionPolicyBinding "+guardPolicy+r.Identity.Suffix {
+	if len(r.Spec.Namespaces) == 0 || objectKey(o) != "ValidatingAdmissionPolicyBinding "+guardPolicy+r.Identity.Suffix {
 		return nil
 	}
 	return edit(o, func(b *admissionv1.ValidatingAdmissionPolicyBinding) {

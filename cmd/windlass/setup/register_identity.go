@@ -30,12 +30,12 @@ type Identity struct {
 // identityFor returns the identity of a new registration. It is not random, so that an interrupted command can be repeated.
 func identityFor(mc *fleetv1.ManagementCluster, hub string) Identity {
 	owner := mc.Namespace + "/" + mc.Name
-	return Identity{Suffix: RegistrationSuffix(owner), Owner: owner, Hub: hub}
+	return Identity{Suffix: registrationSuffix(owner), Owner: owner, Hub: hub}
 }
 
 func (id Identity) account() string { return account + id.Suffix }
 
-// label is the value of RegistrationLabel. Only the legacy identity uses the name, by which the CLI of an earlier release deletes objects.
+// label is the value of registrationLabel. Only the legacy identity uses the name, by which the CLI of an earlier release deletes objects.
 func (id Identity) label(name string) string {
 	if id.Suffix == "" {
 		return name
@@ -57,17 +57,17 @@ func (r Registration) personalize(o *unstructured.Unstructured) error {
 		}
 		text := memberName.ReplaceAllString(string(data), "${0}"+id.Suffix)
 		if !r.hasAgent() { // its admission policies must not apply to another tenant's agent
-			text = strings.ReplaceAll(text, AgentAccount, id.account())
+			text = strings.ReplaceAll(text, agentAccount, id.account())
 		}
 		if err := o.UnmarshalJSON([]byte(text)); err != nil {
 			return err
 		}
 	}
 	if o.GetKind() != "Namespace" { // others may use it
-		o.SetLabels(map[string]string{RegistrationLabel: id.label(r.Name)})
+		o.SetLabels(map[string]string{registrationLabel: id.label(r.Name)})
 	}
 	if o.GetKind() == "ServiceAccount" && id.Owner != "" {
-		o.SetAnnotations(map[string]string{OwnerAnnotation: id.Owner, hubAnnotation: id.Hub})
+		o.SetAnnotations(map[string]string{ownerAnnotation: id.Owner, hubAnnotation: id.Hub})
 	}
 	return nil
 }

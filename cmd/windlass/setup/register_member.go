@@ -65,12 +65,12 @@ func (m Member) Allow(ctx context.Context, r Registration) error {
 		needed["Deployment "+system+"/windlass-engine"] = true
 	}
 	for _, o := range objects {
-		needed[ObjectKey(o)] = true
+		needed[objectKey(o)] = true
 	}
-	err = ForEachRegistered(objects, func(o *unstructured.Unstructured) error {
+	err = forEachRegistered(objects, func(o *unstructured.Unstructured) error {
 		err := m.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), fieldOwner, client.ForceOwnership)
-		if err != nil && !LacksPolicies(o.GroupVersionKind(), err) {
-			return fmt.Errorf("applying %s: %w", ObjectKey(o), err)
+		if err != nil && !lacksPolicies(o.GroupVersionKind(), err) {
+			return fmt.Errorf("applying %s: %w", objectKey(o), err)
 		}
 		return nil
 	})
@@ -98,11 +98,11 @@ func (m Member) Credential(ctx context.Context, name string, lasts time.Duration
 	return text, token.Status.ExpirationTimestamp.Time, err
 }
 
-// remove deletes the objects with a value of RegistrationLabel, except the given ones.
+// remove deletes the objects with a value of registrationLabel, except the given ones.
 func (m Member) remove(ctx context.Context, label string, except map[string]bool) error {
-	created, err := RegisteredObjects(ctx, m, client.MatchingLabels{RegistrationLabel: label})
+	created, err := registeredObjects(ctx, m, client.MatchingLabels{registrationLabel: label})
 	if err != nil {
 		return err
 	}
-	return DeleteRegistered(ctx, m, slices.DeleteFunc(created, func(o *unstructured.Unstructured) bool { return except[ObjectKey(o)] }))
+	return deleteRegistered(ctx, m, slices.DeleteFunc(created, func(o *unstructured.Unstructured) bool { return except[objectKey(o)] }))
 }

@@ -48,7 +48,7 @@ func (p *Registrar) readOwnership(ctx context.Context, mc *fleetv1.ManagementClu
 }
 
 func (o *ownership) read(ctx context.Context, member client.Reader) error {
-	for name, into := range map[string]*corev1.ServiceAccount{o.fresh.account(): &o.own, account: &o.legacy, AgentAccount: &o.agent} {
+	for name, into := range map[string]*corev1.ServiceAccount{o.fresh.account(): &o.own, account: &o.legacy, agentAccount: &o.agent} {
 		if err := member.Get(ctx, client.ObjectKey{Namespace: system, Name: name}, into); client.IgnoreNotFound(err) != nil {
 			return err
 		}
@@ -59,7 +59,7 @@ func (o *ownership) read(ctx context.Context, member client.Reader) error {
 	}
 	o.clusterID = string(kubeSystem.UID)
 	var bindings rbacv1.RoleBindingList
-	err := member.List(ctx, &bindings, client.MatchingLabels{RegistrationLabel: o.mc.Name})
+	err := member.List(ctx, &bindings, client.MatchingLabels{registrationLabel: o.mc.Name})
 	for _, b := range bindings.Items {
 		if b.RoleRef.Name == readRole {
 			o.legacyNamespaces = append(o.legacyNamespaces, b.Namespace)
@@ -96,8 +96,8 @@ func (o *ownership) ofAnotherHub(sa *corev1.ServiceAccount) bool {
 // ownsLegacy reports whether the legacy identity belongs to the ManagementCluster. Earlier releases recorded at most its name,
 // which several tenants may use, so any doubt means no.
 func (o *ownership) ownsLegacy() bool {
-	switch owner := o.legacy.Annotations[OwnerAnnotation]; {
-	case owner != "" && owner != o.fresh.Owner, cmp.Or(o.legacy.Labels[RegistrationLabel], o.mc.Name) != o.mc.Name:
+	switch owner := o.legacy.Annotations[ownerAnnotation]; {
+	case owner != "" && owner != o.fresh.Owner, cmp.Or(o.legacy.Labels[registrationLabel], o.mc.Name) != o.mc.Name:
 		return false
 	case o.adopt:
 		return true
@@ -135,13 +135,13 @@ func (o *ownership) conflict(r Registration, hubFlags string) error {
 			"choose another --member-context, or first run %s", r.Name, o.clusterID, registered,
 			term.ForHub("windlass unregister", hubFlags)+" "+r.Name+" -n "+o.mc.Namespace)
 	}
-	label := o.agent.Labels[RegistrationLabel]
+	label := o.agent.Labels[registrationLabel]
 	unclaimed := label == "" && (o.legacy.Name == "" || r.Identity.Suffix == "")
 	if !r.hasAgent() || o.agent.Name == "" || unclaimed || label == r.Identity.label(r.Name) {
 		return nil
 	}
 	return fmt.Errorf("--engine Agent: a management cluster has only one agent, and this one belongs to %s; use --engine Hub",
-		cmp.Or(o.agent.Annotations[OwnerAnnotation], "a registration of an earlier release"))
+		cmp.Or(o.agent.Annotations[ownerAnnotation], "a registration of an earlier release"))
 }
 
 // identify returns the identity of a registration, or an error if it conflicts with another one.

@@ -218,7 +218,7 @@ func readManifests(folder string) ([]*unstructured.Unstructured, error) {
 func (r Registration) HubObjects(namespace, suffix string, kubeconfig []byte) (*corev1.Secret, *fleetv1.ManagementCluster) {
 	secret := &corev1.Secret{
 		APIVersion: "v1", Kind: "Secret",
-		Namespace: namespace, Name: r.secretPrefix() + suffix, Labels: map[string]string{RegistrationLabel: r.Name, fleetv1.CredentialLabel: "true"},
+		Namespace: namespace, Name: r.secretPrefix() + suffix, Labels: map[string]string{registrationLabel: r.Name, fleetv1.CredentialLabel: "true"},
 		Data: map[string][]byte{"kubeconfig": kubeconfig},
 	}
 	mc := &fleetv1.ManagementCluster{

@@ -75,7 +75,7 @@ func (p *Registrar) revoke(ctx context.Context, mc *fleetv1.ManagementCluster) e
 			return err
 		}
 	}
-	if o.own.Name != "" || o.legacy.Labels[RegistrationLabel] == id.label(mc.Name) {
+	if o.own.Name != "" || o.legacy.Labels[registrationLabel] == id.label(mc.Name) {
 		p.printf("Removed the hub's ServiceAccount and RBAC permissions from the management cluster; the namespace %s is kept.", system)
 		if mc.Spec.GuardVersions {
 			p.printf("Removed the admission policy of --guard-versions, so a manifest or chart with an earlier version can downgrade its cluster.")

@@ -78,7 +78,7 @@ func (s Settings) checkVariables(r Registration) error {
 
 // allowVariables writes the variables and the fields of webhooks into the admission policy. It runs after personalize, which could rename them.
 func (r Registration) allowVariables(o *unstructured.Unstructured) error {
-	if len(r.Spec.Variables)+len(r.Spec.WebhookFields) == 0 || ObjectKey(o) != "ValidatingAdmissionPolicy "+writesPolicy+r.Identity.Suffix {
+	if len(r.Spec.Variables)+len(r.Spec.WebhookFields) == 0 || objectKey(o) != "ValidatingAdmissionPolicy "+writesPolicy+r.Identity.Suffix {
 		return nil
 	}
 	return edit(o, func(p *admissionv1.ValidatingAdmissionPolicy) {

@@ -41,12 +41,12 @@ var kinds = []schema.GroupVersionKind{
 	admissionv1.SchemeGroupVersion.WithKind("ValidatingAdmissionPolicy"),
 }
 
-// RegisteredObjects returns the selected objects in the order in which they are deleted.
-func RegisteredObjects(ctx context.Context, c client.Reader, selector client.ListOption) (all []*unstructured.Unstructured, err error) {
+// registeredObjects returns the selected objects in the order in which they are deleted.
+func registeredObjects(ctx context.Context, c client.Reader, selector client.ListOption) (all []*unstructured.Unstructured, err error) {
 	for _, kind := range kinds {
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(kind)
-		if err := c.List(ctx, list, selector); err != nil && !LacksPolicies(kind, err) {
+		if err := c.List(ctx, list, selector); err != nil && !lacksPolicies(kind, err) {
 			return nil, fmt.Errorf("listing the objects of registrations: %w", err)
 		}
 		for i := range list.Items {
@@ -56,11 +56,11 @@ func RegisteredObjects(ctx context.Context, c client.Reader, selector client.Lis
 	return all, nil
 }
 
-// DeleteRegistered deletes objects in order, and stops after an error.
-func DeleteRegistered(ctx context.Context, c client.Client, objects []*unstructured.Unstructured) error {
-	return ForEachRegistered(objects, func(o *unstructured.Unstructured) error {
+// deleteRegistered deletes objects in order, and stops after an error.
+func deleteRegistered(ctx context.Context, c client.Client, objects []*unstructured.Unstructured) error {
+	return forEachRegistered(objects, func(o *unstructured.Unstructured) error {
 		if err := deleteObject(ctx, c, o); err != nil {
-			return fmt.Errorf("deleting %s: %w", ObjectKey(o), err)
+			return fmt.Errorf("deleting %s: %w", objectKey(o), err)
 		}
 		return nil
 	})
@@ -69,7 +69,7 @@ func DeleteRegistered(ctx context.Context, c client.Client, objects []*unstructu
 // deleteObject deletes the agent's Lease just before its ServiceAccount. By then terminating Pods have no permission to create it
 // again, and an interrupted command still finds the ServiceAccount.
 func deleteObject(ctx context.Context, c client.Client, o *unstructured.Unstructured) error {
-	if o.GetKind() == "ServiceAccount" && o.GetName() == AgentAccount {
+	if o.GetKind() == "ServiceAccount" && o.GetName() == agentAccount {
 		lease := &coordinationv1.Lease{Namespace: metav1.NamespaceSystem, Name: protocol.AgentLease}
 		if err := client.IgnoreNotFound(c.Delete(ctx, lease)); err != nil {
 			return fmt.Errorf("deleting its Lease: %w", err)
@@ -78,9 +78,9 @@ func deleteObject(ctx context.Context, c client.Client, o *unstructured.Unstruct
 	return client.IgnoreNotFound(c.Delete(ctx, o))
 }
 
-// ForEachRegistered calls do for the objects in order, and stops after an error. Consecutive RoleBindings are handled concurrently, because
+// forEachRegistered calls do for the objects in order, and stops after an error. Consecutive RoleBindings are handled concurrently, because
 // a registration can have 900.
-func ForEachRegistered(objects []*unstructured.Unstructured, do func(*unstructured.Unstructured) error) error {
+func forEachRegistered(objects []*unstructured.Unstructured, do func(*unstructured.Unstructured) error) error {
 	const maxRequests = 16
 	isBinding := func(i int) bool { return i < len(objects) && objects[i].GetKind() == "RoleBinding" }
 	for len(objects) > 0 {
@@ -102,13 +102,13 @@ func ForEachRegistered(objects []*unstructured.Unstructured, do func(*unstructur
 	return nil
 }
 
-// LacksPolicies reports whether an error means that the management cluster predates the admission policies of Kubernetes
+// lacksPolicies reports whether an error means that the management cluster predates the admission policies of Kubernetes
 // 1.30. The hub then reports that its writes are not confined.
-func LacksPolicies(kind schema.GroupVersionKind, err error) bool {
+func lacksPolicies(kind schema.GroupVersionKind, err error) bool {
 	return kind.Group == admissionv1.GroupName && meta.IsNoMatchError(err)
 }
 
-// ObjectKey returns the kind, namespace and name of an object.
-func ObjectKey(o *unstructured.Unstructured) string {
+// objectKey returns the kind, namespace and name of an object.
+func objectKey(o *unstructured.Unstructured) string {
 	return strings.TrimSpace(o.GetKind() + " " + strings.TrimPrefix(o.GetNamespace()+"/"+o.GetName(), "/"))
 }

@@ -17,24 +17,24 @@ import (
 )
 
 const (
-	// OwnerAnnotation holds the ManagementCluster that a ServiceAccount belongs to, with its namespace.
+	// ownerAnnotation holds the ManagementCluster that a ServiceAccount belongs to, with its namespace.
 	// +windlass:annotation=Windlass;ServiceAccount
-	OwnerAnnotation = "fleet.windlass.dev/registered-as"
-	// AgentAccount is the ServiceAccount of the agent.
-	AgentAccount = "windlass-engine"
-	// RegistrationLabel is set on the objects that are created for a registration; see Identity.label.
-	RegistrationLabel = "fleet.windlass.dev/registration"
+	ownerAnnotation = "fleet.windlass.dev/registered-as"
+	// agentAccount is the ServiceAccount of the agent.
+	agentAccount = "windlass-engine"
+	// registrationLabel is set on the objects that are created for a registration; see Identity.label.
+	registrationLabel = "fleet.windlass.dev/registration"
 
 	hubAccount = "windlass-member"
 )
 
-// RegistrationSuffix returns what the names of a registration's objects end with. owner is its ManagementCluster, as <namespace>/<name>.
-func RegistrationSuffix(owner string) string {
+// registrationSuffix returns what the names of a registration's objects end with. owner is its ManagementCluster, as <namespace>/<name>.
+func registrationSuffix(owner string) string {
 	return fmt.Sprintf("-%.8x", sha256.Sum256([]byte(owner)))
 }
 
-// FoundRegistration is what a management cluster has of one ManagementCluster.
-type FoundRegistration struct {
+// foundRegistration is what a management cluster has of one ManagementCluster.
+type foundRegistration struct {
 	// Name is <namespace>/<name> of the ManagementCluster, or the value of Label if no ServiceAccount records that.
 	Name string
 	// Accounts has the hub's ServiceAccount, unless it is deleted. Others are the remaining objects, in the order of deletion.
@@ -47,21 +47,21 @@ type FoundRegistration struct {
 	label string
 }
 
-// FindRegistrations returns the registrations of a management cluster by name.
-func FindRegistrations(ctx context.Context, c client.Reader) ([]FoundRegistration, error) {
-	objects, err := RegisteredObjects(ctx, c, client.HasLabels{RegistrationLabel})
-	byLabel := map[string]FoundRegistration{}
+// findRegistrations returns the registrations of a management cluster by name.
+func findRegistrations(ctx context.Context, c client.Reader) ([]foundRegistration, error) {
+	objects, err := registeredObjects(ctx, c, client.HasLabels{registrationLabel})
+	byLabel := map[string]foundRegistration{}
 	for _, o := range objects {
-		label := o.GetLabels()[RegistrationLabel]
+		label := o.GetLabels()[registrationLabel]
 		byLabel[label] = byLabel[label].with(o)
 	}
-	return slices.SortedFunc(maps.Values(byLabel), func(a, b FoundRegistration) int { return cmp.Compare(a.Name, b.Name) }), err
+	return slices.SortedFunc(maps.Values(byLabel), func(a, b foundRegistration) int { return cmp.Compare(a.Name, b.Name) }), err
 }
 
-func (r FoundRegistration) with(o *unstructured.Unstructured) FoundRegistration {
-	r.label = o.GetLabels()[RegistrationLabel]
-	r.Name = cmp.Or(o.GetAnnotations()[OwnerAnnotation], r.Name, r.label)
-	if o.GetKind() == "ServiceAccount" && o.GetName() != AgentAccount {
+func (r foundRegistration) with(o *unstructured.Unstructured) foundRegistration {
+	r.label = o.GetLabels()[registrationLabel]
+	r.Name = cmp.Or(o.GetAnnotations()[ownerAnnotation], r.Name, r.label)
+	if o.GetKind() == "ServiceAccount" && o.GetName() != agentAccount {
 		r.Accounts = append(r.Accounts, o)
 		return r
 	}
@@ -74,12 +74,12 @@ func (r FoundRegistration) with(o *unstructured.Unstructured) FoundRegistration 
 }
 
 // HasName also recognizes the name that a registration had before its ServiceAccount was deleted.
-func (r FoundRegistration) HasName(name string) bool {
-	return name == r.Name || r.label == hubAccount+RegistrationSuffix(name)
+func (r foundRegistration) HasName(name string) bool {
+	return name == r.Name || r.label == hubAccount+registrationSuffix(name)
 }
 
 // Overlaps reports whether another registration may read one of its namespaces.
-func (r FoundRegistration) Overlaps(other FoundRegistration) bool {
+func (r foundRegistration) Overlaps(other foundRegistration) bool {
 	if r.label == other.label {
 		return false
 	}

@@ -34,7 +34,7 @@ func ReportFrom(fleet *status.Fleet, policyName string) (Report, error) {
 		return Report{}, &UnknownPolicyError{Policy: policyName, Namespace: s.Namespace, Known: names}
 	}
 	r := Report{
-		APIVersion: APIVersion, Kind: ReportKind, Time: metav1.NewTime(now.UTC().Truncate(time.Second)), Namespace: s.Namespace, Policy: policyName,
+		APIVersion: APIVersion, Kind: reportKind, Time: metav1.NewTime(now.UTC().Truncate(time.Second)), Namespace: s.Namespace, Policy: policyName,
 		ManagementClusters: []ManagementCluster{}, Policies: x.policies(now), Rollouts: []Rollout{},
 	}
 	required := slices.Clone(fleet.Required())
@@ -174,7 +174,7 @@ func (x *index) policies(now time.Time) []Policy {
 			entry.LackingSince = fleetv1.WholeSeconds(x.Series(p).LackingSince(now))
 		}
 		entry.Remaining, entry.Continues = advice.RemainingInMinorUpgrade(x.State, p, now)
-		entry.Steps = ReleaseSteps(x.State, p)
+		entry.Steps = releaseSteps(x.State, p)
 		entry.PatchedBy = p.Spec.PatchedBy
 		for _, c := range x.status.Clusters {
 			if c.Release.IsBehind() && slices.Contains(c.Policies, p) {

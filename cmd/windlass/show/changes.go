@@ -55,8 +55,8 @@ func Changes(before, after Report) []Change {
 	return list
 }
 
-// Milestones is Changes for a log: it omits the progress of machines and counts, and at the start whatever is ready.
-func Milestones(before, after Report) []Change {
+// milestones is Changes for a log: it omits the progress of machines and counts, and at the start whatever is ready.
+func milestones(before, after Report) []Change {
 	old := map[string]string{}
 	for _, c := range lines(before) {
 		old[c.id] = c.state

@@ -185,7 +185,7 @@ func hasRelease(s *hubstate.State, series model.Series, wanted string) bool {
 func pendingReleases(s *hubstate.State, o WatchOptions) (warnings []string) {
 	for _, p := range watched(s, o) {
 		series := s.Series(p)
-		for _, step := range ReleaseSteps(s, p) {
+		for _, step := range releaseSteps(s, p) {
 			if step.Next == "" && step.Reason == policy.ReasonReleaseFailed {
 				warnings = append(warnings, "policy "+p.Name+" waits for a new release: "+step.Message)
 				continue

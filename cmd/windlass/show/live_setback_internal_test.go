@@ -79,7 +79,7 @@ func (f imageFleet) outlook() outlook {
 	r, _ := ReportOf(s, "prod", f.Clock.Now())
 	eu := status.Of(s, f.Clock.Now()).Cluster("fleet", "mgmt/shop/eu")
 	got := outlook{
-		Watch: "waits", NextVersion: ReleaseSteps(s, s.Policy("fleet", "prod"))[0].Next, State: eu.State(),
+		Watch: "waits", NextVersion: releaseSteps(s, s.Policy("fleet", "prod"))[0].Next, State: eu.State(),
 		OnSchedule: !status.FigureDelayed.Counts(eu) && !status.FigureOverdue.Counts(eu), HasPatch: eu.Progress.NextPatch() != nil, WarnsOfRestore: advice.PossibleRollbacks(s, "prod") != nil,
 	}
 	over, err := releaseResult(s, r, WatchOptions{Policy: "prod", Release: "v1.33.4"})

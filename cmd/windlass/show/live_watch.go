@@ -108,7 +108,7 @@ func checkReadable(ctx context.Context, hub client.Reader, o WatchOptions) error
 // *EndedError.
 func follow(ctx context.Context, s *Source, o WatchOptions) (Report, error) {
 	var view screen = linePrinter{out: term.Escaped{Writer: o.Out}}
-	changes := Milestones
+	changes := milestones
 	if o.Terminal {
 		view = newBars(o.Out)
 		changes = Changes

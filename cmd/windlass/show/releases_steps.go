@@ -9,9 +9,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// ReleaseSteps returns the steps of a policy for a list of what comes next. A release that has failed in staging is no next version: only the
+// releaseSteps returns the steps of a policy for a list of what comes next. A release that has failed in staging is no next version: only the
 // message names it.
-func ReleaseSteps(s *hubstate.State, p *fleetv1.RolloutPolicy) []fleetv1.PolicyStep {
+func releaseSteps(s *hubstate.State, p *fleetv1.RolloutPolicy) []fleetv1.PolicyStep {
 	steps := s.Steps(p)
 	for i, stored := range p.Status.Steps {
 		if steps[i].Reason == policy.ReasonReleaseFailed && stored.Reason != policy.ReasonReleaseFailed {

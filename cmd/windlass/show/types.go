@@ -14,10 +14,10 @@ import (
 	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
-// APIVersion and ReportKind identify the JSON form of a Report. Within one version, fields are never renamed or removed.
+// APIVersion and reportKind identify the JSON form of a Report. Within one version, fields are never renamed or removed.
 const (
 	APIVersion = "report.windlass.dev/v1"
-	ReportKind = "FleetReport"
+	reportKind = "FleetReport"
 )
 
 // Report is the state of a fleet, or of one policy's part of it, at a point in time.

@@ -27,7 +27,7 @@ func (w *Workload) BeforeRefresh(revisions []string) K8sdFinding {
 	for _, u := range w.Upgrades {
 		switch {
 		case u.Revision() == "", !slices.Contains(revisions, u.Revision()):
-		case u.Phase == FeatureUpgrade: // It is about to finish.
+		case u.Phase == featureUpgrade: // It is about to finish.
 			return upgradesFeatures(u)
 		case !u.Open():
 			return K8sdFinding{
@@ -68,7 +68,7 @@ func (w *Workload) AfterRefresh(verified, leaving []capi.Machine) K8sdFinding {
 	if !open {
 		return K8sdFinding{}
 	}
-	if u.Phase == FeatureUpgrade {
+	if u.Phase == featureUpgrade {
 		return upgradesFeatures(u)
 	}
 	f := K8sdFinding{Upgrade: u}

@@ -15,9 +15,9 @@ func TestOnlyAFinishedUpgradeIsSelectedForDeletion(t *testing.T) {
 		want     string
 	}{
 		"none":      {},
-		"open ones": {upgrades: K8sdUpgrades{{Name: "a"}, {Name: "b", Phase: NodeUpgrade}, {Name: "c", Phase: FeatureUpgrade}}},
+		"open ones": {upgrades: K8sdUpgrades{{Name: "a"}, {Name: "b", Phase: NodeUpgrade}, {Name: "c", Phase: featureUpgrade}}},
 		"completed": {K8sdUpgrades{{Name: "a", Phase: NodeUpgrade}, {Name: "b", Phase: UpgradeCompleted}}, "b"},
-		"failed":    {K8sdUpgrades{{Name: "a", Phase: UpgradeFailed}}, "a"},
+		"failed":    {K8sdUpgrades{{Name: "a", Phase: upgradeFailed}}, "a"},
 		"one with a finalizer is deleted only once": {upgrades: K8sdUpgrades{{Name: "a", Phase: UpgradeCompleted, Deleting: true}}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -60,8 +60,8 @@ func TestTheOpenUpgradeIsFound(t *testing.T) {
 		err    error
 		want   result
 	}{
-		"all have finished":         {phases: map[string]string{first: UpgradeCompleted, second: UpgradeFailed}},
-		"the last of two":           {phases: map[string]string{first: NodeUpgrade, second: FeatureUpgrade}, want: result{Revision: "370"}},
+		"all have finished":         {phases: map[string]string{first: UpgradeCompleted, second: upgradeFailed}},
+		"the last of two":           {phases: map[string]string{first: NodeUpgrade, second: featureUpgrade}, want: result{Revision: "370"}},
 		"no phase, and an old name": {phases: map[string]string{unversioned: ""}, want: result{Revision: "350"}},
 		"no CRD":                    {err: &meta.NoKindMatchError{}},
 		"another error":             {err: errors.New("timeout"), want: result{Failed: true}},

@@ -26,9 +26,9 @@ var groupVersion = schema.GroupVersion{Group: "k8sd.io", Version: "v1alpha"}
 // These are the phases of an Upgrade. k8sd leaves NodeUpgrade when status.upgradedNodes lists every Node.
 const (
 	NodeUpgrade      = "NodeUpgrade"
-	FeatureUpgrade   = "FeatureUpgrade"
+	featureUpgrade   = "FeatureUpgrade"
 	UpgradeCompleted = "Completed"
-	UpgradeFailed    = "Failed"
+	upgradeFailed    = "Failed"
 )
 
 // K8sdUpgrade is k8sd's cluster-scoped resource of that kind. The first control plane node that is refreshed creates it.
@@ -43,7 +43,7 @@ type K8sdUpgrade struct {
 }
 
 // Open reports whether the Upgrade keeps k8sd from accepting control plane nodes and from changing features such as the network.
-func (u K8sdUpgrade) Open() bool { return u.Phase != UpgradeCompleted && u.Phase != UpgradeFailed }
+func (u K8sdUpgrade) Open() bool { return u.Phase != UpgradeCompleted && u.Phase != upgradeFailed }
 
 // Revision returns the revision of the node that has created the Upgrade. Only the name records it.
 func (u K8sdUpgrade) Revision() string {

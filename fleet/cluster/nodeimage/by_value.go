@@ -109,7 +109,7 @@ func (g NodeGroup) inferredType(s *fleetv1.KubeletSource) fleetv1.KubeletSourceT
 
 // commandField returns a bootstrap command with the current version; empty if there is none.
 func (g NodeGroup) commandField() string {
-	return g.Kubeadm.script.commands[VersionNumber.FindString(g.Version)]
+	return g.Kubeadm.script.commands[versionNumber.FindString(g.Version)]
 }
 
 // isPrivateLookup returns the value of KubeletSource.PrivateLookup.

@@ -30,8 +30,8 @@ var scriptFields = [...]string{"preKubeadmCommands", "bootCommands", "files", "i
 const installer = `\b(install|curl|wget|apt|apt-get|yum|t?dnf|zypper|snap|rpm|dpkg|oras)\b`
 
 var (
-	// VersionNumber matches a Kubernetes version without its v.
-	VersionNumber = regexp.MustCompile(`1\.[1-9]\d\.\d+`)
+	// versionNumber matches a Kubernetes version without its v.
+	versionNumber = regexp.MustCompile(`1\.[1-9]\d\.\d+`)
 	// ownFiles are the paths of a kubelet that is installed already.
 	ownFiles        = regexp.MustCompile(`/(etc|var/lib|var/log|run)/(\S*/)?kube(let|adm|rnetes)(/\S*|\.service\S*|\s|$)`)
 	installsKubelet = regexp.MustCompile(`(?i)` + installer + `[^\n;&|]*\bkubelet\b|\binstall[-_ ]?(kubernetes|k8s)\b|\bkubernetes-v?1\.\S*\.raw\b`)
@@ -55,11 +55,11 @@ func readScript(o *unstructured.Unstructured) script {
 				s.mayInstall = true
 			}
 			place := capi.Leaf{Keys: slices.Concat(path, l.Keys)}.Path()
-			for _, number := range VersionNumber.FindAllString(l.Value, -1) {
+			for _, number := range versionNumber.FindAllString(l.Value, -1) {
 				s.versions[number] = cmp.Or(s.versions[number], place)
 			}
 			if strings.HasSuffix(field, "Commands") {
-				for _, number := range VersionNumber.FindAllString(clientLine.ReplaceAllString(text, ""), -1) {
+				for _, number := range versionNumber.FindAllString(clientLine.ReplaceAllString(text, ""), -1) {
 					s.commands[number] = cmp.Or(s.commands[number], place)
 				}
 			}

@@ -113,7 +113,7 @@ func statedType(annotation string) fleetv1.KubeletSourceType {
 
 // scriptField returns the field in which the bootstrap commands mention the current version; empty if they do not.
 func (g NodeGroup) scriptField() string {
-	return g.Kubeadm.script.versions[VersionNumber.FindString(g.Version)]
+	return g.Kubeadm.script.versions[versionNumber.FindString(g.Version)]
 }
 
 func (g NodeGroup) sourceType(s *fleetv1.KubeletSource) fleetv1.KubeletSourceType {
@@ -159,10 +159,10 @@ func (g NodeGroup) derivedByClass(provider capi.Infrastructure) bool {
 
 // imageVariable returns the variable that has an image as its value, or else one that looks like a part of it.
 func (g NodeGroup) imageVariable(image string) (field string) {
-	number := VersionNumber.FindString(g.Version)
+	number := versionNumber.FindString(g.Version)
 	for _, v := range g.Variables {
 		named := capi.NamesImage(v.Field())
-		versioned := number != "" && VersionNumber.FindString(v.Value) == number
+		versioned := number != "" && versionNumber.FindString(v.Value) == number
 		switch {
 		case v.Value == "", capi.IsInteger(v.Value) && !named:
 		case Same(v.Value, image):

@@ -13,12 +13,12 @@ const maxDeclarer = 320
 
 // DeclaredBy returns the client that declares a version or a machine template to which an upgrade would write; nil if there is none.
 func DeclaredBy(w *ClusterState) *fleetv1.Declarer {
-	d, tracked := w.Cluster.Clients.Declarer, DeclarerOf(w.Cluster.Meta)
+	d, tracked := w.Cluster.Clients.Declarer, declarerOf(w.Cluster.Meta)
 	if w.Cluster.Class == "" {
 		tracked = capi.Declarer{}
 		for _, g := range w.Groups {
 			d = higher(d, g.Clients.Declarer)
-			tracked = higher(tracked, DeclarerOf(g.Meta))
+			tracked = higher(tracked, declarerOf(g.Meta))
 		}
 	}
 	// The labels and annotations of a tool remain after a move or a restore, and in the output of kubectl get, which omits managed fields.

@@ -5,8 +5,8 @@ package workload
 
 import "github.com/windlass-dev/windlass/engine/capi"
 
-// DeclarerOf returns the tool that the labels and annotations of an object name; zero if they name none.
-func DeclarerOf(object capi.Meta) capi.Declarer {
+// declarerOf returns the tool that the labels and annotations of an object name; zero if they name none.
+func declarerOf(object capi.Meta) capi.Declarer {
 	switch ref := ToolRefOf(object.Labels, object.Annotations); ref.Kind {
 	case helmRelease, kustomization:
 		return capi.Declarer{Name: ref.Kind + "/" + ref.Name, Tool: "Flux", Continuous: true}

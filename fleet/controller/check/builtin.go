@@ -60,34 +60,34 @@ func EvaluateBuiltin(ctx context.Context, c *Cluster, r BuiltinRequest) (Result,
 	return Result{}, fmt.Errorf("builtin: %q must be Workloads, DisruptionBudgets, Webhooks or RemovedAPIs", r.Spec.Builtin)
 }
 
-// MaxMessage limits each text of a result.
-const MaxMessage = 512
+// maxMessage limits each text of a result.
+const maxMessage = 512
 
-// NewResult returns a result with a message.
-func NewResult(result fleetv1.CheckResult, format string, args ...any) Result {
+// newResult returns a result with a message.
+func newResult(result fleetv1.CheckResult, format string, args ...any) Result {
 	return Result{Result: result, Message: oneLine(fmt.Sprintf(format, args...))}
 }
 
 func oneLine(s string) string {
-	return fleetv1.BoundTo(MaxMessage, strings.Join(strings.Fields(s), " "))
+	return fleetv1.BoundTo(maxMessage, strings.Join(strings.Fields(s), " "))
 }
 
 // UnknownResult is the result of an evaluation that has failed.
 func UnknownResult(err error) Result {
 	if _, namesServer := errors.AsType[*url.Error](err); !namesServer && errors.Is(err, context.DeadlineExceeded) {
-		return NewResult(fleetv1.CheckUnknown, "the request timed out")
+		return newResult(fleetv1.CheckUnknown, "the request timed out")
 	}
-	return NewResult(fleetv1.CheckUnknown, "%v", err)
+	return newResult(fleetv1.CheckUnknown, "%v", err)
 }
 
-// JudgeBuiltin returns a failed result that names the first findings if any is more than a warning. Otherwise it uses
+// judgeBuiltin returns a failed result that names the first findings if any is more than a warning. Otherwise it uses
 // passed as the message.
-func JudgeBuiltin(findings []fleetv1.Finding, passed string) Result {
+func judgeBuiltin(findings []fleetv1.Finding, passed string) Result {
 	const named = 3
 	findings = slices.SortedFunc(slices.Values(findings), func(a, b fleetv1.Finding) int { return cmp.Compare(a.Object, b.Object) })
 	blocking := slices.DeleteFunc(slices.Clone(findings), func(f fleetv1.Finding) bool { return f.Warning })
 	warnings := slices.DeleteFunc(findings, func(f fleetv1.Finding) bool { return !f.Warning })
-	result := NewResult(fleetv1.CheckPassed, "%s", passed)
+	result := newResult(fleetv1.CheckPassed, "%s", passed)
 	switch {
 	case len(blocking) > 0:
 		var parts []string
@@ -97,9 +97,9 @@ func JudgeBuiltin(findings []fleetv1.Finding, passed string) Result {
 		if len(blocking) > named {
 			parts = append(parts, fmt.Sprintf("and %d more", len(blocking)-named))
 		}
-		result = NewResult(fleetv1.CheckFailed, "%s", strings.Join(parts, "; "))
+		result = newResult(fleetv1.CheckFailed, "%s", strings.Join(parts, "; "))
 	case len(warnings) > 0:
-		result = NewResult(fleetv1.CheckPassed, "%s; %s", passed, text.Count(len(warnings), "warning"))
+		result = newResult(fleetv1.CheckPassed, "%s; %s", passed, text.Count(len(warnings), "warning"))
 	}
 	all := slices.Concat(blocking, warnings)
 	for _, f := range all[:min(len(all), fleetv1.MaxFindings)] {

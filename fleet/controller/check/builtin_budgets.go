@@ -31,7 +31,7 @@ type pod struct {
 
 func disruptionBudgets(ctx context.Context, c *Cluster, r BuiltinRequest) (Result, error) {
 	if r.Spec.NoDrain {
-		return NewResult(fleetv1.CheckPassed, "the upgrade drains no node"), nil
+		return newResult(fleetv1.CheckPassed, "the upgrade drains no node"), nil
 	}
 	budgets, err := all(ctx, c, &policyv1.PodDisruptionBudgetList{}, itself[*policyv1.PodDisruptionBudget])
 	if err != nil {
@@ -51,7 +51,7 @@ func disruptionBudgets(ctx context.Context, c *Cluster, r BuiltinRequest) (Resul
 		found, outdated := evaluateBudgets(byNamespace[namespace], pods, r.ExemptBudgets)
 		findings, stale = append(findings, found...), cmp.Or(stale, outdated)
 	}
-	result := JudgeBuiltin(findings, text.Count(len(budgets), "PodDisruptionBudget")+" checked")
+	result := judgeBuiltin(findings, text.Count(len(budgets), "PodDisruptionBudget")+" checked")
 	if stale != "" && result.Result == fleetv1.CheckPassed {
 		return Result{}, fmt.Errorf("the status of %s is not up to date", stale)
 	}
@@ -78,7 +78,7 @@ func evictedPods(ctx context.Context, c client.Reader, namespace string) (pods [
 func evaluateBudgets(budgets []*policyv1.PodDisruptionBudget, pods []pod, exemptions []string) (findings []fleetv1.Finding, stale string) {
 	selectedBy := make([]string, len(pods))
 	for _, b := range budgets {
-		selected, name, exempt := selectedPods(b, pods), BuiltinName("PodDisruptionBudget", b), isExempt(b, exemptions)
+		selected, name, exempt := selectedPods(b, pods), builtinName("PodDisruptionBudget", b), isExempt(b, exemptions)
 		if len(selected) == 0 {
 			continue
 		}

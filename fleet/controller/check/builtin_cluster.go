@@ -121,7 +121,7 @@ func all[T runtime.Object, V any](ctx context.Context, c client.Reader, empty cl
 
 func itself[T runtime.Object](o T) T { return o }
 
-// BuiltinName names an object in a message.
-func BuiltinName(kind string, o client.Object) string {
+// builtinName names an object in a message.
+func builtinName(kind string, o client.Object) string {
 	return kind + " " + strings.TrimPrefix(client.ObjectKeyFromObject(o).String(), "/")
 }

@@ -17,24 +17,24 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// ControllerLease is the leader election Lease of kube-controller-manager, which writes the status of workloads.
-type ControllerLease struct {
+// controllerLease is the leader election Lease of kube-controller-manager, which writes the status of workloads.
+type controllerLease struct {
 	// Version changes with each renewal. It is empty if the Lease is absent, or if the kubeconfig may not read it.
 	Version string
 	// Held is false after a leader has released the Lease.
 	Held bool
 }
 
-// ReadControllerLease reads that Lease in a workload cluster.
-func ReadControllerLease(ctx context.Context, c client.Reader) (ControllerLease, error) {
+// readControllerLease reads that Lease in a workload cluster.
+func readControllerLease(ctx context.Context, c client.Reader) (controllerLease, error) {
 	lease := &coordinationv1.Lease{}
 	switch err := c.Get(ctx, client.ObjectKey{Namespace: metav1.NamespaceSystem, Name: "kube-controller-manager"}, lease); {
 	case apierrors.IsNotFound(err), apierrors.IsForbidden(err):
-		return ControllerLease{}, nil
+		return controllerLease{}, nil
 	case err != nil:
-		return ControllerLease{}, fmt.Errorf("reading the Lease of kube-controller-manager: %w", err)
+		return controllerLease{}, fmt.Errorf("reading the Lease of kube-controller-manager: %w", err)
 	}
-	return ControllerLease{Version: lease.ResourceVersion, Held: ptr.Deref(lease.Spec.HolderIdentity, "") != ""}, nil
+	return controllerLease{Version: lease.ResourceVersion, Held: ptr.Deref(lease.Spec.HolderIdentity, "") != ""}, nil
 }
 
 // limitToReadyPods corrects each workload whose status counts more Pods than are ready. Kubelets keep the conditions of Pods current

@@ -115,14 +115,14 @@ func (u usage) judge(r BuiltinRequest, servers int) Result {
 	for _, api := range u.apis {
 		findings = append(findings, api.finding(this.Grew))
 	}
-	result := JudgeBuiltin(findings, fmt.Sprintf("no client is writing to an API that %s removes (%d of %s seen, the last one running for up to %s)",
+	result := judgeBuiltin(findings, fmt.Sprintf("no client is writing to an API that %s removes (%d of %s seen, the last one running for up to %s)",
 		u.target, min(len(samples), max(servers, 1)), text.Count(max(servers, 1), "API server"), age))
 	switch {
 	case this.Grew:
 	case slices.ContainsFunc(samples, grew):
-		result = NewResult(fleetv1.CheckFailed, "another API server receives writes to an API that %s removes", u.target)
+		result = newResult(fleetv1.CheckFailed, "another API server receives writes to an API that %s removes", u.target)
 	case this.Writes > 0 && young(this), len(samples) < servers && !slices.ContainsFunc(samples, func(s fleetv1.APIServerSample) bool { return !young(s) }):
-		result = NewResult(fleetv1.CheckUnknown, "measuring the use of removed APIs for %s", text.Duration(length))
+		result = newResult(fleetv1.CheckUnknown, "measuring the use of removed APIs for %s", text.Duration(length))
 		result.Running = true
 	}
 	result.APIServers = samples

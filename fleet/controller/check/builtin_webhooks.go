@@ -33,7 +33,7 @@ func readWebhooks(ctx context.Context, c client.Reader) (hooks []webhook, err er
 	}
 	err = Each(ctx, c, &admissionv1.ValidatingWebhookConfigurationList{}, func(o *admissionv1.ValidatingWebhookConfiguration) error {
 		for _, w := range o.Webhooks {
-			add(BuiltinName("ValidatingWebhookConfiguration", o), w.Name, w.FailurePolicy, w.ClientConfig.Service, len(w.Rules))
+			add(builtinName("ValidatingWebhookConfiguration", o), w.Name, w.FailurePolicy, w.ClientConfig.Service, len(w.Rules))
 		}
 		return nil
 	})
@@ -42,7 +42,7 @@ func readWebhooks(ctx context.Context, c client.Reader) (hooks []webhook, err er
 	}
 	err = Each(ctx, c, &admissionv1.MutatingWebhookConfigurationList{}, func(o *admissionv1.MutatingWebhookConfiguration) error {
 		for _, w := range o.Webhooks {
-			add(BuiltinName("MutatingWebhookConfiguration", o), w.Name, w.FailurePolicy, w.ClientConfig.Service, len(w.Rules))
+			add(builtinName("MutatingWebhookConfiguration", o), w.Name, w.FailurePolicy, w.ClientConfig.Service, len(w.Rules))
 		}
 		return nil
 	})
@@ -69,7 +69,7 @@ func webhooks(ctx context.Context, c *Cluster) (Result, error) {
 			})
 		}
 	}
-	return JudgeBuiltin(findings, text.Count(len(hooks), "webhook")+" checked"), nil
+	return judgeBuiltin(findings, text.Count(len(hooks), "webhook")+" checked"), nil
 }
 
 func serviceProblem(ctx context.Context, c client.Reader, key client.ObjectKey) (string, error) {

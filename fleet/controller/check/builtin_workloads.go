@@ -112,7 +112,7 @@ func workload(kind string, o client.Object, selector *metav1.LabelSelector, avai
 		return judgedWorkload{}
 	}
 	s := judgedWorkload{
-		Object: BuiltinName(kind, o), Fix: fmt.Sprintf("find the cause with kubectl --context=… -n %s describe %s %s", o.GetNamespace(), strings.ToLower(kind), o.GetName()),
+		Object: builtinName(kind, o), Fix: fmt.Sprintf("find the cause with kubectl --context=… -n %s describe %s %s", o.GetNamespace(), strings.ToLower(kind), o.GetName()),
 		pods:    fleetv1.WorkloadPods{Kind: kind, Name: client.ObjectKeyFromObject(o).String(), Available: available, Desired: desired},
 		created: o.GetCreationTimestamp().Time, namespace: o.GetNamespace(), selector: selector,
 	}
@@ -162,7 +162,7 @@ func readNodes(ctx context.Context, c client.Reader, ignoresK8sd bool) ([]judged
 	versions := map[string]bool{}
 	nodes, err := all(ctx, c, &corev1.NodeList{}, func(n *corev1.Node) (s judgedWorkload) {
 		versions[n.Status.NodeInfo.KubeletVersion] = true
-		if s.Object = BuiltinName("Node", n); n.Spec.Unschedulable && !slices.ContainsFunc(n.Spec.Taints, removedByAutoscaler) {
+		if s.Object = builtinName("Node", n); n.Spec.Unschedulable && !slices.ContainsFunc(n.Spec.Taints, removedByAutoscaler) {
 			s.Problem, s.Fix = "is cordoned", "kubectl --context=… uncordon "+n.Name
 		}
 		return s
@@ -174,7 +174,7 @@ func readNodes(ctx context.Context, c client.Reader, ignoresK8sd bool) ([]judged
 	list.SetGroupVersionKind(k8sdUpgrades)
 	upgrades, err := all(ctx, c, list, func(u *unstructured.Unstructured) (s judgedWorkload) {
 		phase, _, _ := unstructured.NestedString(u.Object, "status", "phase")
-		if s.Object = BuiltinName("Upgrade", u); phase != "Completed" {
+		if s.Object = builtinName("Upgrade", u); phase != "Completed" {
 			s.Problem, s.Fix = fmt.Sprintf("of k8sd is in phase %q", phase), "find the cause with kubectl --context=… describe upgrades.k8sd.io "+u.GetName()
 		}
 		return s

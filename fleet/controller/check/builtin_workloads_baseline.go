@@ -112,7 +112,7 @@ func (b baseline) compare(subjects []judgedWorkload) Result {
 	if len(deleted) > 0 {
 		passed += "; deleted: " + policy.JoinNames(deleted)
 	}
-	return JudgeBuiltin(findings, passed)
+	return judgeBuiltin(findings, passed)
 }
 
 // next records a new baseline. In an unchecked cluster, whatever is worse than before keeps its last good state.
@@ -142,7 +142,7 @@ func (b baseline) next(subjects []judgedWorkload, unchecked bool) (Result, error
 	}
 	all := slices.DeleteFunc(slices.Concat(next.Workloads, complete, b.deleted), func(w fleetv1.WorkloadPods) bool { return w.Name == "" })
 	next.Newest, next.Workloads = fleetv1.WholeSeconds(newest), all[:min(len(all), fleetv1.MaxBaselineWorkloads)]
-	result := NewResult(fleetv1.CheckPassed, "recorded the state before the upgrade, with %s", text.Count(len(next.Exceptions), "existing problem"))
+	result := newResult(fleetv1.CheckPassed, "recorded the state before the upgrade, with %s", text.Count(len(next.Exceptions), "existing problem"))
 	result.Baseline = next
 	return result, nil
 }

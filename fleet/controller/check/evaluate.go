@@ -26,7 +26,7 @@ func (r *Reconciler) evaluate(ctx context.Context, s subject, now time.Time) (re
 	}
 	job := func(c *Cluster) error { return keep(checkJob(ctx, c, s, now)) }
 	if s.run.Spec.At == fleetv1.AfterMachine && !s.readsWorkloadCluster() {
-		if err := r.settling.await(s.run, ControllerLease{}, now); err != nil {
+		if err := r.settling.await(s.run, controllerLease{}, now); err != nil {
 			return result, err
 		}
 	}
@@ -99,7 +99,7 @@ func (r *Reconciler) evaluateBuiltin(ctx context.Context, s subject, now time.Ti
 func (s subject) builtinRequest(ctx context.Context, hub client.Reader, now time.Time) (BuiltinRequest, error) {
 	request := BuiltinRequest{Spec: s.run.Spec, APIServers: s.run.Status.APIServers, ExemptBudgets: s.spec.ExemptBudgets, Now: now}
 	request.Spec.Builtin = s.spec.Builtin
-	request.IgnoresK8sd = IsSampled(s.run)
+	request.IgnoresK8sd = isSampled(s.run)
 	request.Passing = s.run.Status.Result == fleetv1.CheckPassed
 	records, err := s.recordsOwnFault(ctx, hub)
 	if records || err != nil {

@@ -49,7 +49,7 @@ func readCronJob(ctx context.Context, c client.Reader, path string) (*batchv1.Cr
 }
 
 func running(job fleetv1.CheckJob, format string, args ...any) Result {
-	result := NewResult(fleetv1.CheckUnknown, format, args...)
+	result := newResult(fleetv1.CheckUnknown, format, args...)
 	result.Running, result.Job = true, &job
 	return result
 }
@@ -90,7 +90,7 @@ func checkJob(ctx context.Context, c client.Client, s subject, now time.Time) (R
 }
 
 func final(is fleetv1.CheckResult, format string, args ...any) Result {
-	result := NewResult(is, format, args...)
+	result := newResult(is, format, args...)
 	result.Done = true
 	return result
 }

@@ -116,9 +116,9 @@ func checkObjects(ctx context.Context, c client.Client, spec *fleetv1.ObjectsChe
 		}
 		switch ok, err := holds(ctx, program, spec.Expression, o); {
 		case err != nil:
-			unknown = cmp.Or(unknown, fmt.Errorf("%s: %w", BuiltinName(spec.Kind, o), err))
+			unknown = cmp.Or(unknown, fmt.Errorf("%s: %w", builtinName(spec.Kind, o), err))
 		case !ok:
-			findings = append(findings, fleetv1.Finding{Object: BuiltinName(spec.Kind, o), Problem: "does not satisfy the expression"})
+			findings = append(findings, fleetv1.Finding{Object: builtinName(spec.Kind, o), Problem: "does not satisfy the expression"})
 		}
 		return ctx.Err()
 	}, opts...)
@@ -129,5 +129,5 @@ func checkObjects(ctx context.Context, c client.Client, spec *fleetv1.ObjectsChe
 	case count == 0:
 		return Result{}, fmt.Errorf("no %s matches", spec.Kind)
 	}
-	return JudgeBuiltin(findings, "the expression holds for "+text.Count(count, "object")), nil
+	return judgeBuiltin(findings, "the expression holds for "+text.Count(count, "object")), nil
 }

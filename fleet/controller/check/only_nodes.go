@@ -30,7 +30,7 @@ func isUnread(b *fleetv1.Baseline) bool { return b != nil && b.Unread }
 
 // onlyNodes is the result of a default check that does not read its cluster.
 func onlyNodes(why string, r BuiltinRequest) Result {
-	result := NewResult(fleetv1.CheckPassed, "only the nodes are checked, because %s", why)
+	result := newResult(fleetv1.CheckPassed, "only the nodes are checked, because %s", why)
 	if r.Spec.RecordsBaseline || r.KeepsBaseline {
 		result.Baseline = &fleetv1.Baseline{Unread: true}
 	}

@@ -53,5 +53,5 @@ func (s subject) withoutOwnFault(ctx context.Context, hub client.Reader, result 
 	if !slices.ContainsFunc(earlier, keepsFailing) {
 		return result, err
 	}
-	return NewResult(fleetv1.CheckPassed, "it fails as it did before the upgrade: %s", result.Message), nil
+	return newResult(fleetv1.CheckPassed, "it fails as it did before the upgrade: %s", result.Message), nil
 }

@@ -137,13 +137,13 @@ func evaluateSeries(series model.Vector, spec *fleetv1.PrometheusCheck) (Result,
 	}
 	switch {
 	case len(findings) > 0:
-		return JudgeBuiltin(findings, ""), nil
+		return judgeBuiltin(findings, ""), nil
 	case len(series) == 0:
 		return Result{}, errors.New("the query returns no series")
 	case len(values) < len(series):
 		return Result{}, errors.New("the query returns a value that is not a number")
 	case len(values) == 1:
-		return NewResult(fleetv1.CheckPassed, "the value is %.6g", values[0]), nil
+		return newResult(fleetv1.CheckPassed, "the value is %.6g", values[0]), nil
 	}
-	return NewResult(fleetv1.CheckPassed, "%d series are from %.6g to %.6g", len(values), slices.Min(values), slices.Max(values)), nil
+	return newResult(fleetv1.CheckPassed, "%d series are from %.6g to %.6g", len(values), slices.Min(values), slices.Max(values)), nil
 }

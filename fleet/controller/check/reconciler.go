@@ -149,7 +149,7 @@ func (r *Reconciler) step(ctx context.Context, run *fleetv1.CheckRun) (time.Dura
 }
 
 func (r *Reconciler) evaluateIfDue(ctx context.Context, run *fleetv1.CheckRun, ro *fleetv1.Rollout, now time.Time) (time.Duration, error) {
-	if IsSampled(run) {
+	if isSampled(run) {
 		return r.sample(ctx, run, now)
 	}
 	if wait := policy.Later(dueAt(&run.Status), r.settling.of(run).endsAt).Sub(now); wait > 0 {
@@ -235,7 +235,7 @@ func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRu
 // report stores the result of an evaluation.
 func (r *Reconciler) report(ctx context.Context, s subject, ro *fleetv1.Rollout, result Result, now time.Time) error {
 	run := s.run
-	if IsSampled(run) && result.Result == run.Status.Result {
+	if isSampled(run) && result.Result == run.Status.Result {
 		return nil
 	}
 	previous := model.RunState(run, s.path())

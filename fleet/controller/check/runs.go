@@ -44,8 +44,8 @@ func IsUpgradeRun(run *fleetv1.CheckRun) bool {
 	return run.Spec.At == fleetv1.BeforeCluster || run.Spec.At == fleetv1.AfterMachine || run.Spec.At == fleetv1.AfterCluster
 }
 
-// IsSampled reports whether a run observes its cluster only rarely.
-func IsSampled(run *fleetv1.CheckRun) bool {
+// isSampled reports whether a run observes its cluster only rarely.
+func isSampled(run *fleetv1.CheckRun) bool {
 	return run.Spec.Observes && run.Spec.Rollout != nil && metav1.HasAnnotation(run.ObjectMeta, fleetv1.SampledAnnotation)
 }
 
@@ -62,8 +62,8 @@ func SyncRuns(ctx context.Context, hub client.Writer, wanted, existing []*fleetv
 	for _, run := range existing {
 		want := missing[run.Name]
 		delete(missing, run.Name)
-		stop, sampled := want == nil, IsSampled(cmp.Or(want, run))
-		isCurrent := stop == run.Spec.Stopped && sampled == IsSampled(run)
+		stop, sampled := want == nil, isSampled(cmp.Or(want, run))
+		isCurrent := stop == run.Spec.Stopped && sampled == isSampled(run)
 		if isCurrent || run.Status.Done || len(errs) == maxWrites {
 			continue
 		}

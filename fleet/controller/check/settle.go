@@ -36,7 +36,7 @@ type settling struct {
 }
 
 // next returns the wait after a read of the Lease. The zero Lease stands for none.
-func (s settling) next(lease ControllerLease, at fleetv1.CheckPoint, now time.Time) settling {
+func (s settling) next(lease controllerLease, at fleetv1.CheckPoint, now time.Time) settling {
 	switch {
 	case !s.endsAt.IsZero():
 	case lease.Version == "" && at == fleetv1.AfterMachine:
@@ -58,7 +58,7 @@ type settlingRuns struct {
 }
 
 // await returns errNoLeader or errBusy until a run may be evaluated. One that has had a result has already waited.
-func (s *settlingRuns) await(run *fleetv1.CheckRun, lease ControllerLease, now time.Time) error {
+func (s *settlingRuns) await(run *fleetv1.CheckRun, lease controllerLease, now time.Time) error {
 	if run.Status.Result == fleetv1.CheckPassed || run.Status.Result == fleetv1.CheckFailed {
 		return nil
 	}
@@ -100,7 +100,7 @@ func (r *Reconciler) awaitControllers(ctx context.Context, workload client.Reade
 	if !followsUpgrade || run.Spec.Observes || run.Status.Result == fleetv1.CheckPassed {
 		return false, nil
 	}
-	lease, err := ReadControllerLease(ctx, workload)
+	lease, err := readControllerLease(ctx, workload)
 	if err != nil {
 		return false, err
 	}

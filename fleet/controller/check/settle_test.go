@@ -15,21 +15,21 @@ import (
 func TestTheTenSecondsStartWhenALeaderHasChangedTheLease(t *testing.T) {
 	const never = time.Duration(-1)
 	start := time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC)
-	held := func(version string) ControllerLease {
-		return ControllerLease{Version: version, Held: true}
+	held := func(version string) controllerLease {
+		return controllerLease{Version: version, Held: true}
 	}
 	for name, c := range map[string]struct {
 		at fleetv1.CheckPoint
 		// reads are a minute apart.
-		reads []ControllerLease
+		reads []controllerLease
 		want  time.Duration
 	}{
-		"it stays the same":             {fleetv1.AfterMachine, []ControllerLease{held("1"), held("1")}, never},
-		"it is renewed":                 {fleetv1.AfterMachine, []ControllerLease{held("1"), held("1"), held("2"), held("3")}, 130 * time.Second},
-		"it is only released":           {fleetv1.AfterCluster, []ControllerLease{held("1"), {Version: "2"}}, never},
-		"it is released, and then held": {fleetv1.AfterCluster, []ControllerLease{held("1"), {Version: "2"}, held("3")}, 130 * time.Second},
-		"none, after a machine":         {fleetv1.AfterMachine, []ControllerLease{{}, {}}, 10 * time.Second},
-		"none, after the second read":   {fleetv1.AfterCluster, []ControllerLease{{}}, 0},
+		"it stays the same":             {fleetv1.AfterMachine, []controllerLease{held("1"), held("1")}, never},
+		"it is renewed":                 {fleetv1.AfterMachine, []controllerLease{held("1"), held("1"), held("2"), held("3")}, 130 * time.Second},
+		"it is only released":           {fleetv1.AfterCluster, []controllerLease{held("1"), {Version: "2"}}, never},
+		"it is released, and then held": {fleetv1.AfterCluster, []controllerLease{held("1"), {Version: "2"}, held("3")}, 130 * time.Second},
+		"none, after a machine":         {fleetv1.AfterMachine, []controllerLease{{}, {}}, 10 * time.Second},
+		"none, after the second read":   {fleetv1.AfterCluster, []controllerLease{{}}, 0},
 	} {
 		var wait settling
 		for i, lease := range c.reads {

@@ -48,5 +48,5 @@ func checkWebhook(ctx context.Context, e endpoint, s subject) (Result, error) {
 	case json.Unmarshal(data, &response) != nil || response.Result != fleetv1.CheckPassed && response.Result != fleetv1.CheckFailed:
 		return Result{}, errors.New(`the webhook returned neither {"result": "Passed"} nor {"result": "Failed"}`)
 	}
-	return NewResult(response.Result, "%s", fleetv1.BoundTo(maxMessage, response.Message)), nil
+	return newResult(response.Result, "%s", fleetv1.BoundTo(maxMessage, response.Message)), nil
 }

@@ -81,7 +81,7 @@ func (s *clusterSnapshot) observeAgain(w workload.ClusterState) *clusterSnapshot
 	w.Sealer = reach.sealer
 	state, unjoined := withoutRefusedMachines(cu, reach, s.nodes.workload.Complete(w))
 	next := &clusterSnapshot{
-		reach: reach, method: MethodFor(cu), nodes: s.nodes, whole: w,
+		reach: reach, method: methodFor(cu), nodes: s.nodes, whole: w,
 		Object: cu, Groups: nodeGroups(cu, w), State: state, Writer: s.Writer, Repository: s.Repository, Templates: s.Templates,
 		Engine:        method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent, Batches: reach.batches},
 		NodeRevisions: s.nodes.workload.Revisions(w.Machines),

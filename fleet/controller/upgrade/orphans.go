@@ -116,7 +116,7 @@ func cleanUp(ctx context.Context, s *clusterSnapshot, now time.Time) (reconcile.
 		return retryAfter(retryDelay, s.Writer.TakeClaim(ctx, s.State.Cluster, now))
 	}
 	u := method.Upgrade{State: s.State, Writer: s.Writer, Observation: cluster.Observation{Reachable: true, Access: true, Present: true, Claim: seen.Claim}}
-	for _, m := range Methods() {
+	for _, m := range methods() {
 		if again, err := m.Cleanup(ctx, u, now); again > 0 || err != nil {
 			return retryAfter(again, err)
 		}

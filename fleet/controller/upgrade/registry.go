@@ -14,14 +14,14 @@ import (
 
 // This file lists the implementations of method.Method.
 
-// Methods returns all methods, indexed by their names.
-func Methods() []method.Method {
+// methods returns all methods, indexed by their names.
+func methods() []method.Method {
 	return []method.Method{policy.InPlace: inplace.Method{}, policy.Replace: replace.Method{}}
 }
 
-// MethodFor returns the method of an upgrade.
-func MethodFor(cu *fleetv1.ClusterUpgrade) method.Method {
-	return Methods()[model.Method(cu.Spec.ClusterAPI)]
+// methodFor returns the method of an upgrade.
+func methodFor(cu *fleetv1.ClusterUpgrade) method.Method {
+	return methods()[model.Method(cu.Spec.ClusterAPI)]
 }
 
 // Committer returns the method of the upgrades that have a repository.

@@ -23,7 +23,7 @@ import (
 // Policy returns the status of a policy after a decision that leaves no Rollout to create. Progress is reported on the Rollouts.
 func Policy(series model.Series, d model.Decision, now time.Time) fleetv1.RolloutPolicyStatus {
 	if series.Policy.Spec.Target.HasSteps() {
-		s := Steps(series, d.Next, now)
+		s := steps(series, d.Next, now)
 		series.RecordLags(&s, now)
 		s.Deferrals = model.Deferrals(series.Policy, series.Rollouts, series.Inventory, now)
 		s.Expedited = series.Policy.Status.Expedited

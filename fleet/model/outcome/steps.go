@@ -22,8 +22,8 @@ import (
 // catalogGrace is how long a catalog may fail before its policies require action.
 const catalogGrace = 24 * time.Hour
 
-// Steps returns the status of a policy with several versions.
-func Steps(series model.Series, d model.Steps, now time.Time) fleetv1.RolloutPolicyStatus {
+// steps returns the status of a policy with several versions.
+func steps(series model.Series, d model.Steps, now time.Time) fleetv1.RolloutPolicyStatus {
 	p := series.Policy
 	s := fleetv1.RolloutPolicyStatus{
 		Conditions: slices.Clone(p.Status.Conditions), ObservedGeneration: p.Generation, Target: "versions=" + strings.Join(p.Spec.Target.Versions, ","),

@@ -24,8 +24,8 @@ func ChecksAfterUpgrade(at fleetv1.CheckPoint) bool {
 	return at == fleetv1.AfterMachine || at == fleetv1.AfterCluster || at == fleetv1.Soak
 }
 
-// Judges reports whether a wave has a check that evaluates the result of an upgrade.
-func Judges(rules []fleetv1.PolicyCheck, wave string) bool {
+// judges reports whether a wave has a check that evaluates the result of an upgrade.
+func judges(rules []fleetv1.PolicyCheck, wave string) bool {
 	return slices.ContainsFunc(rules, func(r fleetv1.PolicyCheck) bool { return ChecksAfterUpgrade(r.At) && r.AppliesTo(wave) })
 }
 
@@ -139,7 +139,7 @@ func editOfContent(previous fleetv1.CheckRevision, rule fleetv1.PolicyCheck, che
 func restartSoak(waves []fleetv1.WaveStatus, rules []fleetv1.PolicyCheck) {
 	for i := range slices.Backward(waves) {
 		if w := &waves[i]; w.Planned > 0 && w.StartedAt != nil {
-			if Judges(rules, w.Name) {
+			if judges(rules, w.Name) {
 				w.Soak = nil
 			}
 			return

@@ -18,9 +18,9 @@ type Release struct {
 	Values  map[string]string
 }
 
-// ImplyVersion lets each marker stand for a version if only one version has its value. Such a value can be the name of a template that has the
+// implyVersion lets each marker stand for a version if only one version has its value. Such a value can be the name of a template that has the
 // version built in, or the number of a vendor's release.
-func ImplyVersion(markers []Marker, releases []Release) {
+func implyVersion(markers []Marker, releases []Release) {
 	for i, m := range markers {
 		var versions []string
 		for _, r := range releases {

@@ -145,7 +145,7 @@ func (s Scanner) implyVersion(wc *fleetv1.WorkloadCluster, markers []Marker, fil
 	if running == "" || len(FindUnmarked(files, markers, []string{running})) > 0 {
 		return false
 	}
-	ImplyVersion(markers, s.releases(wc))
+	implyVersion(markers, s.releases(wc))
 	if !HasVersion(markers) {
 		ImplyFromMetadata(markers)
 	}

@@ -164,7 +164,7 @@ func (s *State) Qualify(namespace, name string) string {
 func (s *State) Warnings() []string {
 	all := s.ReadErrors()
 	if s.hubFreezesUnread {
-		all = append(all, FreezesUnread(s.hubNamespace))
+		all = append(all, freezesUnread(s.hubNamespace))
 	}
 	return all
 }
@@ -178,7 +178,7 @@ func (s *State) ReadErrors() (all []string) {
 	return slices.Compact(all)
 }
 
-// FreezesUnread returns the warning that the Freezes of the hub's own namespace are not taken into account.
-func FreezesUnread(namespace string) string {
+// freezesUnread returns the warning that the Freezes of the hub's own namespace are not taken into account.
+func freezesUnread(namespace string) string {
 	return "you may not list Freezes in namespace " + namespace + ". They apply to all namespaces, and are not taken into account here."
 }

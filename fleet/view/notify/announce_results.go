@@ -42,8 +42,8 @@ type promise struct {
 // upgradeResult is the text before and after the names of its clusters.
 type upgradeResult struct{ verb, detail string }
 
-// UpgradeResults is the message that follows a Notice.
-type UpgradeResults struct {
+// upgradeResults is the message that follows a Notice.
+type upgradeResults struct {
 	topic
 
 	promises []promise
@@ -51,15 +51,15 @@ type UpgradeResults struct {
 }
 
 // String returns the message about all clusters. It is empty until each has a result.
-func (r *UpgradeResults) String() string { return r.For(labels.Everything()) }
+func (r *upgradeResults) String() string { return r.For(labels.Everything()) }
 
 // Page returns the path in the dashboard that shows the clusters of For.
-func (r *UpgradeResults) Page(selector labels.Selector) string {
+func (r *upgradeResults) Page(selector labels.Selector) string {
 	return pageOf(slices.Concat(slices.Collect(maps.Values(r.due(selector)))...))
 }
 
 // due returns the clusters that a selector matches by their result, if the last of them has just got one.
-func (r *UpgradeResults) due(selector labels.Selector) map[upgradeResult][]*fleetv1.WorkloadCluster {
+func (r *upgradeResults) due(selector labels.Selector) map[upgradeResult][]*fleetv1.WorkloadCluster {
 	clusters, isNew := map[upgradeResult][]*fleetv1.WorkloadCluster{}, false
 	for _, p := range r.promises {
 		if !selector.Matches(labels.Set(p.cluster.Labels)) {
@@ -78,7 +78,7 @@ func (r *UpgradeResults) due(selector labels.Selector) map[upgradeResult][]*flee
 }
 
 // For returns the message about the clusters that a selector matches, or an empty one if none is due.
-func (r *UpgradeResults) For(selector labels.Selector) string {
+func (r *upgradeResults) For(selector labels.Selector) string {
 	var parts []string
 	for result, clusters := range r.due(selector) {
 		parts = append(parts, result.verb+" in "+namesOf(clusters)+result.detail)
@@ -104,7 +104,7 @@ func (all promises) add(n *Announcement, now time.Time) {
 }
 
 // review returns the topics with a new result, and when to call it again. A cluster that returns to its window is announced again.
-func (all promises) review(s *hubstate.State, finder *next.Finder, told history, now time.Time) (changed []*UpgradeResults, recheck time.Time) {
+func (all promises) review(s *hubstate.State, finder *next.Finder, told history, now time.Time) (changed []*upgradeResults, recheck time.Time) {
 	clusters := model.ByName(s.WorkloadClusters)
 	for t, list := range all {
 		for i := range list {
@@ -124,13 +124,13 @@ func (all promises) review(s *hubstate.State, finder *next.Finder, told history,
 			}
 		}
 		if slices.ContainsFunc(list, func(p promise) bool { return p.settledAt.Equal(now) }) {
-			changed = append(changed, &UpgradeResults{t, slices.Clone(list), now})
+			changed = append(changed, &upgradeResults{t, slices.Clone(list), now})
 		}
 		if !slices.ContainsFunc(list, func(p promise) bool { return p.settledAt.IsZero() }) {
 			delete(all, t)
 		}
 	}
-	slices.SortFunc(changed, func(a, b *UpgradeResults) int { return cmp.Compare(a.release+a.when, b.release+b.when) })
+	slices.SortFunc(changed, func(a, b *upgradeResults) int { return cmp.Compare(a.release+a.when, b.release+b.when) })
 	return changed, recheck
 }
 
