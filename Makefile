@@ -284,7 +284,7 @@ verify-compatibility: build
 .PHONY: verify-reachable
 verify-reachable: $(DEADCODE)
 	@unreachable=$$($(DEADCODE) -test -tags browser,e2e -filter '/windlass/(cmd|config|engine|fleet|policy)' \
-		$(PROGRAMS) ./cmd/tools/... ./test/properties ./test/...) && echo "$${unreachable:-all functions are reachable}" && [ -z "$$unreachable" ]
+		$(PROGRAMS) ./cmd/tools/... ./test/...) && echo "$${unreachable:-all functions are reachable}" && [ -z "$$unreachable" ]
 
 .PHONY: verify-alerts
 verify-alerts:

@@ -18,11 +18,11 @@ var privileges = map[string]struct {
 	instead string
 	files   []string
 }{
-	"builds a Series": {buildsSeries, "call observe.Namespace.Series", []string{"fleet/model/series.go"}},
+	"builds a Series": {buildsSeries, "call model.Namespace.Series", []string{"fleet/model/series.go"}},
 	"parses the name of an artifact": {
-		parsesArtifact, "call artifactname.Parse or release.SplitArtifact", []string{"policy/artifact_name_name.go"},
+		parsesArtifact, "call policy.ParseArtifact or release.SplitArtifact", []string{"policy/artifact_name.go"},
 	},
-	"reads stored verdicts": {reads("Suspensions", "Evidence", "FailedArtifacts"), "add a use to the table in policy/release", []string{
+	"reads stored verdicts": {reads("Suspensions", "Evidence", "FailedArtifacts"), "add a use to the table in policy/release/finding_table.go", []string{
 		"cmd/windlass/forecast/omissions.go",
 		"fleet/view/advice/lost_hub.go",
 		"fleet/view/advice/suspensions.go",
@@ -86,15 +86,15 @@ func TestOnlyAFewFilesInterpretFailures(t *testing.T) {
 
 func TestPrivilegesAreFound(t *testing.T) {
 	for code, want := range map[string]string{
-		`_ = observe.Series{Policy: p}`:          "builds a Series",
-		`_ = observe.Series{}`:                   "",
+		`_ = model.Series{Policy: p}`:            "builds a Series",
+		`_ = model.Series{}`:                     "",
 		`strings.Cut(name, " with ")`:            "parses the name of an artifact",
 		`strings.HasPrefix(cu.Spec.Artifact, v)`: "parses the name of an artifact",
 		`_ = version + " with " + image`:         "",
 		`_ = p.Status.Suspensions`:               "reads stored verdicts",
 		`_ = s.After.Evidence`:                   "reads stored verdicts",
-		`observe.Incidents(p)`:                   "reads incidents",
-		`_ = report.Incidents`:                   "",
+		`model.Incidents(p)`:                     "reads incidents",
+		`_ = outcome.Incidents`:                  "",
 	} {
 		var got []string
 		for what, p := range privileges {
@@ -125,10 +125,10 @@ func buildsSeries(pkg string, node ast.Node) bool {
 	if qualified, is := literal.Type.(*ast.SelectorExpr); is {
 		pkg = lastName(qualified.X)
 	}
-	return pkg == "observe"
+	return pkg == "model"
 }
 
-func parsesArtifact(pkg string, node ast.Node) bool {
+func parsesArtifact(_ string, node ast.Node) bool {
 	call, is := node.(*ast.CallExpr)
 	if !is || len(call.Args) < 2 {
 		return false
@@ -139,13 +139,13 @@ func parsesArtifact(pkg string, node ast.Node) bool {
 	if literal, is := call.Args[1].(*ast.BasicLit); is && literal.Value == `" with "` {
 		return true
 	}
-	return pkg == "artifactname" || strings.EqualFold(lastName(call.Args[0]), "artifact")
+	return strings.EqualFold(lastName(call.Args[0]), "artifact")
 }
 
 // reads finds some fields of the status of a policy or a cluster.
 func reads(fields ...string) func(string, ast.Node) bool {
 	return func(_ string, node ast.Node) bool {
 		field, is := node.(*ast.SelectorExpr)
-		return is && slices.Contains(fields, field.Sel.Name) && slices.Contains([]string{"Status", "After", "observe"}, lastName(field.X))
+		return is && slices.Contains(fields, field.Sel.Name) && slices.Contains([]string{"Status", "After", "model"}, lastName(field.X))
 	}
 }

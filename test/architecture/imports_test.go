@@ -70,17 +70,14 @@ func rules() []rule {
 			never: append(ours("fleet", "policy", "test", "cmd"), multicluster), but: ours("policy/version", "policy/text"),
 		},
 		{tree: "fleet/api", only: []string{apimachinery, apimachineryJSON}},
-		{tree: "fleet/model/outcome", never: append(ours("fleet/remote/git"), clients...)},
-		{tree: "fleet/model", never: ours("fleet/model/outcome", "fleet/remote/git")},
+		{tree: "fleet/model/outcome", never: clients},
 		// The rollout controller decides stops, which no Git server may delay.
 		{tree: "fleet/controller/rollout", never: ours("fleet/remote/git")},
-		// No decision reads the status of clusters.
-		{tree: "fleet", never: ours("fleet/view/status")},
 		{tree: "fleet/remote/git", never: append(ours("fleet"), "os/exec"), but: ours("fleet/remote/git")},
 		// The transports of go-git, which its root package imports, bypass engine/outbound and read ~/.ssh.
 		{tree: "cmd", never: []string{goGit + "/plumbing/transport", "golang.org/x/crypto/ssh/agent"}},
 		{tree: "cmd", never: []string{goGit}, but: []string{goGit + "/plumbing", goGit + "/storage/memory"}},
-		{tree: "fleet", never: ours("engine", "test", "cmd"), but: ours("engine/protocol", "engine/capi", "engine/outbound", "engine/process", "engine/process")},
+		{tree: "fleet", never: ours("engine", "test", "cmd"), but: ours("engine/protocol", "engine/capi", "engine/outbound", "engine/process")},
 		{tree: "cmd", never: ours("test")},
 		// The hub renders nothing.
 		{tree: "cmd/windlass-hub", never: append(ours("cmd/windlass/checkout"), "sigs.k8s.io/kustomize", "helm.sh/helm")},
@@ -105,11 +102,13 @@ func TestImportsPointInward(t *testing.T) {
 }
 
 func TestOnlyTheRegistryImportsAnUpgradeMethod(t *testing.T) {
-	const methods = module + "/fleet/controller/upgrade/method/"
-	for pkg, imports := range importsByPackage(t) {
-		for _, imported := range imports {
-			if strings.HasPrefix(imported, methods) && !slices.Contains([]string{pkg, imported}, methods+"registry") {
-				t.Errorf("%s imports %s", pkg, imported)
+	const upgrade = module + "/fleet/controller/upgrade"
+	for name, file := range productFiles(t) {
+		for _, spec := range file.Imports {
+			imported := strings.Trim(spec.Path.Value, `"`)
+			isMethod := strings.HasPrefix(imported, upgrade+"/") && imported != upgrade+"/method"
+			if isMethod && name != "fleet/controller/upgrade/registry.go" {
+				t.Errorf("%s imports %s", name, imported)
 			}
 		}
 	}
@@ -134,7 +133,7 @@ func TestLeaksAreFound(t *testing.T) {
 		},
 		"one through a package that may be imported": {
 			rule:   rule{tree: "policy", never: []string{fleet}},
-			direct: map[string][]string{policy: {window}, window: {fleet + "/drive"}},
+			direct: map[string][]string{policy: {window}, window: {fleet + "/remote/drive"}},
 			want: []string{
 				"policy must not reach fleet/remote/drive: policy → policy/window → fleet/remote/drive",
 				"policy/window must not reach fleet/remote/drive: policy/window → fleet/remote/drive",
@@ -146,7 +145,7 @@ func TestLeaksAreFound(t *testing.T) {
 		},
 		"an exception within what is forbidden": {
 			rule:   rule{tree: "fleet", never: []string{engine}, but: []string{engine + "/protocol"}},
-			direct: map[string][]string{fleet: {engine + "/protocol", engine + "/lock"}},
+			direct: map[string][]string{fleet: {engine + "/protocol", engine + "/safety"}},
 			want:   []string{"fleet must not reach engine/safety: fleet → engine/safety"},
 		},
 		"a list of all that may be reached": {

@@ -57,7 +57,7 @@ var messageReaders = map[string]string{
 	"cmd/windlass/show.withoutRepeats": "omits a cluster that the message above it names",
 	"cmd/windlass/board.phrases":       "shows timestamps as relative times; a stored message has them only as text",
 	"cmd/windlass/term.shellWords":     "breaks a long command outside its quotes",
-	"cmd/windlass/term.Line":           "checks whether a command fits on one line",
+	"cmd/windlass/term.CommandLine":    "checks whether a command fits on one line",
 }
 
 var (

@@ -20,9 +20,9 @@ import (
 // registries are the files and directories that may ask which upgrade method is used. All other code calls the method or reads its
 // traits.
 var registries = []string{
-	"fleet/api/", "fleet/controller/upgrade/", "fleet/model/method.go", "policy/method.go", "policy/cluster/method.go",
+	"fleet/api/", "fleet/controller/upgrade/registry.go", "fleet/model/method.go", "policy/method.go", "policy/cluster/method.go",
 	"policy/plan/method.go", "policy/simulate/method.go", "test/",
-	"cmd/windlass/setup/", // its fields of these names are about credentials and permissions
+	"cmd/windlass/setup/register", // its fields of these names are about credentials and permissions
 }
 
 func TestOnlyRegistriesAskForTheUpgradeMethod(t *testing.T) {

@@ -14,8 +14,7 @@ import (
 
 // views are the packages that print the status of clusters.
 var views = []string{
-	"cmd/windlass/board", "cmd/windlass/cli", "cmd/windlass/history", "cmd/windlass/show", "cmd/windlass/show", "cmd/windlass/show",
-	"fleet/view/metrics",
+	"cmd/windlass/board", "cmd/windlass/cli", "cmd/windlass/history", "cmd/windlass/show", "fleet/view/metrics",
 }
 
 // sourcesOfStatus are the names from which fleet/view/status derives its facts. Each lists the views that use it for another fact.

@@ -24,7 +24,7 @@ func TestAChangedSourceFileDiscardsTheCachedResult(t *testing.T) {
 		"sources_test.go": {Data: []byte(`package env; import "testing"
 func TestSuite(t *testing.T) { if err := DependOnSources("."); err != nil { t.Fatal(err) } }`)},
 	}
-	for _, name := range []string{"Makefile", "cmd/a.go", "config/a.yaml", "docs/a.md", "engine/a.go", "fleet/upgrade/a.go", "policy/a.go"} {
+	for _, name := range []string{"Makefile", "cmd/a.go", "config/a.yaml", "docs/a.md", "engine/a.go", "fleet/model/a.go", "policy/a.go"} {
 		module[name] = &fstest.MapFile{}
 	}
 	root := t.TempDir()
@@ -37,7 +37,7 @@ func TestSuite(t *testing.T) { if err := DependOnSources("."); err != nil { t.Fa
 	}{
 		{"docs/a.md", false}, // the first run
 		{"docs/a.md", true},
-		{"fleet/upgrade/a.go", false},
+		{"fleet/model/a.go", false},
 		{"Makefile", false},
 	} {
 		if err := os.WriteFile(filepath.Join(root, step.changed), []byte("changed"), 0o600); err != nil {

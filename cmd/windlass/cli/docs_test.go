@@ -145,7 +145,7 @@ func TestEveryFieldOfTheReportIsDocumented(t *testing.T) {
 		for kind.Kind() == reflect.Pointer || kind.Kind() == reflect.Slice {
 			kind = kind.Elem()
 		}
-		if kind.Kind() != reflect.Struct || seen[kind] || !strings.HasSuffix(kind.PkgPath(), "/cmd/windlass/report") && !strings.HasSuffix(kind.PkgPath(), "/fleet/advice") {
+		if kind.Kind() != reflect.Struct || seen[kind] || !strings.HasSuffix(kind.PkgPath(), "/cmd/windlass/show") && !strings.HasSuffix(kind.PkgPath(), "/fleet/view/advice") {
 			return
 		}
 		seen[kind] = true
@@ -238,7 +238,7 @@ func TestEveryPageIsInAnIndex(t *testing.T) {
 }
 
 func TestCommandExamplesMatchTheOutput(t *testing.T) {
-	const example = "cmd/windlass/internal/cli/testdata/inventory.txt"
+	const example = "cmd/windlass/cli/testdata/inventory.txt"
 	if !strings.Contains(page(t, "docs/reference/cli.md"), page(t, example)) {
 		t.Errorf("docs/reference/cli.md does not show %s as it is", example)
 	}

@@ -45,7 +45,7 @@ func goldenOutput(t *testing.T, files ...string) string {
 	t.Helper()
 	var all strings.Builder
 	for _, file := range files {
-		all.WriteString(page(t, "cmd/windlass/internal/cli/testdata/"+file))
+		all.WriteString(page(t, "cmd/windlass/cli/testdata/"+file))
 	}
 	return all.String()
 }

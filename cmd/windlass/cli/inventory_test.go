@@ -87,7 +87,7 @@ func TestImportedHolidaysFitIntoACalendar(t *testing.T) {
 		t.Errorf("exit code %d (-want +got):\n%s", code, diff)
 	}
 	const windows = "  windows: [{schedule: 0 22 * * *, duration: 2h}]"
-	fleet := strings.Replace(page(t, "cmd/windlass/dryrun/testdata/fleet.yaml"), windows, windows+strings.ReplaceAll("\n"+out, "\n", "\n  "), 1)
+	fleet := strings.Replace(page(t, "cmd/windlass/forecast/testdata/fleet.yaml"), windows, windows+strings.ReplaceAll("\n"+out, "\n", "\n  "), 1)
 	if _, out, errs = windlass(t, "plan", "-f", write("fleet.yaml", fleet), "--from", "2026-12-28"); !strings.Contains(out, "canaries: 1 cluster, from Wed 30 Dec") {
 		t.Errorf("the plan is:\n%s%s", out, errs)
 	}
@@ -95,7 +95,7 @@ func TestImportedHolidaysFitIntoACalendar(t *testing.T) {
 
 func TestInventoryDoesNotOfferInPlaceUpgradesThatAPolicyRefusesByDefault(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "mgmt.yaml")
-	small := strings.NewReplacer("replicas: 3", "replicas: 1", "Replicas: 3", "Replicas: 1").Replace(page(t, "cmd/windlass/internal/cli/"+dump))
+	small := strings.NewReplacer("replicas: 3", "replicas: 1", "Replicas: 3", "Replicas: 1").Replace(page(t, "cmd/windlass/cli/"+dump))
 	if err := os.WriteFile(path, []byte(small), 0o600); err != nil {
 		t.Fatal(err)
 	}

@@ -146,7 +146,7 @@ func untestedWith(minor int) obstacleCase {
 
 func TestEachObstacleHasACase(t *testing.T) {
 	var rules []string
-	for _, file := range sources(t, "fleet/internal/obstacle") {
+	for _, file := range sources(t, "fleet/cluster/obstacle") {
 		ast.Inspect(file, func(n ast.Node) bool {
 			if table, is := n.(*ast.ValueSpec); is && table.Names[0].Name == "rules" {
 				for _, row := range table.Values[0].(*ast.CompositeLit).Elts {

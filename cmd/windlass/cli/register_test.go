@@ -14,8 +14,8 @@ import (
 
 func TestTheRegisterPageMatchesTheCommand(t *testing.T) {
 	text := page(t, "docs/start/register.md")
-	if !strings.Contains(text, page(t, "cmd/windlass/register/testdata/register.txt")) {
-		t.Error("docs/start/register.md does not show cmd/windlass/register/testdata/register.txt as it is")
+	if !strings.Contains(text, page(t, "cmd/windlass/setup/testdata/register.txt")) {
+		t.Error("docs/start/register.md does not show cmd/windlass/setup/testdata/register.txt as it is")
 	}
 	text += page(t, "docs/reference/registration.md") + page(t, "docs/platforms/gitops.md") + page(t, "docs/operations/keep-windlass-in-git.md")
 	// The shell joins continued lines, and handles a redirection.

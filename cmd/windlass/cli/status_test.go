@@ -11,7 +11,7 @@ import (
 )
 
 func TestTheStatusExampleMatchesTheOutput(t *testing.T) {
-	const printed = "cmd/windlass/report/testdata/docs.txt"
+	const printed = "cmd/windlass/show/testdata/docs.txt"
 	if !strings.Contains(page(t, "docs/status.md"), "$ windlass status\n"+page(t, printed)) {
 		t.Errorf("docs/status.md does not show %s as it is", printed)
 	}
@@ -24,7 +24,7 @@ func TestTheCommandsThatTheReportNamesCanBeRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, name := range pages {
-		text := strings.ReplaceAll(page(t, filepath.Join("cmd/windlass/internal/cli", name)), " \\\n", " ")
+		text := strings.ReplaceAll(page(t, filepath.Join("cmd/windlass/cli", name)), " \\\n", " ")
 		for _, line := range regexp.MustCompile(`(?m)(^ *|: )windlass .*$`).FindAllString(text, -1) {
 			line, _, _ = strings.Cut(strings.TrimLeft(line, ": "), "  ") // remove the description
 			command, args, err := root("windlass", Dependencies{}).Find(strings.Fields(line)[1:])

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
-	"github.com/windlass-dev/windlass/fleet/controller/check"
+	"github.com/windlass-dev/windlass/fleet/kube"
 )
 
 // This file, with the other files snap*.go, reads what a Canonical Kubernetes cluster reports about its snap: the revision of each
@@ -29,7 +29,7 @@ type SnapState struct {
 // ReadSnap lists the Nodes and the Upgrades of a workload cluster.
 func ReadSnap(ctx context.Context, c client.Reader) (SnapState, error) {
 	revisions := map[string]string{}
-	err := check.Each(ctx, c, &corev1.NodeList{}, func(n *corev1.Node) error {
+	err := kube.Each(ctx, c, &corev1.NodeList{}, func(n *corev1.Node) error {
 		revisions[n.Name] = SnapRevision(n)
 		return nil
 	})

@@ -18,7 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/fleet/controller/check"
+	"github.com/windlass-dev/windlass/fleet/kube"
 )
 
 var groupVersion = schema.GroupVersion{Group: "k8sd.io", Version: "v1alpha"}
@@ -69,7 +69,7 @@ func ReadK8sdUpgrades(ctx context.Context, c client.Reader) (K8sdUpgrades, error
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(groupVersion.WithKind("UpgradeList"))
 	var all K8sdUpgrades
-	err := check.Each(ctx, c, list, func(o *unstructured.Unstructured) error {
+	err := kube.Each(ctx, c, list, func(o *unstructured.Unstructured) error {
 		if len(validation.IsDNS1123Subdomain(o.GetName())) > 0 { // The name becomes part of commands for users.
 			return fmt.Errorf("an Upgrade has the invalid name %q", o.GetName())
 		}

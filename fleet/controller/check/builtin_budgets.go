@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -60,7 +61,7 @@ func disruptionBudgets(ctx context.Context, c *Cluster, r BuiltinRequest) (Resul
 
 // evictedPods returns the Pods that a drain evicts and for which the API server consults budgets.
 func evictedPods(ctx context.Context, c client.Reader, namespace string) (pods []pod, err error) {
-	err = Each(ctx, c, &corev1.PodList{}, func(p *corev1.Pod) error {
+	err = kube.Each(ctx, c, &corev1.PodList{}, func(p *corev1.Pod) error {
 		owner := metav1.GetControllerOf(p)
 		_, static := p.Annotations[corev1.MirrorPodAnnotationKey]
 		if p.Status.Phase == corev1.PodRunning && p.DeletionTimestamp == nil && !static && (owner == nil || owner.Kind != "DaemonSet") {

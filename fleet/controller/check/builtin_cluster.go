@@ -4,16 +4,13 @@
 package check
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"reflect"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 	"k8s.io/apimachinery/pkg/version"
@@ -23,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
+	"github.com/windlass-dev/windlass/fleet/kube"
 )
 
 // Cluster is a connection to a workload cluster for one evaluation. Nothing is cached or watched.
@@ -91,28 +89,10 @@ func Connect(config *rest.Config) (*Cluster, error) {
 	}, nil
 }
 
-// Each visits the items of a list, which it reads in pages. T is the type of the items.
-func Each[T runtime.Object](ctx context.Context, c client.Reader, empty client.ObjectList, visit func(T) error, opts ...client.ListOption) error {
-	const pageSize = 500
-	for next := ""; ; {
-		page := empty.DeepCopyObject().(client.ObjectList)
-		if err := c.List(ctx, page, append(opts, client.Limit(pageSize), client.Continue(next))...); err != nil {
-			kind := cmp.Or(empty.GetObjectKind().GroupVersionKind().Kind, reflect.TypeOf(empty).Elem().Name())
-			return fmt.Errorf("listing %s objects: %w", strings.TrimSuffix(kind, "List"), err)
-		}
-		if err := meta.EachListItem(page, func(o runtime.Object) error { return visit(o.(T)) }); err != nil {
-			return err
-		}
-		if next = page.GetContinue(); next == "" {
-			return nil
-		}
-	}
-}
-
 // all returns a value for each item of a list.
 func all[T runtime.Object, V any](ctx context.Context, c client.Reader, empty client.ObjectList, of func(T) V, opts ...client.ListOption) ([]V, error) {
 	var values []V
-	err := Each(ctx, c, empty, func(o T) error {
+	err := kube.Each(ctx, c, empty, func(o T) error {
 		values = append(values, of(o))
 		return nil
 	}, opts...)

@@ -15,6 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/fleet/kube"
 )
 
 // controllerLease is the leader election Lease of kube-controller-manager, which writes the status of workloads.
@@ -42,7 +44,7 @@ func readControllerLease(ctx context.Context, c client.Reader) (controllerLease,
 func limitToReadyPods(ctx context.Context, c client.Reader, workloads []judgedWorkload) error {
 	isReady := func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue }
 	readyPods := map[string][]labels.Set{}
-	err := Each(ctx, c, &corev1.PodList{}, func(p *corev1.Pod) error {
+	err := kube.Each(ctx, c, &corev1.PodList{}, func(p *corev1.Pod) error {
 		if p.DeletionTimestamp == nil && slices.ContainsFunc(p.Status.Conditions, isReady) {
 			readyPods[p.Namespace] = append(readyPods[p.Namespace], p.Labels)
 		}

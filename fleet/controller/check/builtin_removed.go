@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -53,7 +54,7 @@ func removedAPIs(ctx context.Context, c *Cluster, r BuiltinRequest) (Result, err
 // countAPIServers counts the API servers that renew their identity Lease. Older and managed clusters may show none.
 func countAPIServers(ctx context.Context, c client.Reader, now time.Time) (n int, err error) {
 	const renewedWithin = 5 * time.Minute
-	err = Each(ctx, c, &coordinationv1.LeaseList{}, func(l *coordinationv1.Lease) error {
+	err = kube.Each(ctx, c, &coordinationv1.LeaseList{}, func(l *coordinationv1.Lease) error {
 		if l.Spec.RenewTime != nil && now.Sub(l.Spec.RenewTime.Time) < renewedWithin {
 			n++
 		}
@@ -71,7 +72,7 @@ func writers(ctx context.Context, c *Cluster, api schema.GroupVersionResource) [
 	}
 	list, names := &unstructured.UnstructuredList{}, sets.New[string]()
 	list.SetGroupVersionKind(kinds[i].GroupVersion().WithKind(kinds[i].Kind + "List"))
-	_ = Each(ctx, c, list, func(o *unstructured.Unstructured) error {
+	_ = kube.Each(ctx, c, list, func(o *unstructured.Unstructured) error {
 		for _, entry := range o.GetManagedFields() {
 			if entry.APIVersion == api.GroupVersion().String() {
 				names.Insert(entry.Manager)

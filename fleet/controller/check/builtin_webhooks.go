@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -31,7 +32,7 @@ func readWebhooks(ctx context.Context, c client.Reader) (hooks []webhook, err er
 			hooks = append(hooks, webhook{configuration, name, client.ObjectKey{Namespace: service.Namespace, Name: service.Name}})
 		}
 	}
-	err = Each(ctx, c, &admissionv1.ValidatingWebhookConfigurationList{}, func(o *admissionv1.ValidatingWebhookConfiguration) error {
+	err = kube.Each(ctx, c, &admissionv1.ValidatingWebhookConfigurationList{}, func(o *admissionv1.ValidatingWebhookConfiguration) error {
 		for _, w := range o.Webhooks {
 			add(builtinName("ValidatingWebhookConfiguration", o), w.Name, w.FailurePolicy, w.ClientConfig.Service, len(w.Rules))
 		}
@@ -40,7 +41,7 @@ func readWebhooks(ctx context.Context, c client.Reader) (hooks []webhook, err er
 	if err != nil {
 		return nil, err
 	}
-	err = Each(ctx, c, &admissionv1.MutatingWebhookConfigurationList{}, func(o *admissionv1.MutatingWebhookConfiguration) error {
+	err = kube.Each(ctx, c, &admissionv1.MutatingWebhookConfigurationList{}, func(o *admissionv1.MutatingWebhookConfiguration) error {
 		for _, w := range o.Webhooks {
 			add(builtinName("MutatingWebhookConfiguration", o), w.Name, w.FailurePolicy, w.ClientConfig.Service, len(w.Rules))
 		}

@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -140,7 +141,7 @@ func startingPods(ctx context.Context, c client.Reader, s judgedWorkload, now ti
 		return 0, fmt.Errorf("reading the selector of %s: %w", s.Object, err)
 	}
 	restarted := func(c corev1.ContainerStatus) bool { return c.RestartCount > 0 }
-	err = Each(ctx, c, &corev1.PodList{}, func(p *corev1.Pod) error {
+	err = kube.Each(ctx, c, &corev1.PodList{}, func(p *corev1.Pod) error {
 		failed := p.Status.Phase == corev1.PodFailed || slices.ContainsFunc(slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses), restarted)
 		if now.Sub(p.CreationTimestamp.Time) < startupTime && !failed {
 			n++

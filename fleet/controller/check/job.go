@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/kube"
 )
 
 // runLabel has the UID of the CheckRun that a Job belongs to.
@@ -103,7 +104,7 @@ func hasCondition(job *batchv1.Job, kind batchv1.JobConditionType) bool {
 func failedJob(ctx context.Context, c client.Reader, job *batchv1.Job) (Result, error) {
 	key := client.ObjectKeyFromObject(job)
 	result := final(fleetv1.CheckUnknown, "Job %s ended without a result: its Pod did not finish in time, or was deleted", key)
-	err := Each(ctx, c, &corev1.PodList{}, func(p *corev1.Pod) error {
+	err := kube.Each(ctx, c, &corev1.PodList{}, func(p *corev1.Pod) error {
 		disrupted := slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.DisruptionTarget })
 		if p.Status.Phase != corev1.PodFailed || p.DeletionTimestamp != nil || p.Status.Reason != "" || disrupted {
 			return nil

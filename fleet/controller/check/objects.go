@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -110,7 +111,7 @@ func checkObjects(ctx context.Context, c client.Client, spec *fleetv1.ObjectsChe
 	var findings []fleetv1.Finding
 	var unknown error
 	count := 0
-	err = Each(ctx, c, list, func(o *unstructured.Unstructured) error {
+	err = kube.Each(ctx, c, list, func(o *unstructured.Unstructured) error {
 		if count++; count > maxObjects {
 			return fmt.Errorf("more than %d objects match; set objects.namespace or objects.selector", maxObjects)
 		}

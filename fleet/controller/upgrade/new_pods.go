@@ -13,7 +13,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/evidence"
-	"github.com/windlass-dev/windlass/fleet/controller/check"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -85,7 +85,7 @@ func (dial workloadDialer) readPods(ctx context.Context, s *clusterSnapshot) (*e
 	}
 	defer c.Close()
 	w := &evidence.Workload{}
-	return w, check.Each(ctx, c, &corev1.PodList{}, func(pod *corev1.Pod) error {
+	return w, kube.Each(ctx, c, &corev1.PodList{}, func(pod *corev1.Pod) error {
 		w.Pods.Add(pod)
 		return nil
 	})

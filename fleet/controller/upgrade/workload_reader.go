@@ -25,6 +25,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/evidence"
 	"github.com/windlass-dev/windlass/fleet/controller/check"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
@@ -115,7 +116,7 @@ func (dial workloadDialer) readWorkload(ctx context.Context, s *clusterSnapshot)
 	if w.APIServer, err = c.Version(ctx); err != nil {
 		return nil, fmt.Errorf("reading /version: %w", err)
 	}
-	err = check.Each(ctx, c, &corev1.NodeList{}, func(n *corev1.Node) error {
+	err = kube.Each(ctx, c, &corev1.NodeList{}, func(n *corev1.Node) error {
 		node := evidence.Node{Name: n.Name, Kubelet: n.Status.NodeInfo.KubeletVersion, Revision: evidence.SnapRevision(n)}
 		if n.Annotations[capi.Group+"/owner-kind"] == capi.MachinePoolKind {
 			node.Pool = n.Annotations[capi.Group+"/owner-name"]
