@@ -16,7 +16,7 @@ import (
 // MaxArtifactLength limits a name. One of exactly this length was cut off.
 const MaxArtifactLength = 512
 
-const separator = " with "
+const artifactSeparator = " with "
 
 // ArtifactName is a parsed name.
 type ArtifactName struct {
@@ -43,7 +43,7 @@ func FormatArtifact(version string, values map[string]string) string {
 
 // ParseArtifact is the inverse of ArtifactName.String.
 func ParseArtifact(name string) ArtifactName {
-	version, values, _ := strings.Cut(name, separator)
+	version, values, _ := strings.Cut(name, artifactSeparator)
 	return ArtifactName{version, values}
 }
 
@@ -51,7 +51,7 @@ func (n ArtifactName) String() string {
 	if n.Values == "" {
 		return n.Version
 	}
-	return n.Version + separator + n.Values
+	return n.Version + artifactSeparator + n.Values
 }
 
 // Pairs returns the values as NAME=VALUE, without one that was cut off.
@@ -60,7 +60,7 @@ func (n ArtifactName) Pairs() []string {
 		return nil
 	}
 	pairs := strings.Split(n.Values, ", ")
-	if len(n.Version)+len(separator)+len(n.Values) == MaxArtifactLength {
+	if len(n.Version)+len(artifactSeparator)+len(n.Values) == MaxArtifactLength {
 		return pairs[:len(pairs)-1]
 	}
 	return pairs

@@ -139,7 +139,7 @@ func parsesArtifact(_ string, node ast.Node) bool {
 	if literal, is := call.Args[1].(*ast.BasicLit); is && literal.Value == `" with "` {
 		return true
 	}
-	return strings.EqualFold(lastName(call.Args[0]), "artifact")
+	return lastName(call.Args[1]) == "artifactSeparator" || strings.EqualFold(lastName(call.Args[0]), "artifact")
 }
 
 // reads finds some fields of the status of a policy or a cluster.
