@@ -5,8 +5,6 @@ package model
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,75 +15,20 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// Predictions predicts when the clusters of a committed rollout are upgraded, by the name of their ClusterUpgrade. It
-// assumes that approvals are given and pauses end immediately, that other rollouts free their slots in time, and that
-// management clusters stay as they are.
+// Predictions returns simulate.Expect for a committed rollout, by the name of each ClusterUpgrade.
 func Predictions(f policy.Fleet, now time.Time) map[string]fleetv1.Prediction {
-	f.Paused = false
-	predictions := simulate.Predict(withoutOtherRollouts(f), now)
-	for i := range f.Clusters {
-		if c := &f.Clusters[i]; c.Rival != nil && !c.InFlight() && !predictions[c.ID].Start.Before(c.Rival.From) {
-			delete(predictions, c.ID) // The other rollout goes first, and may leave nothing to do.
-		}
-	}
-	fast, zones := predictFastMachines(f, predictions, now), zonesOf(f)
+	predictions, zones := simulate.Expect(f, now), zonesOf(f)
 	all := make(map[string]fleetv1.Prediction, len(predictions))
 	for id, p := range predictions {
 		text := WindowText(p.Window, zones[id])
 		if text != "" && p.Window.End.IsZero() {
 			text += " – open end"
 		}
-		prediction := fleetv1.Prediction{StartAt: fleetv1.WholeSeconds(p.Start), EndAt: fleetv1.WholeSeconds(p.End), Window: text}
-		if early, found := fast[id]; found && early.Start.Before(p.Window.Start) {
-			prediction.EarlierStartAt = fleetv1.WholeSeconds(early.Start)
+		all[id] = fleetv1.Prediction{
+			StartAt: fleetv1.WholeSeconds(p.Start), EndAt: fleetv1.WholeSeconds(p.End), EarlierStartAt: fleetv1.WholeSeconds(p.EarlierStart), Window: text,
 		}
-		all[id] = prediction
 	}
 	return all
-}
-
-// predictFastMachines assumes that unmeasured machines take a minute. With their timeout instead, a wave seems to need a second weekly
-// window, and its teams would be told a date that is a week late. It returns nil if that cannot change any window.
-func predictFastMachines(f policy.Fleet, usual map[string]simulate.Prediction, now time.Time) map[string]simulate.Prediction {
-	isUnmeasured := func(c policy.Cluster) bool {
-		return !usual[c.ID].Start.IsZero() && slices.ContainsFunc(c.Work, func(w policy.Work) bool { return w.Unmeasured })
-	}
-	awaitsWindow := func(c policy.Cluster) bool { return usual[c.ID].Window.Start.After(now) }
-	if !slices.ContainsFunc(f.Clusters, isUnmeasured) || !slices.ContainsFunc(f.Clusters, awaitsWindow) {
-		return nil
-	}
-	f.Clusters = slices.Clone(f.Clusters)
-	for i := range f.Clusters {
-		work := slices.Clone(f.Clusters[i].Work)
-		for k, w := range work {
-			if w.Unmeasured {
-				work[k].Each = min(w.Each, w.Sync+time.Minute)
-			}
-		}
-		f.Clusters[i].Work = work
-	}
-	return simulate.Predict(withoutOtherRollouts(f), now)
-}
-
-// withoutOtherRollouts frees the slots and the clusters that other rollouts take. Those are not simulated, so they would never finish,
-// and no wave behind such a cluster would have a date.
-func withoutOtherRollouts(f policy.Fleet) policy.Fleet {
-	f.Clusters = slices.Clone(f.Clusters)
-	for i := range f.Clusters {
-		f.Clusters[i].Rival = nil
-	}
-	f.OtherActive = 0
-	f.BesideActive = 0
-	f.Limits = slices.Clone(f.Limits)
-	for i := range f.Limits {
-		f.Limits[i].Elsewhere = nil
-	}
-	f.Members = maps.Clone(f.Members)
-	for name, m := range f.Members {
-		m.Active = 0 // The simulation counts the clusters of this rollout again.
-		f.Members[name] = m
-	}
-	return f
 }
 
 // ETA returns when the last planned wave is expected to be complete, or nil if that is unknown.
