@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package member
+package member_test
 
 import (
 	"slices"
@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
@@ -30,9 +31,9 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 		"eks" + templates, "kubeadm" + templates, "rke2" + templates, "talos" + templates,
 		"k0sworker" + templates, "kthrees" + templates, "k0sworkerconfigs.bootstrap.cluster.x-k8s.io", "kthreesconfigs.bootstrap.cluster.x-k8s.io",
 	}
-	optional := func(verb string, resources ...string) (all []permission) {
+	optional := func(verb string, resources ...string) (all []member.Permission) {
 		for _, resource := range resources {
-			all = append(all, permission{verb: verb, resource: schema.ParseGroupResource(resource)})
+			all = append(all, member.NewPermission(verb, schema.ParseGroupResource(resource)))
 		}
 		return all
 	}
@@ -41,16 +42,16 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 			"gitrepositories.source.toolkit.fluxcd.io", "applications.argoproj.io", "configmaps"),
 		optional("get", "clusterclasses.cluster.x-k8s.io", "vspheremachinetemplates.vmware."+capi.InfrastructureGroup))
 	copied := []string{"awsmachinetemplates." + capi.InfrastructureGroup, "vmtemplates.example.com"}
-	drain := permission{verb: "get", resource: schema.GroupResource{Resource: "secrets"}}
+	drain := member.NewPermission("get", schema.GroupResource{Resource: "secrets"})
 	for name, c := range map[string]struct {
 		spec   fleetv1.ManagementClusterSpec
 		drain  bool
-		beside []permission
+		beside []member.Permission
 	}{
 		"access: ReadOnly":            {fleetv1.ManagementClusterSpec{}, false, nil},
 		"access: ReadOnly, and K8sd":  {fleetv1.ManagementClusterSpec{Refresh: fleetv1.RefreshK8sd}, true, nil},
 		"refresh: Provider":           {upgrade(fleetv1.EngineHub, fleetv1.RefreshProvider), false, nil},
-		"refresh: Provider, to drain": {upgrade(fleetv1.EngineHub, fleetv1.RefreshProvider), true, []permission{drain}},
+		"refresh: Provider, to drain": {upgrade(fleetv1.EngineHub, fleetv1.RefreshProvider), true, []member.Permission{drain}},
 		"refresh: K8sd":               {upgrade(fleetv1.EngineHub, fleetv1.RefreshK8sd), false, nil},
 		"refresh: K8sd, to drain":     {upgrade(fleetv1.EngineHub, fleetv1.RefreshK8sd), true, nil},
 		"clusterAPI: true": {
@@ -86,14 +87,14 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 				inPlace := []schema.GroupResource{{Group: capi.ControlPlaneGroup, Resource: "ck8scontrolplanes"}}
 				other := []schema.GroupResource{{Group: capi.ControlPlaneGroup, Resource: "kubeadmcontrolplanes"}}
 				needed := slices.Clone(optionalEverywhere)
-				for _, r := range slices.Concat(permissionsFor(&c.spec, inPlace, other), c.beside, optional("list", read...), optional("watch", read...),
+				for _, r := range slices.Concat(member.PermissionsFor(&c.spec, inPlace, other), c.beside, optional("list", read...), optional("watch", read...),
 					optional("get", "ck8s"+templates)) {
 					where := namespaces
-					if r.everywhere || namespaces == nil {
+					if r.Everywhere() || namespaces == nil {
 						where = []string{""}
 					}
 					for _, namespace := range where {
-						needed = append(needed, r.String()+r.name+" in "+namespace)
+						needed = append(needed, r.String()+r.Name()+" in "+namespace)
 					}
 				}
 				allowed := allowedBy(t, setup.Registration{Name: "a", Spec: c.spec, Drain: c.drain})
@@ -152,7 +153,7 @@ func permissionsOf(role rbacv1.ClusterRole) []string {
 		}
 		for _, resource := range resources {
 			for _, verb := range rule.Verbs {
-				r := permission{verb: verb, resource: schema.GroupResource{Group: rule.APIGroups[0], Resource: resource}}
+				r := member.NewPermission(verb, schema.GroupResource{Group: rule.APIGroups[0], Resource: resource})
 				for _, name := range append(rule.ResourceNames, "")[:max(1, len(rule.ResourceNames))] {
 					permissions = append(permissions, r.String()+name)
 				}
