@@ -19,9 +19,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// This file, with the other files annotation*.go, answers the annotation of Canonical Kubernetes where Canonical's controllers are
-// absent. It is an adapter: it turns each request into one under the engine's own key, and copies the result back. It never sets
-// Canonical's request or change ID.
+// The code in annotation*.go answers the annotation of Canonical Kubernetes where Canonical's controllers are absent. It is an
+// adapter: it turns each request into one under the engine's own key, and copies the result back. It never sets Canonical's request
+// or change ID.
 //
 // The request of a Machine goes through its node group too, so that the lock, the quorum rules and the version guard apply.
 

@@ -25,9 +25,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// This file, with the other files provider*.go, refreshes machines through the Canonical Kubernetes providers: it writes their
-// request annotations on the Machine and reads their status annotations (docs/reference/canonical-controllers.md). It requests one
-// machine at a time and never writes to a node group.
+// The code in provider*.go refreshes machines through the Canonical Kubernetes providers: it writes their request annotations on the
+// Machine and reads their status annotations (docs/reference/canonical-controllers.md). It requests one machine at a time and never
+// writes to a node group.
 //
 // The providers retry a failed refresh within 50 to 100 ms, for as long as the request exists. A request is therefore
 // revoked as soon as its failure is seen. The engine tracks a refresh that was sent in the meantime until it finishes, and

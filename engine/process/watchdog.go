@@ -16,8 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// This file, with the other files watchdog*.go, notices a controller that no longer finishes its work, and keeps requests from
-// hanging.
+// The code in watchdog*.go notices a controller that no longer finishes its work, and keeps requests from hanging.
 
 // Watchdog knows when each controller of a process last made progress.
 type Watchdog struct {

@@ -18,8 +18,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// This file, with the other files lock*.go, lets one control plane machine of a cluster be upgraded at a time, across controllers
-// and processes. The lock is a ConfigMap next to the Cluster, in the format of the Canonical Kubernetes providers
+// The code in lock*.go lets one control plane machine of a cluster be upgraded at a time, across controllers and processes. The lock
+// is a ConfigMap next to the Cluster, in the format of the Canonical Kubernetes providers
 // (docs/development/in-place-upgrade-protocol.md), so that they and this engine exclude each other. It is always read live. It is
 // created to acquire the lock and deleted to release it, and only if it has not changed since it was read.
 

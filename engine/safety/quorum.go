@@ -14,10 +14,10 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// This file, with the other files quorum*.go, decides whether a control plane can do without one of its machines (invariant "A
-// control plane keeps its quorum"). k8sd refreshes any node that it is asked to, and a refresh stops that node's etcd member. The
-// machine reconciler therefore checks the other members directly before each attempt, whoever has requested it. The orchestrator
-// uses the same check to report the wait.
+// The code in quorum*.go decides whether a control plane can do without one of its machines (invariant "A control plane keeps its
+// quorum"). k8sd refreshes any node that it is asked to, and a refresh stops that node's etcd member. The machine reconciler
+// therefore checks the other members directly before each attempt, whoever has requested it. The orchestrator uses the same check to
+// report the wait.
 
 // Reason is why an attempt waits. A node group shows it as its own.
 type Reason string

@@ -13,9 +13,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file, with the other files version_guard*.go, decides whether the versions in a cluster allow the refresh of one machine
-// (invariant "Version safety"). The orchestrator uses it to choose a machine and to report why it waits, and the machine reconciler
-// directly before each refresh.
+// The code in version_guard*.go decides whether the versions in a cluster allow the refresh of one machine (invariant "Version
+// safety"). The orchestrator uses it to choose a machine and to report why it waits, and the machine reconciler directly before each
+// refresh.
 
 // VersionRefusal explains why a machine must not be refreshed. The zero value allows the refresh.
 type VersionRefusal struct {

@@ -20,8 +20,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// This file has the helpers that all hub controllers share for reading, writing, logging and retrying. Bulk
-// writes continue after an error and return all errors together.
+// Bulk writes continue after an error, and return all errors together.
 
 // object is a pointer to a type of the fleet API.
 type object[T any] interface {

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/outbound"
 )
 
-// This file, with the other files secret*.go, parses the Secrets that Checks and VersionCatalogs refer to.
+// The code in secret*.go parses the Secrets that Checks and VersionCatalogs refer to.
 
 // Endpoint is a URL with its credential. Both come from one Secret, so that a user who refers to it cannot send a token elsewhere.
 type Endpoint struct {

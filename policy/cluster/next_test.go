@@ -77,7 +77,9 @@ func intent(i policy.Intent) edit        { return func(o *cluster.Observation) {
 func storedPhase(p policy.ClusterPhase) edit {
 	return func(o *cluster.Observation) { o.Phase, o.Reason = p, "Before" }
 }
+
 func proven(since time.Time) edit { return func(o *cluster.Observation) { o.VerifiedSince = since } }
+
 func health(s cluster.Status) edit {
 	return func(o *cluster.Observation) { o.Health = cluster.Verdict{Status: s} }
 }

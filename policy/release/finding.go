@@ -5,8 +5,8 @@ package release
 
 import "github.com/windlass-dev/windlass/policy"
 
-// This file, with the other files finding*.go, decides whether an artifact is bad. State collects the findings, and the table in
-// this package says which of them stop each use of an artifact.
+// The code in finding*.go decides whether an artifact is bad. State collects the findings, and the table in this package says which
+// of them stop each use of an artifact.
 
 // Finding is one fact against an artifact.
 type Finding struct {

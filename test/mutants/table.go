@@ -116,7 +116,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "undone-artifact", guarantee: 2, pkg: "policy/release", test: "TestOnlyAUserTriesAStoppedImageAgain",
-		file: "policy/release/findings.go", old: "if c.staysUndone(u) {", new: "if false {",
+		file: "policy/release/finding_sources.go", old: "if c.staysUndone(u) {", new: "if false {",
 	},
 	{
 		name: "follow-after", guarantee: 3, pkg: scenarios, test: "TestCanariesAndStaging/follow-after",

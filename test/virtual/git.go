@@ -175,7 +175,7 @@ func (b *branch) request() error {
 	return nil
 }
 
-// Fetch implements upgrade.Branch.
+// Fetch implements git.Branch.
 func (b *branch) Fetch(_ context.Context, secret map[string][]byte) (string, error) {
 	b.password = string(secret["password"])
 	if err := b.request(); err != nil {
@@ -194,7 +194,7 @@ func (b *branch) CheckPush(context.Context) error {
 	return nil
 }
 
-// Read implements upgrade.Branch.
+// Read implements git.Branch.
 func (b *branch) Read(path string) (all []git.File, err error) {
 	for _, name := range slices.Sorted(maps.Keys(b.fetched.head().files)) {
 		if name == path || strings.HasPrefix(name, path+"/") {
@@ -207,7 +207,7 @@ func (b *branch) Read(path string) (all []git.File, err error) {
 	return all, nil
 }
 
-// Find implements upgrade.Branch.
+// Find implements git.Branch.
 func (b *branch) Find(_ context.Context, base, line string) (string, error) {
 	for _, c := range slices.Backward(b.fetched.log) {
 		if c.Hash == base {
@@ -223,7 +223,7 @@ func (b *branch) Find(_ context.Context, base, line string) (string, error) {
 	return "", nil
 }
 
-// Push implements upgrade.Branch. The process can be killed before and after it.
+// Push implements git.Branch. The process can be killed before and after it.
 func (b *branch) Push(_ context.Context, c git.Commit) (string, error) {
 	if err := b.request(); err != nil {
 		return "", err

@@ -88,7 +88,7 @@ func (e *Env) workloadsOn(server string) Workloads {
 	return WorkloadsUnreachable
 }
 
-// connectWorkloads implements upgrade.Checks.Connect.
+// connectWorkloads implements check.Reconciler.Connect.
 func (h *Hub) connectWorkloads(wc *fleetv1.WorkloadCluster, in fleetv1.CheckLocation) (*check.Cluster, error) {
 	cluster := key{wc.Spec.ManagementCluster, "Cluster", ClusterNamespace, wc.Spec.Cluster.Name}
 	connection := hooks{env: h.env, server: cluster.server, process: h.Process}

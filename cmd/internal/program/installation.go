@@ -21,8 +21,7 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 )
 
-// This file, with the other files installation*.go, compares the CRDs and admission policies of a cluster with those that this build
-// needs.
+// The code in installation*.go compares the CRDs and admission policies of a cluster with those that this build needs.
 
 // InstallCommand installs the CRDs and admission policies of this build.
 const InstallCommand = "windlass init"

@@ -58,13 +58,14 @@ func pruned(schema apiextensionsv1.JSONSchemaProps, path string) []string {
 }
 
 func TestResourcesOfTheHubArePruned(t *testing.T) {
-	for _, plural := range []string{"workloadclusters", "rollouts", "clusterupgrades"} {
+	// The one opaque field is status.machines[].grant, which only a hub of storage format 1 has written.
+	for plural, opaque := range map[string]int{"workloadclusters": 0, "rollouts": 0, "clusterupgrades": 1} {
 		data, err := os.ReadFile(filepath.Join(bases, "fleet.windlass.dev_"+plural+".yaml"))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if strings.Contains(string(data), preserve) {
-			t.Errorf("%s keeps unknown fields", plural)
+		if got := strings.Count(string(data), preserve); got != opaque {
+			t.Errorf("%s keeps unknown fields in %d places, want %d", plural, got, opaque)
 		}
 	}
 }

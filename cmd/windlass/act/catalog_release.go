@@ -22,7 +22,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// This file, with the other files catalog*.go, edits one release of a VersionCatalog, and keeps the rest.
+// The code in catalog*.go edits one release of a VersionCatalog, and keeps the rest.
 
 // CatalogRelease is a version in a VersionCatalog, which need not list it yet.
 type CatalogRelease struct {

@@ -17,8 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file, with the other files expedite*.go, finds the policies that an urgent release concerns, and previews its way through the
-// fleet.
+// The code in expedite*.go finds the policies that an urgent release concerns, and previews its way through the fleet.
 
 // ExpediteRequest holds the arguments of windlass expedite.
 type ExpediteRequest struct {

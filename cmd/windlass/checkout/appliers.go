@@ -22,9 +22,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// This file, with the other files appliers*.go, reads the objects of Flux and Argo CD that apply a cluster, with the user's
-// credentials. The hub reads the same objects to check their settings, but keeps none of the values that are needed to render a
-// checkout. No Secret is read.
+// The code in appliers*.go reads the objects of Flux and Argo CD that apply a cluster, with the user's credentials. The hub reads
+// the same objects to check their settings, but keeps none of the values that are needed to render a checkout. No Secret is read.
 
 const (
 	helmRelease       = "HelmRelease"

@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
-// This file, with the other files codeowners*.go, puts the present values of a cluster into the plain manifest that created it, and
-// changes no other byte.
+// The code in codeowners*.go puts the present values of a cluster into the plain manifest that created it, and changes no other
+// byte.
 
 const byteOrderMark = "\ufeff"
 

@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
-// This file, with the other files commit_check*.go, renders the commits that a plan predicts. The hub only edits marked lines, so it
-// cannot know that a commit breaks a build, or reaches another cluster through a base or a variable.
+// The code in commit_check*.go renders the commits that a plan predicts. The hub only edits marked lines, so it cannot know that a
+// commit breaks a build, or reaches another cluster through a base or a variable.
 //
 // A warning needs evidence of harm, because it fails a pipeline. A suspicion, and whatever could not be rendered, is a note.
 

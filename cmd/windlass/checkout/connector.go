@@ -15,9 +15,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// This file, with the other files connector*.go, implements windlass repository new. It finds the clusters that Flux or Argo CD
-// applies from a checkout, has their lines marked, and drafts the ClusterRepositories that declare them. A cluster is either
-// connected completely, or none of its files is edited and the result has the cause.
+// The code in connector*.go implements windlass repository new. It finds the clusters that Flux or Argo CD applies from a checkout,
+// has their lines marked, and drafts the ClusterRepositories that declare them. A cluster is either connected completely, or none of
+// its files is edited and the result has the cause.
 
 const referencePage = "docs/reference/markers.md"
 

@@ -14,8 +14,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// This file, with the other files marking*.go, adds the markers of a ClusterRepository to the files of a checkout. It never writes
-// them.
+// The code in marking*.go adds the markers of a ClusterRepository to the files of a checkout. It never writes them.
 //
 // Text alone does not show whose line a version is, so each candidate is changed and rendered. A cluster is marked as a whole or not
 // at all: its markers must change nothing now, and a trial release that the hub's own code writes must change only its versions, its

@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 )
 
-// This file, with the other files render*.go, turns the files of a checkout into the objects that Flux or Argo CD would apply. A
-// marked line can be in a patch, a variable or a values file, so only the rendered objects show what an edit does.
+// The code in render*.go turns the files of a checkout into the objects that Flux or Argo CD would apply. A marked line can be in a
+// patch, a variable or a values file, so only the rendered objects show what an edit does.
 //
 // Whoever can open a pull request controls those files. Rendering therefore fetches nothing, runs no plugin, reads nothing
 // outside the checkout and writes nothing. A source that needs more than that is reported with an Error that is not Broken.

@@ -20,8 +20,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
-// This file, with the other files doctor*.go, reports the actions that are required before a hub can upgrade clusters, each with its
-// command. It checks the hub's installation itself, and reads the state of management clusters and clusters from their status.
+// The code in doctor*.go reports the actions that are required before a hub can upgrade clusters, each with its command. It checks
+// the hub's installation itself, and reads the state of management clusters and clusters from their status.
 
 // hubName is the name of the hub's Deployment and of its leader election Lease.
 const hubName = "windlass-hub"

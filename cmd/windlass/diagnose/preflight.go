@@ -21,7 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// This file, with the other files preflight*.go, runs checks on demand, through the hub or directly, and prints their results.
+// The code in preflight*.go runs checks on demand, through the hub or directly, and prints their results.
 
 // CheckRun is one check in one cluster, and its result.
 type CheckRun struct {

@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// This file, with the other files holidays*.go, converts the events of an iCalendar file to the exclusions of a MaintenanceCalendar.
+// The code in holidays*.go converts the events of an iCalendar file to the exclusions of a MaintenanceCalendar.
 
 // Limits of the MaintenanceCalendar CRD, and of the file.
 const (

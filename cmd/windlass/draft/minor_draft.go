@@ -25,8 +25,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file, with the other files minor*.go, drafts the policy that takes a fleet to the next minor version while its own policies
-// keep patching it, and describes what an urgent fix or a blocked release means for such a policy.
+// The code in minor*.go drafts the policy that takes a fleet to the next minor version while its own policies keep patching it, and
+// describes what an urgent fix or a blocked release means for such a policy.
 
 // MinorRequest holds the arguments of windlass policy new --minor.
 type MinorRequest struct {

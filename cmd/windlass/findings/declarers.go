@@ -17,8 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// This file, with the other files declarers*.go, tells users which other clients declare the versions of their clusters, and what
-// those clusters need.
+// The code in declarers*.go tells users which other clients declare the versions of their clusters, and what those clusters need.
 
 // DeclarerNote is a paragraph, and the manifest or the commands that it introduces.
 type DeclarerNote struct {

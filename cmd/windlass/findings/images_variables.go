@@ -18,8 +18,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// This file, with the other files images*.go, finds the node images of clusters and targets, compares them, and formats them for the
-// CLI and the dashboard.
+// The code in images*.go finds the node images of clusters and targets, compares them, and formats them for the CLI and the
+// dashboard.
 
 // ImageVariables returns the variables of a cluster that have its node images. Their names count only if the machine templates do not show that.
 func ImageVariables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {

@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// This file, with the other files next_release*.go, predicts what a policy does with a release that is not published yet.
+// The code in next_release*.go predicts what a policy does with a release that is not published yet.
 
 // NextPatch returns the patch after a version, with the same build suffix. It is empty for a version without a patch.
 func NextPatch(current string) string {

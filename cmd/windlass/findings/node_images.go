@@ -14,8 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// This file, with the other files node_images*.go, decides which variables and image fields change with a release, and names the
-// value that each gets. A drafted policy and the markers in Git must agree on those names, or the hub refuses the commit.
+// The code in node_images*.go decides which variables and image fields change with a release, and names the value that each gets. A
+// drafted policy and the markers in Git must agree on those names, or the hub refuses the commit.
 
 // maxEntries is the limit of variables and of images in target.clusterAPI.
 const maxEntries = 16

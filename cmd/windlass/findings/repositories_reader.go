@@ -23,8 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
-// This file, with the other files repositories*.go, reads ClusterRepositories for the CLI, from their servers or from local
-// checkouts. It never pushes.
+// The code in repositories*.go reads ClusterRepositories for the CLI, from their servers or from local checkouts. It never pushes.
 
 const fetchTimeout = time.Minute
 

@@ -9,7 +9,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// This file, with the other files snaps*.go, describes what the k8s snap of Canonical Kubernetes does outside of rollouts.
+// The code in snaps*.go describes what the k8s snap of Canonical Kubernetes does outside of rollouts.
 
 const (
 	guide    = " (docs/platforms/canonical-kubernetes.md)"

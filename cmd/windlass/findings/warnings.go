@@ -10,7 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// This file, with the other files warnings*.go, lists warnings about many clusters.
+// The code in warnings*.go lists warnings about many clusters.
 
 // WarningsByText groups the clusters that have the same warning.
 type WarningsByText struct {

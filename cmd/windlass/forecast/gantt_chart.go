@@ -9,8 +9,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// This file, with the other files gantt*.go, draws when clusters are upgraded: a row for each, time from left to right. The same
-// chart always gives the same bytes.
+// The code in gantt*.go draws when clusters are upgraded: a row for each, time from left to right. The same chart always gives the
+// same bytes.
 
 // Chart is the content of a Gantt chart.
 type Chart struct {

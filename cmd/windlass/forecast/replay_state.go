@@ -17,8 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// This file, with the other files replay*.go, records a simulation, and returns the objects that a hub would have at any instant of
-// it.
+// The code in replay*.go records a simulation, and returns the objects that a hub would have at any instant of it.
 
 // Replay is a simulation that has finished.
 type Replay struct {

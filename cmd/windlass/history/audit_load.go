@@ -20,10 +20,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file, with the other files audit*.go, prints the record of a rollout that has ended: its approvals and actions, and when each
-// cluster was upgraded.
+// The code in audit*.go prints the record of a rollout that has ended: its approvals and actions, and when each cluster was
+// upgraded.
 
-// rolloutReportKind is the kind of a Report in JSON. Its API version is that of package report.
+// rolloutReportKind is the kind of a RolloutReport in JSON. Its API version is show.APIVersion.
 const rolloutReportKind = "RolloutReport"
 
 // RolloutReport is a RolloutRecord with the clusters of all its parts.

@@ -9,7 +9,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// This file, with the other files recorded*.go, has what the record of a rollout and the history of a cluster print alike.
+// The code in recorded*.go has what the record of a rollout and the history of a cluster print alike.
 
 // asStarted returns a cluster with the versions and values of its start in place of the planned ones, if the hub has recorded those.
 func asStarted(c fleetv1.RecordedCluster) fleetv1.RecordedCluster {

@@ -5,10 +5,9 @@ package history
 
 import "time"
 
-// This file, with the other files report*.go, reports how quickly a fleet was patched over a period, for windlass report --since and
-// the dashboard.
+// The code in report*.go reports how quickly a fleet was patched over a period, for windlass report --since and the dashboard.
 //
-//	records and running rollouts ──history.go──▶ upgrades of each cluster ──rows.go──▶ rows ──figures.go──▶ figures
+//	records and running rollouts ──report_history.go──▶ upgrades of each cluster ──report_rows.go──▶ rows ──report_figures.go──▶ figures
 
 // Report is the output of windlass report --since.
 type Report struct {

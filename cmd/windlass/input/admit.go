@@ -16,8 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 )
 
-// This file, with the other files admit*.go, checks objects as the API server of a hub would, without one: it uses the schemas and
-// rules of the CRDs, and the code of the API server. It does not check the admission policies.
+// The code in admit*.go checks objects as the API server of a hub would, without one: it uses the schemas and rules of the CRDs, and
+// the code of the API server. It does not check the admission policies.
 
 // These are the CEL cost limits of the API server for all rules of an object, and for one rule.
 const (

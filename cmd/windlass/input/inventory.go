@@ -20,8 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/controller/inventory"
 )
 
-// This file, with the other files inventory*.go, builds the inventory of management clusters without a hub, from their API servers
-// or from dumps.
+// The code in inventory*.go builds the inventory of management clusters without a hub, from their API servers or from dumps.
 
 // Source is one management cluster.
 type Source struct {

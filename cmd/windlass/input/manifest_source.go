@@ -19,8 +19,8 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// This file, with the other files manifest*.go, reads YAML and JSON files as kubectl does, within limits. Where kubectl would
-// silently ignore a part of a file, it returns an error or a note instead.
+// The code in manifest*.go reads YAML and JSON files as kubectl does, within limits. Where kubectl would silently ignore a part of a
+// file, it returns an error or a note instead.
 
 // Limits of the input of one command (docs/reference/cli.md).
 const (

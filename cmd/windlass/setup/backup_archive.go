@@ -14,11 +14,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// This file, with the other files backup*.go, saves the objects of a hub in one file, and restores them on another hub.
+// The code in backup*.go saves the objects of a hub in one file, and restores them on another hub.
 //
 // Rollouts are not restored, because their names and their claims depend on UIDs. Each policy is planned again from its clusters,
-// and each stop that only its Rollout knew becomes a Freeze. A restore reads the hub (hub.go), decides (plan.go, stops.go), writes
-// (apply.go, owners.go) and reports (print.go).
+// and each stop that only its Rollout knew becomes a Freeze. A restore reads the hub (backup_hub.go), decides (backup_plan.go, backup_stops.go), writes
+// (backup_apply.go, backup_owners.go) and reports (backup_print.go).
 
 const (
 	archiveKind = "WindlassBackup"

@@ -26,8 +26,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
 )
 
-// This file, with the other files cleanup*.go, removes the leftovers of upgrades, and registrations, from a management cluster. It
-// does not need a hub.
+// The code in cleanup*.go removes the leftovers of upgrades, and registrations, from a management cluster. It does not need a hub.
 
 // Cleaner cleans one management cluster.
 type Cleaner struct {

@@ -33,8 +33,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/controller/approval"
 )
 
-// This file, with the other files install*.go, installs or upgrades a hub as a Helm release, which helm can list, roll back and
-// uninstall.
+// The code in install*.go installs or upgrades a hub as a Helm release, which helm can list, roll back and uninstall.
 
 // Installer is the cluster in which a hub is installed.
 type Installer struct {

@@ -19,8 +19,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// This file, with the other files register*.go, registers and unregisters management clusters. It creates the hub's ServiceAccount
-// and RBAC permissions in the management cluster, and the ManagementCluster and its credential Secret on the hub.
+// The code in register*.go registers and unregisters management clusters. It creates the hub's ServiceAccount and RBAC permissions
+// in the management cluster, and the ManagementCluster and its credential Secret on the hub.
 
 const (
 	// system and account are the namespace and name of the hub's ServiceAccount in a management cluster. Its base role has the same name.

@@ -25,8 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// This file, with the other files registered*.go, finds and deletes the objects that windlass register has created in a management
-// cluster.
+// The code in registered*.go finds and deletes the objects that windlass register has created in a management cluster.
 
 // kinds is in the order of deletion, in which the hub's writes stay confined until it has no access.
 var kinds = []schema.GroupVersionKind{

@@ -21,8 +21,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// This file, with the other files explain*.go, explains one cluster: what it runs, what is happening to it and what comes next. For
-// a cluster that waits, it repeats the hub's decision and prints the start conditions.
+// The code in explain*.go explains one cluster: what it runs, what is happening to it and what comes next. For a cluster that waits,
+// it repeats the hub's decision and prints the start conditions.
 
 // Explanation explains the upgrade state of one cluster.
 type Explanation struct {

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file, with the other files releases*.go, reports how far each release has come, for windlass versions and the dashboard.
+// The code in releases*.go reports how far each release has come, for windlass versions and the dashboard.
 
 // ReleaseProgress is an artifact in one policy.
 type ReleaseProgress struct {

@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// This file, with the other files sheet*.go, writes CSV for spreadsheets.
+// The code in sheet*.go writes CSV for spreadsheets.
 
 // WriteCSV escapes the cells in place, and writes the rows.
 func WriteCSV(w io.Writer, rows [][]string) error {

@@ -14,8 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/kube"
 )
 
-// This file, with the other files snap*.go, reads what a Canonical Kubernetes cluster reports about its snap: the revision of each
-// Node, and the Upgrades with which k8sd tracks a refresh of the whole cluster.
+// The code in snap*.go reads what a Canonical Kubernetes cluster reports about its snap: the revision of each Node, and the Upgrades
+// with which k8sd tracks a refresh of the whole cluster.
 
 // SnapState is the result of one read of a workload cluster.
 type SnapState struct {

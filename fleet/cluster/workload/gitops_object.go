@@ -13,8 +13,8 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// This file, with the other files gitops*.go, reads the objects of Flux and Argo CD that apply a cluster, and decides what they mean
-// for a commit. It decodes only the fields that it needs, and so never keeps Helm values.
+// The code in gitops*.go reads the objects of Flux and Argo CD that apply a cluster, and decides what they mean for a commit. It
+// decodes only the fields that it needs, and so never keeps Helm values.
 
 // These are the kinds of Ref. plainHelm has no object.
 const (

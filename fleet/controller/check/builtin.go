@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// This file, with the other files builtin*.go, evaluates the checks that need no configuration. They only read a workload cluster.
+// The code in builtin*.go evaluates the checks that need no configuration. They only read a workload cluster.
 
 // Result is the outcome of one evaluation: a status without its times.
 type Result = fleetv1.CheckRunStatus

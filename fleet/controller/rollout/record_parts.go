@@ -22,8 +22,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model/stored"
 )
 
-// This file, with the other files record_*.go, stores the history of rollouts. It creates RolloutRecords for a Rollout that ends, looks them up,
-// and deletes Rollouts and records after their retention.
+// The code in record_*.go stores the history of rollouts. It creates RolloutRecords for a Rollout that ends, looks them up, and
+// deletes Rollouts and records after their retention.
 
 // RecordParts returns the RolloutRecords of a Rollout that ends with this status, in order. Part 1 summarizes the whole
 // rollout; the others have its clusters.

@@ -67,7 +67,7 @@ func TestUntidyRepositoriesStayAccepted(t *testing.T) {
 		},
 		"an editor's swap file": {
 			files{"a.yaml": version, ".a.yaml.swp": "\x00" + version},
-			[]string{"eu/.a.yaml.swp has a marker that is ignored, because the file has NUL bytes"},
+			[]string{"eu/.a.yaml.swp has a marker that is ignored, because the file is not UTF-8 text"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

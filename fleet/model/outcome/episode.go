@@ -17,8 +17,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// This file, with the other files episode*.go, remembers the periods that would otherwise leave no trace. If a team holds its
-// cluster for three weeks and then removes the annotation, a report still has to say why that cluster was late.
+// The code in episode*.go remembers the periods that would otherwise leave no trace. If a team holds its cluster for three weeks and
+// then removes the annotation, a report still has to say why that cluster was late.
 //
 // The status of a policy has its episodes until one of its RolloutRecords has their end.
 

@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// This file, with the other files check_history*.go, maintains the CheckHistory of a Rollout, and derives from it whether the
-// rollout has verified its version. It makes no requests, and modifies no argument.
+// The code in check_history*.go maintains the CheckHistory of a Rollout, and derives from it whether the rollout has verified its
+// version. It makes no requests, and modifies no argument.
 
 // ChecksAfterUpgrade reports whether the checks of a point evaluate the result of an upgrade.
 func ChecksAfterUpgrade(at fleetv1.CheckPoint) bool {

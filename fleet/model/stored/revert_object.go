@@ -12,8 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file, with the other files revert*.go, decides whether another client has undone a verified upgrade by replacement. It makes
-// no requests.
+// The code in revert*.go decides whether another client has undone a verified upgrade by replacement. It makes no requests.
 
 const (
 	// ClusterKind is the kind of the only Object of a cluster with a ClusterClass.

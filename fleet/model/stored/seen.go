@@ -18,8 +18,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file, with the other files seen*.go, maintains status.versions of a VersionCatalog: since when it has each version and each
-// value, and which values it had before.
+// The code in seen*.go maintains status.versions of a VersionCatalog: since when it has each version and each value, and which
+// values it had before.
 
 // SeenVersions returns the versions of a catalog with those that it lists now, newest first. New ones were first seen
 // now.

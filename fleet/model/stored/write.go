@@ -9,9 +9,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// This file, with the other files write*.go, tracks whether a write of the hub has happened, and whether it is still there. Upgrade
-// requests, changes of specs, commits and holds have the same states and transitions. They differ only in how they find out what has
-// happened.
+// The code in write*.go tracks whether a write of the hub has happened, and whether it is still there. Upgrade requests, changes of
+// specs, commits and holds have the same states and transitions. They differ only in how they find out what has happened.
 //
 // Each node group has one state for the write that gives it the target, in status.owners[].write. With a ClusterClass or a commit, one
 // write reaches all of them.

@@ -14,8 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file, with the other files marker*.go, finds and replaces the YAML values that have a comment such as "# windlass:
-// ${version}". It never encodes YAML, so all other bytes of a file stay as they are.
+// The code in marker*.go finds and replaces the YAML values that have a comment such as "# windlass: ${version}". It never encodes
+// YAML, so all other bytes of a file stay as they are.
 
 // Marker is a marked value.
 type Marker struct {

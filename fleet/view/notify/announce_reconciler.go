@@ -30,8 +30,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// This file, with the other files announce*.go, tells application teams about the next upgrades of their clusters: in an annotation
-// of each Cluster, and through webhooks. No upgrade waits for it.
+// The code in announce*.go tells application teams about the next upgrades of their clusters: in an annotation of each Cluster, and
+// through webhooks. No upgrade waits for it.
 
 const (
 	// Two passes over a namespace are minInterval apart, plus intervalPerCluster for each cluster, since each may simulate a rollout.

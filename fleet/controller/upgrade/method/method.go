@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package method defines the interface through which the hub upgrades a cluster. Each implementation is a package below it, and
-// package registry lists them.
+// Package method defines the interface through which the hub upgrades a cluster. Each implementation is a package beside it, and
+// registry.go of package upgrade lists them.
 package method
 
 import (

@@ -11,7 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// This file turns all that is stored against an artifact into findings. The table of package finding says what follows from them.
+// This file turns all that is stored against an artifact into findings. finding_table.go says what follows from them.
 // They are collected for each question, since callers change the fields of a State.
 
 // findings returns the facts that can stop a use of a release. If sources are named, it reads only these.

@@ -14,9 +14,9 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 )
 
-// This file, with the other files cluster_names*.go, finds the cluster names in a policy that have never matched. Automatic recovery
-// lets a user delete a cluster without editing the policy, and any policy allows that for the clusters in spec.clusters.except. Only
-// their history then tells a misspelled name from that of a deleted cluster.
+// The code in cluster_names*.go finds the cluster names in a policy that have never matched. Automatic recovery lets a user delete a
+// cluster without editing the policy, and any policy allows that for the clusters in spec.clusters.except. Only their history then
+// tells a misspelled name from that of a deleted cluster.
 
 // field is a list of cluster names in a policy.
 type field struct {
