@@ -42,7 +42,9 @@ const (
 // Bypass is a command, without "windlass" and the name of the cluster.
 type Bypass string
 
-// These are the bypasses of an BypassUpgradeNow action.
+// These are the bypasses of an UpgradeNow action.
+//
+//nolint:gosec // A bypass is no password.
 const (
 	BypassUpgradeNow Bypass = "upgrade-now"
 	BypassCalendar   Bypass = "upgrade-now --bypass=calendar"

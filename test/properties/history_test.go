@@ -173,7 +173,7 @@ func TestARepairThatIsSupersededHasNotFailed(t *testing.T) {
 		f.await(time.Hour, urgentPatch, "s1", "s2")
 		f.Run(10 * time.Minute)
 		f.want("report --cluster s1", "v1.33.9: Superseded", "!Skipped")
-		var history history.History
+		var history history.ClusterHistory
 		f.require(json.Unmarshal([]byte(f.windlass("report --cluster s1 -o json")), &history) == nil, "that is no history")
 		f.require(history.Events[0].Until.Sub(repairedAt).Abs() < time.Minute, "its last broken machine was gone at "+repairedAt.String())
 		f.want("report --since 30d", "Broken: .* the upgrade to v1.33.9 has failed", "!Skipped", "!Failed", "!Broken.*Broken")

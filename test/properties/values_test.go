@@ -104,14 +104,13 @@ func (f *randomFleet) useVariable(t *fleetv1.Target) {
 		v.Value = image
 	}
 	v.Name, v.Path, _ = strings.Cut(f.pipeline.field, ".")
-	all := []fleetv1.ClusterVariable{v}
-	t.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: all}
+	t.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{v}}
 	if !strings.Contains(v.Value, image) {
 		return
 	}
 	if !f.git && f.pipeline.imageNames != numericImages && f.oneIn(4, "an entry for a pool") {
 		v.Pool, v.Value = "md", image+"-gpu"
-		all = append(all, v)
+		t.ClusterAPI.Variables = append(t.ClusterAPI.Variables, v)
 	}
 	if f.pipeline.copies {
 		useCopies(t.ClusterAPI)

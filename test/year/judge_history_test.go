@@ -19,7 +19,7 @@ import (
 
 // line is one upgrade in the history of a cluster.
 type line struct {
-	history.HistoryEntry
+	history.ClusterEntry
 	cluster *cluster
 	// lasts is zero if it has not started.
 	lasts period
@@ -31,7 +31,7 @@ var lineRules = []func(*year, line) string{
 	(*year).wrongChecks, (*year).wrongExceptions, (*year).missingExceptions,
 }
 
-func (y *year) historyOf(c *cluster) (h history.History) {
+func (y *year) historyOf(c *cluster) (h history.ClusterHistory) {
 	if err := json.Unmarshal([]byte(y.mustExecute("report", "--cluster="+c.name, "-o=json").stdout), &h); err != nil {
 		y.fail("%v", err)
 	}
@@ -46,7 +46,7 @@ func (y *year) judgeUpgradeHistories() {
 		}
 		var lines []line
 		for _, e := range y.historyOf(c).Upgrades {
-			l := line{HistoryEntry: e, cluster: c}
+			l := line{ClusterEntry: e, cluster: c}
 			if e.StartedAt != nil {
 				l.lasts = period{e.StartedAt.Time, fleetv1.Instant(e.EndedAt)}
 			}

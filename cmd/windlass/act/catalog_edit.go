@@ -43,8 +43,8 @@ func (e CatalogEdit) apply(v *fleetv1.ListedVersion) (lines []string) {
 		lines = append(lines, describe(value, from))
 	}
 	for _, pair := range e.blockedValues {
-		if blocked := v.BlockedValues; !slices.Contains(blocked, pair) {
-			v.BlockedValues = append(blocked, pair)
+		if !slices.Contains(v.BlockedValues, pair) {
+			v.BlockedValues = append(v.BlockedValues, pair)
 			addsBlock = true
 		}
 		lines = append(lines, pair+": blocked")

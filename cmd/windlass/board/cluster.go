@@ -74,7 +74,7 @@ type finding struct {
 
 // pastUpgrade is an entry in the history of a cluster.
 type pastUpgrade struct {
-	history.HistoryEntry
+	history.ClusterEntry
 	Link string
 }
 
@@ -285,7 +285,7 @@ func (page *clusterView) addHistory(ctx context.Context, o Options, s *hubView, 
 		return
 	}
 	state.CheckRuns = runs
-	history, recorded := history.HistoryOf(state, page.Path, s.status.Time), model.ByName(state.Records)
+	history, recorded := history.ClusterHistoryOf(state, page.Path, s.status.Time), model.ByName(state.Records)
 	var upgrades []pastUpgrade
 	for _, e := range history.Upgrades {
 		link := rolloutLink(page.Namespace, e.Rollout)

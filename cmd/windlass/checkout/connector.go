@@ -73,7 +73,7 @@ func (r ConnectRequest) Draft(ctx context.Context) (*Connection, error) {
 		for _, l := range found {
 			clusters = append(clusters, clusterToMark{Inventory: l.cluster, Source: l.source})
 		}
-		marked := Mark(checkout, r.Dir, clusters)
+		marked := markClusters(checkout, r.Dir, clusters)
 		connected := slices.DeleteFunc(slices.Clone(marked.Clusters), hasProblem)
 		repositories, secret := r.repositories(result.URL, result.branch, connected)
 		refused := r.refusals(repositories, connected)

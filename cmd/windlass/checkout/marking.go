@@ -85,8 +85,8 @@ func (l markedLine) String() string { return fmt.Sprintf("%s:%d: %s", l.Path, l.
 // patch has items for the list "patches" in the file Path.
 type patch struct{ Path, Text string }
 
-// Mark returns the edits for the clusters of a checkout, whose root is dir.
-func Mark(checkout *Checkout, dir string, clusters []clusterToMark) marking {
+// markClusters returns the edits for the clusters of a checkout, whose root is dir.
+func markClusters(checkout *Checkout, dir string, clusters []clusterToMark) marking {
 	w := newWorkspace(checkout, dir, clusters)
 	var jobs []*job
 	for i := range clusters {

@@ -44,7 +44,7 @@ func mark(t *testing.T, files tree, content func(string) string, clusters []clus
 		t.Fatal(err)
 	}
 	defer func() { _ = checkout.Close() }()
-	return Mark(checkout, dir, clusters)
+	return markClusters(checkout, dir, clusters)
 }
 
 // testCluster runs v1.34.3 with the image ami-0a4 in its machine template, and has only a control plane.

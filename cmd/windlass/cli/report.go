@@ -177,7 +177,7 @@ func (r *reportOptions) printHistory(c *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	history := history.HistoryOf(s, path, r.Now())
+	history := history.ClusterHistoryOf(s, path, r.Now())
 	return term.Print(c.OutOrStdout(), r.output, history, history.Text)
 }
 

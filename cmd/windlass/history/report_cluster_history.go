@@ -21,15 +21,15 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// History is the output of windlass report --cluster. The page of a cluster in the dashboard shows it too.
-type History struct {
+// ClusterHistory is the output of windlass report --cluster. The page of a cluster in the dashboard shows it too.
+type ClusterHistory struct {
 	// APIVersion and Kind are constants. The kind is ClusterHistory.
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	Namespace  string `json:"namespace"`
 	Cluster    string `json:"cluster"`
 	// Upgrades has the latest first. It includes those of running rollouts, and those that never started.
-	Upgrades []HistoryEntry `json:"upgrades"`
+	Upgrades []ClusterEntry `json:"upgrades"`
 	// Events are its faults, reverts, holds, pauses and Freezes, and the lag with which it was deleted. The latest is first.
 	Events []Event `json:"events,omitempty"`
 }
@@ -41,8 +41,8 @@ const (
 	superseded fleetv1.UpgradePhase = "Superseded"
 )
 
-// HistoryEntry is one upgrade of a cluster. Its From and Variables are those of its Start, and only without that the planned ones.
-type HistoryEntry struct {
+// ClusterEntry is one upgrade of a cluster. Its From and Variables are those of its Start, and only without that the planned ones.
+type ClusterEntry struct {
 	fleetv1.RecordedCluster
 
 	Rollout string `json:"rollout"`
@@ -88,9 +88,9 @@ func Paths(s *hubstate.State) []string {
 	return sets.List(all)
 }
 
-// HistoryOf returns the history of the last cluster with a path. The state needs the same objects as for Build, and the CheckRuns.
-func HistoryOf(s *hubstate.State, path string, now time.Time) History {
-	h := History{APIVersion: show.APIVersion, Kind: "ClusterHistory", Namespace: s.Namespace, Cluster: path, Upgrades: []HistoryEntry{}}
+// ClusterHistoryOf returns the history of the last cluster with a path. The state needs the same objects as for Build, and the CheckRuns.
+func ClusterHistoryOf(s *hubstate.State, path string, now time.Time) ClusterHistory {
+	h := ClusterHistory{APIVersion: show.APIVersion, Kind: "ClusterHistory", Namespace: s.Namespace, Cluster: path, Upgrades: []ClusterEntry{}}
 	b, _ := newBuilder(s, nil, Options{to: now, now: now, selector: labels.Everything()}) // It fails only for a named policy.
 	c := &cluster{}
 	for _, other := range b.clusters {
@@ -114,8 +114,8 @@ func HistoryOf(s *hubstate.State, path string, now time.Time) History {
 	return h
 }
 
-func (b *builder) entry(u upgrade) HistoryEntry {
-	e := HistoryEntry{
+func (b *builder) entry(u upgrade) ClusterEntry {
+	e := ClusterEntry{
 		RecordedCluster: *u.RecordedCluster, Rollout: u.in.Rollout.Name, Version: u.in.Version, Repair: u.in.Repair, Running: u.in.EndedAt == nil,
 		Image: u.image(), PlannedAt: u.in.plannedAt().UTC(), Approvals: u.approvals(),
 	}
@@ -176,7 +176,7 @@ func (u upgrade) approvals() (all []fleetv1.RecordedApproval) {
 }
 
 // Notes returns a line for each approval, bypass and exception.
-func (e HistoryEntry) Notes() (all []string) {
+func (e ClusterEntry) Notes() (all []string) {
 	for _, a := range e.Approvals {
 		all = append(all, strings.TrimSuffix("Approved by "+a.By+" on "+recordedTime(a.At)+": "+a.Reason, ": "))
 	}
@@ -193,7 +193,7 @@ func (e HistoryEntry) Notes() (all []string) {
 }
 
 // EventLines returns a line for each event.
-func (h History) EventLines() (all []string) {
+func (h ClusterHistory) EventLines() (all []string) {
 	for _, e := range h.Events {
 		all = append(all, e.dates()+": "+e.details())
 	}
@@ -201,7 +201,7 @@ func (h History) EventLines() (all []string) {
 }
 
 // Text prints the history.
-func (h History) Text(w io.Writer) error {
+func (h ClusterHistory) Text(w io.Writer) error {
 	var b strings.Builder
 	lines := func(indent string, all ...string) {
 		for _, words := range all {
@@ -222,7 +222,7 @@ func (h History) Text(w io.Writer) error {
 	return err
 }
 
-func (e HistoryEntry) title() string {
+func (e ClusterEntry) title() string {
 	keepsVersion := e.Start != nil && slices.Equal(e.From, []string{e.Version})
 	switch {
 	case e.Repair != "":
@@ -237,7 +237,7 @@ func (e HistoryEntry) title() string {
 	return strings.Join(e.From, ", ") + " to " + e.Version
 }
 
-func (e HistoryEntry) facts() []string {
+func (e ClusterEntry) facts() []string {
 	place := "Rollout " + e.Rollout
 	if e.Running {
 		place += " (still running)"
