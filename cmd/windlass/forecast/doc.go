@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package forecast plans a policy for an inventory as the hub would, and simulates the rollout in virtual time. It
-// writes nothing.
+// writes to no cluster.
 //
 // The files command_*.go implement windlass plan and windlass simulate without their flags: they read files, forecast a policy and
 // print the result. The files replay_*.go record a simulation for the dashboard. The decisions are the hub's own, in

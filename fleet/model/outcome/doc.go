@@ -4,5 +4,5 @@
 // Package outcome turns decisions into statuses, conditions and events. It has no side effects, and is the only place
 // where their messages are written.
 //
-// It uses no client. Start with upgrade.go for a ClusterUpgrade, or with rollout.go for a Rollout.
+// Start with upgrade.go for a ClusterUpgrade, or with rollout.go for a Rollout.
 package outcome
