@@ -27,7 +27,7 @@ func TestAStartedUpgradeContinuesOnceItsAgentIsUpgraded(t *testing.T) {
 	f.rollOut()
 	f.RunUntil(time.Hour, func() bool { return f.NodeState("a-cp-1").Refreshing })
 	f.SetOldAgent(mgmt, true)
-	f.wantRevisions(6*time.Hour, 1, "4002 4002 4002 4001 4001 4000 4001") // The workers do not start.
+	f.wantRevisions(6*time.Hour, 1, "4002 4000 4000 4001 4001 4000 4001") // No further machine starts.
 	f.wantAdvice("windlass-engine there is too old for this hub")
 	f.SetOldAgent(mgmt, false)
 	f.wantRevisions(4*time.Hour, 1, allRefreshed)

@@ -63,7 +63,7 @@ func TestTheManualPlansWithoutAHub(t *testing.T) {
 
 func TestASourceThatFailsDoesNotStopTheOthers(t *testing.T) {
 	code, out, errs := windlass(t, "inventory", "-f", dump, "-f", "../forecast/testdata/fleet.yaml", "-f", dump)
-	if code != exitError || !strings.HasPrefix(errs, "Error: ../../dryrun/testdata/fleet.yaml: it has no Cluster API Cluster; create the file with: kubectl --context=… get") {
+	if code != exitError || !strings.HasPrefix(errs, "Error: ../forecast/testdata/fleet.yaml: it has no Cluster API Cluster; create the file with: kubectl --context=… get") {
 		t.Errorf("exit code %d: %s", code, errs)
 	}
 	if !strings.Contains(out, "\nmgmt-eu-2/shop/eu-1 ") || !strings.HasSuffix(out, "6 clusters with 10 machines in 2 management clusters.\n") {

@@ -27,7 +27,7 @@ func TestLimitsHoldUnderAMemoryCap(t *testing.T) {
 		},
 		"many documents": {"yes 'a: b\n---' | head -n 1000000 |", simulate, "stopped after 20 errors"},
 		"many replicas": {
-			"sed 's/replicas: 3/replicas: 2000000000/' ../../dryrun/testdata/fleet.yaml |", simulate, "exceeds the limit of 10000 per cluster",
+			"sed 's/replicas: 3/replicas: 2000000000/' ../forecast/testdata/fleet.yaml |", simulate, "exceeds the limit of 10000 per cluster",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

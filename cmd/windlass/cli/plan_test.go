@@ -129,7 +129,7 @@ func TestASimulationThatMustSucceedIsAGate(t *testing.T) {
 	}{
 		"it succeeds":                {[]string{"--approve", "--must-succeed"}, exitOK, ""},
 		"it requires action":         {[]string{"--must-succeed"}, exitFinding, "unfinished: AwaitingApproval: "},
-		"a cluster fails":            {[]string{"--must-succeed", "--events=../../dryrun/testdata/events.yaml"}, exitFinding, "the rollout ends CompletedWithFailures: 4 of 5"},
+		"a cluster fails":            {[]string{"--must-succeed", "--events=../forecast/testdata/events.yaml"}, exitFinding, "the rollout ends CompletedWithFailures: 4 of 5"},
 		"not requested":              {nil, exitOK, ""},
 		"the events file is missing": {[]string{"--must-succeed", "--events=nowhere.yaml"}, exitError, "nowhere.yaml"},
 		"another output format":      {[]string{"--must-succeed", "-o", "json"}, exitFinding, "AwaitingApproval"},
