@@ -84,10 +84,8 @@ var _ = Describe("a hub with faults around it", Ordered, ContinueOnFailure, func
 	It("has worked beside a Rollout that cannot be decoded, which doctor names", func(ctx SpecContext) {
 		seen, err := diagnose.Collect(ctx, world.Hub, "default")
 		Expect(err).NotTo(HaveOccurred())
-		Expect(advice.Undecodable(seen.Fleet)).To(ConsistOf(And(
-			HaveField("What", "Rollout bad in namespace default cannot be decoded"),
-			HaveField("Causes", ConsistOf(HaveField("Why.Message", HavePrefix("status.resumedAt")))),
-		)))
+		const problem = "Rollout bad in namespace default cannot be decoded: status.resumedAt"
+		Expect(advice.Undecodable(seen.Fleet)).To(ConsistOf(HaveField("What", HavePrefix(problem))))
 	})
 
 	It("serves metrics with which each query of the dashboard and of the alerts works in Prometheus", func(ctx SpecContext) {
