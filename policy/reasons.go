@@ -190,7 +190,7 @@ var (
 	ReasonProviderAbsent = declare(OfCluster, "ProviderAbsent", "the Canonical providers are not running", ByEvent,
 		"the Canonical Kubernetes providers have not renewed their Lease for a minute: start them, or set `refresh: K8sd`",
 		event("reachable"), ReleasesSlot, Covered)
-	ReasonEngineAbsent = declare(OfCluster, "EngineAbsent", "windlass-engine is down or too old", ByEvent,
+	ReasonEngineAbsent = declare(OfCluster, "EngineAbsent", "its agent is down or too old", ByEvent,
 		"`engine: Agent`, and no `windlass-engine` there has renewed its Lease within a minute, or it is too old: start it, register again, or set `engine: Hub`",
 		event("reachable"), ReleasesSlot, Covered)
 	ReasonChangedByOther = declare(OfCluster, "ChangedByOther", "another tool reverts the upgrade", ByAction,
