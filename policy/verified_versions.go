@@ -70,7 +70,7 @@ func (f *Fleet) showsTarget(c *Cluster) bool {
 // wasAhead reports whether a cluster has succeeded without a refresh, on a newer patch than the target names. It is false once a
 // resume has accepted the cluster.
 func (f *Fleet) wasAhead(c *Cluster) bool {
-	if c.Changed || c.ByRevision || f.Method.Traits().WritesVersion || f.endedBeforeResume(c) {
+	if c.Artifact == "" || c.Changed || c.ByRevision || f.Method.Traits().WritesVersion || f.endedBeforeResume(c) {
 		return false
 	}
 	named := ParseArtifact(c.Artifact).Version
