@@ -20,6 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
 // Reach describes the hub's access to a management cluster.
@@ -83,6 +84,8 @@ func reachOf(mc *fleetv1.ManagementCluster, engaged bool, h member.Health, repla
 	case !engaged || h.State != member.Ready:
 		reach.Connecting = true
 		reach.Message = fmt.Sprintf("management cluster %s is not ready: %s", mc.Name, cmp.Or(h.Message, "the hub is connecting to it"))
+	case hasFormat1Agent(mc):
+		reach.Message = "management cluster " + mc.Name + ": " + cluster.EngineTooOld
 	case readOnly != "":
 		reach.Ready, reach.Message = true, fmt.Sprintf("management cluster %s is read-only: %s", mc.Name, readOnly)
 	default:

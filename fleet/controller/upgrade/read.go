@@ -16,7 +16,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
-	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
 // readMember builds a snapshot from the management cluster and the related hub objects.
@@ -32,10 +31,6 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	if reach.Ready && slices.Contains(mc.Status.ForbiddenNamespaces, cu.Spec.Cluster.Namespace) {
 		reach.Ready = false
 		reach.Message = "management cluster " + mc.Name + ": the hub may not read namespace " + cu.Spec.Cluster.Namespace
-	}
-	if reach.Ready && hasFormat1Agent(mc) {
-		reach.Ready = false
-		reach.Message = "management cluster " + mc.Name + ": " + cluster.EngineTooOld
 	}
 	reach.UnreachableSince = unreachableSince(mc, cu)
 	reach.ProviderAbsent, reach.EngineAbsent = providerAbsent(mc), engineAbsent(mc)
