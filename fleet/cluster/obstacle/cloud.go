@@ -16,8 +16,7 @@ import (
 
 // CloudWarnings returns the findings of Find about automatic upgrades that cannot be turned off.
 func (u Upgrade) CloudWarnings() []fleetv1.Finding {
-	all, _ := evaluate(u, []rule{{fact: alwaysUpgradedByCloud}}, false)
-	return all
+	return plain(u.evaluate(func(r *rule) bool { return r.name == "UpgradedByCloud" }))
 }
 
 // service returns the name of the control plane provider, such as GKE.

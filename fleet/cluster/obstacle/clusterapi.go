@@ -37,6 +37,7 @@ func oldClusterAPI(s subject) []match {
 		m.text = "has sources that disagree on whether its Cluster API is too old for " + s.Target + " (" + describeReleases(status.ClusterAPIReleases) + ")"
 		m.fix = "check which release runs, and update or delete the outdated object"
 		m.complete = true
+		m.mistake = true
 	case has(release, s.rule.releases):
 		return nil
 	case isRefuted(status):

@@ -4,6 +4,7 @@
 package obstacle
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -19,14 +20,16 @@ type fact func(subject) []match
 type match struct {
 	// text continues a sentence that starts with the object.
 	object, text string
-	// unless describes how the upgrade could work nevertheless, which makes this a warning.
+	// unless describes how the upgrade could work nevertheless, which makes this a note.
 	unless string
 	// fix completes the advice of the rule.
 	fix string
-	// unknown is set if the fact could not be read, and describes how to provide it.
+	// unknown is set if the fact could not be read, and describes how to provide it. That makes this a note.
 	unknown string
-	// complete makes this a warning with only the text and the fix of the match, for example if the sources of the fact disagree.
+	// complete means that the finding has only the text and the fix of the match.
 	complete bool
+	// mistake makes this a warning: the fact is in doubt, but only because of something that the user can fix.
+	mistake bool
 	// onRequest makes this a warning unless upgrade.imageCheck is Wait or Strict. If the fact is unknown, it must be Strict.
 	onRequest bool
 }
@@ -83,4 +86,29 @@ func newerThanTable(s subject) []match {
 		return nil
 	}
 	return []match{{object: s.Target, text: "is newer than " + newestKnown + ", so its obstacles are unknown", unknown: "read its release notes, or upgrade Windlass"}}
+}
+
+func keptAddOns(s subject) []match {
+	if s.group == nil || !s.changesMinor() {
+		return nil
+	}
+	kept := "changes none of your add-ons, such as network and storage plugins"
+	if s.group.Kind == "KubeadmControlPlane" {
+		kept += ", and with kubeadm CoreDNS stays until you change clusterConfiguration.dns.imageTag"
+	}
+	return []match{{object: "a minor upgrade", text: kept + " (docs/tasks/minor-upgrade.md#add-ons)"}}
+}
+
+func notFullyChecked(s subject) []match {
+	gap := s.Cluster.Unsupported
+	if s.group == nil {
+		gap = cmp.Or(gap, "its control plane is not in the inventory")
+	}
+	if s.Target == "" {
+		gap = cmp.Or(gap, "its next version is unknown")
+	}
+	if gap == "" {
+		return nil
+	}
+	return []match{{object: "Cluster/" + s.Name, text: "was not fully checked: " + gap, unknown: seeUnknownFacts}}
 }

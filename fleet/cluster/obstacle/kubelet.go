@@ -56,7 +56,7 @@ func unknownKubelet(s subject) []match {
 	case source.InvalidAnnotation != "":
 		return []match{{
 			object: "the annotation " + fleetv1.KubeletSourceAnnotation, text: fmt.Sprintf("is ignored, because it is %q", source.InvalidAnnotation),
-			unknown: "set it to Download, Lookup, Variable, Template or Script", onRequest: waits,
+			unknown: "set it to Download, Lookup, Variable, Template or Script", onRequest: waits, mistake: true,
 		}}
 	case !isUnknown:
 		return nil

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -44,71 +45,110 @@ type Upgrade struct {
 	Start, Now time.Time
 }
 
+// Severity tells what a finding means for an upgrade.
+type Severity int
+
+const (
+	// Note is also true of a correct policy and fleet.
+	Note Severity = iota
+	// Warning is probably a mistake, which the user can fix.
+	Warning
+	// Refusal means that the hub does not start the cluster.
+	Refusal
+)
+
+func (s Severity) String() string { return [...]string{"Note", "Warning", "Refusal"}[s] }
+
+// Rule describes one kind of obstacle for the manual.
+type Rule struct {
+	Name string
+	// Severity is the highest that a finding of the rule can have.
+	Severity Severity
+	Summary  string
+}
+
+// Rules returns each rule once, in the order of Findings.
+func Rules() (all []Rule) {
+	for i := range rules {
+		all = append(all, Rule{Name: rules[i].name, Severity: rules[i].severity, Summary: rules[i].summary})
+	}
+	return slices.Compact(all)
+}
+
+// Finding is an obstacle of one upgrade. Its Fix is empty if there is nothing to do.
+type Finding struct {
+	fleetv1.Finding
+
+	Rule     string
+	Severity Severity
+	// Unread means that the finding is about a fact that is missing.
+	Unread bool
+	// Reason is that with which the hub waits for a Refusal: KnownObstacle, which a user can bypass, or VersionRefused.
+	Reason string
+}
+
+// Findings applies all rules.
+func (u Upgrade) Findings() []Finding { return u.evaluate(func(*rule) bool { return true }) }
+
 // Find returns the obstacles of an upgrade, except for its Refusals. Each is a warning unless the failure is certain.
 func Find(u Upgrade) []fleetv1.Finding {
-	all, _ := evaluate(u, rules[:], false)
-	return all
+	return plain(u.evaluate(func(r *rule) bool { return !r.refuses && !r.ofCluster && r.name != "UncheckedFlags" }))
 }
 
 // Refusals returns the obstacles that a user cannot bypass.
 func (u Upgrade) Refusals() []fleetv1.Finding {
-	all, _ := evaluate(u, rules[:], true)
-	return all
+	return plain(u.evaluate(func(r *rule) bool { return r.refuses }))
 }
 
 // Check returns the Refusals, the other obstacles, and warnings about what Windlass has not examined. unread is the part of them that is
 // about missing facts.
 func (u Upgrade) Check() (all, unread []fleetv1.Finding) {
-	all, unread = evaluate(u, append(rules[:], rule{fact: uncheckedFlags}), false)
-	all = append(u.Refusals(), all...)
-	gap := u.Cluster.Unsupported
-	if u.Cluster.ControlPlane == nil {
-		gap = cmp.Or(gap, "its control plane is not in the inventory")
-	}
-	if u.Target == "" {
-		gap = cmp.Or(gap, "its next version is unknown")
-	}
-	if gap == "" {
-		return all, unread
-	}
-	partial := fleetv1.Finding{Object: "Cluster/" + u.Name, Problem: "was not fully checked: " + gap, Fix: seeUnknownFacts, Warning: true}
-	return append(all, partial), append(unread, partial)
+	found := u.evaluate(func(r *rule) bool { return !r.ofCluster || r.name == "NotFullyChecked" })
+	all = plain(found)
+	return all, plain(slices.DeleteFunc(found, func(f Finding) bool { return !f.Unread || !f.Warning }))
 }
 
 // AddOns describes what a minor upgrade of the control plane leaves as it is. It is empty for any other upgrade.
 func (u Upgrade) AddOns() string {
-	const kept, page = "a minor upgrade changes none of your add-ons, such as network and storage plugins", " (docs/tasks/minor-upgrade.md#add-ons)"
-	switch cp := u.Cluster.ControlPlane; {
-	case cp == nil, !(subject{Upgrade: &u, group: cp}).changesMinor():
-		return ""
-	case cp.Kind == "KubeadmControlPlane":
-		return kept + ", and with kubeadm CoreDNS stays until you change clusterConfiguration.dns.imageTag" + page
+	for _, f := range u.evaluate(func(r *rule) bool { return r.name == "AddOns" }) {
+		return f.Object + " " + f.Problem
 	}
-	return kept + page
+	return ""
 }
 
-// evaluate applies the rules that refuse, or the others.
-func evaluate(u Upgrade, table []rule, refusing bool) (all, unread []fleetv1.Finding) {
-	for i := range table {
-		row := &table[i]
-		for k := range u.Groups {
-			s := subject{&u, &u.Groups[k], row}
-			if s.rule.refuses != refusing || !s.applies() {
-				continue
+func plain(found []Finding) (all []fleetv1.Finding) {
+	for _, f := range found {
+		all = append(all, f.Finding)
+	}
+	return all
+}
+
+// evaluate applies the selected rules. A finding that several node groups or rules have is listed once.
+func (u Upgrade) evaluate(selected func(*rule) bool) (all []Finding) {
+	apply := func(s subject) {
+		for _, m := range s.rule.fact(s) {
+			f := s.finding(m)
+			isWritten := s.rule.refuses && !s.awaitsWrite()
+			isListed := slices.ContainsFunc(all, func(other Finding) bool { return other.Finding == f.Finding })
+			if !isWritten && !isListed {
+				all = append(all, f)
 			}
-			for _, m := range s.rule.fact(s) {
-				f := s.finding(m)
-				isWritten := refusing && !s.awaitsWrite()
-				if isWritten || slices.Contains(all, f) {
-					continue
-				}
-				if all = append(all, f); m.unknown != "" && f.Warning {
-					unread = append(unread, f)
+		}
+	}
+	for i := range rules {
+		switch row := &rules[i]; {
+		case !selected(row):
+		case row.ofCluster:
+			apply(subject{&u, u.Cluster.ControlPlane, row})
+		default:
+			for k := range u.Groups {
+				if s := (subject{&u, &u.Groups[k], row}); s.applies() {
+					apply(s)
 				}
 			}
 		}
 	}
-	return all, unread
+	return all
 }
 
 // subject is one rule for one node group.
@@ -152,25 +192,52 @@ func has(v string, first []string) bool {
 		})
 }
 
-func (s subject) finding(m match) fleetv1.Finding {
+func (s subject) finding(m match) Finding {
+	f := Finding{Finding: s.describe(m), Rule: s.rule.name, Severity: s.severity(m), Unread: m.unknown != ""}
+	f.Warning = f.Severity != Refusal
+	switch {
+	case s.rule.refuses:
+		f.Reason = policy.ReasonVersionRefused
+	case f.Severity == Refusal:
+		f.Reason = policy.ReasonKnownObstacle
+	}
+	return f
+}
+
+// severity lowers that of the rule for each doubt. A doubt that a correct fleet has too gives only a note, since no fix would remove it.
+func (s subject) severity(m match) Severity {
+	switch {
+	case m.unknown != "" && m.onRequest && s.ImageCheck == fleetv1.ImageCheckStrict:
+		return Refusal
+	case m.mistake:
+		return min(s.rule.severity, Warning)
+	case m.unknown != "", m.unless != "":
+		return Note
+	case s.dependsOnPatch(), m.onRequest && !s.ImageCheck.Waits():
+		return min(s.rule.severity, Warning)
+	}
+	return s.rule.severity
+}
+
+// dependsOnPatch reports whether the target is a minor version of which only later patches have the obstacle.
+func (s subject) dependsOnPatch() bool {
+	return len(s.rule.from) > 0 && !has(s.earliestTarget(), s.rule.from)
+}
+
+func (s subject) describe(m match) fleetv1.Finding {
 	if m.unknown != "" || m.complete {
-		waits := m.onRequest && s.ImageCheck == fleetv1.ImageCheckStrict
-		return fleetv1.Finding{Object: m.object, Problem: m.text, Fix: cmp.Or(m.unknown, m.fix), Warning: !waits}
+		return fleetv1.Finding{Object: m.object, Problem: m.text, Fix: cmp.Or(m.unknown, m.fix)}
 	}
 	fill := strings.NewReplacer("${target}", s.Target, "${fix}", m.fix, "${releases}", strings.Join(s.rule.releases, ", ")+" or later").Replace
 	f := fleetv1.Finding{Object: m.object, Problem: strings.TrimSuffix(m.text+", "+fill(s.rule.effect), ", "), Fix: fill(s.rule.fix)}
-	f.Warning = !s.rule.certain && !s.rule.refuses
 	if s.rule.fixReplaces && s.followsConfig() {
 		f.Fix += "; that edit can replace machines at once, outside any window"
 	}
-	if len(s.rule.from) > 0 && !has(s.earliestTarget(), s.rule.from) {
+	if s.dependsOnPatch() {
 		m.unless = "the patch is older than " + strings.Join(s.rule.from, ", ")
 	}
-	if m.unless != "" && s.rule.certain {
-		f.Problem, f.Warning = f.Problem+", unless "+m.unless, true
-	}
-	if m.onRequest && !s.ImageCheck.Waits() {
-		f.Warning = true
+	if m.unless != "" && s.rule.severity == Refusal {
+		f.Problem += ", unless " + m.unless
 	}
 	return f
 }
