@@ -13,7 +13,7 @@ import (
 // awaitsRepair reports whether an upgrade waits for the claim of a rollback or a correction. That can last until the next window of
 // its workers, and has a required action of its own. A canary that is deferred for it needs no second one.
 func (b *builder) awaitsRepair(cu *fleetv1.ClusterUpgrade) bool {
-	return cu.Status.Reason == policy.ReasonClaimedByOther && slices.ContainsFunc(b.hub.Upgrades, func(other *fleetv1.ClusterUpgrade) bool {
+	return cu.Status.Reason == policy.ReasonClaimedByOther && slices.ContainsFunc(b.hub.ClusterUpgrades, func(other *fleetv1.ClusterUpgrade) bool {
 		if other.Spec.WorkloadCluster != cu.Spec.WorkloadCluster || other.UID == cu.UID {
 			return false
 		}

@@ -20,11 +20,11 @@ func TestAClusterIsBehindIfItIsNotAtTheTargetAndWillNotBeUpgraded(t *testing.T) 
 	}
 	ended := func(h *model.Hub) { h.Rollout.Status.EndedAt = new(metav1.NewTime(now)) }
 	phase := func(p fleetv1.UpgradePhase) func(*model.Hub) {
-		return func(h *model.Hub) { h.Upgrades[0].Status.Phase = p }
+		return func(h *model.Hub) { h.ClusterUpgrades[0].Status.Phase = p }
 	}
 	succeeded := func(after time.Duration) func(*model.Hub) {
 		return func(h *model.Hub) {
-			s := &h.Upgrades[0].Status
+			s := &h.ClusterUpgrades[0].Status
 			s.Phase, s.EndedAt = fleetv1.UpgradeSucceeded, new(metav1.NewTime(now.Add(after)))
 		}
 	}
@@ -45,9 +45,9 @@ func TestAClusterIsBehindIfItIsNotAtTheTargetAndWillNotBeUpgraded(t *testing.T) 
 		"one that succeeded before it was recorded":   {joined: atTarget, change: succeeded(-time.Hour), want: []string{planned}},
 		"one that succeeded, and whose record is old": {joined: atTarget, change: succeeded(time.Second)},
 		"one that another rollout failed to upgrade": {joined: atTarget, change: func(h *model.Hub) {
-			other := h.Upgrades[0].DeepCopy()
+			other := h.ClusterUpgrades[0].DeepCopy()
 			other.Spec.Rollout.UID, other.Status.Phase = "other", fleetv1.UpgradeFailed
-			h.Upgrades = append(h.Upgrades, other)
+			h.ClusterUpgrades = append(h.ClusterUpgrades, other)
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -60,7 +60,8 @@ func TestAClusterIsBehindIfItIsNotAtTheTargetAndWillNotBeUpgraded(t *testing.T) 
 			if c.change != nil {
 				c.change(&h)
 			}
-			got, err := model.Behind(h, model.Inventory{Members: h.Members, Clusters: []*fleetv1.WorkloadCluster{a, b}})
+			h.WorkloadClusters = []*fleetv1.WorkloadCluster{a, b}
+			got, err := model.Behind(h)
 			if diff := cmp.Diff(c.want, got); diff != "" || err != nil {
 				t.Errorf("%v (-want +got):\n%s", err, diff)
 			}
@@ -74,8 +75,8 @@ func TestAClusterThatWasRefreshedAgainIsNotBehind(t *testing.T) {
 	h := hubOf(anyTime(), nil, a)
 	h.Policy.Spec.Clusters.All, h.Rollout.Spec.Target.RefreshedAfter = new(true), new(metav1.NewTime(now.Add(-2*time.Hour)))
 	for phase, want := range map[fleetv1.UpgradePhase]int{fleetv1.UpgradeSucceeded: 0, fleetv1.UpgradeFailed: 1} {
-		h.Upgrades[0].Status.Phase, h.Upgrades[0].Status.EndedAt = phase, new(metav1.NewTime(now.Add(-time.Hour)))
-		if got, err := model.Behind(h, model.Inventory{Members: h.Members, Clusters: []*fleetv1.WorkloadCluster{a}}); len(got) != want || err != nil {
+		h.ClusterUpgrades[0].Status.Phase, h.ClusterUpgrades[0].Status.EndedAt = phase, new(metav1.NewTime(now.Add(-time.Hour)))
+		if got, err := model.Behind(h); len(got) != want || err != nil {
 			t.Errorf("%s: %v, %v", phase, got, err)
 		}
 	}
@@ -115,12 +116,12 @@ func TestAPlanPredictsWhenEachClusterIsUpgraded(t *testing.T) {
 	h.Rollout.Status.Waves = []fleetv1.WaveStatus{{Name: "early", Planned: 2, MaxConcurrency: 1}}
 	h.Members["mgmt-a"].Spec.Access = fleetv1.AccessUpgrade
 	h.Members["mgmt-a"].Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
-	for i, cu := range h.Upgrades {
+	for i, cu := range h.ClusterUpgrades {
 		cu.Spec.Position = int32(i + 1)
 		planned()(cu) // Three machines take half an hour each.
 	}
 	got, predictions := map[string]string{}, model.Predictions(model.Fleet(h), now)
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		p := predictions[cu.Name]
 		cu.Spec.Predicted = &p
 		got[cu.Name] = p.StartAt.UTC().Format("02T15:04") + " " + p.EndAt.UTC().Format("02T15:04") + " " + p.Window
@@ -133,10 +134,10 @@ func TestAPlanPredictsWhenEachClusterIsUpgraded(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	if eta := model.ETA(h); !eta.Equal(h.Upgrades[1].Spec.Predicted.EndAt) {
+	if eta := model.ETA(h); !eta.Equal(h.ClusterUpgrades[1].Spec.Predicted.EndAt) {
 		t.Errorf("the last wave is complete at %s", eta)
 	}
-	h.Upgrades[1].Spec.Predicted = nil
+	h.ClusterUpgrades[1].Spec.Predicted = nil
 	if eta := model.ETA(h); eta != nil {
 		t.Errorf("it is complete at %s, though nobody knows when one of it is upgraded", eta)
 	}

@@ -27,7 +27,7 @@ func BenchmarkFleet10k(b *testing.B) {
 	nights := calendar("nights", "0 2 * * *", 4*time.Hour, perCluster)
 	bound := calendar("bound", "0 0 * * 6", 48*time.Hour, withClusterSelector(selector("site", "site-7")))
 	h := hubOf(policyWithCalendars("nights"), []*fleetv1.MaintenanceCalendar{nights, bound}, clusters...)
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		planned()(cu)
 	}
 	h.Policy.Spec.Limits = []fleetv1.Limit{{PerLabel: "site", Max: 3}}

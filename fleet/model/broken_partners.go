@@ -21,7 +21,7 @@ import (
 // brokenByLabel returns policy.Limit.Broken. Clusters without the label share a slot, but are not partners.
 func (b *builder) brokenByLabel(label string) (byValue map[string][]string) {
 	last := map[*fleetv1.WorkloadCluster]*fleetv1.ClusterUpgrade{}
-	for _, cu := range b.hub.Upgrades {
+	for _, cu := range b.hub.ClusterUpgrades {
 		wc := b.recorded(cu)
 		hasEffect := cu.Spec.Skip || InFlight(cu) || stored.FirstWrite(&cu.Status).Started()
 		if wc == nil || wc.Labels[label] == "" || !hasEffect {
@@ -45,7 +45,7 @@ func (b *builder) brokenByLabel(label string) (byValue map[string][]string) {
 
 // overdueByLabel returns policy.Limit.Overdue.
 func (b *builder) overdueByLabel(label string) (byValue map[string][]string) {
-	for _, cu := range b.hub.Upgrades {
+	for _, cu := range b.hub.ClusterUpgrades {
 		wc := b.recorded(cu)
 		if wc == nil || wc.Labels[label] == "" || cu.Status.AwaitedProposal() == nil || InFlight(cu) {
 			continue

@@ -15,10 +15,10 @@ import (
 
 // SelectingCalendars returns, for each cluster, the names of the calendars whose clusterSelector matches it.
 func SelectingCalendars(calendars []*fleetv1.MaintenanceCalendar, clusters []*fleetv1.WorkloadCluster) [][]string {
-	x := newCalendarFinder(&Hub{Policy: &fleetv1.RolloutPolicy{}, Calendars: calendars})
+	selectors := selectorsOf(calendars)
 	all := make([][]string, len(clusters))
 	for i, wc := range clusters {
-		all[i] = x.selectors(wc)
+		all[i] = selectors.of(wc)
 	}
 	return all
 }
@@ -73,13 +73,13 @@ func describeSelectors(names []string, calendars []*fleetv1.MaintenanceCalendar)
 }
 
 // WithoutCalendar returns the clusters of the policy that need a calendar which selects them, and have none.
-func (s Series) WithoutCalendar(calendars []*fleetv1.MaintenanceCalendar) []*fleetv1.WorkloadCluster {
-	own := namedBy(s.Policy, nil, calendars)
+func (s Series) WithoutCalendar() []*fleetv1.WorkloadCluster {
+	own := namedBy(s.Policy, nil, s.Calendars)
 	if own.cover(nil) {
 		return nil
 	}
-	x := newCalendarFinder(&Hub{Policy: s.Policy, Calendars: calendars})
-	return slices.DeleteFunc(s.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return own.cover(x.selectors(wc)) })
+	selectors := selectorsOf(s.Calendars)
+	return slices.DeleteFunc(s.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return own.cover(selectors.of(wc)) })
 }
 
 // WhyNoCalendar describes the labels that such a cluster lacks.

@@ -23,7 +23,7 @@ type calendarFinder struct {
 	// ofStages has the calendars of each policy in patchedBy, by its name. It is empty while patchedBy is invalid. The rollout is then
 	// paused, and must not defer its clusters past their waves.
 	ofStages  map[string]namedCalendars
-	selecting []selectingCalendar
+	selecting calendarSelectors
 	// stageOf returns the policy in patchedBy whose calendars a cluster keeps.
 	stageOf func(*fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy
 	// all are the calendars that apply to at least one cluster, by key.
@@ -39,9 +39,21 @@ type selectingCalendar struct {
 	selects labels.Selector
 }
 
+type calendarSelectors []selectingCalendar
+
+func selectorsOf(calendars []*fleetv1.MaintenanceCalendar) (all calendarSelectors) {
+	for _, cal := range calendars {
+		if cal.Spec.ClusterSelector != nil {
+			selects, _ := selectorOf("spec.clusterSelector", cal.Spec.ClusterSelector, false) // The selector is nil if it is invalid.
+			all = append(all, selectingCalendar{cal.Name, selects})
+		}
+	}
+	return all
+}
+
 func newCalendarFinder(h *Hub) *calendarFinder {
 	x := &calendarFinder{
-		hub: h, byName: ByName(h.Calendars), all: map[string]policy.Calendar{}, shared: map[string][]string{}, stageOf: h.stageFinder(),
+		hub: h, byName: ByName(h.Calendars), all: map[string]policy.Calendar{}, shared: map[string][]string{}, stageOf: h.stageFinder(h.Policy),
 		ofStages: map[string]namedCalendars{},
 	}
 	if h.Policy == nil {
@@ -58,19 +70,13 @@ func newCalendarFinder(h *Hub) *calendarFinder {
 		x.own.common = []string{""}
 		x.all[""] = policy.Calendar{Message: noCalendar}
 	}
-	for _, cal := range h.Calendars {
-		if cal.Spec.ClusterSelector == nil {
-			continue
-		}
-		selects, _ := selectorOf("spec.clusterSelector", cal.Spec.ClusterSelector, false) // The selector is nil if it is invalid.
-		x.selecting = append(x.selecting, selectingCalendar{cal.Name, selects})
-	}
+	x.selecting = selectorsOf(h.Calendars)
 	return x
 }
 
 // of returns the keys of the calendars that apply to a cluster.
 func (x *calendarFinder) of(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []string {
-	selecting := x.selectors(wc)
+	selecting := x.selecting.of(wc)
 	stage := x.stageOf(wc)
 	if why := x.whyNone(stage, selecting); wc != nil && why != "" {
 		x.all[policy.NoCalendar] = policy.Calendar{Message: why}
@@ -100,9 +106,9 @@ func (x *calendarFinder) of(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 	return x.shared[joined]
 }
 
-// selectors returns the names of the calendars that select a cluster, which may be nil.
-func (x *calendarFinder) selectors(wc *fleetv1.WorkloadCluster) (names []string) {
-	for _, b := range x.selecting {
+// of returns the names of the calendars that select a cluster, which may be nil.
+func (all calendarSelectors) of(wc *fleetv1.WorkloadCluster) (names []string) {
+	for _, b := range all {
 		matches := b.selects != nil && wc != nil && b.selects.Matches(labels.Set(wc.Labels))
 		if matches || b.selects == nil {
 			names = append(names, b.name)

@@ -71,7 +71,7 @@ func hubOf(p *fleetv1.RolloutPolicy, calendars []*fleetv1.MaintenanceCalendar, c
 		Members: map[string]*fleetv1.ManagementCluster{"mgmt-a": member("mgmt-a", nil)},
 	}
 	for _, wc := range clusters {
-		h.Upgrades = append(h.Upgrades, of(wc))
+		h.ClusterUpgrades = append(h.ClusterUpgrades, of(wc))
 	}
 	return h
 }
@@ -182,7 +182,7 @@ func TestOneCalendarFollowsEachClustersTimeZone(t *testing.T) {
 	of := func(wc *fleetv1.WorkloadCluster, change ...func(*fleetv1.ClusterUpgrade)) model.Hub {
 		h := hubOf(policyWithCalendars("nights"), []*fleetv1.MaintenanceCalendar{calendar("nights", "0 2 * * *", time.Hour, perCluster)}, wc)
 		for _, c := range change {
-			c(h.Upgrades[0])
+			c(h.ClusterUpgrades[0])
 		}
 		return h
 	}

@@ -22,19 +22,9 @@ import (
 // unknown is the name under which the inventory counts machines that do not report a value.
 const unknown = release.Unreported
 
-// Inventory holds the clusters in a namespace that a policy can select.
-type Inventory struct {
-	Members  map[string]*fleetv1.ManagementCluster
-	Clusters []*fleetv1.WorkloadCluster
-	// Repositories declare some of the clusters in Git.
-	Repositories []*fleetv1.ClusterRepository
-	// Upgrades show where the inventory may lag behind a change. They may be nil.
-	Upgrades []*fleetv1.ClusterUpgrade
-}
-
 // planInput implements release.Resolver.Input. The error names the invalid field.
 func (c *converter) planInput(target fleetv1.Target, clusters []*release.Workload) (plan.Input, error) {
-	spec, members := &c.series.Policy.Spec, c.series.Inventory.Members
+	spec, members := &c.series.Policy.Spec, c.series.Members
 	match, err := c.match()
 	if err != nil {
 		return plan.Input{}, err

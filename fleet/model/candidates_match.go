@@ -103,9 +103,9 @@ func selectorOf(field string, s *metav1.LabelSelector, all bool) (labels.Selecto
 }
 
 // matching returns the clusters that the names or selectors of the policy match.
-func (m *matcher) matching(inv Inventory) (clusters []*fleetv1.WorkloadCluster) {
-	for _, wc := range inv.Clusters {
-		if mc := inv.Members[wc.Spec.ManagementCluster]; mc != nil && m.selects(wc, mc) {
+func (m *matcher) matching(s Series) (clusters []*fleetv1.WorkloadCluster) {
+	for _, wc := range s.WorkloadClusters {
+		if mc := s.Members[wc.Spec.ManagementCluster]; mc != nil && m.selects(wc, mc) {
 			clusters = append(clusters, wc)
 		}
 	}

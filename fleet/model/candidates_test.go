@@ -70,14 +70,14 @@ func member(name string, labels map[string]string) *fleetv1.ManagementCluster {
 }
 
 // fleet has two management clusters with two clusters each, and one cluster whose ManagementCluster is missing.
-func fleet() model.Inventory {
+func fleet() model.Snapshot {
 	prod := func(wc *fleetv1.WorkloadCluster) { wc.Labels["tier"] = "prod" }
-	return model.Inventory{
-		Members: map[string]*fleetv1.ManagementCluster{
-			"mgmt-a": member("mgmt-a", map[string]string{"region": "eu"}),
-			"mgmt-b": member("mgmt-b", map[string]string{"region": "us"}),
+	return model.Snapshot{
+		ManagementClusters: []*fleetv1.ManagementCluster{
+			member("mgmt-a", map[string]string{"region": "eu"}),
+			member("mgmt-b", map[string]string{"region": "us"}),
 		},
-		Clusters: []*fleetv1.WorkloadCluster{
+		WorkloadClusters: []*fleetv1.WorkloadCluster{
 			seen("mgmt-a/shop/a1", prod), seen("mgmt-a/shop/a2"), seen("mgmt-b/shop/b1", prod), seen("mgmt-b/shop/b2"),
 			seen("mgmt-c/shop/c1", prod),
 		},
@@ -160,7 +160,7 @@ func TestDrainingNeedsPermissions(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			inventory := fleet()
-			for _, mc := range inventory.Members {
+			for _, mc := range inventory.ManagementClusters {
 				mc.Spec.Engine, mc.Status.Engine = c.engine, c.status
 			}
 			spec := &fleetv1.RolloutPolicySpec{Clusters: fleetv1.ClusterSelection{All: new(true)}, Upgrade: c.upgrade}

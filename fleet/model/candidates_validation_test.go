@@ -70,15 +70,15 @@ func TestStoredConcurrencyLimitsAreValidatedAndResolved(t *testing.T) {
 }
 
 // clusters returns n clusters of one management cluster.
-func clusters(n int) model.Inventory {
-	inv := model.Inventory{Members: map[string]*fleetv1.ManagementCluster{"mgmt-a": member("mgmt-a", nil)}}
+func clusters(n int) model.Snapshot {
+	inv := model.Snapshot{ManagementClusters: []*fleetv1.ManagementCluster{member("mgmt-a", nil)}}
 	for i := range n {
-		inv.Clusters = append(inv.Clusters, seen(fmt.Sprintf("mgmt-a/shop/c%03d", i)))
+		inv.WorkloadClusters = append(inv.WorkloadClusters, seen(fmt.Sprintf("mgmt-a/shop/c%03d", i)))
 	}
 	return inv
 }
 
-func plans(spec *fleetv1.RolloutPolicySpec, inv model.Inventory) (plan.Plan, error) {
+func plans(spec *fleetv1.RolloutPolicySpec, inv model.Snapshot) (plan.Plan, error) {
 	in, err := model.PlanInput(spec, target, inv)
 	if err != nil {
 		return plan.Plan{}, err
@@ -94,9 +94,9 @@ func TestCanariesAreNeverSkippedSilently(t *testing.T) {
 		Canaries: fleetv1.Canaries{Names: []string{"mgmt-a/shop/can-1"}},
 		Recovery: fleetv1.RecoveryManual,
 	}
-	fleetOf := func(canary ...func(*fleetv1.WorkloadCluster)) model.Inventory {
+	fleetOf := func(canary ...func(*fleetv1.WorkloadCluster)) model.Snapshot {
 		inv := clusters(2)
-		inv.Clusters = append(inv.Clusters, seen("mgmt-a/shop/can-1", canary...))
+		inv.WorkloadClusters = append(inv.WorkloadClusters, seen("mgmt-a/shop/can-1", canary...))
 		return inv
 	}
 	t.Run("one that is absent is named, and nothing is planned", func(t *testing.T) {
@@ -184,7 +184,7 @@ func TestAnEmptySelectorNeverMeansAll(t *testing.T) {
 	}
 	t.Run("a label with an empty value matches that value, not its absence", func(t *testing.T) {
 		inv := fleet()
-		inv.Clusters[1].Labels["tier"] = ""
+		inv.WorkloadClusters[1].Labels["tier"] = ""
 		in, err := model.PlanInput(&fleetv1.RolloutPolicySpec{
 			Clusters: fleetv1.ClusterSelection{Selector: selector("tier", "")},
 		}, target, inv)
@@ -232,13 +232,13 @@ func TestReservedWaveNamesAreRejected(t *testing.T) {
 
 // The separator is a character that no name contains.
 func TestClustersWhoseNamesConcatenateAlikeStayDistinct(t *testing.T) {
-	inv := model.Inventory{Members: map[string]*fleetv1.ManagementCluster{
-		"m1": member("m1", nil), "m2": member("m2", nil),
+	inv := model.Snapshot{ManagementClusters: []*fleetv1.ManagementCluster{
+		member("m1", nil), member("m2", nil),
 	}}
 	for i, path := range []string{"m1/a-b/c", "m1/a/b-c", "m2/a-b/c"} {
 		wc := seen(path)
 		wc.Name = fmt.Sprint("wc-", i)
-		inv.Clusters = append(inv.Clusters, wc)
+		inv.WorkloadClusters = append(inv.WorkloadClusters, wc)
 	}
 	spec := &fleetv1.RolloutPolicySpec{
 		Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{Names: []string{"m1/a/b-c"}},
@@ -258,7 +258,7 @@ func TestClustersWhoseNamesConcatenateAlikeStayDistinct(t *testing.T) {
 	if diff := cmp.Diff(want, got, cmpopts.EquateEmpty()); diff != "" {
 		t.Errorf("waves (-want +got):\n%s", diff)
 	}
-	slices.Reverse(inv.Clusters)
+	slices.Reverse(inv.WorkloadClusters)
 	again, err := plans(spec, inv)
 	if err != nil || again.Hash != planned.Hash {
 		t.Errorf("the order of listing changed the plan (%v)", err)
@@ -271,7 +271,7 @@ func BenchmarkPlanInput10k(b *testing.B) {
 	spec := &fleetv1.RolloutPolicySpec{Clusters: fleetv1.ClusterSelection{All: new(true)}}
 	for w := range 20 {
 		wave := fleetv1.Wave{Name: fmt.Sprint("w", w)}
-		for _, wc := range inv.Clusters[w*400 : (w+1)*400] {
+		for _, wc := range inv.WorkloadClusters[w*400 : (w+1)*400] {
 			wave.Names = append(wave.Names, wc.Path())
 		}
 		spec.Waves = append(spec.Waves, wave)

@@ -45,7 +45,7 @@ func TestWhichPoliciesFollowRevisions(t *testing.T) {
 		"a cycle":                     {production + following("staging", stable, "catalog: snap, after: production"), false},
 	} {
 		policies := listFromYAML[fleetv1.RolloutPolicy](t, tc.policies)
-		if got := (model.Stages{Policies: policies, Catalogs: catalogs}).FollowsRevisions(policies[0]); got != tc.want {
+		if got := (model.Snapshot{Policies: policies, Catalogs: catalogs}).FollowsRevisions(policies[0]); got != tc.want {
 			t.Errorf("%s: got %t, want %t", name, got, tc.want)
 		}
 	}

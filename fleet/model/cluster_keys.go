@@ -26,9 +26,9 @@ func clusterKey(workloadCluster string) string {
 }
 
 // observedByKey returns the WorkloadClusters that have a status, by their keys.
-func observedByKey(inv Inventory) map[string]*fleetv1.WorkloadCluster {
-	all := make(map[string]*fleetv1.WorkloadCluster, len(inv.Clusters))
-	for _, wc := range inv.Clusters {
+func (s Snapshot) observedByKey() map[string]*fleetv1.WorkloadCluster {
+	all := make(map[string]*fleetv1.WorkloadCluster, len(s.WorkloadClusters))
+	for _, wc := range s.WorkloadClusters {
 		if wc.Status.ObservedTime != nil {
 			all[clusterKey(wc.Name)] = wc
 		}
@@ -37,18 +37,18 @@ func observedByKey(inv Inventory) map[string]*fleetv1.WorkloadCluster {
 }
 
 // mayLackClusters reports whether a cluster may exist that has no WorkloadCluster with a status yet.
-func mayLackClusters(inv Inventory) bool {
+func (s Snapshot) mayLackClusters() bool {
 	observed := map[string]int32{}
-	for _, wc := range inv.Clusters {
+	for _, wc := range s.WorkloadClusters {
 		if wc.Status.ObservedTime != nil {
 			observed[wc.Spec.ManagementCluster]++
 		}
 	}
-	for name, mc := range inv.Members {
+	for _, mc := range s.ManagementClusters {
 		isReady := meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReadyCondition)
-		if !isReady || mc.Status.Clusters == nil || observed[name] < *mc.Status.Clusters {
+		if !isReady || mc.Status.Clusters == nil || observed[mc.Name] < *mc.Status.Clusters {
 			return true
 		}
 	}
-	return len(inv.Members) == 0
+	return len(s.ManagementClusters) == 0
 }

@@ -44,11 +44,11 @@ func TestVariablesDecideWhetherAClusterIsAtTheTarget(t *testing.T) {
 		wc := seen("mgmt/shop/eu")
 		wc.Status.ClusterClass, wc.Status.Variables = c.class, c.have
 		wc.Status.ControlPlane.Version, wc.Status.ControlPlane.MachineTemplate = "v1.33.4", "ubuntu"
-		mc := &fleetv1.ManagementCluster{Spec: fleetv1.ManagementClusterSpec{Variables: strings.Fields(c.registered)}}
+		mc := &fleetv1.ManagementCluster{Name: "mgmt", Spec: fleetv1.ManagementClusterSpec{Variables: strings.Fields(c.registered)}}
 		in, err := model.PlanInput(&fleetv1.RolloutPolicySpec{Clusters: fleetv1.ClusterSelection{All: new(true)}}, fleetv1.Target{
 			Version: "v1.33.4", Values: []fleetv1.ReleaseValue{{Name: "path", Value: "/vm/ubuntu"}},
 			ClusterAPI: &fleetv1.ClusterAPITarget{Variables: variables{osVariable("", c.value)}, Templates: fleetv1.MachineTemplates{ControlPlane: c.template}},
-		}, model.Inventory{Members: map[string]*fleetv1.ManagementCluster{"mgmt": mc}, Clusters: []*fleetv1.WorkloadCluster{wc}})
+		}, model.Snapshot{ManagementClusters: []*fleetv1.ManagementCluster{mc}, WorkloadClusters: []*fleetv1.WorkloadCluster{wc}})
 		if err != nil {
 			t.Fatal(err)
 		}

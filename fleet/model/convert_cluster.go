@@ -37,12 +37,12 @@ func (c *converter) workload(wc *fleetv1.WorkloadCluster) *release.Workload {
 	w.ObservedAt = fleetv1.Instant(wc.Status.ObservedTime)
 	w.HasClass = wc.Status.ClusterClass != ""
 	w.Declared = c.repositories().of(wc) != nil
-	w.RollsBackPatches = value(c.series.Inventory.Members[wc.Spec.ManagementCluster]).Spec.RollbackPatches
+	w.RollsBackPatches = value(c.series.Members[wc.Spec.ManagementCluster]).Spec.RollbackPatches
 	w.Ready = meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
-	w.Health, w.HealthSince = health(wc, c.series.Inventory.Members[wc.Spec.ManagementCluster])
+	w.Health, w.HealthSince = health(wc, c.series.Members[wc.Spec.ManagementCluster])
 	w.Deleting = wc.Status.Deleting
 	w.Changing = wc.Status.Changing
-	w.LeftBroken = brokenBy(wc, c.series.Inventory.Upgrades) != nil
+	w.LeftBroken = brokenBy(wc, c.series.ClusterUpgrades) != nil
 	w.Unsupported = wc.Status.Unsupported != ""
 	w.Claimed = wc.Status.ClaimedBy != ""
 	w.Held = len(wc.Status.Holds) > 0

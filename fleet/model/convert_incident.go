@@ -67,7 +67,7 @@ func (c *converter) staging(review release.Staging) Staging {
 	if len(review.Observed)+len(review.Broken)+len(review.Recovered) == 0 {
 		return result
 	}
-	upgrades := ByName(c.series.Inventory.Upgrades)
+	upgrades := ByName(c.series.ClusterUpgrades)
 	for _, u := range review.Observed {
 		for _, run := range c.observing(upgrades[u.Name]) {
 			if review.Sampled[u.Name] {
@@ -89,7 +89,7 @@ func (c *converter) staging(review release.Staging) Staging {
 func (c *converter) checksOf(cu *fleetv1.ClusterUpgrade) Checks {
 	name := cu.Spec.Rollout.Name
 	if _, found := c.checks[name]; !found {
-		if ro := ByName(c.series.Rollouts)[name]; ro != nil {
+		if ro := ByName(c.series.OwnRollouts)[name]; ro != nil {
 			c.checks[name] = NewChecks(ro, ro.Status.Checks, c.series.Checks, c.series.CheckRuns)
 		}
 	}

@@ -134,7 +134,7 @@ func (c *converter) steps(selection release.Selection, v release.Verdict) Steps 
 func (c *converter) versionStep(v release.Verdict) versionStep {
 	step := versionStep{Start: c.specOf(v.Start), Behind: clustersBehind(v.Behind), Withheld: v.Withheld}
 	if v.Current != nil {
-		step.Current = ByName(c.series.Rollouts)[v.Current.Name]
+		step.Current = ByName(c.series.OwnRollouts)[v.Current.Name]
 	}
 	return step
 }

@@ -59,16 +59,16 @@ func DeferredSince(wc *fleetv1.WorkloadCluster, policies []*fleetv1.RolloutPolic
 }
 
 // Deferrals returns status.deferrals of a policy with some Rollouts.
-func Deferrals(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, inv Inventory, now time.Time) []fleetv1.DeferralGroup {
-	clocks := deferralClocks(p, ByName(rollouts), inv)
+func (s Series) Deferrals(now time.Time) []fleetv1.DeferralGroup {
+	clocks := s.deferralClocks()
 	if len(clocks) == 0 {
 		return nil
 	}
 	upgrades := map[string][]*fleetv1.ClusterUpgrade{}
-	for _, cu := range inv.Upgrades {
+	for _, cu := range s.ClusterUpgrades {
 		upgrades[cu.Spec.WorkloadCluster.Name] = append(upgrades[cu.Spec.WorkloadCluster.Name], cu)
 	}
-	clusters, mayAppear := observedByKey(inv), mayLackClusters(inv)
+	clusters, mayAppear := s.observedByKey(), s.mayLackClusters()
 	running := map[string]deferralClock{}
 	for key, all := range clocks {
 		if wc := clusters[key]; wc != nil {
@@ -84,15 +84,16 @@ func Deferrals(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, inv Invent
 }
 
 // deferralClocks returns the recorded clocks of a policy and those of its unfinished upgrades, by the key of their cluster.
-func deferralClocks(p *fleetv1.RolloutPolicy, rollouts map[string]*fleetv1.Rollout, inv Inventory) map[string][]deferralClock {
+func (s Series) deferralClocks() map[string][]deferralClock {
+	p, rollouts := s.Policy, ByName(s.OwnRollouts)
 	all := map[string][]deferralClock{}
 	for _, g := range p.Status.Deferrals {
 		for key := range strings.SplitSeq(g.Clusters, ",") {
 			all[key] = append(all[key], deferralClock{g.Since.UTC(), g.Has})
 		}
 	}
-	clusters := sync.OnceValue(func() map[string]*fleetv1.WorkloadCluster { return ByName(inv.Clusters) })
-	for _, cu := range inv.Upgrades {
+	clusters := sync.OnceValue(func() map[string]*fleetv1.WorkloadCluster { return ByName(s.WorkloadClusters) })
+	for _, cu := range s.ClusterUpgrades {
 		if cu.Status.DeferredSince == nil || cu.Status.EndedAt != nil || rollouts[cu.Spec.Rollout.Name] == nil {
 			continue
 		}

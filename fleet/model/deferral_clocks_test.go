@@ -20,11 +20,11 @@ var firstDeferral = time.Date(2027, 1, 4, 0, 0, 0, 0, time.UTC)
 
 // heldSeries has clusters on hold, whose deferrals have started some time apart.
 func heldSeries(clusters int, apart time.Duration) model.Series {
-	s := model.Series{Policy: &fleetv1.RolloutPolicy{}, Rollouts: []*fleetv1.Rollout{{Name: "first"}}}
+	s := model.Series{Policy: &fleetv1.RolloutPolicy{}, OwnRollouts: []*fleetv1.Rollout{{Name: "first"}}}
 	mc := &fleetv1.ManagementCluster{}
 	mc.Status.Clusters = new(int32(0))
 	mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
-	s.Inventory.Members = map[string]*fleetv1.ManagementCluster{"mgmt": mc}
+	s.ManagementClusters = []*fleetv1.ManagementCluster{mc}
 	for i := range clusters {
 		wc, cu := &fleetv1.WorkloadCluster{}, &fleetv1.ClusterUpgrade{}
 		wc.Name = fmt.Sprint("eu-", i)
@@ -33,8 +33,8 @@ func heldSeries(clusters int, apart time.Duration) model.Series {
 		cu.Spec.Rollout.Name = "first"
 		cu.Spec.WorkloadCluster.Name = wc.Name
 		cu.Status.DeferredSince = fleetv1.WholeSeconds(firstDeferral.Add(time.Duration(i) * apart))
-		s.Inventory.Clusters = append(s.Inventory.Clusters, wc)
-		s.Inventory.Upgrades = append(s.Inventory.Upgrades, cu)
+		s.WorkloadClusters = append(s.WorkloadClusters, wc)
+		s.ClusterUpgrades = append(s.ClusterUpgrades, cu)
 	}
 	return s
 }
@@ -47,7 +47,7 @@ func TestWhatStopsTheClockOfADeferral(t *testing.T) {
 			cu.Spec.WorkloadCluster.Name = "eu-0"
 			cu.Status.Phase = fleetv1.UpgradeSucceeded
 			cu.Status.EndedAt = fleetv1.WholeSeconds(at)
-			s.Inventory.Upgrades = append(s.Inventory.Upgrades, cu)
+			s.ClusterUpgrades = append(s.ClusterUpgrades, cu)
 		}
 	}
 	for name, tc := range map[string]struct {
@@ -58,24 +58,24 @@ func TestWhatStopsTheClockOfADeferral(t *testing.T) {
 		"not an earlier upgrade":          {succeed(firstDeferral.Add(-time.Hour)), true},
 		"an upgrade":                      {succeed(now), false},
 		"another version":                 {func(s *model.Series) { s.Policy.Status.Deferrals[0].Has = "v1.33.3" }, false},
-		"the end of the request":          {func(s *model.Series) { s.Inventory.Clusters[0].Status.Hold = "" }, false},
-		"the deletion of the cluster":     {func(s *model.Series) { s.Inventory.Clusters = nil }, false},
+		"the end of the request":          {func(s *model.Series) { s.WorkloadClusters[0].Status.Hold = "" }, false},
+		"the deletion of the cluster":     {func(s *model.Series) { s.WorkloadClusters = nil }, false},
 		"not an incomplete inventory": {func(s *model.Series) {
-			s.Inventory.Clusters = nil
-			s.Inventory.Members["mgmt"].Status.Clusters = new(int32(1))
+			s.WorkloadClusters = nil
+			s.ManagementClusters[0].Status.Clusters = new(int32(1))
 		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := heldSeries(1, 0)
-			s.Policy.Status.Deferrals = model.Deferrals(s.Policy, s.Rollouts, s.Inventory, now)
-			s.Rollouts = nil
-			s.Inventory.Upgrades = nil
+			s.Policy.Status.Deferrals = s.Deferrals(now)
+			s.OwnRollouts = nil
+			s.ClusterUpgrades = nil
 			tc.change(&s)
-			if got := model.Deferrals(s.Policy, s.Rollouts, s.Inventory, now); (len(got) == 1) != tc.runs {
+			if got := s.Deferrals(now); (len(got) == 1) != tc.runs {
 				t.Errorf("the policy records %+v", got)
 			}
-			for _, wc := range s.Inventory.Clusters {
-				if since := model.DeferredSince(wc, []*fleetv1.RolloutPolicy{s.Policy}, s.Inventory.Upgrades, now); since.Equal(firstDeferral) != tc.runs {
+			for _, wc := range s.WorkloadClusters {
+				if since := model.DeferredSince(wc, []*fleetv1.RolloutPolicy{s.Policy}, s.ClusterUpgrades, now); since.Equal(firstDeferral) != tc.runs {
 					t.Errorf("a new upgrade counts from %s", since)
 				}
 			}
@@ -92,7 +92,7 @@ func TestTheDeferralsOfAPolicyAreBounded(t *testing.T) {
 		"many times":    {heldSeries(600, time.Second), size{Groups: 500, Clusters: 500}},
 		"many clusters": {heldSeries(10001, 0), size{Groups: 1, Clusters: 10000}},
 	} {
-		groups := model.Deferrals(tc.series.Policy, tc.series.Rollouts, tc.series.Inventory, firstDeferral.Add(time.Hour))
+		groups := tc.series.Deferrals(firstDeferral.Add(time.Hour))
 		got := size{Groups: len(groups)}
 		for _, g := range groups {
 			got.Clusters += strings.Count(g.Clusters, ",") + 1

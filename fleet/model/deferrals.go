@@ -22,7 +22,7 @@ func OwnerDefers(wc *fleetv1.WorkloadCluster, at time.Time) bool {
 
 // AddDeferrals gives the clusters of a rollout that only a forecast has planned the waits that their upgrades would report.
 func AddDeferrals(f *policy.Fleet, h Hub, now time.Time) {
-	clusters, upgrades := ByName(h.WorkloadClusters), ByName(h.Upgrades)
+	clusters, upgrades := ByName(h.WorkloadClusters), ByName(h.ClusterUpgrades)
 	for i := range f.Clusters {
 		c := &f.Clusters[i]
 		cu := upgrades[c.ID]

@@ -75,7 +75,7 @@ func Settings(h Hub, f policy.Fleet) plan.Settings {
 
 // planned returns the settings that the clusters of the rollout were planned with.
 func planned(h Hub) fleetv1.UpgradeSettings {
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		if cu.Spec.Rollout.UID == h.Rollout.UID && cu.Spec.Wave != fleetv1.WaveCatchUp {
 			return cu.Spec.Upgrade
 		}

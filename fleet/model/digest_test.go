@@ -19,7 +19,7 @@ import (
 // approvedHub returns a hub with a stored digest, and an Approval for it.
 func approvedHub(p *fleetv1.RolloutPolicy, calendars ...*fleetv1.MaintenanceCalendar) model.Hub {
 	h := hubOf(p, calendars, seen("mgmt-a/shop/a", func(wc *fleetv1.WorkloadCluster) { wc.Labels["tier"] = "prod" }))
-	planned()(h.Upgrades[0])
+	planned()(h.ClusterUpgrades[0])
 	h.Policy.Spec.Waves = []fleetv1.Wave{{Name: "early", MaxConcurrency: new(intstr.FromInt32(2))}}
 	digest, covered := model.ApprovalDigest(h, model.Fleet(h))
 	h.Rollout.Status.Digest, h.Rollout.Status.Settings = digest, covered.Text()
@@ -76,7 +76,7 @@ func TestAnEditThatOnlySlowsDownKeepsTheApproval(t *testing.T) {
 		},
 		"a label of a cluster": {func(h *model.Hub) { h.WorkloadClusters[0].Labels["tier"] = "lab" }, true},
 		"clusters planned although they have a ClusterClass": {
-			func(h *model.Hub) { h.Upgrades[0].Spec.Upgrade.ManagedTopology = fleetv1.ManagedTopologyAllow }, false,
+			func(h *model.Hub) { h.ClusterUpgrades[0].Spec.Upgrade.ManagedTopology = fleetv1.ManagedTopologyAllow }, false,
 		},
 		"settings that are fixed at planning change nothing": {
 			func(h *model.Hub) {

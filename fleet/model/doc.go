@@ -9,7 +9,7 @@
 // limits.go), which checks are due (checks.go), and what other policies do to the same clusters (other_policies.go). A rule that
 // needs only plain values belongs in policy.
 //
-// A Hub has the objects of one rollout, and Fleet converts them for policy.Decide. A Series has those of one policy. Decide converts them
-// for release.State, which has every rule about releases: state.go and the files convert_*.go are the way there, and decision.go
-// is the way back. The other methods of Series ask that State one question each.
+// A Snapshot has the objects of a hub. Its method Hub relates them to one rollout, and Fleet converts that for policy.Decide. Its method
+// Series relates them to one policy, and Decide converts that for release.State, which has every rule about releases: state.go and the
+// files convert_*.go are the way there, and decision.go is the way back. The other methods of Series ask that State one question each.
 package model

@@ -128,9 +128,9 @@ func TestRemainingWorkUsesTheBestAvailableDuration(t *testing.T) {
 				c.wc(wc)
 			}
 			h := hubOf(anyTime(), nil, wc)
-			c.cu(h.Upgrades[0])
+			c.cu(h.ClusterUpgrades[0])
 			for _, other := range c.others {
-				h.Upgrades = append(h.Upgrades, upgrade("other", other))
+				h.ClusterUpgrades = append(h.ClusterUpgrades, upgrade("other", other))
 			}
 			if diff := cmp.Diff(c.want, model.Fleet(h).Clusters[0].Work); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)

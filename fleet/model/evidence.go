@@ -17,8 +17,8 @@ import (
 // This file asks release.State what the Rollouts of a policy have shown.
 
 // Unverified returns the last versions that status.verified omits because of their checks.
-func Unverified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
-	return verifiedVersions(historyOf(p, rollouts).state().Unverified())
+func (s Series) Unverified() []fleetv1.VerifiedVersion {
+	return verifiedVersions(s.state().Unverified())
 }
 
 // VerifiedForFollowers returns status.verified. It adds the versions of the Rollouts that have succeeded with a cluster, unless checks
@@ -48,9 +48,9 @@ func IsObserved(ro *fleetv1.Rollout, p *fleetv1.RolloutPolicy, followers []*flee
 	return c.state.IsObserved(c.record(ro))
 }
 
-// Artifacts returns status.artifacts of a policy.
-func Artifacts(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) (all []fleetv1.PolicyArtifact) {
-	for _, e := range historyOf(p, rollouts).state().Evidence() {
+// Artifacts returns status.artifacts of the policy.
+func (s Series) Artifacts() (all []fleetv1.PolicyArtifact) {
+	for _, e := range s.state().Evidence() {
 		all = append(all, fleetv1.PolicyArtifact{Artifact: artifactOf(e), Target: e.Target, Version: e.Version, Number: e.Number})
 	}
 	return all
@@ -62,7 +62,7 @@ func artifactOf(e release.Entry) fleetv1.Artifact {
 
 // inheritedArtifacts returns the evidence with which the Rollout starts, for the artifacts of its ClusterUpgrades.
 func (h Hub) inheritedArtifacts(upgrades []*fleetv1.ClusterUpgrade) (all []fleetv1.RolloutArtifact) {
-	state := h.series(Inventory{}).state()
+	state := h.OwnSeries().state()
 	known, target := state.Evidence(), targetID(h.Rollout.Spec.Target)
 	for _, cu := range upgrades {
 		hasName := func(a fleetv1.RolloutArtifact) bool { return a.Name == cu.Spec.Artifact }

@@ -16,14 +16,12 @@ import (
 // This file converts the failures that a Cluster records for a restored hub.
 
 // FailedArtifacts returns the stored record of a cluster with what the policies of its namespace have found since.
-func FailedArtifacts(
-	wc *fleetv1.WorkloadCluster, stored []fleetv1.FailedArtifact, policies []*fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade,
-) (all []fleetv1.FailedArtifact) {
-	own := slices.DeleteFunc(slices.Clone(upgrades), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.WorkloadCluster.UID != wc.UID })
+func (s Snapshot) FailedArtifacts(wc *fleetv1.WorkloadCluster, stored []fleetv1.FailedArtifact) (all []fleetv1.FailedArtifact) {
+	s = s.only(wc)
 	failures := failuresOf(wc, stored)
-	for _, p := range slices.SortedFunc(slices.Values(policies), func(a, b *fleetv1.RolloutPolicy) int { return cmp.Compare(a.Name, b.Name) }) {
+	for _, p := range slices.SortedFunc(slices.Values(s.Policies), func(a, b *fleetv1.RolloutPolicy) int { return cmp.Compare(a.Name, b.Name) }) {
 		if p.RecoversAutomatically(nil) {
-			c := Namespace{Policies: policies, Rollouts: rollouts, Inventory: Inventory{Clusters: []*fleetv1.WorkloadCluster{wc}, Upgrades: own}}.Series(p).convert()
+			c := s.Series(p).convert()
 			failures = c.state.FailuresIn(c.workload(wc), failures)
 		}
 	}
@@ -31,6 +29,15 @@ func FailedArtifacts(
 		all = append(all, fleetv1.FailedArtifact{Name: f.Artifact, BrokeAt: metav1.NewTime(f.BrokeAt)})
 	}
 	return all
+}
+
+// only removes the other clusters and their upgrades.
+func (s Snapshot) only(wc *fleetv1.WorkloadCluster) Snapshot {
+	s.WorkloadClusters = []*fleetv1.WorkloadCluster{wc}
+	s.ClusterUpgrades = slices.DeleteFunc(slices.Clone(s.ClusterUpgrades), func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Spec.WorkloadCluster.UID != wc.UID
+	})
+	return s
 }
 
 func failuresOf(wc *fleetv1.WorkloadCluster, stored []fleetv1.FailedArtifact) (all []release.Failure) {

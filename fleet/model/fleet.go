@@ -20,88 +20,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// Hub is everything on the hub that a decision about a rollout depends on.
-type Hub struct {
-	Rollout *fleetv1.Rollout
-	// Policy is the policy of the rollout. It is nil if that was deleted, even if another policy now has its name.
-	Policy *fleetv1.RolloutPolicy
-	// Catalog is the VersionCatalog that the policy follows, if that exists.
-	Catalog *fleetv1.VersionCatalog
-	// Catalogs has all VersionCatalogs of the namespace, among which Relate finds Catalog.
-	Catalogs []*fleetv1.VersionCatalog
-	// Superseded means that the policy has a newer Rollout, or no longer has the version of this step.
-	Superseded bool
-	Members    map[string]*fleetv1.ManagementCluster
-	// Upgrades are all ClusterUpgrades of the namespace, because limits count those of every rollout
-	// (invariant "Intent before effect").
-	Upgrades []*fleetv1.ClusterUpgrade
-	// Siblings are the UIDs of the other Rollouts of the same policy.
-	Siblings map[types.UID]bool
-	// PlanReason and PlanMessage explain why planning is blocked.
-	PlanReason, PlanMessage string
-
-	// WorkloadClusters, Repositories, Calendars and Approvals cover the whole namespace.
-	WorkloadClusters []*fleetv1.WorkloadCluster
-	Repositories     []*fleetv1.ClusterRepository
-	Calendars        []*fleetv1.MaintenanceCalendar
-	Approvals        []*fleetv1.Approval
-	// Checks and CheckRuns cover the whole namespace, if any rollout has checks.
-	Checks    []*fleetv1.Check
-	CheckRuns []*fleetv1.CheckRun
-	// Freezes come from the namespace, and from the hub's own, whose Freezes apply to every namespace.
-	Freezes []*fleetv1.Freeze
-	// Actions are the RolloutActions of the rollout that have no result yet, oldest first.
-	Actions []*fleetv1.RolloutAction
-	// Rollouts and Policies cover the whole namespace. They are used to find rollouts that compete for the same
-	// clusters.
-	Rollouts []*fleetv1.Rollout
-	Policies []*fleetv1.RolloutPolicy
-	// AuthorsVerified reports whether the API server verified the author of an Approval; nil means that none is
-	// verified.
-	AuthorsVerified func(*fleetv1.Approval) bool
-	// HealthAsOf is policy.Fleet.HealthAsOf.
-	HealthAsOf map[string]time.Time
-	// Compiled caches calendars between decisions; it may be nil.
-	Compiled *Calendars
-}
-
-// Relate finds the policy of the Rollout among the Policies, and the catalog and the other Rollouts of that policy.
-func (h *Hub) Relate() {
-	own := h.Rollout.Spec.Policy
-	for _, p := range h.Policies {
-		if p.UID == own.UID && p.DeletionTimestamp.IsZero() {
-			h.Policy = p
-		}
-	}
-	h.findCatalog()
-	h.Siblings = map[types.UID]bool{}
-	if h.Rollout.IsRollback() { // It neither takes the slots of a wave, nor waits for them.
-		return
-	}
-	for _, other := range h.Rollouts {
-		if other.UID != h.Rollout.UID && other.Spec.Policy.UID == own.UID && !other.IsRollback() {
-			h.Siblings[other.UID] = true
-			h.Superseded = h.Superseded || Supersedes(other, h.Rollout)
-		}
-	}
-	if p := h.Policy; p != nil && (h.Rollout.Spec.Step || p.Spec.Target.HasSteps()) && p.Spec.WhyUnknown() == "" {
-		h.Superseded = h.Superseded || !Wants(p, h.Rollout.Spec)
-	}
-}
-
-func (h *Hub) findCatalog() {
-	for _, c := range h.Catalogs {
-		if h.Policy != nil && c.Namespace == h.Policy.Namespace && c.Name == h.Policy.Spec.Target.Catalog() {
-			h.Catalog = c
-		}
-	}
-}
-
 // Fleet converts the hub's objects into the input of policy.Decide.
 func Fleet(h Hub) policy.Fleet {
 	b := newBuilder(&h)
 	ro := h.Rollout
-	state, record := h.release(h.inventory())
+	state, record := h.release()
 	channel := state.Channel(record)
 	f := policy.Fleet{
 		Name:       ro.Name,
@@ -212,14 +135,14 @@ func newBuilder(h *Hub) *builder {
 	for _, ro := range h.Rollouts {
 		ended[ro.UID] = ro.Status.EndedAt != nil
 	}
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		if cu.Spec.Rollout.UID == h.Rollout.UID && cu.Spec.Ineligible == nil {
 			b.ownUpgrades = append(b.ownUpgrades, cu)
 		}
 	}
 	sortByPosition(b.ownUpgrades)
 	next := slices.IndexFunc(b.ownUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Intent == fleetv1.IntentWait })
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		isOwn := cu.Spec.Rollout.UID == h.Rollout.UID
 		if next >= 0 && yieldsSlot(cu, b.ownUpgrades[next]) {
 			continue

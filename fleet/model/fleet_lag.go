@@ -13,34 +13,34 @@ import (
 
 // Lags returns the longest lag of each cluster in any policy, by its path. A cluster without a following policy also lags behind
 // the catalog that windlass versions compares it with.
-func (n Namespace) Lags(now time.Time) map[string]release.Lag {
+func (s Snapshot) Lags(now time.Time) map[string]release.Lag {
 	all := map[string]release.Lag{}
-	add := func(s Series) {
-		for _, l := range s.Lags(now) {
+	add := func(series Series) {
+		for _, l := range series.Lags(now) {
 			if longest, found := all[l.Cluster.Path()]; !found || l.Since.Before(longest.Since) {
 				all[l.Cluster.Path()] = l.Lag
 			}
 		}
 	}
 	catalogOf := map[string]string{}
-	for _, v := range FleetVersionsAt(n.Inventory.Clusters, n.Catalogs, now) {
+	for _, v := range FleetVersionsAt(s.WorkloadClusters, s.Catalogs, now) {
 		for _, path := range v.Clusters {
 			catalogOf[path] = v.Catalog
 		}
 	}
-	for _, p := range n.Policies {
-		s := n.Series(p)
-		add(s)
+	for _, p := range s.Policies {
+		series := s.Series(p)
+		add(series)
 		if p.Spec.Target.Follow != nil {
-			for _, wc := range s.Selected() {
+			for _, wc := range series.Selected() {
 				delete(catalogOf, wc.Path())
 			}
 		}
 	}
-	for _, c := range n.Catalogs {
-		s := n.Series(follower(c))
-		s.Inventory.Clusters = slices.DeleteFunc(slices.Clone(s.Inventory.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return catalogOf[wc.Path()] != c.Name })
-		add(s)
+	for _, c := range s.Catalogs {
+		compared := s
+		compared.WorkloadClusters = slices.DeleteFunc(slices.Clone(s.WorkloadClusters), func(wc *fleetv1.WorkloadCluster) bool { return catalogOf[wc.Path()] != c.Name })
+		add(compared.Series(follower(c)))
 	}
 	return all
 }
@@ -55,8 +55,8 @@ func follower(c *fleetv1.VersionCatalog) *fleetv1.RolloutPolicy {
 }
 
 // Recalls reports whether a catalog has blocked or withdrawn a version with some values.
-func (n Namespace) Recalls(v string, values []fleetv1.ReleaseValue) bool {
-	return slices.ContainsFunc(n.Catalogs, func(c *fleetv1.VersionCatalog) bool {
-		return Namespace{Catalogs: n.Catalogs}.Series(follower(c)).state().Catalog.Excludes(v, pairs(values)...)
+func (s Snapshot) Recalls(v string, values []fleetv1.ReleaseValue) bool {
+	return slices.ContainsFunc(s.Catalogs, func(c *fleetv1.VersionCatalog) bool {
+		return new(policyCatalog(follower(c), c)).Excludes(v, pairs(values)...)
 	})
 }

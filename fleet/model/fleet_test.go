@@ -118,7 +118,7 @@ func TestAnUpgradeUsesASlotUntilItsReleaseIsConfirmed(t *testing.T) {
 			if got := model.InFlight(c.cu); got != c.inFlight {
 				t.Errorf("in flight: %t", got)
 			}
-			f := model.Fleet(model.Hub{Rollout: rollout(), Upgrades: []*fleetv1.ClusterUpgrade{c.cu}})
+			f := model.Fleet(model.Hub{Rollout: rollout(), ClusterUpgrades: []*fleetv1.ClusterUpgrade{c.cu}})
 			if len(f.Clusters) == 1 && f.Clusters[0].ReleasingSlot != c.returning {
 				t.Errorf("returning: %t", f.Clusters[0].ReleasingSlot)
 			}
@@ -167,7 +167,7 @@ func TestFleetConvertsHubObjects(t *testing.T) {
 		Policy:   &fleetv1.RolloutPolicy{Spec: fleetv1.RolloutPolicySpec{Paused: true, AnyTime: new(true)}},
 		Members:  map[string]*fleetv1.ManagementCluster{"mgmt-a": member("mgmt-a", nil)},
 		Siblings: map[types.UID]bool{"ro-0": true},
-		Upgrades: []*fleetv1.ClusterUpgrade{
+		ClusterUpgrades: []*fleetv1.ClusterUpgrade{
 			upgrade("c", at(3, "early"), until("2026-12-05T02:00:00Z")),
 			upgrade("b", at(2, "early"), intent(fleetv1.IntentRun, 2, 2), phase(fleetv1.UpgradeProgressing)),
 			upgrade("a", at(1, "canaries"), intent(fleetv1.IntentRun, 2, 2), done),
@@ -322,7 +322,7 @@ func TestARolloutIsPausedWhileASpecCannotBeDecoded(t *testing.T) {
 	const problem = "spec.x: bad time"
 	for name, h := range map[string]model.Hub{
 		"Rollout": {Rollout: rollout(func(ro *fleetv1.Rollout) { ro.Spec.Unreadable = problem })},
-		"ClusterUpgrade": {Rollout: rollout(), Upgrades: []*fleetv1.ClusterUpgrade{
+		"ClusterUpgrade": {Rollout: rollout(), ClusterUpgrades: []*fleetv1.ClusterUpgrade{
 			upgrade("a", func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Unreadable = problem }),
 		}},
 	} {

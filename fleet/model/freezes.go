@@ -80,7 +80,7 @@ func NotHolding(s *fleetv1.FreezeSpec, h Hub) []*fleetv1.ClusterUpgrade {
 	}
 	all, covers := FreezeUnreadable(s) || value(s.Scope.All), coverage(&s.Scope)
 	var found []*fleetv1.ClusterUpgrade
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		policy, open := policies[cu.Spec.Rollout.UID]
 		if open && mayStartMachines(cu) && (all || slices.Contains(s.Scope.Policies, policy) ||
 			covers(cu.Spec.ManagementCluster, cu.Path(), clusters[cu.Spec.WorkloadCluster.UID])) {

@@ -34,7 +34,7 @@ func (s Series) publishedWith(image string, t fleetv1.Target) []string {
 			published = append(published, earlier.ReleaseValues()...)
 		}
 	}
-	for _, ro := range slices.Concat(s.Rollouts, s.Stages.Rollouts) {
+	for _, ro := range s.Rollouts {
 		published = append(published, ro.Spec.Target.Values...)
 	}
 	for _, own := range t.Values {
@@ -148,7 +148,7 @@ func (f *families) withRelated(images []string) []string {
 		return slices.ContainsFunc(images, func(other string) bool { return fleetv1.SameImageFamily(other, image) })
 	}
 	belongs, all := remembered(isAmong), slices.Clone(images)
-	for _, cu := range f.series.Inventory.Upgrades {
+	for _, cu := range f.series.ClusterUpgrades {
 		for _, c := range cu.Spec.Variables {
 			if hasEverStarted(cu) && belongs(c.From) {
 				all = append(all, c.To)
@@ -233,7 +233,7 @@ func operatingSystemIn(image string) string {
 // replacedByUpgrades returns the images that earlier upgrades have replaced with some others. A ClusterClass records none of them.
 func (f *families) replacedByUpgrades(belongs func(image string) bool) (images []string) {
 	clusters := ByName(f.clusters)
-	for _, cu := range f.series.Inventory.Upgrades {
+	for _, cu := range f.series.ClusterUpgrades {
 		wc := clusters[cu.Spec.WorkloadCluster.Name]
 		for _, c := range cu.Spec.Variables {
 			if wc != nil && hasEverStarted(cu) && belongs(c.To) && isEvidence(wc, c.From) {

@@ -73,7 +73,7 @@ func (h approvalInputs) compareCalendars(stored []fleetv1.AppliedCalendar) (appl
 	for _, c := range stored {
 		before[c.Name] = new(big.Int).SetBytes(c.Clusters)
 	}
-	upgrades, lostBy := ByName(h.Upgrades), map[string][]string{}
+	upgrades, lostBy := ByName(h.ClusterUpgrades), map[string][]string{}
 	for i := range h.fleet.Clusters {
 		c := &h.fleet.Clusters[i]
 		position := int(upgrades[c.ID].Spec.Position)

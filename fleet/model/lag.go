@@ -72,7 +72,7 @@ func (s Series) lagStatus(lags []ClusterLag) *fleetv1.PolicyLag {
 	if s.Policy.Spec.Target.Follow == nil {
 		return nil
 	}
-	if _, err := newMatcher(&s.Policy.Spec, s.Stages.Policies); err != nil {
+	if _, err := newMatcher(&s.Policy.Spec, s.Policies); err != nil {
 		return s.Policy.Status.Lag
 	}
 	var distinct []release.Lag
@@ -89,7 +89,7 @@ func (s Series) lagStatus(lags []ClusterLag) *fleetv1.PolicyLag {
 			Since: metav1.NewTime(l.Since), Has: l.Has, Wants: l.Wants, Missed: int32(l.Missed), Clusters: strings.Join(keys[l], ","),
 		})
 	}
-	unselected := unselectedLags(s.Policy, s.Inventory, s.Selected, lags)
+	unselected := s.unselectedLags(lags)
 	status.Groups = append(status.Groups, unselected[:min(len(unselected), maxLagGroups-len(status.Groups))]...)
 	return status
 }
@@ -127,11 +127,11 @@ func lagOf(g fleetv1.LagGroup) release.Lag {
 
 // unfinishedIn names the WorkloadClusters that a running rollout has yet to upgrade. No lag shows a target such as a new machine template.
 func (s Series) unfinishedIn(rollout string) (names []string) {
-	ro := ByName(s.Rollouts)[rollout]
+	ro := ByName(s.OwnRollouts)[rollout]
 	if ro == nil || ro.Status.EndedAt != nil || s.Policy.Spec.Target.Follow != nil {
 		return nil
 	}
-	for _, cu := range s.Inventory.Upgrades {
+	for _, cu := range s.ClusterUpgrades {
 		isDone := cu.Status.Phase == fleetv1.UpgradeSucceeded || cu.Status.Phase == fleetv1.UpgradeRemoved
 		if cu.Spec.Rollout.UID == ro.UID && cu.Spec.Ineligible == nil && !isDone {
 			names = append(names, cu.Spec.WorkloadCluster.Name)

@@ -19,19 +19,17 @@ import (
 
 // unselectedLags returns the recorded lags of the clusters that the policy no longer selects, for as long as they run the same version.
 // It also keeps those of clusters that the hub has yet to read.
-func unselectedLags(
-	p *fleetv1.RolloutPolicy, inv Inventory, selection func() []*fleetv1.WorkloadCluster, current []ClusterLag,
-) (kept []fleetv1.LagGroup) {
-	recorded := value(p.Status.Lag).Groups
+func (s Series) unselectedLags(current []ClusterLag) (kept []fleetv1.LagGroup) {
+	recorded := value(s.Policy.Status.Lag).Groups
 	if len(recorded) == 0 {
 		return nil
 	}
-	clusters, mayAppear := observedByKey(inv), mayLackClusters(inv)
+	clusters, mayAppear := s.observedByKey(), s.mayLackClusters()
 	lagging := sets.New[string]()
 	for _, l := range current {
 		lagging.Insert(clusterKey(l.Cluster.Name))
 	}
-	selected := sync.OnceValue(func() map[string]*fleetv1.WorkloadCluster { return ByName(selection()) })
+	selected := sync.OnceValue(func() map[string]*fleetv1.WorkloadCluster { return ByName(s.Selected()) })
 	for _, g := range recorded {
 		had, _ := release.SplitArtifact(g.Has)
 		keys := slices.DeleteFunc(strings.Split(g.Clusters, ","), func(key string) bool {

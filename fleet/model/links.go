@@ -68,11 +68,11 @@ func (m *matcher) stageOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementClu
 	return nil
 }
 
-// stageFinder returns a function that finds the patch policy of a cluster. That returns nil unless the Rollout's policy has a valid patchedBy.
-func (h Hub) stageFinder() func(*fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy {
+// stageFinder returns a function that finds the patch policy of a cluster. That returns nil unless p has a valid patchedBy.
+func (h Hub) stageFinder(p *fleetv1.RolloutPolicy) func(*fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy {
 	var match *matcher
-	if hasPatchPolicies(h.Policy) {
-		match, _ = newMatcher(&h.Policy.Spec, h.Policies) // The rollout is paused, and reports the error.
+	if hasPatchPolicies(p) {
+		match, _ = newMatcher(&p.Spec, h.Policies) // The rollout is paused, and reports the error.
 	}
 	return func(wc *fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy {
 		if wc == nil {
@@ -86,7 +86,7 @@ func (h Hub) stageFinder() func(*fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy
 func (c *converter) links() (all []release.Link) {
 	own := c.series.Policy
 	if !hasPatchPolicies(own) {
-		for _, p := range c.series.Stages.Policies {
+		for _, p := range c.series.Policies {
 			if areLinked(own, p) {
 				all = append(all, release.Link{Status: statusOf(p)})
 			}
@@ -99,8 +99,8 @@ func (c *converter) links() (all []release.Link) {
 	}
 	stages := sync.OnceValue(func() map[string]*fleetv1.RolloutPolicy {
 		byCluster := map[string]*fleetv1.RolloutPolicy{}
-		for _, wc := range c.series.Inventory.Clusters {
-			byCluster[wc.Name] = match.stageOf(wc, c.series.Inventory.Members[wc.Spec.ManagementCluster])
+		for _, wc := range c.series.WorkloadClusters {
+			byCluster[wc.Name] = match.stageOf(wc, c.series.Members[wc.Spec.ManagementCluster])
 		}
 		return byCluster
 	})

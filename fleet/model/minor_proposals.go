@@ -47,7 +47,7 @@ func (b *builder) proposalsOf(minor *fleetv1.Rollout) *minorProposals {
 		return m
 	}
 	m.upgrades = map[fleetv1.LocalRef]*fleetv1.ClusterUpgrade{}
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		if cu.Spec.Rollout.UID == minor.UID && b.mayMakeWay(minor, cu) {
 			m.upgrades[cu.Spec.WorkloadCluster] = cu
 			m.hasWithdrawn = m.hasWithdrawn || value(cu.Status.UnmergedProposal()).WithdrawnAt != nil
@@ -56,7 +56,7 @@ func (b *builder) proposalsOf(minor *fleetv1.Rollout) *minorProposals {
 	for _, ro := range h.Rollouts {
 		isEarlier := release.MinorNumber(ro.Spec.Target.Version) < release.MinorNumber(minor.Spec.Target.Version)
 		if p := named(h.Policies, ro.Spec.Policy.Name); len(m.upgrades) > 0 && isEarlier && p != nil && isUnstopped(ro) {
-			m.patches = append(m.patches, patchRollout{ro, p, patchesLeft(ro, h.Upgrades)})
+			m.patches = append(m.patches, patchRollout{ro, p, patchesLeft(ro, h.ClusterUpgrades)})
 		}
 	}
 	return m

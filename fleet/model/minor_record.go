@@ -4,8 +4,6 @@
 package model
 
 import (
-	"slices"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -27,24 +25,23 @@ func MayHaveMinorUpgrade(wc *fleetv1.WorkloadCluster) bool {
 }
 
 // UnfinishedMinorUpgrades returns the minor upgrades that are in progress or were left unfinished, by the name of their WorkloadCluster.
-func (n Namespace) UnfinishedMinorUpgrades() map[string]fleetv1.MinorUpgradeRecord {
+func (s Snapshot) UnfinishedMinorUpgrades() map[string]fleetv1.MinorUpgradeRecord {
 	all := map[string]fleetv1.MinorUpgradeRecord{}
-	for id, m := range release.UnfinishedMinors(n.Series(&fleetv1.RolloutPolicy{}).state()) {
+	for id, m := range release.UnfinishedMinors(s.Series(&fleetv1.RolloutPolicy{}).state()) {
 		all[id] = minorRecord(m)
 	}
 	return all
 }
 
 // NextMinorRecord returns what the Cluster of a WorkloadCluster should record now.
-func NextMinorRecord(wc *fleetv1.WorkloadCluster, rollouts []*fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) fleetv1.MinorUpgradeRecord {
-	own := slices.DeleteFunc(slices.Clone(upgrades), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.WorkloadCluster.UID != wc.UID })
-	c := Namespace{Rollouts: rollouts, Inventory: Inventory{Clusters: []*fleetv1.WorkloadCluster{wc}, Upgrades: own}}.Series(&fleetv1.RolloutPolicy{}).convert()
+func (s Snapshot) NextMinorRecord(wc *fleetv1.WorkloadCluster) fleetv1.MinorUpgradeRecord {
+	c := s.only(wc).Series(&fleetv1.RolloutPolicy{}).convert()
 	return minorRecord(release.NextMinorRecord(c.state, c.workload(wc)))
 }
 
 // inMinorUpgrade implements release.State.InMinorUpgrade.
 func (c *converter) inMinorUpgrade() (all []*release.Workload) {
-	for _, wc := range c.series.Inventory.Clusters {
+	for _, wc := range c.series.WorkloadClusters {
 		if wc.Status.MinorUpgrade.Version != "" {
 			all = append(all, c.workload(wc))
 		}

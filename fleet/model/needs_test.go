@@ -23,20 +23,21 @@ func seriesAt(version string, target fleetv1.Target) (*model.Series, *fleetv1.Wo
 	wc.Status.Pools = []fleetv1.OwnerStatus{owner("md", map[string]int32{"unknown": 3}, map[string]int32{version: 3})}
 	wc.Status.Pools[0].Version = version
 	target.Follow = &fleetv1.Follow{Catalog: "upstream"}
-	return &model.Series{
-		Policy: &fleetv1.RolloutPolicy{Spec: fleetv1.RolloutPolicySpec{
-			Target: target, Clusters: fleetv1.ClusterSelection{All: new(true)}, AnyTime: new(true),
-			Canaries: fleetv1.Canaries{None: new(true)}, Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}},
-			Checks: []fleetv1.PolicyCheck{{Name: "smoke", At: fleetv1.AfterCluster}},
-		}},
-		Catalog: &fleetv1.VersionCatalog{
-			Spec:   fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: version}}},
-			Status: fleetv1.VersionCatalogStatus{Versions: []fleetv1.SeenVersion{{Version: version, FirstSeen: metav1.NewTime(now.Add(-time.Hour))}}},
-		},
-		Inventory: model.Inventory{
-			Members: map[string]*fleetv1.ManagementCluster{"mgmt-a": member("mgmt-a", nil)}, Clusters: []*fleetv1.WorkloadCluster{wc},
-		},
-	}, wc
+	p := &fleetv1.RolloutPolicy{Spec: fleetv1.RolloutPolicySpec{
+		Target: target, Clusters: fleetv1.ClusterSelection{All: new(true)}, AnyTime: new(true),
+		Canaries: fleetv1.Canaries{None: new(true)}, Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}},
+		Checks: []fleetv1.PolicyCheck{{Name: "smoke", At: fleetv1.AfterCluster}},
+	}}
+	catalog := &fleetv1.VersionCatalog{
+		Name:   "upstream",
+		Spec:   fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: version}}},
+		Status: fleetv1.VersionCatalogStatus{Versions: []fleetv1.SeenVersion{{Version: version, FirstSeen: metav1.NewTime(now.Add(-time.Hour))}}},
+	}
+	s := model.Snapshot{
+		ManagementClusters: []*fleetv1.ManagementCluster{member("mgmt-a", nil)}, WorkloadClusters: []*fleetv1.WorkloadCluster{wc},
+		Catalogs: []*fleetv1.VersionCatalog{catalog},
+	}
+	return new(s.Series(p)), wc
 }
 
 func TestHealthIsNoReasonToNeedARelease(t *testing.T) {
@@ -53,7 +54,7 @@ func TestHealthIsNoReasonToNeedARelease(t *testing.T) {
 			cu := of(wc)
 			cu.Status.Phase = phase
 			cu.Status.StartedAt = new(metav1.NewTime(now.Add(-time.Hour)))
-			s.Inventory.Upgrades = append(s.Inventory.Upgrades, cu)
+			s.ClusterUpgrades = append(s.ClusterUpgrades, cu)
 		}
 	}
 	cases := map[string]struct {
@@ -72,7 +73,7 @@ func TestHealthIsNoReasonToNeedARelease(t *testing.T) {
 			cu := of(wc)
 			cu.Spec.Owners = []fleetv1.UpgradeOwner{{Version: version}}
 			cu.Status.Owners = []fleetv1.OwnerProgress{{Evidence: []fleetv1.Evidence{{Contradiction: "a Node runs v1.33.4"}}}}
-			s.Inventory.Upgrades = append(s.Inventory.Upgrades, cu)
+			s.ClusterUpgrades = append(s.ClusterUpgrades, cu)
 		}, true},
 		"a hold": {func(s *model.Series, wc *fleetv1.WorkloadCluster) {
 			secondWorker("unknown")(s, wc)

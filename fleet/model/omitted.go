@@ -11,25 +11,35 @@ import (
 
 // Omitted returns the clusters that the policy would select but for clusters.continuouslyApplied.
 func (s Series) Omitted() []*fleetv1.WorkloadCluster {
-	match, err := newMatcher(&s.Policy.Spec, s.Stages.Policies)
+	match, err := newMatcher(&s.Policy.Spec, s.Policies)
 	if err != nil || !match.omitsApplied {
 		return nil
 	}
-	omits := match.omits(s.Inventory)
-	return slices.DeleteFunc(match.matching(s.Inventory), func(wc *fleetv1.WorkloadCluster) bool { return !omits(wc) })
+	omits := match.omits(s.Repositories)
+	return slices.DeleteFunc(match.matching(s), func(wc *fleetv1.WorkloadCluster) bool { return !omits(wc) })
+}
+
+// Selects reports whether a policy selects one cluster of a ManagementCluster. An invalid policy selects none.
+func (s Snapshot) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster) bool {
+	match, err := newMatcher(&p.Spec, in(s.Policies, p.Namespace))
+	if err != nil || !match.selects(wc, mc) {
+		return false
+	}
+	mayBeOmitted := match.omitsApplied && wc.Status.DeclaredBy.UndoesWrites()
+	return !mayBeOmitted || RepositoryOf(in(s.Repositories, wc.Namespace), wc) != nil
 }
 
 // selected returns the clusters that the policy selects.
-func (m *matcher) selected(inv Inventory) []*fleetv1.WorkloadCluster {
+func (m *matcher) selected(s Series) []*fleetv1.WorkloadCluster {
 	if !m.omitsApplied {
-		return m.matching(inv)
+		return m.matching(s)
 	}
-	return slices.DeleteFunc(m.matching(inv), m.omits(inv))
+	return slices.DeleteFunc(m.matching(s), m.omits(s.Repositories))
 }
 
 // omits returns whether a tool would undo the direct write that a cluster would get.
-func (m *matcher) omits(inv Inventory) func(*fleetv1.WorkloadCluster) bool {
-	repositories := indexRepositories(inv.Repositories)
+func (m *matcher) omits(all []*fleetv1.ClusterRepository) func(*fleetv1.WorkloadCluster) bool {
+	repositories := indexRepositories(all)
 	return func(wc *fleetv1.WorkloadCluster) bool {
 		return wc.Status.DeclaredBy.UndoesWrites() && repositories.of(wc) == nil
 	}

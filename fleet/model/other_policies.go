@@ -42,14 +42,14 @@ func newOtherPolicies(h *Hub, state *release.State, target release.Target) *othe
 		return &otherPolicies{hub: h}
 	}
 	o := &otherPolicies{
-		hub: h, rollouts: ByName(h.Rollouts), started: map[fleetv1.LocalRef][]*fleetv1.ClusterUpgrade{}, stageOf: h.stageFinder(), unpassed: map[string]bool{},
+		hub: h, rollouts: ByName(h.Rollouts), started: map[fleetv1.LocalRef][]*fleetv1.ClusterUpgrade{}, stageOf: h.stageFinder(h.Policy), unpassed: map[string]bool{},
 	}
 	o.checks = map[string]Checks{}
 	o.yieldsToFix = hasPatchPolicies(h.Policy) && release.MinorPolicy{State: state}.LacksFix(target).Reason == policy.ReasonYieldsToExpedited
 	if h.Policy != nil && !state.Policy.Sequential {
 		o.unfinished = release.LeftToMinorUpgrade(state)
 	}
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		if cu.Spec.Rollout.UID != h.Rollout.UID && cu.Status.StartedAt != nil && o.rollouts[cu.Spec.Rollout.Name] != nil {
 			o.started[cu.Spec.WorkloadCluster] = append(o.started[cu.Spec.WorkloadCluster], cu)
 		}

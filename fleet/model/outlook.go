@@ -33,6 +33,14 @@ func (s Series) Outlook() Outlook {
 	}
 }
 
+// Outlooks returns the Outlook of each policy, in the order of Policies.
+func (s Snapshot) Outlooks() (all []Outlook) {
+	for _, p := range s.Policies {
+		all = append(all, s.Series(p).Outlook())
+	}
+	return all
+}
+
 // Newest returns the newest release of a version that is not abandoned for all clusters alike.
 func (o Outlook) Newest(v string) (fleetv1.Target, bool) {
 	return foundObject(o.rules().Newest(v))

@@ -34,7 +34,7 @@ func Predictions(f policy.Fleet, now time.Time) map[string]fleetv1.Prediction {
 // ETA returns when the last planned wave is expected to be complete, or nil if that is unknown.
 func ETA(h Hub) *metav1.Time {
 	var last *metav1.Time
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		if cu.Spec.Rollout.UID != h.Rollout.UID || cu.Spec.Ineligible != nil || cu.Spec.Wave == fleetv1.WaveCatchUp ||
 			policy.ClusterPhase(cu.Status.Phase).Ended() {
 			continue

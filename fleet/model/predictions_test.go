@@ -48,7 +48,7 @@ func TestAPredictionDoesNotWaitForWhatIsNotSimulated(t *testing.T) {
 
 func TestAClusterThatIsBeingVerifiedKeepsTheETA(t *testing.T) {
 	end := fleetv1.WholeSeconds(time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC))
-	h := model.Hub{Rollout: &fleetv1.Rollout{}, Upgrades: []*fleetv1.ClusterUpgrade{
+	h := model.Hub{Rollout: &fleetv1.Rollout{}, ClusterUpgrades: []*fleetv1.ClusterUpgrade{
 		{Status: fleetv1.ClusterUpgradeStatus{Phase: fleetv1.UpgradeVerifying}},
 		{Spec: fleetv1.ClusterUpgradeSpec{Predicted: &fleetv1.Prediction{EndAt: end}}},
 	}}

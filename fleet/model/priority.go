@@ -37,7 +37,7 @@ func (b *builder) competitors() map[fleetv1.LocalRef]*policy.Rival {
 		return nil
 	}
 	first := map[fleetv1.LocalRef]contender{}
-	for _, cu := range b.hub.Upgrades {
+	for _, cu := range b.hub.ClusterUpgrades {
 		c, found := contenders[cu.Spec.Rollout.UID]
 		if !found || !c.wants(cu) {
 			continue
@@ -131,7 +131,7 @@ func (b *builder) isOverwritten(cu *fleetv1.ClusterUpgrade) bool {
 	if !isWitness || cu.Status.Phase != fleetv1.UpgradeSucceeded || !Traits(cu).WritesVersion {
 		return false
 	}
-	return slices.ContainsFunc(b.hub.Upgrades, func(later *fleetv1.ClusterUpgrade) bool {
+	return slices.ContainsFunc(b.hub.ClusterUpgrades, func(later *fleetv1.ClusterUpgrade) bool {
 		if later.Spec.WorkloadCluster != cu.Spec.WorkloadCluster {
 			return false
 		}

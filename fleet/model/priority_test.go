@@ -40,7 +40,7 @@ func against(name string, priority int32, minutes int) *contest {
 	cu.Spec.Rollout = fleetv1.LocalRef{Name: ro.Name, UID: ro.UID}
 	h := hubOf(own, nil, wc)
 	h.Policies, h.Rollouts = []*fleetv1.RolloutPolicy{own, other}, []*fleetv1.Rollout{h.Rollout, ro}
-	h.Upgrades = append(h.Upgrades, cu)
+	h.ClusterUpgrades = append(h.ClusterUpgrades, cu)
 	return &contest{h, other, ro, cu}
 }
 

@@ -55,7 +55,7 @@ func (h Hub) DueRetry() *fleetv1.RolloutAction {
 		}
 	}
 	if h.Rollout.Status.Failed > 0 {
-		state, r := h.release(h.inventory())
+		state, r := h.release()
 		upgrades := ByName(OwnUpgrades(h))
 		for _, u := range state.TimedOut(r) {
 			if cu := upgrades[u.Name]; u.Settled && cu.Status.JoinedLate && h.isHealthy(cu) {
@@ -85,7 +85,7 @@ func (h Hub) AwaitRecovery(w *policy.Waiting, now time.Time) *policy.Waiting {
 	if w == nil || !w.RequiresAction || !mayRecover(h.Policy, h.Rollout) {
 		return w
 	}
-	state, r := h.release(h.inventory())
+	state, r := h.release()
 	return state.AwaitRecovery(r, w, now)
 }
 
@@ -151,7 +151,7 @@ func (h Hub) standIn() string {
 		return ""
 	}
 	trial, passedOver, succeeded := "", false, false
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		switch {
 		case cu.Spec.Rollout.UID != h.Rollout.UID:
 		case cu.Spec.Canary && cu.Status.Phase == fleetv1.UpgradeSucceeded:
@@ -179,7 +179,7 @@ func (h Hub) AbsentCanaries() []string {
 	}
 	selected := map[string]bool{}
 	var canaries []plan.Candidate
-	for _, wc := range match.selected(h.inventory()) {
+	for _, wc := range match.selected(h.OwnSeries()) {
 		if path := wc.Path(); match.canary(wc, path) {
 			selected[path] = true
 			canaries = append(canaries, plan.Candidate{CanaryMatch: true})

@@ -48,7 +48,7 @@ func (h Hub) hasCorrectedClass(cu *fleetv1.ClusterUpgrade) bool {
 	if cu.Status.FailedTemplates == "" {
 		return false
 	}
-	c := h.series(h.inventory()).convert()
+	c := h.OwnSeries().convert()
 	if !c.state.MayRetryWithOtherTemplates(c.record(h.Rollout), c.upgrade(cu)) {
 		return false
 	}

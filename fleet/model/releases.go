@@ -68,11 +68,11 @@ func ValuesReplaced(p *fleetv1.RolloutPolicy, v string) string {
 
 // Selected returns the clusters of the policy. An invalid one has none.
 func (s Series) Selected() []*fleetv1.WorkloadCluster {
-	match, err := newMatcher(&s.Policy.Spec, s.Stages.Policies)
+	match, err := newMatcher(&s.Policy.Spec, s.Policies)
 	if err != nil {
 		return nil
 	}
-	return match.selected(s.Inventory)
+	return match.selected(s)
 }
 
 // KnownSince returns since when the catalog has a version with its current values.

@@ -83,13 +83,13 @@ func declaredSeries(class, committed string, t fleetv1.ClusterAPITarget) model.S
 	p.Spec.Clusters, p.Spec.Canaries = fleetv1.ClusterSelection{All: new(true)}, fleetv1.Canaries{None: new(true)}
 	p.Spec.Waves, p.Spec.Target = []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, fleetv1.Target{Version: "v1.33.4", ValuesFrom: "upstream", ClusterAPI: &t}
 	values := []fleetv1.ReleaseValue{{Name: "image", Value: "other", Clusters: selector("name", "b")}, {Name: "image", Value: "new"}, {Name: "chart", Value: "oci/c:2"}}
-	return model.Series{
-		Policy: p, Catalog: &fleetv1.VersionCatalog{Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: "v1.33.4", Values: values}}}},
-		Inventory: model.Inventory{
-			Members: map[string]*fleetv1.ManagementCluster{"mgmt": mc}, Clusters: []*fleetv1.WorkloadCluster{wc},
-			Repositories: []*fleetv1.ClusterRepository{repositoryFor("a", "a")},
-		},
-	}
+	catalog := &fleetv1.VersionCatalog{Name: "upstream", Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: "v1.33.4", Values: values}}}}
+	mc.Name = "mgmt"
+	return model.Snapshot{
+		ManagementClusters: []*fleetv1.ManagementCluster{mc}, WorkloadClusters: []*fleetv1.WorkloadCluster{wc},
+		Repositories: []*fleetv1.ClusterRepository{repositoryFor("a", "a")},
+		Policies:     []*fleetv1.RolloutPolicy{p}, Catalogs: []*fleetv1.VersionCatalog{catalog},
+	}.Series(p)
 }
 
 func TestCommittedValuesDecideWhetherADeclaredClusterIsAtTheTarget(t *testing.T) {
@@ -126,9 +126,10 @@ func TestCommittedValuesDecideWhetherADeclaredClusterIsAtTheTarget(t *testing.T)
 	} {
 		s := declaredSeries(c.class, c.committed, c.target)
 		if c.direct {
-			s.Inventory.Repositories = nil
+			s.Repositories = nil
 		}
-		behind, err := model.Behind(model.Hub{Policy: s.Policy, Rollout: &fleetv1.Rollout{Spec: fleetv1.RolloutSpec{Target: s.Target("v1.33.4")}}}, s.Inventory)
+		spec := fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: s.Policy.Name, UID: s.Policy.UID}, Target: s.Target("v1.33.4")}
+		behind, err := model.Behind(s.Hub(&fleetv1.Rollout{Spec: spec}))
 		missing, _ := s.MissingValues("v1.33.4")
 		if diff := cmp.Diff(c.want, result{s.Needs("v1.33.4"), len(behind) > 0, missing}); diff != "" || err != nil {
 			t.Errorf("%s: %v (-want +got):\n%s", name, err, diff)
@@ -143,7 +144,7 @@ func TestAListedValueChangesOnlyForItsDeclaredClusters(t *testing.T) {
 	}{"its own": {1, 1, true}, "that of another cluster": {0, 1, false}, "a direct cluster": {1, 0, false}} {
 		s := declaredSeries("", "", fleetv1.ClusterAPITarget{Values: []string{"image"}})
 		last := s.Target("v1.33.4")
-		last.Values[c.entry].Value, s.Inventory.Repositories = "old", s.Inventory.Repositories[:c.repositories]
+		last.Values[c.entry].Value, s.Repositories = "old", s.Repositories[:c.repositories]
 		if got := s.ValuesChanged(last); got != c.want {
 			t.Errorf("%s: got %t", name, got)
 		}
@@ -163,12 +164,13 @@ func TestTheUpgradeOfADeclaredClusterHasOnlyExpectations(t *testing.T) {
 			ClusterClass: "next", Templates: fleetv1.MachineTemplates{ControlPlane: "ubuntu"}, Values: []string{"chart"},
 			Variables: []fleetv1.ClusterVariable{osVariable("", "${values.image}")},
 		})
-		h := model.Hub{Policy: s.Policy, Rollout: rollout()}
+		h := s.Hub(rollout())
+		h.Policy = s.Policy
 		if h.Rollout.Spec.Target = s.Target("v1.33.4"); want.ClusterAPI == nil {
 			h.Rollout.Spec.Target = target
 		}
-		h.Upgrades, h.WorkloadClusters = model.Upgrades(h, s.Inventory, plan.Plan{Waves: []plan.Wave{{Clusters: []plan.Cluster{{ID: "wc-a"}}}}}), s.Inventory.Clusters
-		got := h.Upgrades[0].Spec
+		h.ClusterUpgrades = model.Upgrades(h, plan.Plan{Waves: []plan.Wave{{Clusters: []plan.Cluster{{ID: "wc-a"}}}}})
+		got := h.ClusterUpgrades[0].Spec
 		if diff := cmp.Diff(want, fleetv1.ClusterUpgradeSpec{Repository: got.Repository, ClusterAPI: got.ClusterAPI}); diff != "" {
 			t.Errorf("%q (-want +got):\n%s", class, diff)
 		}

@@ -75,7 +75,7 @@ func TestAClusterGoesByRevisionOnlyIfThatIsSafe(t *testing.T) {
 			Pools:        []fleetv1.OwnerStatus{{Snap: &in.pool}},
 		}}
 		p := &fleetv1.RolloutPolicy{Spec: fleetv1.RolloutPolicySpec{Target: in.target}}
-		if got, _, _ := strings.Cut(model.Stages{}.WhyByChannel(p, in.target.Version, wc), ","); got != want {
+		if got, _, _ := strings.Cut(model.Snapshot{}.WhyByChannel(p, in.target.Version, wc), ","); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

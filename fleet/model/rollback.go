@@ -42,8 +42,8 @@ func (s Series) RequestedRollback(path string) (spec fleetv1.RolloutSpec, refusa
 }
 
 // BlockAgainstReturn returns the block that halts the rollback of a cluster, or that would refuse a request for one.
-func (n Namespace) BlockAgainstReturn(p *fleetv1.RolloutPolicy, path string) release.ReturnBlock {
-	return release.Blocks{State: n.Series(p).state()}.AgainstReturn(path)
+func (s Snapshot) BlockAgainstReturn(p *fleetv1.RolloutPolicy, path string) release.ReturnBlock {
+	return release.Blocks{State: s.Series(p).state()}.AgainstReturn(path)
 }
 
 func (c *converter) rollbacks(due []release.Rollback) (all []fleetv1.RolloutSpec) {
@@ -60,7 +60,7 @@ func (c *converter) rollback(r release.Rollback) fleetv1.RolloutSpec {
 	}
 	p := c.series.Policy
 	spec := fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Number: r.Of.Number, Rollback: undo}
-	spec.Defaults = value(named(c.series.Rollouts, r.Of.Name)).Spec.Defaults
+	spec.Defaults = value(named(c.series.OwnRollouts, r.Of.Name)).Spec.Defaults
 	if undo.Correction {
 		spec.Target = objectOf(*r.Correction)
 		return spec

@@ -49,7 +49,7 @@ func TestTheChecksOfARollback(t *testing.T) {
 				Rollout: &fleetv1.Rollout{
 					Spec: fleetv1.RolloutSpec{Rollback: &fleetv1.RolloutRollback{Upgrade: "undone"}}, Status: fleetv1.RolloutStatus{Plan: &tc.plan},
 				},
-				Upgrades: []*fleetv1.ClusterUpgrade{{Name: "undone", Spec: tc.undone}},
+				ClusterUpgrades: []*fleetv1.ClusterUpgrade{{Name: "undone", Spec: tc.undone}},
 				Checks: []*fleetv1.Check{
 					{Name: "job", Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{}}},
 					{Name: "webhook", Spec: fleetv1.CheckSpec{Webhook: &fleetv1.WebhookCheck{}}},

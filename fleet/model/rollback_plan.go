@@ -19,7 +19,7 @@ func (h Hub) UndoneUpgrade() *fleetv1.ClusterUpgrade {
 	if !h.Rollout.IsRollback() {
 		return nil
 	}
-	return ByName(h.Upgrades)[h.Rollout.Spec.Rollback.Upgrade]
+	return ByName(h.ClusterUpgrades)[h.Rollout.Spec.Rollback.Upgrade]
 }
 
 // RollbackIsObsolete reports whether a retry, a later upgrade or another client has taken over the cluster of a rollback. An upgrade
@@ -28,7 +28,7 @@ func (h Hub) RollbackIsObsolete() bool {
 	if !h.Rollout.IsRollback() {
 		return false
 	}
-	state, r := h.release(h.inventory())
+	state, r := h.release()
 	return state.RollbackIsObsolete(r)
 }
 
@@ -81,8 +81,8 @@ func (b *builder) activeRollbacks(counts func(*fleetv1.RolloutRollback) bool) (a
 }
 
 // rollbackInput returns the planner's input for a rollback.
-func (h Hub) rollbackInput(inv Inventory) (plan.Input, error) {
-	in, err := PlanInput(&h.Policy.Spec, h.Rollout.Spec.Target, inv)
+func (h Hub) rollbackInput() (plan.Input, error) {
+	in, err := PlanInput(&h.Policy.Spec, h.Rollout.Spec.Target, h.Snapshot)
 	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return c.Path != h.Rollout.Spec.Rollback.Cluster })
 	for i := range in.Candidates {
 		c := &in.Candidates[i]

@@ -73,7 +73,7 @@ func (b *builder) linkedActive() (count int) {
 		if p == nil || ro.Status.EndedAt != nil {
 			continue
 		}
-		stageOf := Hub{Policy: p, Policies: h.Policies, Members: h.Members}.stageFinder()
+		stageOf := h.stageFinder(p)
 		sharesWave := hasPatchPolicies(h.Policy) && b.isAtStage(p)
 		for _, cu := range b.elsewhere {
 			isOwn := sharesWave || value(stageOf(b.recorded(cu))).UID == h.Policy.UID
@@ -90,5 +90,5 @@ func (b *builder) isAtStage(p *fleetv1.RolloutPolicy) bool {
 	next := slices.IndexFunc(b.ownUpgrades, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.Intent == fleetv1.IntentWait && !policy.ClusterPhase(cu.Status.Phase).Ended()
 	})
-	return next >= 0 && b.hub.stageFinder()(b.recorded(b.ownUpgrades[next])) == p
+	return next >= 0 && b.hub.stageFinder(b.hub.Policy)(b.recorded(b.ownUpgrades[next])) == p
 }

@@ -12,22 +12,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// With adds the catalog of a policy, which may be nil. Some callers have only that one.
-func (s Stages) With(c *fleetv1.VersionCatalog) Stages {
-	if c != nil {
-		s.Catalogs = append(slices.Clip(s.Catalogs), c)
-	}
-	return s
-}
-
 // FollowsRevisions reports whether each revision of the snap is a release of a policy.
-func (s Stages) FollowsRevisions(p *fleetv1.RolloutPolicy) bool {
+func (s Snapshot) FollowsRevisions(p *fleetv1.RolloutPolicy) bool {
 	return p.Spec.FollowsRevisions(s.Policies, s.Catalogs)
 }
 
 // WhyByChannel returns why a policy with follow refreshes a cluster by channel. It is empty if the cluster is refreshed by revision.
 // v is the version to install, or empty for the next patch.
-func (s Stages) WhyByChannel(p *fleetv1.RolloutPolicy, v string, wc *fleetv1.WorkloadCluster) string {
+func (s Snapshot) WhyByChannel(p *fleetv1.RolloutPolicy, v string, wc *fleetv1.WorkloadCluster) string {
 	if !s.FollowsRevisions(p) {
 		return "the policy does not follow revisions"
 	}
@@ -86,16 +78,16 @@ func HasUnjoinedControlPlane(wc *fleetv1.WorkloadCluster) bool {
 func architecturesFor(s Series) (all []string) {
 	policies := append([]*fleetv1.RolloutPolicy{s.Policy}, s.Followers...)
 	for i := 0; i < len(policies); i++ {
-		match, err := newMatcher(&policies[i].Spec, s.Stages.Policies)
+		match, err := newMatcher(&policies[i].Spec, s.Policies)
 		if err != nil {
 			continue // It upgrades nothing.
 		}
-		for _, wc := range match.selected(s.Inventory) {
+		for _, wc := range match.selected(s) {
 			if wc.Status.ControlPlane != nil && SupportsInPlace(wc) {
 				all = append(all, architecturesOf(wc)...)
 			}
 		}
-		for _, follower := range Followers(policies[i].Name, s.Stages.Policies) {
+		for _, follower := range Followers(policies[i].Name, s.Policies) {
 			if !slices.Contains(policies, follower) {
 				policies = append(policies, follower)
 			}

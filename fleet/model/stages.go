@@ -14,17 +14,6 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// Stages are the objects that show what the policies along follow.after are doing.
-type Stages struct {
-	// Policies, Catalogs and Rollouts cover the whole namespace. Freezes also covers the hub's own namespace.
-	Policies []*fleetv1.RolloutPolicy
-	Catalogs []*fleetv1.VersionCatalog
-	Rollouts []*fleetv1.Rollout
-	Freezes  []*fleetv1.Freeze
-	// RunningSince is when the hub has started, or zero for one that has always run.
-	RunningSince time.Time
-}
-
 // convertWithStages also converts the earlier policies, which only the choice of the next Rollout needs.
 func (s Series) convertWithStages() *converter {
 	c := s.convert()
@@ -38,15 +27,15 @@ func (s Series) stages() (all []release.Stage) {
 	if follow.AfterTimeout == nil {
 		return nil
 	}
-	left := ByName(s.Stages.Policies)
+	left := ByName(s.Policies)
 	delete(left, s.Policy.Name)
 	for p := left[follow.After]; p != nil; p = left[value(p.Spec.Target.Follow).After] {
 		delete(left, p.Name)
-		earlier := Namespace{Rollouts: s.Stages.Rollouts, Inventory: s.Inventory}.Series(p)
+		earlier := s.series(p, s.Members)
 		state := earlier.state()
 		stage := release.Stage{
 			Status: state.Status, CreatedAt: p.CreationTimestamp.Time, Paused: p.Spec.Paused, Rollouts: state.Rollouts,
-			Freezes: earlier.coveringFreezes(s.Stages.Freezes),
+			Freezes: earlier.coveringFreezes(),
 		}
 		for _, excluded := range p.Status.Excluded {
 			stage.Excluded = append(stage.Excluded, excluded.Version)
@@ -57,8 +46,8 @@ func (s Series) stages() (all []release.Stage) {
 }
 
 // coveringFreezes returns the names and periods of the Freezes that cover the policy or any of its clusters.
-func (s Series) coveringFreezes(freezes []*fleetv1.Freeze) (all []policy.Freeze) {
-	for _, f := range freezes {
+func (s Series) coveringFreezes() (all []policy.Freeze) {
+	for _, f := range s.Freezes {
 		scope := &f.Spec.Scope
 		named := FreezeUnreadable(&f.Spec) || value(scope.All) || slices.Contains(scope.Policies, s.Policy.Name)
 		if named || Frozen(&f.Spec, s.Selected(), nil) > 0 {

@@ -40,24 +40,24 @@ type targetKey struct {
 func (s Series) convert() *converter {
 	c := &converter{
 		series: s, workloads: map[*fleetv1.WorkloadCluster]*release.Workload{}, targets: map[targetKey]release.Target{}, checks: map[string]Checks{},
-		match:        sync.OnceValues(func() (*matcher, error) { return newMatcher(&s.Policy.Spec, s.Stages.Policies) }),
-		repositories: sync.OnceValue(func() repositoryIndex { return indexRepositories(s.Inventory.Repositories) }),
-		clusters:     sync.OnceValue(func() map[string]*fleetv1.WorkloadCluster { return ByName(s.Inventory.Clusters) }),
+		match:        sync.OnceValues(func() (*matcher, error) { return newMatcher(&s.Policy.Spec, s.Policies) }),
+		repositories: sync.OnceValue(func() repositoryIndex { return indexRepositories(s.Repositories) }),
+		clusters:     sync.OnceValue(func() map[string]*fleetv1.WorkloadCluster { return ByName(s.WorkloadClusters) }),
 	}
 	c.selected = sync.OnceValue(func() []*release.Workload {
 		match, err := c.match()
 		if err != nil {
 			return nil
 		}
-		return c.workloadsOf(match.selected(s.Inventory))
+		return c.workloadsOf(match.selected(s))
 	})
-	c.upgrades = sync.OnceValue(func() []*release.Upgrade { return c.upgradesOf(s.Inventory.Upgrades) })
-	c.rollouts = sync.OnceValue(func() map[string]*fleetv1.Rollout { return ByName(slices.Concat(s.Stages.Rollouts, s.Rollouts)) })
+	c.upgrades = sync.OnceValue(func() []*release.Upgrade { return c.upgradesOf(s.ClusterUpgrades) })
+	c.rollouts = sync.OnceValue(func() map[string]*fleetv1.Rollout { return ByName(s.Rollouts) })
 	c.hasBaseline = sync.OnceValue(func() map[string]bool { return upgradesWithBaseline(s.CheckRuns) })
 	c.state = &release.State{
 		Policy: policyOf(s.Policy, s.Catalog), Settings: settingsOf(s.Policy), Catalog: policyCatalog(s.Policy, s.Catalog), Status: statusOf(s.Policy), Fleet: c,
 	}
-	if s.Stages.With(s.Catalog).FollowsRevisions(s.Policy) {
+	if s.FollowsRevisions(s.Policy) {
 		c.state.Settings.FollowsRevisions = true
 		c.state.Settings.UsesValues = true
 		c.state.Policy.Following.OnlyNewest = false // Each release of the channel is compared with its revisions instead.
@@ -65,20 +65,20 @@ func (s Series) convert() *converter {
 	if resolved, err := PolicyTarget(s.Policy.Spec.Target, s.Catalog); c.state.Policy.OneVersion && err == nil {
 		c.state.Status.HadTarget = HadRollout(s.Policy, resolved)
 	}
-	c.state.Status.InheritedLag = inheritedLags(s.Policy, s.Stages.Policies)
+	c.state.Status.InheritedLag = inheritedLags(s.Policy, s.Policies)
 	if s.After != nil {
 		c.state.After = new(statusOf(s.After))
 	}
-	c.state.OthersRollBack = slices.ContainsFunc(s.Stages.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.IsRollback() && !belongsTo(ro, s.Policy) })
+	c.state.OthersRollBack = slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.IsRollback() && !belongsTo(ro, s.Policy) })
 	c.state.Catalog.Architectures = sync.OnceValue(func() []string { return architecturesFor(s) })
 	c.state.Links = c.links()
-	c.state.Settings.MaxVersions = MaxVersions(s.Policy, s.Stages.Policies)
+	c.state.Settings.MaxVersions = MaxVersions(s.Policy, s.Policies)
 	c.state.InMinorUpgrade = sync.OnceValue(c.inMinorUpgrade)
-	c.state.RunningSince = s.Stages.RunningSince
+	c.state.RunningSince = s.RunningSince
 	for _, f := range s.Followers {
 		c.state.Followers = append(c.state.Followers, followerOf(f))
 	}
-	for _, ro := range s.Rollouts {
+	for _, ro := range s.OwnRollouts {
 		if ro.Spec.Policy.UID == s.Policy.UID {
 			c.state.Rollouts = append(c.state.Rollouts, c.record(ro))
 		}
@@ -90,8 +90,8 @@ func (s Series) convert() *converter {
 func (s Series) state() *release.State { return s.convert().state }
 
 // release returns the State of the Rollout's policy, and the Rollout.
-func (h Hub) release(inv Inventory) (*release.State, *release.Record) {
-	c := h.series(inv).convert()
+func (h Hub) release() (*release.State, *release.Record) {
+	c := h.OwnSeries().convert()
 	return c.state, c.record(h.Rollout)
 }
 
@@ -118,7 +118,7 @@ func (c *converter) Selected() []*release.Workload { return c.selected() }
 
 // Workloads implements release.Fleet.
 func (c *converter) Workloads() []*release.Workload {
-	return c.workloadsOf(c.series.Inventory.Clusters)
+	return c.workloadsOf(c.series.WorkloadClusters)
 }
 
 // Workload implements release.Fleet.

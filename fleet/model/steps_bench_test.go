@@ -32,12 +32,12 @@ func BenchmarkNextSteps5k(b *testing.B) {
 func nightlySeries(clusters int, minAge time.Duration) model.Series {
 	const v, day = "v1.33.4", 24 * time.Hour
 	s := declaredSeries("base", "", fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{osVariable("", "${values.image}")}})
-	first, target := s.Inventory.Clusters[0], &s.Policy.Spec.Target
-	s.Inventory.Clusters, s.Inventory.Repositories = nil, nil
+	first, target := s.WorkloadClusters[0], &s.Policy.Spec.Target
+	s.WorkloadClusters, s.Repositories = nil, nil
 	for i := range clusters {
 		wc := first.DeepCopy()
 		wc.Name, wc.Spec.Cluster.Name, wc.Labels["region"] = fmt.Sprint("c-", i), fmt.Sprint("c", i), []string{"eu", "us"}[i%2]
-		s.Inventory.Clusters = append(s.Inventory.Clusters, wc)
+		s.WorkloadClusters = append(s.WorkloadClusters, wc)
 	}
 	*target = fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "upstream", MinAge: &metav1.Duration{Duration: minAge}}, ClusterAPI: target.ClusterAPI}
 	s.Catalog.Spec.KeepValuesFor = &metav1.Duration{Duration: 60 * day}
@@ -48,14 +48,14 @@ func nightlySeries(clusters int, minAge time.Duration) model.Series {
 		}
 		s.Catalog.Status.Versions = model.WithListed(s.Catalog, nil, now.Add(time.Duration(n-30)*day))
 		if n == 0 {
-			s.Rollouts = []*fleetv1.Rollout{{
+			s.OwnRollouts = []*fleetv1.Rollout{{
 				Name:   "first",
 				Spec:   fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{UID: s.Policy.UID}, Target: s.Target(v), Number: 1, Step: true},
 				Status: fleetv1.RolloutStatus{Phase: fleetv1.RolloutSucceeded, Plan: &fleetv1.RolloutPlan{}, EndedAt: &metav1.Time{Time: now.Add(-day)}},
 			}}
 		}
 	}
-	for _, wc := range s.Inventory.Clusters {
+	for _, wc := range s.WorkloadClusters {
 		wc.Status.Variables = []fleetv1.ClusterVariable{osVariable("", "ami-"+wc.Labels["region"]+"0")}
 	}
 	return s

@@ -43,7 +43,7 @@ func (b *builder) coveredBy(s *fleetv1.FreezeSpec) (all bool, some map[string]bo
 		return true, nil // An invalid scope stops everything (invariant "No implicit widening").
 	}
 	some, covers := map[string]bool{}, coverage(&s.Scope)
-	stageOf := b.hub.stageFinder()
+	stageOf := b.hub.stageFinder(b.hub.Policy)
 	for _, cu := range b.ownUpgrades {
 		stage := stageOf(b.recorded(cu))
 		ofFrozenPolicy := stage != nil && slices.Contains(s.Scope.Policies, stage.Name)

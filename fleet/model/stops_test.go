@@ -62,8 +62,8 @@ func TestAFreezeCoversTheClustersInItsScope(t *testing.T) {
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			h := hubOf(anyTime(), nil, prod, lab, gone)
-			h.Upgrades[2].Spec.WorkloadCluster.UID = "uid of before"
-			h.Upgrades[1].Spec.ManagementCluster, h.Upgrades[2].Spec.ManagementCluster = "mgmt-b", "mgmt-b"
+			h.ClusterUpgrades[2].Spec.WorkloadCluster.UID = "uid of before"
+			h.ClusterUpgrades[1].Spec.ManagementCluster, h.ClusterUpgrades[2].Spec.ManagementCluster = "mgmt-b", "mgmt-b"
 			h.Freezes = []*fleetv1.Freeze{freeze("fleet", "fz", c.scope, func(s *fleetv1.FreezeSpec) { s.Unknown = c.unknown })}
 			var got []string
 			for _, f := range model.Fleet(h).Freezes {

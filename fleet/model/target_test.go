@@ -22,9 +22,9 @@ func planOne(
 	t *testing.T, wc *fleetv1.WorkloadCluster, target fleetv1.Target, upgrade fleetv1.PolicyUpgrade,
 ) plan.Candidate {
 	t.Helper()
-	inv := model.Inventory{
-		Members:  map[string]*fleetv1.ManagementCluster{"mgmt-a": member("mgmt-a", nil)},
-		Clusters: []*fleetv1.WorkloadCluster{wc},
+	inv := model.Snapshot{
+		ManagementClusters: []*fleetv1.ManagementCluster{member("mgmt-a", nil)},
+		WorkloadClusters:   []*fleetv1.WorkloadCluster{wc},
 	}
 	spec := &fleetv1.RolloutPolicySpec{Clusters: fleetv1.ClusterSelection{All: new(true)}, Upgrade: &upgrade}
 	in, err := model.PlanInput(spec, target, inv)

@@ -38,35 +38,33 @@ const (
 )
 
 // Committed returns the hub as it will be right after the plan is committed, before any cluster starts.
-func Committed(h Hub, inv Inventory, p plan.Plan, status fleetv1.RolloutStatus) Hub {
+func Committed(h Hub, p plan.Plan, status fleetv1.RolloutStatus) Hub {
 	h.Rollout = h.Rollout.DeepCopy()
 	h.Rollout.Status = status
-	h.Repositories = inv.Repositories
 	if h.Rollout.IsRollback() {
 		h.Rollout.Status.Plan.KeepsJobs = true
 	}
-	all := Upgrades(h, inv, p)
+	all := Upgrades(h, p)
 	h.Rollout.Status.Artifacts = h.inheritedArtifacts(all)
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		if cu.Spec.Rollout.UID != h.Rollout.UID {
 			all = append(all, cu)
 		}
 	}
-	h.Upgrades = all
-	h.Members, h.WorkloadClusters = inv.Members, inv.Clusters
+	h.ClusterUpgrades = all
 	return h
 }
 
 // Upgrades returns the ClusterUpgrades of a plan in order; those that are not eligible come last.
-func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
-	c := h.series(inv).convert()
+func Upgrades(h Hub, p plan.Plan) []*fleetv1.ClusterUpgrade {
+	c := h.OwnSeries().convert()
 	byID, repos := c.clusters(), c.repositories()
 	var list []*fleetv1.ClusterUpgrade
 	var last int32
-	repairs, policyWaves, artifact := c.state.Repairs(c.record(h.Rollout)), h.policyWaves(inv), artifactNamer(h.Rollout.Spec.Target)
+	repairs, policyWaves, artifact := c.state.Repairs(c.record(h.Rollout)), h.policyWaves(), artifactNamer(h.Rollout.Spec.Target)
 	families := c.series.families(h.Rollout.Spec.Target)
 	newUpgrade := func(id, wave string) *fleetv1.ClusterUpgrade {
-		cu := upgradeOf(h, inv, repos, c.series.WithPublishedImages(byID[id], h.Rollout.Spec.Target), wave)
+		cu := upgradeOf(h, repos, c.series.WithPublishedImages(byID[id], h.Rollout.Spec.Target), wave)
 		cu.Spec.UsualChanges = families.usualChanges(cu.Spec.Variables)
 		cu.Spec.Artifact = artifact(byID[id], cu.Spec.Repository != nil)
 		cu.Spec.Lookup = lookupOf(cu, byID[id])
@@ -101,7 +99,7 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 }
 
 // upgradeOf returns the ClusterUpgrade of a cluster in a wave.
-func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.WorkloadCluster, wave string) *fleetv1.ClusterUpgrade {
+func upgradeOf(h Hub, repos repositoryIndex, wc *fleetv1.WorkloadCluster, wave string) *fleetv1.ClusterUpgrade {
 	ro, settings, repo := h.Rollout, h.Policy.Spec.Settings(), repos.of(wc)
 	target, _ := storableTarget(ro.Spec.Target, wc, repo != nil) // Only an ineligible cluster lacks valid values.
 	cu := &fleetv1.ClusterUpgrade{
@@ -119,7 +117,7 @@ func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.Workload
 			Variables: VariableChanges(target, wc), Repository: upgradeRepository(ro.Spec.Target, wc, repo), Snap: snapTarget(ro.Spec.Target, wc),
 		},
 	}
-	if zone := Zone(wc, inv.Members[wc.Spec.ManagementCluster]); len(zone) <= maxZoneLength {
+	if zone := Zone(wc, h.Members[wc.Spec.ManagementCluster]); len(zone) <= maxZoneLength {
 		cu.Spec.TimeZone = zone
 	}
 	var kubelets []string
@@ -175,7 +173,7 @@ func Versions(kubelets []string) []string {
 
 // OwnUpgrades returns the ClusterUpgrades of the Rollout, in a new slice.
 func OwnUpgrades(h Hub) []*fleetv1.ClusterUpgrade {
-	return slices.DeleteFunc(slices.Clone(h.Upgrades), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.UID != h.Rollout.UID })
+	return slices.DeleteFunc(slices.Clone(h.ClusterUpgrades), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.UID != h.Rollout.UID })
 }
 
 // laterSteps returns the ClusterClasses and templates of the steps after that of a Rollout, if their values are known.

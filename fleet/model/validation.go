@@ -55,8 +55,7 @@ func (s Series) problem(in plan.Input, invalid error) policy.Waiting {
 // revisionsProblem returns why a policy cannot follow revisions. The reason is empty if it can, or does not.
 func (s Series) revisionsProblem() policy.Waiting {
 	const field = "spec.target.follow.revisions: "
-	stages := s.Stages.With(s.Catalog)
-	if !stages.FollowsRevisions(s.Policy) || s.Catalog == nil {
+	if !s.FollowsRevisions(s.Policy) || s.Catalog == nil {
 		return policy.Waiting{}
 	}
 	channel, source := value(s.Policy.Spec.Target.Channel), s.Catalog.Spec.Source
@@ -65,7 +64,7 @@ func (s Series) revisionsProblem() policy.Waiting {
 		return refusal(policy.ReasonInvalid, field+"VersionCatalog %s has source %s, which has no revisions; use source: Snap", s.Catalog.Name, source)
 	case source != "" && risk != "" && risk != "stable":
 		return refusal(policy.ReasonInvalid, field+"source Snap has no revisions of channel %q; use ${minor}-classic/stable", channel)
-	case s.After != nil && !stages.FollowsRevisions(s.After):
+	case s.After != nil && !s.FollowsRevisions(s.After):
 		return refusal(policy.ReasonInvalid, field+"policy %s in follow.after verifies no revisions; set follow.revisions: true there too", s.After.Name)
 	}
 	return policy.Waiting{}

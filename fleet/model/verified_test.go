@@ -34,7 +34,7 @@ func TestAFullListOfVerifiedVersionsIsStableAndKeepsEachMinorVersion(t *testing.
 	}
 	p := &fleetv1.RolloutPolicy{}
 	for pass := range 3 {
-		p.Status.Verified = model.Series{Policy: p, Rollouts: rollouts}.VerifiedForFollowers(now)
+		p.Status.Verified = model.Snapshot{Rollouts: rollouts}.Series(p).VerifiedForFollowers(now)
 		if diff := cmp.Diff(want, p.Status.Verified); diff != "" {
 			t.Fatalf("pass %d (-want +got):\n%s", pass, diff)
 		}

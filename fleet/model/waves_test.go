@@ -81,7 +81,7 @@ func TestPolicyEditsApplyToWavesImmediately(t *testing.T) {
 func TestWavesRequireTheMinApprovalsOfTheirManagementClusters(t *testing.T) {
 	h := hubOf(anyTime(), nil, seen("mgmt-a/shop/a"), seen("mgmt-a/shop/b"), seen("mgmt-a/shop/c"))
 	for i, in := range [][2]string{{"canaries", "mgmt-a"}, {"early", "bank"}, {"early", "mgmt-b"}} {
-		h.Upgrades[i].Spec.Wave, h.Upgrades[i].Spec.ManagementCluster = in[0], in[1]
+		h.ClusterUpgrades[i].Spec.Wave, h.ClusterUpgrades[i].Spec.ManagementCluster = in[0], in[1]
 	}
 	h.Members["bank"], h.Members["mgmt-b"] = member("bank", nil), member("mgmt-b", nil)
 	h.Members["bank"].Spec.MinApprovals, h.Members["mgmt-b"].Spec.MinApprovals = 2, 1
@@ -219,9 +219,9 @@ func TestLimitsCountOtherRollouts(t *testing.T) {
 		cu.Spec.Rollout.UID = "other"
 		return cu
 	}
-	h.Upgrades = append(h.Upgrades,
+	h.ClusterUpgrades = append(h.ClusterUpgrades,
 		other(clusters[0], fleetv1.IntentRun), other(clusters[1], fleetv1.IntentHold), other(clusters[2], fleetv1.IntentWait))
-	h.Upgrades[0].Spec.Intent = fleetv1.IntentRun // The rollout's own clusters are counted separately.
+	h.ClusterUpgrades[0].Spec.Intent = fleetv1.IntentRun // The rollout's own clusters are counted separately.
 	f := model.Fleet(h)
 	want := []policy.Limit{
 		{Max: 3, Elsewhere: map[string]int{"mgmt-a": 2}},

@@ -43,7 +43,7 @@ func TestAClusterWithAWrongImageStaysWithItsWrittenVersion(t *testing.T) {
 				wc.Status.Pools[0].Snap = &fleetv1.SnapStatus{}
 			}
 			s.Policy.Spec.Target = fleetv1.Target{Version: c.target, ClusterAPI: &fleetv1.ClusterAPITarget{}}
-			in, err := model.PlanInput(&s.Policy.Spec, s.Policy.Spec.Target, s.Inventory)
+			in, err := model.PlanInput(&s.Policy.Spec, s.Policy.Spec.Target, s.Snapshot)
 			if err != nil {
 				t.Fatal(err)
 			}

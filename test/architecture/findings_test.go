@@ -18,7 +18,15 @@ var privileges = map[string]struct {
 	instead string
 	files   []string
 }{
-	"builds a Series": {buildsSeries, "call model.Namespace.Series", []string{"fleet/model/series.go"}},
+	"constructs a snapshot": {constructsSnapshot, "read one with fleet/controller/load, or edit a copy of one", []string{
+		"cmd/windlass/input/files.go",
+		"cmd/windlass/input/inventory.go",
+		"fleet/model/hub.go",
+		"fleet/model/series.go",
+		"fleet/model/snapshot.go",
+		"fleet/view/hubstate/read.go",
+		"fleet/view/hubstate/state.go",
+	}},
 	"parses the name of an artifact": {
 		parsesArtifact, "call policy.ParseArtifact or release.SplitArtifact", []string{"policy/artifact_name.go"},
 	},
@@ -86,8 +94,14 @@ func TestOnlyAFewFilesInterpretFailures(t *testing.T) {
 
 func TestPrivilegesAreFound(t *testing.T) {
 	for code, want := range map[string]string{
-		`_ = model.Series{Policy: p}`:            "builds a Series",
-		`_ = model.Series{}`:                     "",
+		`_ = model.Series{Policy: p}`:            "constructs a snapshot",
+		`_ = model.Hub{Rollout: ro}`:             "constructs a snapshot",
+		`_ = &model.Snapshot{}`:                  "constructs a snapshot",
+		`var s model.Snapshot`:                   "constructs a snapshot",
+		`_ = new(model.Snapshot)`:                "constructs a snapshot",
+		`_ = hubstate.State{Policies: all}`:      "constructs a snapshot",
+		`return model.Hub{}, err`:                "",
+		`_ = forecast.Series{Zone: zone}`:        "",
 		`strings.Cut(name, " with ")`:            "parses the name of an artifact",
 		`strings.HasPrefix(cu.Spec.Artifact, v)`: "parses the name of an artifact",
 		`_ = version + " with " + image`:         "",
@@ -117,15 +131,29 @@ func hasNode(file *ast.File, is func(string, ast.Node) bool) bool {
 	return false
 }
 
-func buildsSeries(pkg string, node ast.Node) bool {
-	literal, is := node.(*ast.CompositeLit)
-	if !is || len(literal.Elts) == 0 || lastName(literal.Type) != "Series" {
-		return false
+// constructsSnapshot also finds the zero value of a Snapshot, in which every kind counts as read and empty. That of the types which
+// embed it accompanies errors.
+func constructsSnapshot(pkg string, node ast.Node) bool {
+	nameOf := func(typ ast.Expr) string {
+		if qualified, is := typ.(*ast.SelectorExpr); is {
+			return lastName(qualified.X) + "." + qualified.Sel.Name
+		}
+		if name, is := typ.(*ast.Ident); is {
+			return pkg + "." + name.Name
+		}
+		return ""
 	}
-	if qualified, is := literal.Type.(*ast.SelectorExpr); is {
-		pkg = lastName(qualified.X)
+	const snapshot = "model.Snapshot"
+	switch node := node.(type) {
+	case *ast.CompositeLit:
+		embedsSnapshot := slices.Contains([]string{"model.Hub", "model.Series", "hubstate.State"}, nameOf(node.Type))
+		return nameOf(node.Type) == snapshot || embedsSnapshot && len(node.Elts) > 0
+	case *ast.ValueSpec:
+		return nameOf(node.Type) == snapshot
+	case *ast.CallExpr:
+		return lastName(node.Fun) == "new" && len(node.Args) == 1 && nameOf(node.Args[0]) == snapshot
 	}
-	return pkg == "model"
+	return false
 }
 
 func parsesArtifact(_ string, node ast.Node) bool {

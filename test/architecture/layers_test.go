@@ -27,7 +27,7 @@ var layers = strings.Fields(`
 	fleet/cluster/nodeimage fleet/cluster/obstacle fleet/cluster/workload fleet/cluster/evidence
 	fleet/model/stored fleet/model fleet/model/outcome
 	fleet/remote/member fleet/remote/drive fleet/remote/git fleet/remote/commit
-	fleet/controller/approval fleet/controller/calendar fleet/controller/freeze fleet/controller/catalog fleet/controller/check
+	fleet/controller/load fleet/controller/approval fleet/controller/calendar fleet/controller/freeze fleet/controller/catalog fleet/controller/check
 	fleet/controller/inventory fleet/controller/rollout
 	fleet/controller/upgrade/method fleet/controller/upgrade/inplace fleet/controller/upgrade/replace fleet/controller/upgrade
 	fleet/view/hubstate fleet/view/advice fleet/view/next fleet/view/status fleet/view/metrics fleet/view/notify

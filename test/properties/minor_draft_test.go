@@ -20,6 +20,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -43,7 +44,7 @@ func (f *stagedFleet) offer(versions ...string) {
 }
 
 // drafted returns the output of policy new --minor, with shorter soaks.
-func (f *stagedFleet) drafted(args string, patterns ...string) *input.Objects {
+func (f *stagedFleet) drafted(args string, patterns ...string) *model.Snapshot {
 	f.t.Helper()
 	out := f.want("policy new --minor "+args, patterns...)
 	all, err := input.Read(strings.NewReader(strings.ReplaceAll(out, "soakDuration: 24h", "soakDuration: 10m")), input.Stdin)

@@ -16,8 +16,8 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -80,7 +80,7 @@ func newCalmSeason(t *testing.T) *calmSeason {
 	s.OnChange = s.planOutages
 	s.StartHub()
 	s.Run(time.Minute)
-	s.applyDraft(func(drafted *input.Objects) { drafted.Catalogs[0].Spec.URL = mirror.URL })
+	s.applyDraft(func(drafted *model.Snapshot) { drafted.Catalogs[0].Spec.URL = mirror.URL })
 	virtual.Edit(s.Env, s.catalog, func(c *fleetv1.VersionCatalog) { c.Spec.EndOfLifeURL = mirror.URL + "/dates" })
 	s.lasts = period{s.Clock.Now(), s.Clock.Now().Add(5 * week)}
 	return s

@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -151,7 +152,7 @@ func (s *season) setUp() {
 	}
 	s.StartHub()
 	s.Run(time.Minute)
-	s.applyDraft(func(drafted *input.Objects) {
+	s.applyDraft(func(drafted *model.Snapshot) {
 		for _, c := range drafted.Catalogs {
 			c.Spec.Source = ""
 			c.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.20.0"}} // A catalog without a source must list one.
@@ -163,11 +164,11 @@ func (s *season) setUp() {
 }
 
 // applyDraft creates the output of windlass policy new --follow after an edit, and without the URL of end-of-life dates.
-func (s *season) applyDraft(edit func(*input.Objects)) {
-	inventory := &input.Objects{
-		Members:   virtual.List[*fleetv1.ManagementCluster](s.Env),
-		Clusters:  virtual.List[*fleetv1.WorkloadCluster](s.Env),
-		Calendars: virtual.List[*fleetv1.MaintenanceCalendar](s.Env),
+func (s *season) applyDraft(edit func(*model.Snapshot)) {
+	inventory := &model.Snapshot{
+		ManagementClusters: virtual.List[*fleetv1.ManagementCluster](s.Env),
+		WorkloadClusters:   virtual.List[*fleetv1.WorkloadCluster](s.Env),
+		Calendars:          virtual.List[*fleetv1.MaintenanceCalendar](s.Env),
 	}
 	result, err := draft.Request{Namespace: virtual.Namespace, Follow: true}.Generate(inventory, s.Clock.Now())
 	if err != nil {

@@ -14,8 +14,8 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -142,7 +142,7 @@ func (s *snapSeason) addSnapCluster(tier string, i int) {
 }
 
 // chooseOptions makes the choices that the comments of the draft offer.
-func (s *snapSeason) chooseOptions(drafted *input.Objects) {
+func (s *snapSeason) chooseOptions(drafted *model.Snapshot) {
 	for _, c := range drafted.Catalogs {
 		c.Spec.URL = s.ServeSnapStore(s.tb)
 	}

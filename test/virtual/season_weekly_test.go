@@ -14,8 +14,8 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -49,7 +49,7 @@ func newWeeklySeason(tb testing.TB, seed uint64, patches, perRegion int) *weekly
 	s.OnChange = func(before, after client.Object) { s.promises.observe(before, after, s.Clock.Now(), s.windowOf) }
 	s.StartHub()
 	s.Run(time.Minute)
-	s.applyDraft(func(drafted *input.Objects) {
+	s.applyDraft(func(drafted *model.Snapshot) {
 		drafted.Catalogs[0].Spec.Source = ""
 		drafted.Catalogs[0].Spec.Versions = []fleetv1.ListedVersion{{Version: virtual.InitialVersion}}
 	})

@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/cli"
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -73,7 +74,7 @@ func (t *terminal) windlass(verb string, args ...string) string {
 	return out.stdout
 }
 
-func (t *terminal) parse(manifests string) *input.Objects {
+func (t *terminal) parse(manifests string) *model.Snapshot {
 	all, err := input.Read(strings.NewReader(manifests), input.Stdin)
 	if err != nil {
 		t.fail("%v in\n%s", err, manifests)
@@ -82,7 +83,7 @@ func (t *terminal) parse(manifests string) *input.Objects {
 }
 
 // apply is kubectl apply for new objects.
-func (t *terminal) apply(all *input.Objects) {
+func (t *terminal) apply(all *model.Snapshot) {
 	t.count("kubectl apply")
 	t.Create(slices.Concat(asObjects(all.Catalogs), asObjects(all.Checks), asObjects(all.Calendars), asObjects(all.Policies))...)
 }

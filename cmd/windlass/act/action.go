@@ -4,7 +4,6 @@
 package act
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -138,8 +137,7 @@ func (p *Commands) preview(ctx context.Context, a *fleetv1.RolloutAction) error 
 	if ro == nil { // Only the hub knows whether a deleted one can be restarted.
 		return nil
 	}
-	owner := cmp.Or(s.Policy(p.Namespace, ro.Spec.Policy.Name), &fleetv1.RolloutPolicy{})
-	if why := rollout.Refusal(s.Hub(ro), s.Series(owner), a, p.Now); why != "" {
+	if why := rollout.Refusal(s.Hub(ro), a, p.Now); why != "" {
 		return &RefusedError{why}
 	}
 	return nil

@@ -11,15 +11,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // wrongVersions describes the values that do not name the version of the release where the images before them name their own. It compares
 // a value with the previous one of its name, or, if there is none and the clusters can be read, with their images.
 func (r CatalogRelease) wrongVersions(ctx context.Context, hub client.Reader, old, edited *fleetv1.VersionCatalog, values []fleetv1.ReleaseValue) (all []string) {
-	var fleet *input.Objects
+	var fleet *model.Snapshot
 	for _, value := range values {
 		before := r.previous(old, value)
 		if len(before) == 0 && fleet == nil {

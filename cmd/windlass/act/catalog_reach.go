@@ -13,9 +13,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/controller/load"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 const countTimeout = 30 * time.Second
@@ -52,22 +52,13 @@ func (r CatalogRelease) reach(ctx context.Context, hub client.Reader, c *fleetv1
 	return lines.String(), warnings
 }
 
-func readFleet(ctx context.Context, hub client.Reader, namespace string) (fleet *input.Objects, err error) {
+func readFleet(ctx context.Context, hub client.Reader, namespace string) (*model.Snapshot, error) {
 	ctx, cancel := context.WithTimeout(ctx, countTimeout)
 	defer cancel()
-	fleet = &input.Objects{}
-	if fleet.Policies, err = kube.List[fleetv1.RolloutPolicy](ctx, hub, client.InNamespace(namespace)); err != nil {
-		return nil, err
-	}
-	if fleet.Members, err = kube.List[fleetv1.ManagementCluster](ctx, hub, client.InNamespace(namespace)); err != nil {
-		return nil, err
-	}
-	if fleet.Clusters, err = kube.List[fleetv1.WorkloadCluster](ctx, hub, client.InNamespace(namespace)); err != nil {
-		return nil, err
-	}
-	if slices.ContainsFunc(fleet.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.DeclaredBy.UndoesWrites() }) {
+	fleet, err := load.Snapshot(ctx, hub, namespace, "", model.KindPolicy|model.KindManagementCluster|model.KindWorkloadCluster)
+	if err == nil && slices.ContainsFunc(fleet.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.DeclaredBy.UndoesWrites() }) {
 		// A policy may select those only through their ClusterRepository.
-		fleet.Repositories, err = kube.List[fleetv1.ClusterRepository](ctx, hub, client.InNamespace(namespace))
+		err = load.Into(ctx, hub, &fleet, model.KindRepository)
 	}
-	return fleet, err
+	return &fleet, err
 }

@@ -16,16 +16,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
 )
 
 // Expedite lets the hub read its catalogs, prints a preview, and creates an action for each policy concerned. read returns the
 // objects of the namespace.
-func (p *Commands) Expedite(ctx context.Context, r ExpediteRequest, read func() (*input.Objects, error)) error {
+func (p *Commands) Expedite(ctx context.Context, r ExpediteRequest, read func() (*model.Snapshot, error)) error {
 	if err := r.Check(p.Now); err != nil {
 		return err
 	}

@@ -50,7 +50,7 @@ func (v *preview) addPolicyDelays(s *scope) {
 	if p.Spec.Paused {
 		v.addDelay("policy "+p.Name+" is paused", edit("Remove spec.paused:", "rolloutpolicy", p.Name, p.Namespace)...)
 	}
-	for _, ro := range s.series.Rollouts {
+	for _, ro := range s.series.OwnRollouts {
 		inStep := slices.Contains(p.Status.CurrentRollouts(), ro.Name) && release.SameMinor(ro.Spec.Target.Version, s.version)
 		isHalted := ro.Status.Phase == fleetv1.RolloutHalted && !p.RecoversAutomatically(ro)
 		if inStep && isHalted {
@@ -68,7 +68,7 @@ func (v *preview) addPolicyDelays(s *scope) {
 
 func (v *preview) cannotBeVerified(s *scope) bool {
 	staging := s.series.After
-	if staging == nil || len(clustersOf(v.seriesOf(staging), s.version)) > 0 {
+	if staging == nil || len(clustersOf(v.objects.Series(staging), s.version)) > 0 {
 		return false
 	}
 	return !slices.ContainsFunc(staging.Status.Verified, func(verified fleetv1.VerifiedVersion) bool {
@@ -96,7 +96,7 @@ func (v *preview) addRolloutDelays(step forecast.StepSummary, unfrozen map[strin
 		}
 		// A deferral that ends before the cluster's window delays nothing.
 		earliest := policy.Later(step.StartedAt, timetable.NotBefore(c, step.StartedAt))
-		if wc := clusters[hub.Upgrades[i].Spec.WorkloadCluster.Name]; f.DeferralMax > 0 && model.OwnerDefers(wc, earliest) {
+		if wc := clusters[hub.ClusterUpgrades[i].Spec.WorkloadCluster.Name]; f.DeferralMax > 0 && model.OwnerDefers(wc, earliest) {
 			v.addDelay("the owner of "+c.Path+" defers it", advice.Step{
 				When: "To overrule that, once the canaries have soaked:", Verb: "upgrade-now", Args: []string{step.Policy}, Clusters: []string{c.Path},
 				Flags: []string{"--bypass=deferral"}, Namespace: namespace,

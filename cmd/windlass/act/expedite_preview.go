@@ -15,7 +15,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -59,7 +58,7 @@ func (p *ExpeditePlan) Preview(hubFlags string) string {
 }
 
 // minorUpgrades describes what the actions mean for present and future minor upgrades.
-func (p *ExpeditePlan) minorUpgrades(accepted *input.Objects, hubFlags string) string {
+func (p *ExpeditePlan) minorUpgrades(accepted *model.Snapshot, hubFlags string) string {
 	var notices []draft.Notice
 	var named []string
 	for _, s := range p.ahead {
@@ -81,7 +80,7 @@ func (p *ExpeditePlan) minorUpgrades(accepted *input.Objects, hubFlags string) s
 }
 
 // accepted returns the objects as they are once the hub has accepted the actions.
-func (p *ExpeditePlan) accepted() *input.Objects {
+func (p *ExpeditePlan) accepted() *model.Snapshot {
 	all := *p.objects
 	all.Policies = slices.Clone(all.Policies)
 	for _, spec := range p.Actions {
@@ -121,8 +120,8 @@ func (f policyForecast) unfrozenResults(s *scope) map[string]simulate.ClusterRes
 }
 
 // simulate assumes that approvals are given and pull requests are merged at once.
-func (p *ExpeditePlan) simulate(all *input.Objects, name string) (f policyForecast) {
-	run := func(objects input.Objects) (forecast.SeriesSummary, error) {
+func (p *ExpeditePlan) simulate(all *model.Snapshot, name string) (f policyForecast) {
+	run := func(objects model.Snapshot) (forecast.SeriesSummary, error) {
 		series, err := forecast.NewSeries(&objects, name, p.request.HubNamespace, p.now)
 		if err != nil {
 			return forecast.SeriesSummary{}, err
@@ -236,7 +235,7 @@ func (v *preview) schedule() string {
 func (v *preview) leftOut() string {
 	var found findings.WarningsByText
 	count := 0
-	for _, wc := range slices.SortedFunc(slices.Values(v.objects.Clusters), func(a, b *fleetv1.WorkloadCluster) int { return cmp.Compare(a.Path(), b.Path()) }) {
+	for _, wc := range slices.SortedFunc(slices.Values(v.objects.WorkloadClusters), func(a, b *fleetv1.WorkloadCluster) int { return cmp.Compare(a.Path(), b.Path()) }) {
 		if why := v.whyLeftOut(wc); why != "" {
 			found.Add(wc.Path(), text.WithTimes(why, v.now.UTC()))
 			count++

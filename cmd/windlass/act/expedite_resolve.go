@@ -13,7 +13,6 @@ import (
 
 	"k8s.io/utils/ptr"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -29,7 +28,7 @@ type ExpeditePlan struct {
 
 	request ExpediteRequest
 	now     time.Time
-	objects *input.Objects
+	objects *model.Snapshot
 	scopes  []*scope
 	// ahead has the requested versions to which clusters of a patch policy can get a minor upgrade.
 	ahead []*scope
@@ -49,7 +48,7 @@ type scope struct {
 }
 
 // resolveExpedite looks up the releases in each policy.
-func resolveExpedite(r ExpediteRequest, all *input.Objects, now time.Time) (*ExpeditePlan, error) {
+func resolveExpedite(r ExpediteRequest, all *model.Snapshot, now time.Time) (*ExpeditePlan, error) {
 	for _, name := range r.Policies {
 		switch known := model.ByName(all.Policies); {
 		case known[name] == nil:
@@ -73,7 +72,7 @@ func (p *ExpeditePlan) addScopes(of *fleetv1.RolloutPolicy) (releases []string) 
 		return nil
 	}
 	for _, v := range p.request.Versions {
-		s := newScope(p.seriesOf(of), v)
+		s := newScope(p.objects.Series(of), v)
 		if !p.request.Includes(of) {
 			s.obstacle = "--policy omits policy " + of.Name
 			s.steps = nil
@@ -99,7 +98,7 @@ func (s *scope) isAhead() bool {
 	if t.Follow == nil || t.MinorUpgrade == fleetv1.MinorUpgradeAllow {
 		return false
 	}
-	isLinked := slices.ContainsFunc(s.series.Stages.Policies, func(p *fleetv1.RolloutPolicy) bool {
+	isLinked := slices.ContainsFunc(s.series.Policies, func(p *fleetv1.RolloutPolicy) bool {
 		return slices.Contains(p.Spec.PatchedBy, s.series.Policy.Name) && release.SameMinor(ptr.Deref(p.Spec.Target.Follow, fleetv1.Follow{}).UpTo, s.version)
 	})
 	return isLinked || len(s.previous) > 0
@@ -116,12 +115,6 @@ func after(p *fleetv1.RolloutPolicy) string {
 
 func stagingFirst(a, b *fleetv1.RolloutPolicy) int {
 	return cmp.Or(cmp.Compare(after(a), after(b)), cmp.Compare(a.Name, b.Name))
-}
-
-func (p *ExpeditePlan) seriesOf(of *fleetv1.RolloutPolicy) model.Series {
-	o := p.objects
-	inv := model.Inventory{Members: model.ByName(o.Members), Clusters: o.Clusters, Repositories: o.Repositories, Upgrades: o.Upgrades}
-	return model.Namespace{Inventory: inv, Policies: o.Policies, Catalogs: o.Catalogs, Rollouts: o.Rollouts}.Series(of)
 }
 
 func newScope(series model.Series, requested string) *scope {
@@ -198,7 +191,7 @@ func (s *scope) toExpedite() (releases []string) {
 	if s.obstacle != "" {
 		return nil
 	}
-	for _, ro := range s.series.Rollouts {
+	for _, ro := range s.series.OwnRollouts {
 		if t := ro.Spec.Target; ro.Status.EndedAt == nil && !ro.IsRollback() && t.Version == s.version && !s.series.ValuesChanged(t) {
 			releases = append(releases, model.ReleaseID(t))
 		}

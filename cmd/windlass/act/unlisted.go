@@ -82,7 +82,7 @@ func (u unlistedCluster) explainRollout(of *fleetv1.RolloutPolicy, ro *fleetv1.R
 	}
 	history := u.state.HistoryOf(u.cluster)
 	i := slices.IndexFunc(history, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.UID == ro.UID })
-	behind, _ := model.Behind(u.state.Hub(ro), u.state.Inventory(ro.Namespace)) // The rollout reports an invalid policy.
+	behind, _ := model.Behind(u.state.Hub(ro)) // The rollout reports an invalid policy.
 	switch {
 	case i >= 0 && history[i].Spec.Ineligible != nil:
 		p.printf("Rollout %s omits %s: %s.", ro.Name, path, history[i].Spec.Ineligible.Message)

@@ -20,7 +20,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
-	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
@@ -228,7 +227,7 @@ func (b *board) addStart(s *hubView, page *clusterView, cu *fleetv1.ClusterUpgra
 		page.Conditions = policy.Explain(s.simulated[page.Rollout.Name], cu.Name, b.Now())
 		return
 	}
-	withRuns := &hubstate.State{Objects: s.Objects}
+	withRuns := s.WhatIf(s.Snapshot)
 	withRuns.CheckRuns = runs
 	page.Conditions = policy.Explain(withRuns.Fleet(s.Rollout(cu.Namespace, page.Rollout.Name)), cu.Name, b.Now())
 }

@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -155,10 +154,7 @@ func rolloutLink(namespace, name string) string {
 
 func newFleet(s *hubView, now time.Time) *fleet {
 	f := &fleet{byKey: make(map[clusterKey]*cluster, len(s.WorkloadClusters)), listed: map[listing]bool{}}
-	compared := findings.CompareImage(&input.Objects{
-		Clusters: s.WorkloadClusters, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories,
-		Rollouts: s.Rollouts, Upgrades: s.ClusterUpgrades,
-	})
+	compared := findings.CompareImage(&s.Snapshot)
 	for _, own := range s.status.Clusters {
 		f.byKey[clusterKey{own.Namespace, own.Name}] = &cluster{
 			Namespace: own.Namespace, Path: own.Name, Object: own.Object, Status: own, Release: own.Release.Compared, Image: compared[own.Object],

@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 )
@@ -53,7 +54,7 @@ func (s *hubView) reportNamespace(r *http.Request) string {
 
 // stateWithRecords returns a state of one namespace that the caller may modify. It is not nil if only the records are unreadable.
 func (o Options) stateWithRecords(ctx context.Context, s *hubView, namespace string) (state *hubstate.State, err error) {
-	state = &hubstate.State{Objects: s.Objects}
+	state = s.WhatIf(s.Snapshot)
 	if s.Namespace == "" {
 		if state, err = hubstate.Read(ctx, s.hub, hubstate.Scope{Namespace: namespace, HubNamespace: o.HubNamespace, With: hubstate.Rollouts}); err != nil {
 			return nil, err
@@ -69,7 +70,7 @@ func (o Options) buildReport(r *http.Request, s *hubView) (result history.Report
 		return result, notFound("A simulation has no records.")
 	}
 	state, err := o.stateWithRecords(r.Context(), s, s.reportNamespace(r))
-	if err = cmp.Or(err, s.Unread["VersionCatalog"]); err != nil {
+	if err = cmp.Or(err, s.Err(model.KindCatalog)); err != nil {
 		return result, err
 	}
 	fleet := s.status

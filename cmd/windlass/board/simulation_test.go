@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
 	"github.com/windlass-dev/windlass/test/lenient"
 	"github.com/windlass-dev/windlass/test/snapshot"
@@ -26,10 +26,10 @@ func simulated(t *testing.T) *board {
 		Canaries: fleetv1.Canaries{Names: []string{"mgmt-a/shop/waiting"}}, Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}},
 	}}
 	lenient.Spec(&p.Spec)
-	objects := &input.Objects{
-		Policies: []*fleetv1.RolloutPolicy{p}, Members: in.State().ManagementClusters[:1], Clusters: in.State().WorkloadClusters[3:5],
+	objects := &model.Snapshot{
+		Policies: []*fleetv1.RolloutPolicy{p}, ManagementClusters: in.State().ManagementClusters[:1], WorkloadClusters: in.State().WorkloadClusters[3:5],
 	}
-	objects.Clusters[1].Status.Hold = ""
+	objects.WorkloadClusters[1].Status.Hold = ""
 	series, err := forecast.NewSeries(objects, "", "", noon)
 	if err != nil {
 		t.Fatal(err)

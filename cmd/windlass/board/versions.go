@@ -79,7 +79,7 @@ type catalog struct {
 func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 	f := s.fleet()
 	page := versions{Clusters: len(f.clusters), Shares: first(sharesOf(f.clusters, f.byVersion(), nil), maxLegend), Minors: first(s.minors(b.Now()), maxMinors)}
-	page.Unread.add(s.Unread["VersionCatalog"])
+	page.Unread.add(s.Err(model.KindCatalog))
 	var catalogs []catalog
 	for _, c := range slices.SortedFunc(slices.Values(s.Catalogs), byName) {
 		row := catalog{Name: s.Qualify(c.Namespace, c.Name), Source: cmp.Or(string(c.Spec.Source), "spec.versions")}
@@ -226,10 +226,12 @@ func (s *hubView) imageOf(p *fleetv1.RolloutPolicy, v string) string {
 	if p == nil || v == "" {
 		return ""
 	}
-	c := s.Catalog(p.Namespace, p.Spec.Target.Catalog())
-	if c == nil {
+	published := s.Snapshot // The image is that of the release, whichever clusters have got it or failed with it.
+	published.WorkloadClusters, published.Rollouts, published.ClusterUpgrades = nil, nil, nil
+	series := published.Series(p)
+	if series.Catalog == nil {
 		return ""
 	}
-	newest, _ := model.Namespace{Catalogs: []*fleetv1.VersionCatalog{c}, Policies: s.Series(p).Stages.Policies}.Series(p).Outlook().Newest(v)
+	newest, _ := series.Outlook().Newest(v)
 	return findings.ImageLabel(newest)
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/git"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/fakeapi"
@@ -117,14 +118,14 @@ func TestCommandsReportAFailingCheck(t *testing.T) {
 func writeInventory(t *testing.T, e *virtual.Env, path string) {
 	t.Helper()
 	var out bytes.Buffer
-	objects := &input.Objects{}
+	objects := &model.Snapshot{}
 	for _, mc := range virtual.List[*fleetv1.ManagementCluster](e) {
-		objects.Members = append(objects.Members, mc.DeepCopy())
-		objects.Members[0].SetGroupVersionKind(fleetv1.GroupVersion.WithKind("ManagementCluster"))
+		objects.ManagementClusters = append(objects.ManagementClusters, mc.DeepCopy())
+		objects.ManagementClusters[0].SetGroupVersionKind(fleetv1.GroupVersion.WithKind("ManagementCluster"))
 	}
 	for i, wc := range virtual.List[*fleetv1.WorkloadCluster](e) {
-		objects.Clusters = append(objects.Clusters, wc.DeepCopy())
-		objects.Clusters[i].SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
+		objects.WorkloadClusters = append(objects.WorkloadClusters, wc.DeepCopy())
+		objects.WorkloadClusters[i].SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
 	}
 	if err := errors.Join(show.PrintInventory(&out, "yaml", objects), os.WriteFile(path, out.Bytes(), 0o600)); err != nil {
 		t.Fatal(err)

@@ -13,8 +13,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/internal/program"
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
@@ -54,7 +54,7 @@ func expediteCommand(o *options) *cobra.Command {
 			return err
 		}
 		r.Until = cmp.Or(until, p.Now.Add(defaultDuration))
-		return p.Expedite(ctx, r, func() (*input.Objects, error) {
+		return p.Expedite(ctx, r, func() (*model.Snapshot, error) {
 			return o.inventoryWith(ctx, command.ErrOrStderr(), p.Namespace, r.HubNamespace, hubstate.Rollouts)
 		})
 	})

@@ -110,10 +110,10 @@ func explainOffline(c *cobra.Command, paths []string, name string) error {
 	if warn(c.ErrOrStderr(), objects.Notes); err != nil {
 		return err
 	}
-	if len(objects.Clusters) == 0 {
+	if len(objects.WorkloadClusters) == 0 {
 		return errors.New("the files have no WorkloadCluster; create an inventory with windlass inventory -o yaml")
 	}
-	wc, err := act.WorkloadCluster(name, "the inventory", objects.Clusters)
+	wc, err := act.WorkloadCluster(name, "the inventory", objects.WorkloadClusters)
 	if err != nil {
 		return err
 	}

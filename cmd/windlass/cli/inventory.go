@@ -47,7 +47,7 @@ func inventoryCommand(o *options) *cobra.Command {
 			objects, err := input.CollectInventory(c.Context(), sources, namespace, o.Now().UTC().Truncate(time.Second))
 			progress("")
 			warn(c.ErrOrStderr(), objects.Notes)
-			if len(objects.Members) == 0 {
+			if len(objects.ManagementClusters) == 0 {
 				return err
 			}
 			return errors.Join(show.PrintInventory(c.OutOrStdout(), output, objects), err)

@@ -21,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -93,7 +94,7 @@ func (p *planOptions) print(c *cobra.Command) error {
 	if p.plan.Direct = len(p.contexts) > 0; p.plan.Direct {
 		read = p.direct
 	}
-	if err := p.plan.Run(c.OutOrStdout(), p.Now(), func(namespace string) (*input.Objects, error) { return read(c, namespace) }); err != nil {
+	if err := p.plan.Run(c.OutOrStdout(), p.Now(), func(namespace string) (*model.Snapshot, error) { return read(c, namespace) }); err != nil {
 		return err
 	}
 	warn(c.ErrOrStderr(), checkouts.Unused())
@@ -127,7 +128,7 @@ func (p *planOptions) addCommitFindings(all []forecast.Repository) {
 	}
 }
 
-func (p *planOptions) throughHub(c *cobra.Command, namespace string) (*input.Objects, error) {
+func (p *planOptions) throughHub(c *cobra.Command, namespace string) (*model.Snapshot, error) {
 	objects, err := p.inventoryWith(c.Context(), c.ErrOrStderr(), namespace, p.plan.HubNamespace, hubstate.Rollouts)
 	if err != nil {
 		return nil, err
@@ -137,7 +138,7 @@ func (p *planOptions) throughHub(c *cobra.Command, namespace string) (*input.Obj
 	return objects, err
 }
 
-func (p *planOptions) direct(c *cobra.Command, namespace string) (*input.Objects, error) {
+func (p *planOptions) direct(c *cobra.Command, namespace string) (*model.Snapshot, error) {
 	sources := p.contextSources(p.contexts, p.kubeconfig, p.namespaces)
 	objects, err := input.CollectInventory(c.Context(), sources, cmp.Or(namespace, *p.flags.Namespace, config.FleetNamespace), p.Now())
 	warn(c.ErrOrStderr(), objects.Notes)
@@ -145,12 +146,12 @@ func (p *planOptions) direct(c *cobra.Command, namespace string) (*input.Objects
 }
 
 // inventory reads the objects of a namespace, and the Freezes of the hub's own namespace.
-func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, hubNamespace string) (*input.Objects, error) {
+func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, hubNamespace string) (*model.Snapshot, error) {
 	return o.inventoryWith(ctx, warnings, namespace, hubNamespace, 0)
 }
 
 // inventoryWith also reads optional kinds, if the user may list them.
-func (o *options) inventoryWith(ctx context.Context, warnings io.Writer, namespace, hubNamespace string, with hubstate.Kinds) (*input.Objects, error) {
+func (o *options) inventoryWith(ctx context.Context, warnings io.Writer, namespace, hubNamespace string, with hubstate.Kinds) (*model.Snapshot, error) {
 	hub, given, err := o.hub()
 	if err != nil {
 		return nil, err
@@ -160,7 +161,7 @@ func (o *options) inventoryWith(ctx context.Context, warnings io.Writer, namespa
 	if with != 0 && apierrors.IsForbidden(err) { // the forecast warns if it lacks a Rollout
 		s, err = hubstate.Read(ctx, hub, hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace})
 	}
-	if err = cmp.Or(err, s.Unread["MaintenanceCalendar"], s.Unread["Freeze"]); err != nil {
+	if err = cmp.Or(err, s.Err(model.KindCalendar), s.Err(model.KindFreeze)); err != nil {
 		return nil, withAdvice(fmt.Errorf("reading namespace %q: %w", namespace, err))
 	}
 	if len(s.ManagementClusters) == 0 {
@@ -172,8 +173,5 @@ func (o *options) inventoryWith(ctx context.Context, warnings io.Writer, namespa
 	for _, warning := range s.Warnings() {
 		_, err = io.WriteString(warnings, term.Wrap(term.DefaultWidth, "", "  ", "Warning: "+warning))
 	}
-	return &input.Objects{
-		Policies: s.Policies, Members: s.ManagementClusters, Clusters: s.WorkloadClusters, Calendars: s.Calendars, Checks: s.Checks, Catalogs: s.Catalogs, Freezes: s.Freezes,
-		Rollouts: s.Rollouts, Upgrades: s.ClusterUpgrades, Approvals: s.Approvals, Repositories: s.Repositories,
-	}, err
+	return &s.Snapshot, err
 }

@@ -32,8 +32,8 @@ func newFleet(t *testing.T) *hubServer {
 		}
 	}
 	serve("rolloutpolicies", "RolloutPolicy", objects.Policies)
-	serve("managementclusters", "ManagementCluster", objects.Members)
-	serve("workloadclusters", "WorkloadCluster", objects.Clusters)
+	serve("managementclusters", "ManagementCluster", objects.ManagementClusters)
+	serve("workloadclusters", "WorkloadCluster", objects.WorkloadClusters)
 	serve("maintenancecalendars", "MaintenanceCalendar", objects.Calendars)
 	serve("freezes", "Freeze", objects.Freezes)
 	return h

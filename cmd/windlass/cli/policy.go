@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	k8sversion "github.com/windlass-dev/windlass/policy/version"
@@ -125,7 +126,7 @@ func checkDraftFlags(r draft.Request) error {
 }
 
 // draftInput reads an inventory and its namespace from files, or else from the hub.
-func (o *options) draftInput(c *cobra.Command, paths []string, with hubstate.Kinds) (*input.Objects, string, error) {
+func (o *options) draftInput(c *cobra.Command, paths []string, with hubstate.Kinds) (*model.Snapshot, string, error) {
 	if len(paths) == 0 {
 		_, namespace, err := o.oneNamespace(c)
 		if err != nil {
@@ -138,13 +139,13 @@ func (o *options) draftInput(c *cobra.Command, paths []string, with hubstate.Kin
 	if warn(c.ErrOrStderr(), objects.Notes); err != nil {
 		return nil, "", err
 	}
-	if len(objects.Clusters) == 0 {
+	if len(objects.WorkloadClusters) == 0 {
 		return nil, "", errors.New("the files have no WorkloadCluster; create an inventory with windlass inventory -o yaml")
 	}
-	namespace := cmp.Or(*o.flags.Namespace, objects.Clusters[0].Namespace, config.FleetNamespace)
-	if i := slices.IndexFunc(objects.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return cmp.Or(wc.Namespace, namespace) != namespace }); i >= 0 {
+	namespace := cmp.Or(*o.flags.Namespace, objects.WorkloadClusters[0].Namespace, config.FleetNamespace)
+	if i := slices.IndexFunc(objects.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return cmp.Or(wc.Namespace, namespace) != namespace }); i >= 0 {
 		return nil, "", fmt.Errorf("cluster %s is in namespace %s, not %s; use an inventory of one namespace",
-			objects.Clusters[i].Path(), objects.Clusters[i].Namespace, namespace)
+			objects.WorkloadClusters[i].Path(), objects.WorkloadClusters[i].Namespace, namespace)
 	}
 	return objects, namespace, nil
 }

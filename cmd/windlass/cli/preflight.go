@@ -73,7 +73,7 @@ func preflightCommand(o *options) *cobra.Command {
 	return command
 }
 
-func (p *preflightOptions) fleet(objects *input.Objects) diagnose.Fleet {
+func (p *preflightOptions) fleet(objects *model.Snapshot) diagnose.Fleet {
 	fleet := diagnose.NewFleet(objects, p.Now())
 	if p.to != "" {
 		fleet.To = "v" + strings.TrimPrefix(p.to, "v")
@@ -82,9 +82,9 @@ func (p *preflightOptions) fleet(objects *input.Objects) diagnose.Fleet {
 	return fleet
 }
 
-func (p *preflightOptions) runs(objects *input.Objects, where string) (runs []*diagnose.CheckRun, err error) {
+func (p *preflightOptions) runs(objects *model.Snapshot, where string) (runs []*diagnose.CheckRun, err error) {
 	fleet := p.fleet(objects)
-	clusters, err := p.selected(objects.Clusters, where)
+	clusters, err := p.selected(objects.WorkloadClusters, where)
 	for _, wc := range clusters {
 		u := fleet.Upgrade(wc)
 		p.addObstacles(wc, u)
@@ -149,7 +149,7 @@ func (p *preflightOptions) throughHub(c *cobra.Command, policy []string) error {
 }
 
 // runsOfPolicies checks each cluster that some policies would upgrade.
-func (p *preflightOptions) runsOfPolicies(objects *input.Objects, policies []string, namespace string) (runs []*diagnose.CheckRun, err error) {
+func (p *preflightOptions) runsOfPolicies(objects *model.Snapshot, policies []string, namespace string) (runs []*diagnose.CheckRun, err error) {
 	fleet, upgrades := p.fleet(objects), map[string][]diagnose.Upgrade{}
 	for _, policy := range policies {
 		own, err := fleet.UpgradesOf(policy, namespace)
@@ -160,7 +160,7 @@ func (p *preflightOptions) runsOfPolicies(objects *input.Objects, policies []str
 			upgrades[name] = append(upgrades[name], u)
 		}
 	}
-	planned := slices.DeleteFunc(slices.Clone(objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return len(upgrades[wc.Name]) == 0 })
+	planned := slices.DeleteFunc(slices.Clone(objects.WorkloadClusters), func(wc *fleetv1.WorkloadCluster) bool { return len(upgrades[wc.Name]) == 0 })
 	planned, err = p.selected(planned, "the plan of policy "+strings.Join(policies, ", "))
 	for _, wc := range planned {
 		for _, u := range upgrades[wc.Name] {

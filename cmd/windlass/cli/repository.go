@@ -70,7 +70,7 @@ func (r *repositoryOptions) run(c *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	request := checkout.ConnectRequest{Dir: r.checkout, Namespace: namespace, Clusters: objects.Clusters, Repositories: objects.Repositories, Readers: r.readersOf}
+	request := checkout.ConnectRequest{Dir: r.checkout, Namespace: namespace, Clusters: objects.WorkloadClusters, Repositories: objects.Repositories, Readers: r.readersOf}
 	result, err := request.Draft(c.Context())
 	if err != nil {
 		return err

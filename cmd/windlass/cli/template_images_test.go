@@ -228,7 +228,7 @@ func TestCommandsAcceptAnInventoryWithVariablesThatNoPolicyCanSet(t *testing.T) 
 			"spec: {topology: {classRef: {name: base}, version: v1.33.4, variables: [{name: amiID, value: ami-1}, "+variables+"]}}")
 		_, out, errs := windlass(t, "inventory", "-f", filepath.Join(s.dir, "mgmt.yaml"), "-o", "yaml")
 		objects, err := input.Read(strings.NewReader(out), input.Stdin)
-		if err != nil || !slices.Contains(objects.Members[0].Spec.Variables, "amiID") {
+		if err != nil || !slices.Contains(objects.ManagementClusters[0].Spec.Variables, "amiID") {
 			t.Errorf("%s: want a valid inventory that allows amiID, got %v:\n%s%s", name, err, out, errs)
 		}
 	}

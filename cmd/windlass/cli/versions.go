@@ -79,7 +79,7 @@ func (v *versionsOptions) run(c *cobra.Command) error {
 	switch {
 	case err != nil:
 		return err
-	case len(v.contexts)+len(objects.Clusters)+len(objects.Members) > 0:
+	case len(v.contexts)+len(objects.WorkloadClusters)+len(objects.ManagementClusters) > 0:
 		return v.direct(c, objects, cmp.Or(namespace, config.FleetNamespace))
 	case len(v.paths) > 0 && len(objects.Catalogs) == 0:
 		return errors.New("the files have no WorkloadCluster and no VersionCatalog; create an inventory with windlass inventory -o yaml")
@@ -87,7 +87,7 @@ func (v *versionsOptions) run(c *cobra.Command) error {
 	return v.throughHub(c, objects, namespace)
 }
 
-func (v *versionsOptions) throughHub(c *cobra.Command, objects *input.Objects, namespace string) error {
+func (v *versionsOptions) throughHub(c *cobra.Command, objects *model.Snapshot, namespace string) error {
 	hub, given, err := v.oneNamespace(c)
 	if err != nil {
 		return err
@@ -97,20 +97,17 @@ func (v *versionsOptions) throughHub(c *cobra.Command, objects *input.Objects, n
 	if apierrors.IsForbidden(err) { // The statuses of the policies have most of the evidence.
 		s, err = hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace})
 	}
-	if err = cmp.Or(err, s.Unread["VersionCatalog"]); err != nil {
+	if err = cmp.Or(err, s.Err(model.KindCatalog)); err != nil {
 		return withAdvice(err)
 	}
 	warn(c.ErrOrStderr(), input.Restrict(objects, namespace))
 	onHub := releaseReportOf(s, v.catalog, v.Now())
 	input.ApplyCatalogs(objects, s.Catalogs, v.Now())
-	objects.Clusters = s.WorkloadClusters
-	objects.Merge(&input.Objects{
-		Members: s.ManagementClusters, Policies: s.Policies, Repositories: s.Repositories, Rollouts: s.Rollouts, Upgrades: s.ClusterUpgrades,
-	})
+	objects.Merge(&s.Snapshot)
 	return v.print(c, objects, onHub, term.ForHub("kubectl get", hubFlags(c))+" versioncatalogs -n "+namespace+" lists them")
 }
 
-func (v *versionsOptions) direct(c *cobra.Command, fromFiles *input.Objects, namespace string) error {
+func (v *versionsOptions) direct(c *cobra.Command, fromFiles *model.Snapshot, namespace string) error {
 	sources := v.contextSources(v.contexts, v.kubeconfig, v.namespaces)
 	progress := progressOn(c.ErrOrStderr())
 	progress("Reading management clusters")
@@ -118,11 +115,11 @@ func (v *versionsOptions) direct(c *cobra.Command, fromFiles *input.Objects, nam
 	progress("")
 	warn(c.ErrOrStderr(), append(objects.Notes, input.Restrict(fromFiles, namespace)...))
 	live := map[string]bool{}
-	for _, wc := range objects.Clusters {
+	for _, wc := range objects.WorkloadClusters {
 		live[wc.Path()] = true
 	}
-	fromFiles.Clusters = slices.DeleteFunc(fromFiles.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return live[wc.Path()] })
-	if objects.Merge(fromFiles); unread != nil && len(objects.Clusters) == 0 {
+	fromFiles.WorkloadClusters = slices.DeleteFunc(fromFiles.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return live[wc.Path()] })
+	if objects.Merge(fromFiles); unread != nil && len(objects.WorkloadClusters) == 0 {
 		return unread
 	}
 	input.ApplyCatalogs(objects, nil, v.Now())
@@ -130,7 +127,7 @@ func (v *versionsOptions) direct(c *cobra.Command, fromFiles *input.Objects, nam
 }
 
 // print prints the comparison. ifMissing is the next step if --catalog does not exist.
-func (v *versionsOptions) print(c *cobra.Command, objects *input.Objects, onHub releaseReport, ifMissing string) error {
+func (v *versionsOptions) print(c *cobra.Command, objects *model.Snapshot, onHub releaseReport, ifMissing string) error {
 	catalogs := slices.DeleteFunc(objects.Catalogs, func(vc *fleetv1.VersionCatalog) bool { return cmp.Or(v.catalog, vc.Name) != vc.Name })
 	if v.catalog != "" && len(catalogs) == 0 {
 		return errors.New("--catalog " + v.catalog + " does not exist; " + ifMissing)
@@ -145,7 +142,7 @@ func (v *versionsOptions) print(c *cobra.Command, objects *input.Objects, onHub 
 	warn(c.ErrOrStderr(), append(catalogWarnings(catalogs, v.Now()), unmaintained(catalogs, all.Versions, v.Now())...))
 	if len(v.below) > 0 {
 		all.Versions = slices.DeleteFunc(all.Versions, func(f fleetVersion) bool { return !mayBeBelow(f.Version, v.below) })
-		warn(c.ErrOrStderr(), unreachableWarnings(objects.Members))
+		warn(c.ErrOrStderr(), unreachableWarnings(objects.ManagementClusters))
 	}
 	if v.output == "csv" {
 		return versionsCSV(c.OutOrStdout(), all.Versions)
@@ -161,12 +158,8 @@ func (v *versionsOptions) print(c *cobra.Command, objects *input.Objects, onHub 
 }
 
 // totalsOf counts the clusters of a hub or of files.
-func totalsOf(objects *input.Objects, now time.Time) status.Totals {
-	state := &hubstate.State{
-		ManagementClusters: objects.Members, WorkloadClusters: objects.Clusters, Policies: objects.Policies, Rollouts: objects.Rollouts,
-		ClusterUpgrades: objects.Upgrades, Catalogs: objects.Catalogs, Repositories: objects.Repositories,
-	}
-	all := status.TotalsOf(status.Of(state, now).Clusters)
+func totalsOf(objects *model.Snapshot, now time.Time) status.Totals {
+	all := status.TotalsOf(status.Of(hubstate.New(*objects), now).Clusters)
 	totals := status.Totals{}
 	for _, figure := range []status.Figure{status.FigureClusters, status.FigureBehind, status.FigureAwaitingCorrection, status.FigureBlocked} {
 		totals[figure] = all[figure] // The others need objects that this command does not read.

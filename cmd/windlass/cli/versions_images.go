@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
@@ -31,12 +30,12 @@ type imageGroup struct {
 }
 
 // fleetVersions groups the clusters of one namespace by version, and then by image.
-func fleetVersions(objects *input.Objects, now time.Time) (all []fleetVersion) {
+func fleetVersions(objects *model.Snapshot, now time.Time) (all []fleetVersion) {
 	byPath := map[string]findings.ImageStatus{}
 	for wc, status := range findings.CompareImage(objects) {
 		byPath[wc.Path()] = status
 	}
-	for _, v := range model.FleetVersionsWith(objects.Clusters, objects.Catalogs, findings.ImageOutlooks(objects), now) {
+	for _, v := range model.FleetVersionsWith(objects.WorkloadClusters, objects.Catalogs, objects.Outlooks(), now) {
 		var groups []imageGroup
 		index := map[findings.ImageStatus]int{}
 		for _, path := range v.Clusters {

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
@@ -31,7 +30,7 @@ func policiesByNamespace(s *hubstate.State) map[string][]*fleetv1.RolloutPolicy 
 func (d *Diagnosis) rollbackAccess(s *hubstate.State, hubFlags string) {
 	policies := policiesByNamespace(s)
 	for _, namespace := range slices.Sorted(maps.Keys(policies)) {
-		for _, step := range advice.RollbackAccess(policies[namespace], s.Inventory(namespace), s.ChecksIn(namespace)) {
+		for _, step := range advice.RollbackAccess(s.In(namespace)) {
 			d.Suggestions = append(d.Suggestions, Finding{
 				Message: "management cluster " + step.Args[0] + ": " + step.When + ". To allow that, run", Command: step.Command("", hubFlags),
 			})
@@ -54,8 +53,8 @@ func (d *Diagnosis) outdatedGuards(s *hubstate.State, hubFlags string) {
 
 func findMissingAccess(s *hubstate.State) missingAccess {
 	missing := missingAccess{}
-	for namespace, policies := range policiesByNamespace(s) {
-		for _, step := range advice.MissingAccess(policies, s.Inventory(namespace), s.ChecksIn(namespace)) {
+	for namespace := range policiesByNamespace(s) {
+		for _, step := range advice.MissingAccess(s.In(namespace)) {
 			missing[s.ManagementCluster(namespace, step.Args[0])] = step
 		}
 	}
@@ -69,11 +68,11 @@ func (m missingAccess) reason(s *hubstate.State, wc *fleetv1.WorkloadCluster, po
 	if !found {
 		return Clusters{}
 	}
-	own := model.Inventory{Members: map[string]*fleetv1.ManagementCluster{mc.Name: mc}, Clusters: []*fleetv1.WorkloadCluster{wc}}
-	if repo := s.RepositoryOf(wc); repo != nil {
-		own.Repositories = append(own.Repositories, repo)
-	}
-	if len(advice.MissingAccess(policies, own, s.ChecksIn(wc.Namespace))) == 0 {
+	own := s.Snapshot
+	own.Policies = policies
+	own.ManagementClusters = []*fleetv1.ManagementCluster{mc}
+	own.WorkloadClusters = []*fleetv1.WorkloadCluster{wc}
+	if len(advice.MissingAccess(own.In(wc.Namespace))) == 0 {
 		return Clusters{}
 	}
 	message := "management cluster " + mc.Name + ": " + step.When

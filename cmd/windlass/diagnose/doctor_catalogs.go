@@ -5,20 +5,18 @@ package diagnose
 
 import (
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
 // catalogValues warns of the entries of catalogs and policies that do not have their intended effect.
 func (d *Diagnosis) catalogValues(in *hubstate.State) {
-	objects := &input.Objects{Policies: in.Policies, Members: in.ManagementClusters, Clusters: in.WorkloadClusters, Rollouts: in.Rollouts, Repositories: in.Repositories}
 	var warnings []string
 	for _, c := range in.Catalogs {
-		warnings = append(warnings, findings.Unreached(c, objects)...)
+		warnings = append(warnings, findings.Unreached(c, &in.Snapshot)...)
 	}
 	for _, p := range in.Policies {
 		if len(p.Spec.PatchedBy) == 0 { // A minor upgrade has the entries of its patch policies.
-			warnings = append(warnings, findings.UnmatchedEntries(p, objects)...)
+			warnings = append(warnings, findings.UnmatchedEntries(p, &in.Snapshot)...)
 		}
 	}
 	d.Warnings = append(d.Warnings, shorten(warnings, "entries match nothing or omit staging")...)

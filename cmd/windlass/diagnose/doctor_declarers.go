@@ -23,7 +23,7 @@ var omittedReason = Clusters{
 func (d *Diagnosis) declarers(s *hubstate.State) map[*fleetv1.WorkloadCluster]bool {
 	omitted, policies := map[*fleetv1.WorkloadCluster]bool{}, policiesByNamespace(s)
 	for _, namespace := range slices.Sorted(maps.Keys(policies)) {
-		selection := findings.SelectDeclared(s.Inventory(namespace), policies[namespace]...)
+		selection := findings.SelectDeclared(s.In(namespace), policies[namespace]...)
 		for _, wc := range selection.Omitted {
 			omitted[wc] = true
 		}

@@ -46,7 +46,7 @@ func (d *Diagnosis) nextReleases(in *hubstate.State, now time.Time) {
 		}
 		series := in.Series(p)
 		unplanned := slices.DeleteFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return nextUpgrade(in, wc) != nil })
-		found = append(found, findings.Windows(series, in.CalendarsIn(p.Namespace), now)...)
+		found = append(found, findings.Windows(series, in.In(p.Namespace).Calendars, now)...)
 		found = append(found, findings.Obstacles(series, unplanned, now)...)
 		for _, merge := range findings.Merges(series) {
 			found = append(found, "policy "+in.Qualify(p.Namespace, p.Name)+": "+term.Line(merge))

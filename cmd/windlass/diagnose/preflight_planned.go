@@ -30,7 +30,7 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (map[string]Upgrade, error)
 		return nil, err
 	}
 	p, upgrades := model.ByName(f.objects.Policies)[name], f.planned(rollouts)
-	for _, wc := range f.objects.Clusters {
+	for _, wc := range f.objects.WorkloadClusters {
 		planned, isPlanned := upgrades[wc.Name]
 		follows := p.Spec.Target.Follow != nil && slices.Contains(f.policies[wc], p) && wc.Status.Unsupported == ""
 		var u Upgrade
@@ -42,7 +42,7 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (map[string]Upgrade, error)
 			u = f.upgradeBy(p, wc, f.To)
 		// There is nothing to install today, so the check is for the patch that comes next.
 		case len(rollouts) == 0:
-			patch := findings.Upgrade(f.hub.Series(p), wc, f.now)
+			patch := findings.Upgrade(f.objects.Series(p), wc, f.now)
 			u = Upgrade{Upgrade: patch, ineligible: whyIneligible(patch), Budgets: f.budgetsOf(p)}
 		default:
 			continue
@@ -54,13 +54,13 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (map[string]Upgrade, error)
 }
 
 func (f Fleet) planned(rollouts []*forecast.Rollout) map[string]Upgrade {
-	clusters, upgrades := model.ByName(f.objects.Clusters), map[string]Upgrade{}
+	clusters, upgrades := model.ByName(f.objects.WorkloadClusters), map[string]Upgrade{}
 	for _, r := range rollouts {
 		checks := r.Hub.RolloutChecks()
-		for _, cu := range r.Hub.Upgrades {
+		for _, cu := range r.Hub.ClusterUpgrades {
 			wc, omitted := clusters[cu.Spec.WorkloadCluster.Name], cu.Spec.Ineligible
 			u := Upgrade{
-				Upgrade: model.UpgradeOf(wc, f.hub.Inventory.Members[wc.Spec.ManagementCluster], cu, f.now),
+				Upgrade: model.UpgradeOf(wc, f.members[wc.Spec.ManagementCluster], cu, f.now),
 				NoDrain: model.NoDrain(cu), Budgets: budgetsCheck(checks, cu.Spec.Wave),
 			}
 			switch _, hasEarlier := upgrades[wc.Name]; {
@@ -93,8 +93,10 @@ func (f Fleet) planOf(s model.Series, to string) map[string]*fleetv1.ClusterUpgr
 	target := s.Target(to)
 	target.MinorUpgrade = fleetv1.MinorUpgradeAllow
 	ro := next.Unstored(s.Policy, fleetv1.RolloutSpec{Target: target, Number: 1})
-	if h, err := next.Plan(model.Hub{Rollout: ro, Policy: s.Policy, Calendars: f.objects.Calendars}, s.Inventory, f.now); err == nil {
-		for _, cu := range h.Upgrades {
+	fresh := s.Snapshot
+	fresh.Policies = model.With(fresh.Policies, s.Policy)
+	if h, err := next.Plan(fresh.Hub(ro), f.now); err == nil {
+		for _, cu := range model.OwnUpgrades(h) {
 			f.plans[key][cu.Spec.WorkloadCluster.Name] = cu
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -39,22 +38,21 @@ type Fleet struct {
 	// To is the version that a user has asked about, or empty. HubFlags are added to printed commands.
 	To, HubFlags string
 
-	objects  *input.Objects
-	hub      model.Namespace
+	objects  *model.Snapshot
+	members  map[string]*fleetv1.ManagementCluster
 	policies map[*fleetv1.WorkloadCluster][]*fleetv1.RolloutPolicy
 	plans    map[planKey]map[string]*fleetv1.ClusterUpgrade
 	now      time.Time
 }
 
 // NewFleet finds the policies that select each cluster.
-func NewFleet(o *input.Objects, now time.Time) Fleet {
-	inv := model.Inventory{Members: model.ByName(o.Members), Clusters: o.Clusters, Repositories: o.Repositories}
+func NewFleet(o *model.Snapshot, now time.Time) Fleet {
 	f := Fleet{
-		objects: o, hub: model.Namespace{Inventory: inv, Policies: o.Policies, Catalogs: o.Catalogs}, now: now,
+		objects: o, members: model.ByName(o.ManagementClusters), now: now,
 		policies: map[*fleetv1.WorkloadCluster][]*fleetv1.RolloutPolicy{}, plans: map[planKey]map[string]*fleetv1.ClusterUpgrade{},
 	}
 	for _, p := range o.Policies {
-		series := f.hub.Series(p)
+		series := f.objects.Series(p)
 		clusters := series.Selected()
 		if len(p.Spec.PatchedBy) > 0 {
 			clusters = model.AwaitingMinorUpgrade(series)
@@ -90,9 +88,9 @@ func (f Fleet) Upgrade(wc *fleetv1.WorkloadCluster) Upgrade {
 	if following != nil {
 		return f.upgradeBy(following, wc, to)
 	}
-	u := model.UpgradeOf(wc.DeepCopy(), f.hub.Inventory.Members[wc.Spec.ManagementCluster], nil, f.now)
+	u := model.UpgradeOf(wc.DeepCopy(), f.members[wc.Spec.ManagementCluster], nil, f.now)
 	u.Target = forProvider(wc, to)
-	u.Declared = model.RepositoryOf(f.hub.Inventory.Repositories, wc) != nil
+	u.Declared = model.RepositoryOf(f.objects.Repositories, wc) != nil
 	for _, group := range u.Groups { // The next image is unknown, so a fixed one is only a warning.
 		if source := group.KubeletSource; source != nil && source.Type != fleetv1.KubeletScript {
 			source.Unless = cmp.Or(source.Unless, "the upgrade also changes that image")
@@ -108,7 +106,7 @@ func (f Fleet) UpgradeBy(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) 
 
 // upgradeBy returns the upgrade to a version with the settings of a policy. A minor version stands for its newest release in the catalog.
 func (f Fleet) upgradeBy(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, to string) Upgrade {
-	series := f.hub.Series(p)
+	series := f.objects.Series(p)
 	to = forProvider(wc, cmp.Or(newestRelease(series.Catalog, to), to))
 	planned, missing := findings.UpgradeTo(series, wc, to, f.now)
 	u := Upgrade{Upgrade: planned, ineligible: whyIneligible(planned), Budgets: f.budgetsOf(p)}

@@ -15,8 +15,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -50,7 +50,7 @@ func nextMinor(wc *fleetv1.WorkloadCluster) {
 }
 
 // firstClusters returns who goes first in each rollout of the last policy and of the one that it follows, or the error of the forecast.
-func firstClusters(objects *input.Objects) (first []string) {
+func firstClusters(objects *model.Snapshot) (first []string) {
 	series, err := forecast.NewSeries(objects, objects.Policies[len(objects.Policies)-1].Name, "windlass-system", now)
 	if err != nil {
 		return []string{err.Error()}
@@ -81,7 +81,7 @@ func TestADraftKeepsCanariesForClustersThatItCannotUpgradeYet(t *testing.T) {
 	// Later is the forecast of the same draft, once gitRepository exists and all clusters are eligible.
 	type forecasts struct{ Now, Later []string }
 	for name, tc := range map[string]struct {
-		hub *input.Objects
+		hub *model.Snapshot
 		// version is empty for --follow.
 		version string
 		manual  bool
@@ -141,7 +141,7 @@ func TestADraftKeepsCanariesForClustersThatItCannotUpgradeYet(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			member := tc.hub.Members[0]
+			member := tc.hub.ManagementClusters[0]
 			member.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
 			request := draft.Request{Namespace: "fleet", Follow: tc.version == "", Target: tc.version}
 			text, err := yamlOf(request, tc.hub)
@@ -158,7 +158,7 @@ func TestADraftKeepsCanariesForClustersThatItCannotUpgradeYet(t *testing.T) {
 			}
 			got := forecasts{Now: firstClusters(objects)}
 			objects.Merge(read(t, gitRepository))
-			for _, wc := range objects.Clusters {
+			for _, wc := range objects.WorkloadClusters {
 				wc.Status.Unsupported = ""
 			}
 			got.Later = firstClusters(objects)

@@ -12,7 +12,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -21,8 +20,8 @@ import (
 // A drafted catalog never declares spec.versions, because kubectl apply would replace the list that windlass catalog add maintains.
 
 // fixedPolicy drafts a policy for one version, and a catalog for its node images if it needs one.
-func fixedPolicy(objects *input.Objects, provider capi.Provider, d *draft, now time.Time) (string, error) {
-	d.PausedFor = d.pausedFor(objects.Clusters)
+func fixedPolicy(objects *model.Snapshot, provider capi.Provider, d *draft, now time.Time) (string, error) {
+	d.PausedFor = d.pausedFor(objects.WorkloadClusters)
 	text, err := policyFor(objects, provider, d, now)
 	exists := slices.ContainsFunc(objects.Catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Name == d.Catalog })
 	if err != nil || exists || len(d.Images.Values) == 0 {
@@ -39,7 +38,7 @@ func catalogText(c *fleetv1.VersionCatalog) (string, error) {
 }
 
 // imageCatalogs returns the catalogs from which existing policies take the images of machine templates.
-func imageCatalogs(objects *input.Objects) (all []*fleetv1.VersionCatalog) {
+func imageCatalogs(objects *model.Snapshot) (all []*fleetv1.VersionCatalog) {
 	catalogs := model.ByName(objects.Catalogs)
 	for _, p := range objects.Policies {
 		if c := catalogs[p.Spec.Target.Catalog()]; c != nil && len(p.Spec.Target.ClusterAPI.ImageList()) > 0 {

@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/yaml"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -21,7 +20,7 @@ import (
 
 // canary returns the YAML that selects one planned cluster as the canary. It prefers a label that marks exactly one cluster as
 // non-production, and otherwise names a cluster.
-func (d draft) canary(planned []*fleetv1.WorkloadCluster, objects *input.Objects, labels []valueCount) string {
+func (d draft) canary(planned []*fleetv1.WorkloadCluster, objects *model.Snapshot, labels []valueCount) string {
 	if planned = withoutHosts(planned, objects); len(planned) == 0 {
 		return fallbackCanaries(objects)
 	}
@@ -45,8 +44,8 @@ const (
 
 // fallbackCanaries returns the canaries of a draft that can upgrade only clusters that run Cluster API or the hub. Other clusters may
 // become eligible, so they keep canaries enabled. Naming one of them would block the plan until then.
-func fallbackCanaries(objects *input.Objects) string {
-	if len(withoutHosts(objects.Clusters, objects)) > 0 {
+func fallbackCanaries(objects *model.Snapshot) string {
+	if len(withoutHosts(objects.WorkloadClusters, objects)) > 0 {
 		return futureCanaries
 	}
 	return onlyHosts
@@ -55,8 +54,8 @@ func fallbackCanaries(objects *input.Objects) string {
 // hasCanaries reports whether the chosen canaries are enabled.
 func (d draft) hasCanaries() bool { return d.Canaries != onlyHosts }
 
-func withoutHosts(clusters []*fleetv1.WorkloadCluster, objects *input.Objects) []*fleetv1.WorkloadCluster {
-	hosts := model.NewHosts(model.ByName(objects.Members))
+func withoutHosts(clusters []*fleetv1.WorkloadCluster, objects *model.Snapshot) []*fleetv1.WorkloadCluster {
+	hosts := model.NewHosts(model.ByName(objects.ManagementClusters))
 	return slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return hosts.Role(wc) != "" })
 }
 
@@ -73,9 +72,9 @@ func leastCritical(clusters []*fleetv1.WorkloadCluster) *fleetv1.WorkloadCluster
 
 // withoutWorkloadAccess returns the management clusters whose registrations keep checks from reading some of the clusters, even after the
 // draft's register command.
-func withoutWorkloadAccess(objects *input.Objects) (names []string) {
-	members := count(objects.Clusters, memberOf)
-	for _, mc := range objects.Members {
+func withoutWorkloadAccess(objects *model.Snapshot) (names []string) {
+	members := count(objects.WorkloadClusters, memberOf)
+	for _, mc := range objects.ManagementClusters {
 		hasClusters := slices.ContainsFunc(members, func(m valueCount) bool { return m.name == mc.Name })
 		if hasClusters && !advice.GetsReadByDefault(mc) && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) {
 			names = append(names, mc.Name)

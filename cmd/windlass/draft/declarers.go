@@ -7,14 +7,13 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // preferSelected removes the clusters that the draft omits because a tool keeps applying them, unless that would leave none. The policy
 // selects those as soon as a ClusterRepository declares them, and must have its canary by then.
-func (d draft) preferSelected(clusters []*fleetv1.WorkloadCluster, objects *input.Objects) []*fleetv1.WorkloadCluster {
+func (d draft) preferSelected(clusters []*fleetv1.WorkloadCluster, objects *model.Snapshot) []*fleetv1.WorkloadCluster {
 	selected := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return d.omits(wc, objects) })
 	if len(selected) == 0 {
 		return clusters
@@ -22,7 +21,7 @@ func (d draft) preferSelected(clusters []*fleetv1.WorkloadCluster, objects *inpu
 	return selected
 }
 
-func (d draft) omits(wc *fleetv1.WorkloadCluster, objects *input.Objects) bool {
+func (d draft) omits(wc *fleetv1.WorkloadCluster, objects *model.Snapshot) bool {
 	return d.ReplacesMachines() && wc.Status.DeclaredBy.UndoesWrites() && model.RepositoryOf(objects.Repositories, wc) == nil
 }
 

@@ -128,7 +128,7 @@ func TestADraftAsksForNoWorkloadAccessThatUpgradesInclude(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			objects := hub(replaced("a"))
-			objects.Members[0].Spec = tc.registration
+			objects.ManagementClusters[0].Spec = tc.registration
 			result, err := draft.Request{Namespace: "fleet", Follow: true}.Generate(objects, now)
 			if err != nil {
 				t.Fatal(err)

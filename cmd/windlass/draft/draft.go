@@ -23,6 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -124,7 +125,7 @@ type Result struct {
 type Step struct{ Reason, Command string }
 
 // Generate is Draft with its warnings.
-func (r Request) Generate(objects *input.Objects, now time.Time) (Result, error) {
+func (r Request) Generate(objects *model.Snapshot, now time.Time) (Result, error) {
 	manifest, calendars, err := r.calendar(objects.Calendars)
 	if err := cmp.Or(err, r.checkCatalog(objects.Catalogs)); err != nil {
 		return Result{}, err
@@ -140,45 +141,45 @@ func (r Request) Generate(objects *input.Objects, now time.Time) (Result, error)
 	}
 	result.YAML += manifest
 	result.Warnings = append(result.Warnings, r.zoneWarnings(objects)...)
-	result.ClassChanges = classChanges(objects.Clusters)
+	result.ClassChanges = classChanges(objects.WorkloadClusters)
 	result.WithoutWorkloadAccess = withoutWorkloadAccess(objects)
 	drafted, err := input.Read(strings.NewReader(result.YAML), input.Stdin)
 	if err != nil {
 		return result, err
 	}
-	result.Risks = append(result.Risks, guessedCanaries(drafted.Policies, objects.Clusters)...)
-	selection := findings.SelectDeclared(registeredInventory(objects), drafted.Policies...)
+	result.Risks = append(result.Risks, guessedCanaries(drafted.Policies, objects.WorkloadClusters)...)
+	selection := findings.SelectDeclared(input.Unregistered(*objects), drafted.Policies...)
 	result.OtherClients = r.otherClients(selection)
-	result.Steps = slices.Concat(r.registrations(drafted.Policies, selection.Declared(), objects.Checks), result.Steps)
+	result.Steps = slices.Concat(r.registrations(selection.Declared()), result.Steps)
 	return result, nil
 }
 
 // policyFor completes the draft for the clusters of one group.
-func policyFor(objects *input.Objects, provider capi.Provider, d *draft, now time.Time) (string, error) {
-	name, namespace, kubelets := d.Name, d.Namespace, count(objects.Clusters, kubeletsOf)
-	if supported := count(slices.DeleteFunc(slices.Clone(objects.Clusters), unsupported), kubeletsOf); len(supported) > 0 {
+func policyFor(objects *model.Snapshot, provider capi.Provider, d *draft, now time.Time) (string, error) {
+	name, namespace, kubelets := d.Name, d.Namespace, count(objects.WorkloadClusters, kubeletsOf)
+	if supported := count(slices.DeleteFunc(slices.Clone(objects.WorkloadClusters), unsupported), kubeletsOf); len(supported) > 0 {
 		kubelets = supported
 	}
 	current, err := d.commonVersion(kubelets)
 	if err != nil {
 		return "", err
 	}
-	labels := slices.DeleteFunc(count(objects.Clusters, labelsOf), func(label valueCount) bool { return label.count == len(objects.Clusters) })
-	d.Clusters = d.Selection.text(objects.Clusters)
+	labels := slices.DeleteFunc(count(objects.WorkloadClusters, labelsOf), func(label valueCount) bool { return label.count == len(objects.WorkloadClusters) })
+	d.Clusters = d.Selection.text(objects.WorkloadClusters)
 	d.Windows = d.windowsField(objects)
 	choose := d.chooseTarget
 	if d.Following != nil {
 		choose = d.chooseCanaries
 	}
 	if err := choose(objects, provider, current, labels, now); err != nil {
-		if refused := refusedClasses(objects.Clusters); refused != "" {
+		if refused := refusedClasses(objects.WorkloadClusters); refused != "" {
 			return "", fmt.Errorf("%w\n%s", err, refused)
 		}
 		return "", err
 	}
 	d.Name = cmp.Or(name, d.Name)
 	d.Catalog = cmp.Or(d.Catalog, d.Name+"-images")
-	d.TargetComment = d.explainTarget(objects.Clusters)
+	d.TargetComment = d.explainTarget(objects.WorkloadClusters)
 	if slices.ContainsFunc(objects.Policies, func(p *fleetv1.RolloutPolicy) bool { return p.Name == d.Name }) {
 		return "", term.HubError(func(flags string) string {
 			return fmt.Sprintf("namespace %s already has a RolloutPolicy %s; choose another name: %s", namespace, d.Name,
@@ -251,7 +252,7 @@ func (d draft) parse() (*fleetv1.RolloutPolicy, error) {
 }
 
 // plan returns the clusters that the policy would upgrade, in order.
-func (d draft) plan(objects *input.Objects, now time.Time) ([]*fleetv1.WorkloadCluster, error) {
+func (d draft) plan(objects *model.Snapshot, now time.Time) ([]*fleetv1.WorkloadCluster, error) {
 	d.Images = findings.ImageTarget{} // Their values are not published yet.
 	p, err := d.parse()
 	if err != nil {
@@ -265,7 +266,7 @@ func (d draft) plan(objects *input.Objects, now time.Time) ([]*fleetv1.WorkloadC
 		return nil, err
 	}
 	byID := map[string]*fleetv1.WorkloadCluster{}
-	for _, wc := range objects.Clusters {
+	for _, wc := range objects.WorkloadClusters {
 		byID[wc.Name] = wc
 	}
 	var planned []*fleetv1.WorkloadCluster

@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
@@ -38,10 +39,10 @@ func cluster(name, kubelet, release string, labels map[string]string) *fleetv1.W
 	}
 }
 
-func hub(clusters ...*fleetv1.WorkloadCluster) *input.Objects {
-	return &input.Objects{
-		Members:  []*fleetv1.ManagementCluster{{Namespace: "fleet", Name: "mgmt-eu"}},
-		Clusters: clusters,
+func hub(clusters ...*fleetv1.WorkloadCluster) *model.Snapshot {
+	return &model.Snapshot{
+		ManagementClusters: []*fleetv1.ManagementCluster{{Namespace: "fleet", Name: "mgmt-eu"}},
+		WorkloadClusters:   clusters,
 	}
 }
 
@@ -53,7 +54,7 @@ func TestDraftCanBePlannedWithoutEdits(t *testing.T) {
 		return map[string]string{"tier": tier, "region": region, "fleet.windlass.dev/management-cluster": "mgmt-eu", "gpu": "true"}
 	}
 	for name, tc := range map[string]struct {
-		hub *input.Objects
+		hub *model.Snapshot
 		// first is the cluster that goes first.
 		first string
 	}{
@@ -110,7 +111,7 @@ func TestPolicyExplainsWhyItCannotCreateADraft(t *testing.T) {
 	taken := hub(cluster("eu-1", "v1.33.4", "unknown", nil))
 	taken.Policies = []*fleetv1.RolloutPolicy{{Namespace: "fleet", Name: "k8s-1-33"}}
 	for name, tc := range map[string]struct {
-		hub            *input.Objects
+		hub            *model.Snapshot
 		name, wantText string
 	}{
 		"no cluster":           {hub(), "", "windlass doctor -n fleet to find the cause"},
@@ -132,7 +133,7 @@ func TestPolicyExplainsWhyItCannotCreateADraft(t *testing.T) {
 	}
 }
 
-func yamlOf(r draft.Request, objects *input.Objects) (string, error) {
+func yamlOf(r draft.Request, objects *model.Snapshot) (string, error) {
 	result, err := r.Generate(objects, now)
 	return result.YAML, err
 }

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -48,8 +47,8 @@ type follower struct {
 func (d draft) TimesOut() bool { return d.Following.After != "" && d.hasCanaries() }
 
 // policies drafts one policy for a distribution, or one for each of its stages, and a catalog unless there is one.
-func (f *follower) policies(objects *input.Objects, provider capi.Provider, d *draft, now time.Time) (string, error) {
-	base := following{InPlace: slices.ContainsFunc(objects.Clusters, model.SupportsInPlace)}
+func (f *follower) policies(objects *model.Snapshot, provider capi.Provider, d *draft, now time.Time) (string, error) {
+	base := following{InPlace: slices.ContainsFunc(objects.WorkloadClusters, model.SupportsInPlace)}
 	if provider.ChoosesPatch && !base.InPlace {
 		why := cmp.Or(managedScope[provider.Name], "the "+provider.Name+" provider ignores the patch number of a version")
 		return "", fmt.Errorf("%s; omit --follow to draft a minor upgrade", why)
@@ -68,7 +67,7 @@ func (f *follower) policies(objects *input.Objects, provider capi.Provider, d *d
 	var texts []string
 	for _, s := range withHostsLast(stagesOf(objects, *d, base)) {
 		some := *objects
-		some.Clusters = s.clusters
+		some.WorkloadClusters = s.clusters
 		if err := s.waitFor(d, objects, now); err != nil {
 			return "", err
 		}
@@ -112,7 +111,7 @@ func minorOf(wc *fleetv1.WorkloadCluster) map[string]int {
 }
 
 // chooseCanaries picks a cluster in each minor version, among the clusters that a future patch could upgrade.
-func (d *draft) chooseCanaries(objects *input.Objects, provider capi.Provider, _ version.Version, _ []valueCount, now time.Time) error {
+func (d *draft) chooseCanaries(objects *model.Snapshot, provider capi.Provider, _ version.Version, _ []valueCount, now time.Time) error {
 	d.Provider = provider
 	if err := d.findObstacles(objects, now); err != nil {
 		return err
@@ -120,7 +119,7 @@ func (d *draft) chooseCanaries(objects *input.Objects, provider capi.Provider, _
 	var canaries []*fleetv1.WorkloadCluster
 	var rejected error
 	eligible := false
-	for _, minor := range count(objects.Clusters, minorOf) {
+	for _, minor := range count(objects.WorkloadClusters, minorOf) {
 		trial := draft{Namespace: d.Namespace, Target: minor.name + ".999" + provider.Build.First, Windows: anyTime}
 		trial.setTarget(provider, trial.Target, d.Following.InPlace)
 		planned, err := trial.plan(objects, now)

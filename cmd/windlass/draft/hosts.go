@@ -10,7 +10,6 @@ import (
 	"strconv"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
@@ -28,10 +27,10 @@ type written struct {
 }
 
 // record adds a complete policy to those of its group.
-func (d draft) record(objects *input.Objects) {
-	others := withoutHosts(objects.Clusters, objects)
+func (d draft) record(objects *model.Snapshot) {
+	others := withoutHosts(objects.WorkloadClusters, objects)
 	testers := slices.DeleteFunc(slices.Clone(others), func(wc *fleetv1.WorkloadCluster) bool { return !d.canStart(wc) || d.omits(wc, objects) })
-	*d.group = append(*d.group, written{d, objects.Clusters, others, testers})
+	*d.group = append(*d.group, written{d, objects.WorkloadClusters, others, testers})
 }
 
 // fitness is how well a policy can try the releases of a host.
@@ -91,9 +90,9 @@ func (p written) leaderOf(host *fleetv1.WorkloadCluster, all []written) (name st
 }
 
 // orderHosts returns the leaders by the name of their WorkloadCluster, and warnings about the hosts that go first or wait for a user.
-func orderHosts(all []written, objects *input.Objects) (leaders map[string]string, risks []string) {
+func orderHosts(all []written, objects *model.Snapshot) (leaders map[string]string, risks []string) {
 	var found findings.WarningsByText
-	hosts := model.NewHosts(model.ByName(objects.Members))
+	hosts := model.NewHosts(model.ByName(objects.ManagementClusters))
 	leaders = map[string]string{}
 	for _, p := range all {
 		for _, wc := range p.clusters {

@@ -37,10 +37,10 @@ func withSource(source fleetv1.KubeletSource) func(*fleetv1.WorkloadCluster) {
 // order describes each policy as "name: clusters", with its canaries and what it waits for.
 func order(t *testing.T, result draft.Result, clusters []*fleetv1.WorkloadCluster) (all []string) {
 	t.Helper()
-	inventory := model.Inventory{Members: model.ByName(hub().Members), Clusters: clusters}
+	inventory := model.Snapshot{ManagementClusters: hub().ManagementClusters, WorkloadClusters: clusters}
 	for _, p := range read(t, result.YAML).Policies {
 		words := []string{p.Name + ":"}
-		for _, wc := range (model.Series{Policy: p, Inventory: inventory}).Selected() {
+		for _, wc := range inventory.Series(p).Selected() {
 			words = append(words, wc.Spec.Cluster.Name)
 		}
 		text := strings.Join(words, " ")

@@ -13,10 +13,11 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
-func read(t *testing.T, text string) *input.Objects {
+func read(t *testing.T, text string) *model.Snapshot {
 	t.Helper()
 	objects, err := input.Read(strings.NewReader(text), input.Stdin)
 	if err != nil {
@@ -54,7 +55,7 @@ func TestTheDraftForOneKindOfClusterHasAtMost35Lines(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			objects := hub()
 			for i := range 40 {
-				objects.Clusters = append(objects.Clusters, newCluster(fmt.Sprint("eu-", i+1)))
+				objects.WorkloadClusters = append(objects.WorkloadClusters, newCluster(fmt.Sprint("eu-", i+1)))
 			}
 			for _, r := range []draft.Request{{Follow: true}, {Target: "v1.34.2"}} {
 				r.Namespace = "fleet"
@@ -96,9 +97,9 @@ func TestNamesThatYAMLWouldMisreadAreQuoted(t *testing.T) {
 	}
 }
 
-func hubIn(namespace string, wc *fleetv1.WorkloadCluster) *input.Objects {
+func hubIn(namespace string, wc *fleetv1.WorkloadCluster) *model.Snapshot {
 	objects := hub(wc)
-	objects.Members[0].Namespace = namespace
+	objects.ManagementClusters[0].Namespace = namespace
 	wc.Namespace = namespace
 	return objects
 }

@@ -16,7 +16,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -45,8 +44,8 @@ type MinorRequest struct {
 // drafter has the state of one request.
 type drafter struct {
 	MinorRequest
-	objects   *input.Objects
-	namespace model.Namespace
+	objects   *model.Snapshot
+	namespace model.Snapshot
 	except    []labels.Selector
 	// unfinished has the minor upgrades that have started, by the name of their WorkloadCluster.
 	unfinished map[string]fleetv1.MinorUpgradeRecord
@@ -56,7 +55,7 @@ type drafter struct {
 }
 
 // MinorPolicy returns one policy for each policy that follows patches, together with those that follow it.
-func MinorPolicy(r MinorRequest, all *input.Objects) (Result, error) {
+func MinorPolicy(r MinorRequest, all *model.Snapshot) (Result, error) {
 	d, err := newDrafter(r, all)
 	if err != nil {
 		return Result{}, err
@@ -89,13 +88,13 @@ func MinorPolicy(r MinorRequest, all *input.Objects) (Result, error) {
 	return d.result, nil
 }
 
-func newDrafter(r MinorRequest, all *input.Objects) (*drafter, error) {
+func newDrafter(r MinorRequest, all *model.Snapshot) (*drafter, error) {
 	target, err := term.ParseVersion("--minor", r.Version)
 	if err != nil {
 		return nil, err
 	}
 	r.Version = target
-	d := &drafter{MinorRequest: r, objects: all, namespace: namespaceOf(all)}
+	d := &drafter{MinorRequest: r, objects: all, namespace: *all}
 	d.namespace.Catalogs = nil
 	for _, c := range all.Catalogs { // One in a file has no status.
 		c = c.DeepCopy()
@@ -104,11 +103,6 @@ func newDrafter(r MinorRequest, all *input.Objects) (*drafter, error) {
 	}
 	d.unfinished = d.namespace.UnfinishedMinorUpgrades()
 	return d, d.parseExceptions()
-}
-
-func namespaceOf(all *input.Objects) model.Namespace {
-	inv := model.Inventory{Members: model.ByName(all.Members), Clusters: all.Clusters, Repositories: all.Repositories, Upgrades: all.Upgrades}
-	return model.Namespace{Inventory: inv, Policies: all.Policies, Catalogs: all.Catalogs, Rollouts: all.Rollouts}
 }
 
 func (d *drafter) isFixed() bool { return !version.OnlyMinor(d.Version) }

@@ -39,7 +39,7 @@ func (d *drafter) parseExceptions() error {
 }
 
 func (d *drafter) matching(s labels.Selector) []*fleetv1.WorkloadCluster {
-	return slices.DeleteFunc(slices.Clone(d.objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return !s.Matches(labels.Set(wc.Labels)) })
+	return slices.DeleteFunc(slices.Clone(d.objects.WorkloadClusters), func(wc *fleetv1.WorkloadCluster) bool { return !s.Matches(labels.Set(wc.Labels)) })
 }
 
 func (d *drafter) staysBehind(wc *fleetv1.WorkloadCluster) bool {

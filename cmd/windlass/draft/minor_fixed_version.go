@@ -140,7 +140,9 @@ func (d *drafter) setWindows(p *fleetv1.RolloutPolicy, stages []*minorStage) (co
 		}
 	}
 	spec.CalendarsByCluster = distinct(spec.CalendarsByCluster)
-	if uncovered := d.namespace.Series(p).WithoutCalendar(slices.Concat(d.objects.Calendars, copies)); len(uncovered) > 0 {
+	withCopies := d.namespace
+	withCopies.Calendars = slices.Concat(d.objects.Calendars, copies)
+	if uncovered := withCopies.Series(p).WithoutCalendar(); len(uncovered) > 0 {
 		return nil, fmt.Errorf("the policies have different windows, and no calendar selects %s", policy.JoinNames(pathsOf(uncovered)))
 	}
 	if len(limited) < len(stages) && len(spec.Calendars) > 0 {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 func object(kind, metadata, body string) string {
@@ -40,7 +41,7 @@ func stage(tier, follow, calendars string) string {
   clusters: {selector: {matchLabels: {tier: %[1]s}}}, canaries: {names: [m/shop/%[1]s-eu]}}`, tier, follow, calendars))
 }
 
-func readObjects(t *testing.T, text string) *input.Objects {
+func readObjects(t *testing.T, text string) *model.Snapshot {
 	t.Helper()
 	objects, err := input.Read(strings.NewReader(text), input.Stdin)
 	if err != nil {

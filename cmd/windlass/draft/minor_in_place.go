@@ -35,7 +35,7 @@ func (d *drafter) addDrainSteps(spec *fleetv1.RolloutPolicySpec, f *fleet) {
 
 // drainAccess returns the arguments of windlass register for each management cluster in which the hub may not drain one of some clusters.
 func (d *drafter) drainAccess(clusters []*fleetv1.WorkloadCluster) (all []string) {
-	for _, mc := range d.objects.Members {
+	for _, mc := range d.objects.ManagementClusters {
 		isElsewhere := func(wc *fleetv1.WorkloadCluster) bool { return wc.Spec.ManagementCluster != mc.Name }
 		canDrain := mc.Spec.Engine == fleetv1.EngineAgent || ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).Drain
 		if canDrain || len(slices.DeleteFunc(slices.Clone(clusters), isElsewhere)) == 0 {
@@ -44,7 +44,7 @@ func (d *drafter) drainAccess(clusters []*fleetv1.WorkloadCluster) (all []string
 		args := mc.Name + " --member-context=… --drain"
 		if len(mc.Spec.Namespaces) == 0 { // register grants access to Secrets only with this flag.
 			namespaces := map[string]bool{}
-			for _, wc := range slices.DeleteFunc(slices.Clone(d.objects.Clusters), isElsewhere) {
+			for _, wc := range slices.DeleteFunc(slices.Clone(d.objects.WorkloadClusters), isElsewhere) {
 				namespaces[wc.Spec.Cluster.Namespace] = true
 			}
 			args += " --namespaces=" + strings.Join(slices.Sorted(maps.Keys(namespaces)), ",")

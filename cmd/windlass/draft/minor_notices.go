@@ -13,7 +13,6 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -72,7 +71,7 @@ func lastFixes(policies []*fleetv1.RolloutPolicy, to string) (last fixes) {
 
 // patchPolicies returns the policies named in patchedBy.
 func patchPolicies(s model.Series) []*fleetv1.RolloutPolicy {
-	return slices.DeleteFunc(slices.Clone(s.Stages.Policies), func(p *fleetv1.RolloutPolicy) bool { return !slices.Contains(s.Policy.Spec.PatchedBy, p.Name) })
+	return slices.DeleteFunc(slices.Clone(s.Policies), func(p *fleetv1.RolloutPolicy) bool { return !slices.Contains(s.Policy.Spec.PatchedBy, p.Name) })
 }
 
 func nameFix(minor, namespace string) advice.Step {
@@ -80,10 +79,9 @@ func nameFix(minor, namespace string) advice.Step {
 }
 
 // AfterExpedite returns what some expedited versions mean for the minor upgrades of a namespace. Its policies have them in status.fixes.
-func AfterExpedite(all *input.Objects, versions []string) (notices []Notice) {
-	n := namespaceOf(all)
+func AfterExpedite(all *model.Snapshot, versions []string) (notices []Notice) {
 	for _, p := range all.Policies {
-		series := n.Series(p)
+		series := all.Series(p)
 		if len(model.AwaitingMinorUpgrade(series)) == 0 {
 			continue
 		}
@@ -93,7 +91,7 @@ func AfterExpedite(all *input.Objects, versions []string) (notices []Notice) {
 			message := fmt.Sprintf("The minor upgrade %s pauses until you name a release of %s, because it could remove the fix of %s", p.Name, minor, versionOf(last.patch))
 			notices = append(notices, Notice{message, []advice.Step{nameFix(minor, p.Namespace)}})
 		case !slices.Contains(versions, versionOf(last.named)):
-		case slices.ContainsFunc(series.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.Status.EndedAt == nil && hasFix(ro.Spec.Target, last.named) }):
+		case slices.ContainsFunc(series.OwnRollouts, func(ro *fleetv1.Rollout) bool { return ro.Status.EndedAt == nil && hasFix(ro.Spec.Target, last.named) }):
 			notices = append(notices, Notice{Message: "The minor upgrade " + p.Name + " continues, because its release has the fix"})
 		default:
 			notices = append(notices, Notice{Message: fmt.Sprintf("The minor upgrade %s waits for %s or a later release. It keeps its minAge, soaks and windows, "+
@@ -101,7 +99,7 @@ func AfterExpedite(all *input.Objects, versions []string) (notices []Notice) {
 		}
 	}
 	for _, ro := range all.Rollouts {
-		notices = append(notices, fixedRisks(n, ro)...)
+		notices = append(notices, fixedRisks(*all, ro)...)
 	}
 	return notices
 }
@@ -132,9 +130,9 @@ func ReadRisks(ctx context.Context, hub client.Client, rollouts []*fleetv1.Rollo
 	if err != nil {
 		return []Notice{{Message: "Warning: rollout " + rollouts[i].Name + " was not checked for blocked releases and expedited fixes: " + err.Error()}}
 	}
-	n := model.Namespace{Inventory: s.Inventory(namespace), Policies: s.Policies, Catalogs: s.Catalogs}
+	n := s.Snapshot
 	if edited != nil {
-		n.Catalogs = append(slices.DeleteFunc(n.Catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Name == edited.Name }), edited)
+		n.Catalogs = model.With(n.Catalogs, edited)
 	}
 	for _, ro := range rollouts {
 		notices = append(notices, fixedRisks(n, ro)...)
@@ -142,7 +140,7 @@ func ReadRisks(ctx context.Context, hub client.Client, rollouts []*fleetv1.Rollo
 	return notices
 }
 
-func fixedRisks(n model.Namespace, ro *fleetv1.Rollout) []Notice {
+func fixedRisks(n model.Snapshot, ro *fleetv1.Rollout) []Notice {
 	own := model.ByName(n.Policies)[ro.Spec.Policy.Name]
 	if own == nil || !isFixedUpgrade(ro) {
 		return nil
@@ -168,15 +166,15 @@ func fixedRisks(n model.Namespace, ro *fleetv1.Rollout) []Notice {
 }
 
 // patchingPolicies returns the other policies of the clusters that a minor upgrade has yet to finish.
-func patchingPolicies(n model.Namespace, own *fleetv1.RolloutPolicy, to string) []*fleetv1.RolloutPolicy {
-	n.Inventory.Clusters = slices.DeleteFunc(n.Series(own).Selected(), func(wc *fleetv1.WorkloadCluster) bool {
+func patchingPolicies(n model.Snapshot, own *fleetv1.RolloutPolicy, to string) []*fleetv1.RolloutPolicy {
+	n.WorkloadClusters = slices.DeleteFunc(n.Series(own).Selected(), func(wc *fleetv1.WorkloadCluster) bool {
 		return release.MinorNumber(model.OldestKubelet(wc)) >= release.MinorNumber(to)
 	})
 	return slices.DeleteFunc(slices.Clone(n.Policies), func(p *fleetv1.RolloutPolicy) bool { return p == own || len(n.Series(p).Selected()) == 0 })
 }
 
 // installedRelease returns what a fixed target installs now, and the block against that in the catalog of a patch policy, if any.
-func installedRelease(n model.Namespace, policies []*fleetv1.RolloutPolicy, fixed fleetv1.Target) (installs fleetv1.Target, blocked string) {
+func installedRelease(n model.Snapshot, policies []*fleetv1.RolloutPolicy, fixed fleetv1.Target) (installs fleetv1.Target, blocked string) {
 	installs = fixed
 	for _, p := range policies {
 		series := n.Series(p)

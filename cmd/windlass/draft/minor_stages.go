@@ -101,12 +101,12 @@ func (d *drafter) fleetFrom(first *fleetv1.RolloutPolicy) (*fleet, error) {
 // assignClusters gives each cluster that needs the upgrade to the last stage that selects it, as the hub does.
 func (d *drafter) assignClusters(f *fleet) {
 	assigned, minor := map[string]bool{}, release.MinorNumber(d.Version)
-	hosts := model.NewHosts(d.namespace.Inventory.Members)
+	hosts := model.NewHosts(model.ByName(d.namespace.ManagementClusters))
 	for _, s := range slices.Backward(f.stages) {
 		series := d.namespace.Series(s.RolloutPolicy)
 		selected := series.Selected()
 		s.onlyHosts = len(selected) > 0 && !slices.ContainsFunc(selected, func(wc *fleetv1.WorkloadCluster) bool { return hosts.Role(wc) == "" })
-		withoutCalendar := series.WithoutCalendar(d.objects.Calendars)
+		withoutCalendar := series.WithoutCalendar()
 		for _, wc := range selected {
 			switch next := d.nextMinor(wc); {
 			case assigned[wc.Name], next > minor:
@@ -147,8 +147,8 @@ func (d *drafter) planStage(s *minorStage, v string) error {
 			v = started.Version
 		}
 	}
-	spec, target, inv := s.Spec, s.fixedTarget(v), d.namespace.Inventory
-	inv.Clusters = s.clusters
+	spec, target, inv := s.Spec, s.fixedTarget(v), d.namespace
+	inv.WorkloadClusters = s.clusters
 	spec.Recovery = fleetv1.RecoveryAutomatic // A cluster that the policy names may stay behind.
 	if model.Target(target).Traits().WritesVersion {
 		target.ClusterAPI = &fleetv1.ClusterAPITarget{} // Its images may not be published yet.

@@ -12,33 +12,33 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 )
 
 // writeFunc completes a draft for the clusters of the objects, and returns its YAML.
-type writeFunc func(*input.Objects, capi.Provider, *draft, time.Time) (string, error)
+type writeFunc func(*model.Snapshot, capi.Provider, *draft, time.Time) (string, error)
 
-func (r Request) writer(objects *input.Objects) writeFunc {
+func (r Request) writer(objects *model.Snapshot) writeFunc {
 	if r.Follow {
 		return (&follower{existing: objects.Catalogs, withValues: imageCatalogs(objects), groups: r.groups(objects)}).policies
 	}
 	return fixedPolicy
 }
 
-func (r Request) groups(objects *input.Objects) (groups []group) {
-	for _, distribution := range byDistribution(objects.Clusters) {
+func (r Request) groups(objects *model.Snapshot) (groups []group) {
+	for _, distribution := range byDistribution(objects.WorkloadClusters) {
 		groups = append(groups, r.split(distribution)...)
 	}
 	return groups
 }
 
 // orderedPolicies drafts a fleet with hosts twice, since it takes all policies to tell which of them a host can follow.
-func (r Request) orderedPolicies(objects *input.Objects, now time.Time) (Result, error) {
-	if len(withoutHosts(objects.Clusters, objects)) == len(objects.Clusters) {
+func (r Request) orderedPolicies(objects *model.Snapshot, now time.Time) (Result, error) {
+	if len(withoutHosts(objects.WorkloadClusters, objects)) == len(objects.WorkloadClusters) {
 		return r.policies(objects, nil, now)
 	}
 	first, err := r.policies(objects, nil, now)
@@ -52,7 +52,7 @@ func (r Request) orderedPolicies(objects *input.Objects, now time.Time) (Result,
 }
 
 // policies drafts the policies of all groups. It fails if none gets one, or if the name that the user expects cannot be used.
-func (r Request) policies(objects *input.Objects, leaders map[string]string, now time.Time) (Result, error) {
+func (r Request) policies(objects *model.Snapshot, leaders map[string]string, now time.Time) (Result, error) {
 	groups := r.groups(objects)
 	write := r.writer(objects)
 	if len(groups) <= 1 {
@@ -93,7 +93,7 @@ func (r Request) policies(objects *input.Objects, leaders map[string]string, now
 		return Result{}, rejected
 	}
 	result.YAML = comments.String() + strings.Join(texts, "---\n")
-	result.Warnings = slices.Concat(result.Warnings, warnings, coverageWarnings(objects.Clusters, listed))
+	result.Warnings = slices.Concat(result.Warnings, warnings, coverageWarnings(objects.WorkloadClusters, listed))
 	return result, nil
 }
 
@@ -112,9 +112,9 @@ func coverageWarnings(all, listed []*fleetv1.WorkloadCluster) (warnings []string
 
 // qualifiers returns the part that each group adds to the name of its policy. One group of each distribution has the name that it would
 // have without the others, so that a script finds it.
-func (r Request) qualifiers(objects *input.Objects, groups []group, now time.Time) []string {
+func (r Request) qualifiers(objects *model.Snapshot, groups []group, now time.Time) []string {
 	qualifiers := make([]string, len(groups))
-	mixed := len(byDistribution(objects.Clusters)) > 1
+	mixed := len(byDistribution(objects.WorkloadClusters)) > 1
 	for i, g := range groups {
 		qualifiers[i] = g.distribution() + g.suffix
 	}
@@ -157,7 +157,7 @@ const (
 	getsCanary
 )
 
-func (r Request) rankOf(objects *input.Objects, g group, now time.Time) rank {
+func (r Request) rankOf(objects *model.Snapshot, g group, now time.Time) rank {
 	some := g.only(objects)
 	some.Policies = nil // The name is not final.
 	trial := r.draftFor(g, "")
@@ -188,9 +188,9 @@ func (r Request) draftFor(g group, qualifier string) *draft {
 }
 
 // only returns the objects without the clusters of other groups.
-func (g group) only(objects *input.Objects) *input.Objects {
+func (g group) only(objects *model.Snapshot) *model.Snapshot {
 	some := *objects
-	some.Clusters = g.clusters
+	some.WorkloadClusters = g.clusters
 	return &some
 }
 

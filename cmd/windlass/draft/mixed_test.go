@@ -99,7 +99,7 @@ func TestAMixedFleetKeepsItsNameAndOmitsNoClusterInSilence(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			policies, warnings := generate(t, tc.request, tc.clusters...)
-			later := model.Inventory{Members: model.ByName(hub().Members), Clusters: append(slices.Clone(tc.clusters), kubeadm("later", old, ""))}
+			later := model.Snapshot{ManagementClusters: hub().ManagementClusters, WorkloadClusters: append(slices.Clone(tc.clusters), kubeadm("later", old, ""))}
 			got := counts{}
 			for _, p := range policies {
 				in, err := model.PlanInput(&p.Spec, p.Spec.Target, later)

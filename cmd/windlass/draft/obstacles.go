@@ -12,7 +12,6 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/diagnose"
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
@@ -29,7 +28,7 @@ type obstacles struct {
 }
 
 // findObstacles checks the upgrade to the fixed target of the draft, or else to the next patch of each cluster.
-func (d *draft) findObstacles(objects *input.Objects, now time.Time) error {
+func (d *draft) findObstacles(objects *model.Snapshot, now time.Time) error {
 	trial := *d
 	trial.Canaries = onlyHosts // They are not chosen yet.
 	trial.Catalog = cmp.Or(d.Catalog, "images")
@@ -44,12 +43,11 @@ func (d *draft) findObstacles(objects *input.Objects, now time.Time) error {
 	fleet := diagnose.NewFleet(&alone, now)
 	var found findings.WarningsByText
 	d.obstacles.stopped = map[*fleetv1.WorkloadCluster]bool{}
-	series := model.Namespace{Inventory: model.Inventory{Members: model.ByName(objects.Members), Clusters: objects.Clusters}}.Series(p)
-	for _, wc := range series.WithoutCalendar(objects.Calendars) {
+	for _, wc := range alone.Series(p).WithoutCalendar() {
 		d.obstacles.stopped[wc] = true
 		found.Add(wc.Path(), "the hub will not upgrade it, because "+model.WhyNoCalendar(p, objects.Calendars)+". Correct its labels, or add a calendar for it")
 	}
-	for _, wc := range objects.Clusters {
+	for _, wc := range objects.WorkloadClusters {
 		if fleet.To = d.nextVersion(wc); fleet.To == "" {
 			continue
 		}

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // Values of labels that tell the stages apart.
@@ -29,8 +29,8 @@ type stage struct {
 
 // stagesOf returns staging and production if a label suggests them, and otherwise one stage. Production has all other clusters, so
 // that one without the label is still patched.
-func stagesOf(objects *input.Objects, d draft, base following) []stage {
-	clusters := objects.Clusters
+func stagesOf(objects *model.Snapshot, d draft, base following) []stage {
+	clusters := objects.WorkloadClusters
 	key, values := stageLabel(clusters)
 	staging, production, prefix := stage{draft: d}, stage{draft: d}, d.prefix
 	for _, wc := range clusters {
@@ -91,7 +91,7 @@ func stageLabel(clusters []*fleetv1.WorkloadCluster) (key string, values []strin
 }
 
 // waitFor gives production as much time as the draft of staging can need.
-func (s *stage) waitFor(staging *draft, objects *input.Objects, now time.Time) (err error) {
+func (s *stage) waitFor(staging *draft, objects *model.Snapshot, now time.Time) (err error) {
 	if s.Following.After != "" && !s.Following.Last {
 		s.Following.AfterTimeout, err = staging.afterTimeout(objects, now)
 	}

@@ -11,15 +11,14 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // chooseTarget chooses a fixed target, derives the policy's name from it, and picks an eligible cluster as the canary.
-func (d *draft) chooseTarget(objects *input.Objects, provider capi.Provider, current version.Version, labels []valueCount, now time.Time) error {
-	inPlace, targets := slices.ContainsFunc(objects.Clusters, model.SupportsInPlace), []string{current.Minor(0), current.Minor(1)}
+func (d *draft) chooseTarget(objects *model.Snapshot, provider capi.Provider, current version.Version, labels []valueCount, now time.Time) error {
+	inPlace, targets := slices.ContainsFunc(objects.WorkloadClusters, model.SupportsInPlace), []string{current.Minor(0), current.Minor(1)}
 	switch {
 	case d.Target != "":
 		targets = []string{d.Target}
@@ -66,9 +65,9 @@ func (d draft) fixedVersion() string {
 
 // newestPatch returns the newest release that a catalog offers or a cluster runs, of the minor version and distribution of another
 // one; empty if there is none.
-func newestPatch(objects *input.Objects, like string, now time.Time) (newest string) {
+func newestPatch(objects *model.Snapshot, like string, now time.Time) (newest string) {
 	usable := map[string]bool{}
-	for _, wc := range objects.Clusters {
+	for _, wc := range objects.WorkloadClusters {
 		if cp := wc.Status.ControlPlane; cp != nil && len(cp.ByKubelet) > 0 && version.Same(cp.ByKubelet[0].Name, cp.Version) {
 			usable[cp.Version] = true
 		}

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
@@ -28,7 +28,7 @@ func TestImageVariablesAreDrafted(t *testing.T) {
 	var all strings.Builder
 	for _, c := range []struct {
 		name string
-		hub  *input.Objects
+		hub  *model.Snapshot
 	}{
 		{"names with the version", hub(
 			with("a", "v1.33.4", ubuntu, [4]string{"node", "os", "gpu", "gpu-v1.33.4"}, [4]string{"node", "os", "md", ubuntu[3]}),

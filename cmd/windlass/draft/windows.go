@@ -110,9 +110,9 @@ func parseDays(input string) (field string, ok bool) {
 }
 
 // zoneWarnings names the clusters for which the requested calendar would be closed.
-func (r Request) zoneWarnings(objects *input.Objects) []string {
-	members := model.ByName(objects.Members)
-	without := slices.DeleteFunc(slices.Clone(objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool {
+func (r Request) zoneWarnings(objects *model.Snapshot) []string {
+	members := model.ByName(objects.ManagementClusters)
+	without := slices.DeleteFunc(slices.Clone(objects.WorkloadClusters), func(wc *fleetv1.WorkloadCluster) bool {
 		return model.Zone(wc, members[wc.Spec.ManagementCluster]) != ""
 	})
 	if !strings.EqualFold(r.Zone, ownZones) || len(without) == 0 {
@@ -126,7 +126,7 @@ const anyTime = "anyTime: true"
 
 // windowsField returns the line of a policy with its calendars: the requested one, or else all that have a selector. That includes those
 // which select no cluster now, since the cause may be a mistyped label. Such a cluster waits until that is corrected.
-func (r Request) windowsField(objects *input.Objects) string {
+func (r Request) windowsField(objects *model.Snapshot) string {
 	if r.calendarName != "" {
 		return "calendars: [" + scalar(r.calendarName) + "]"
 	}
@@ -137,7 +137,7 @@ func (r Request) windowsField(objects *input.Objects) string {
 		}
 	}
 	const maxCalendars = 50 // the limit of calendarsByCluster
-	if used := slices.Concat(model.SelectingCalendars(objects.Calendars, objects.Clusters)...); len(names) > maxCalendars && len(used) > 0 {
+	if used := slices.Concat(model.SelectingCalendars(objects.Calendars, objects.WorkloadClusters)...); len(names) > maxCalendars && len(used) > 0 {
 		names = used
 	}
 	for i, name := range names {
@@ -153,13 +153,12 @@ func (r Request) windowsField(objects *input.Objects) string {
 }
 
 // afterTimeout returns follow.afterTimeout of the policy which follows a drafted one.
-func (d draft) afterTimeout(objects *input.Objects, now time.Time) (string, error) {
+func (d draft) afterTimeout(objects *model.Snapshot, now time.Time) (string, error) {
 	p, err := d.parse()
 	if err != nil {
 		return "", err
 	}
 	includeWaiting(p)
-	inv := model.Inventory{Members: model.ByName(objects.Members), Clusters: objects.Clusters}
 	const shortest = 7 * 24 * time.Hour
-	return policytext.Setting(max(shortest, findings.TimeoutFor(findings.TimeToVerify(p, nil, inv, objects.Calendars, now)))), nil
+	return policytext.Setting(max(shortest, findings.TimeoutFor(findings.TimeToVerify(p, nil, *objects, now)))), nil
 }

@@ -76,18 +76,19 @@ func DescribeDeclarer(wc *fleetv1.WorkloadCluster) string {
 
 // DeclaredSelection has the clusters that some policies upgrade by replacement, and those that they omit.
 type DeclaredSelection struct {
-	Inventory         model.Inventory
+	Inventory         model.Snapshot
 	Selected, Omitted []*fleetv1.WorkloadCluster
 }
 
 // SelectDeclared applies the policies of one namespace to its inventory. A cluster that one policy selects does not count as omitted.
-func SelectDeclared(inv model.Inventory, policies ...*fleetv1.RolloutPolicy) DeclaredSelection {
+func SelectDeclared(inv model.Snapshot, policies ...*fleetv1.RolloutPolicy) DeclaredSelection {
+	inv.Policies = policies
 	selected, omitted := map[*fleetv1.WorkloadCluster]bool{}, map[*fleetv1.WorkloadCluster]bool{}
 	for _, p := range policies {
 		if !model.Method(p.Spec.Target.ClusterAPI).Traits().WritesVersion {
 			continue
 		}
-		series := model.Namespace{Inventory: inv, Policies: policies}.Series(p)
+		series := inv.Series(p)
 		for _, wc := range series.Selected() {
 			selected[wc] = true
 		}
@@ -96,7 +97,7 @@ func SelectDeclared(inv model.Inventory, policies ...*fleetv1.RolloutPolicy) Dec
 		}
 	}
 	s := DeclaredSelection{Inventory: inv}
-	for _, wc := range inv.Clusters {
+	for _, wc := range inv.WorkloadClusters {
 		if selected[wc] {
 			s.Selected = append(s.Selected, wc)
 		} else if omitted[wc] {
@@ -144,9 +145,10 @@ func (s DeclaredSelection) guard(clusters []*fleetv1.WorkloadCluster) string {
 	exposed := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
 		return wc.Status.ClusterClass != "" && len(wc.Status.Variables) == 0
 	})
+	members := model.ByName(s.Inventory.ManagementClusters)
 	unguarded, offline := map[string]bool{}, false
 	for _, wc := range exposed {
-		mc := s.Inventory.Members[wc.Spec.ManagementCluster]
+		mc := members[wc.Spec.ManagementCluster]
 		offline = offline || input.IsOffline(mc) // Its registration is assumed.
 		if outdated := mc.Status.GuardOutdated && wc.Status.ClusterClass != ""; outdated || !mc.Spec.GuardVersions {
 			unguarded[mc.Name] = true

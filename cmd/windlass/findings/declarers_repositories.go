@@ -29,7 +29,7 @@ spec:
 `
 
 // Declared returns the inventory as it is after the steps of Repositories.
-func (s DeclaredSelection) Declared() model.Inventory {
+func (s DeclaredSelection) Declared() model.Snapshot {
 	inv := s.Inventory
 	if len(s.Omitted) == 0 {
 		return inv

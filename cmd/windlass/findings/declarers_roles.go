@@ -9,6 +9,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -36,9 +37,10 @@ func (s DeclaredSelection) Roles() (notes []DeclarerNote) {
 			}
 		}
 	}
+	members := model.ByName(s.Inventory.ManagementClusters)
 	for _, p := range lacking {
 		notes = append(notes, DeclarerNote{
-			Warning: true, Commands: p.commands(s.Inventory.Members[p.member]),
+			Warning: true, Commands: p.commands(members[p.member]),
 			Message: fmt.Sprintf("the hub is forbidden to read the %s of %s in namespace %s, so it checks none of its settings. Give it a Role in "+
 				"management cluster %s", p.kind, policy.JoinNames(paths[p]), p.namespace, p.member),
 		})

@@ -10,7 +10,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -35,14 +34,14 @@ type ImageStatus struct {
 
 // CompareImage returns the Status of each cluster. The policies that select a cluster define how it uses the values of a release.
 // A release that they have abandoned, such as a blocked one, makes no cluster Old.
-func CompareImage(o *input.Objects) map[*fleetv1.WorkloadCluster]ImageStatus {
+func CompareImage(o *model.Snapshot) map[*fleetv1.WorkloadCluster]ImageStatus {
 	all := map[*fleetv1.WorkloadCluster]ImageStatus{}
 	policies := slices.DeleteFunc(slices.Clone(o.Policies), func(p *fleetv1.RolloutPolicy) bool {
 		return len(wantedValues(p.Spec.Target.ClusterAPI))+len(p.Spec.Target.ClusterAPI.ValueNames()) == 0
 	})
 	slices.SortFunc(policies, func(a, b *fleetv1.RolloutPolicy) int { return cmp.Compare(a.Name, b.Name) })
-	catalogs := defaultImages(o.Catalogs)
-	for _, wc := range o.Clusters {
+	catalogs := defaultImages(*o)
+	for _, wc := range o.WorkloadClusters {
 		if slices.ContainsFunc(policies, func(p *fleetv1.RolloutPolicy) bool { return inNamespace(p, wc.Namespace) }) {
 			all[wc] = ImageStatus{Image: join(currentImages(wc))}
 		} else {
@@ -50,9 +49,9 @@ func CompareImage(o *input.Objects) map[*fleetv1.WorkloadCluster]ImageStatus {
 		}
 	}
 	for _, p := range policies {
-		series := seriesOf(p, o)
+		series := o.Series(p)
 		clusters, outlook := series.Selected(), series.Outlook()
-		declared := model.Declarations(series.Inventory.Repositories, clusters)
+		declared := model.Declarations(series.Repositories, clusters)
 		for _, wc := range clusters {
 			if t, found := targetOf(p, wc, outlook, declared[wc.Name].Repository != nil); found && !all[wc].Old {
 				all[wc] = byTarget(wc, t)
@@ -65,28 +64,6 @@ func CompareImage(o *input.Objects) map[*fleetv1.WorkloadCluster]ImageStatus {
 // inNamespace reports whether an object is in a namespace. Files may omit either.
 func inNamespace(o metav1.Object, namespace string) bool {
 	return o.GetNamespace() == "" || namespace == "" || o.GetNamespace() == namespace
-}
-
-func allIn[P metav1.Object](all []P, namespace string) []P {
-	return slices.DeleteFunc(slices.Clone(all), func(o P) bool { return !inNamespace(o, namespace) })
-}
-
-// ImageOutlooks returns, for each policy, which releases its clusters can be behind.
-func ImageOutlooks(o *input.Objects) (all []model.Outlook) {
-	for _, p := range o.Policies {
-		all = append(all, seriesOf(p, o).Outlook())
-	}
-	return all
-}
-
-func seriesOf(p *fleetv1.RolloutPolicy, o *input.Objects) model.Series {
-	return model.Namespace{
-		Policies: allIn(o.Policies, p.Namespace), Catalogs: allIn(o.Catalogs, p.Namespace), Rollouts: allIn(o.Rollouts, p.Namespace),
-		Inventory: model.Inventory{
-			Members: model.ByName(allIn(o.Members, p.Namespace)), Clusters: allIn(o.Clusters, p.Namespace),
-			Repositories: allIn(o.Repositories, p.Namespace), Upgrades: allIn(o.Upgrades, p.Namespace),
-		},
-	}.Series(p)
 }
 
 // targetOf returns the target that a policy has for the current version of a cluster.
@@ -202,12 +179,13 @@ type defaultImage struct {
 	outlook model.Outlook
 }
 
-func defaultImages(catalogs []*fleetv1.VersionCatalog) (all []defaultImage) {
-	for _, c := range catalogs {
-		p := &fleetv1.RolloutPolicy{}
+func defaultImages(s model.Snapshot) (all []defaultImage) {
+	s.Policies, s.Rollouts, s.ClusterUpgrades, s.WorkloadClusters = nil, nil, nil, nil // Only the catalog counts.
+	for _, c := range s.Catalogs {
+		p := &fleetv1.RolloutPolicy{Namespace: c.Namespace}
 		p.Spec.Target.Follow = &fleetv1.Follow{Catalog: c.Name}
 		p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{ClusterClass: "${values." + defaultValue + "}"}
-		all = append(all, defaultImage{c, model.Namespace{Catalogs: []*fleetv1.VersionCatalog{c}}.Series(p).Outlook()})
+		all = append(all, defaultImage{c, s.Series(p).Outlook()})
 	}
 	return all
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
@@ -54,8 +53,8 @@ func TestCompare(t *testing.T) {
 			p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: []fleetv1.ClusterVariable{ami("", "${values.image}")}}
 			catalog.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.33.4", Values: []fleetv1.ReleaseValue{{Name: "image", Value: "ami-2"}}}}
 			c.change(&wc.Status, &p.Spec.Target)
-			got := CompareImage(&input.Objects{
-				Clusters: []*fleetv1.WorkloadCluster{wc}, Members: []*fleetv1.ManagementCluster{{}},
+			got := CompareImage(&model.Snapshot{
+				WorkloadClusters: []*fleetv1.WorkloadCluster{wc}, ManagementClusters: []*fleetv1.ManagementCluster{{}},
 				Policies: []*fleetv1.RolloutPolicy{p}, Catalogs: []*fleetv1.VersionCatalog{catalog},
 			})
 			if diff := cmp.Diff(c.want, got[wc]); diff != "" {
@@ -96,8 +95,8 @@ func TestABlockedImageMakesNoClusterOld(t *testing.T) {
 				catalog.Status.Versions = model.WithListed(catalog, nil, time.Date(2026, 9, 1+day, 0, 0, 0, 0, time.UTC))
 			}
 			for basis, policies := range map[string][]*fleetv1.RolloutPolicy{"a policy": {p}, "only the catalog": nil} {
-				got := CompareImage(&input.Objects{
-					Clusters: []*fleetv1.WorkloadCluster{wc}, Members: []*fleetv1.ManagementCluster{{}},
+				got := CompareImage(&model.Snapshot{
+					WorkloadClusters: []*fleetv1.WorkloadCluster{wc}, ManagementClusters: []*fleetv1.ManagementCluster{{}},
 					Policies: policies, Catalogs: []*fleetv1.VersionCatalog{catalog},
 				})
 				if diff := cmp.Diff(c.want, got[wc]); diff != "" {

@@ -12,7 +12,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -23,6 +22,7 @@ import (
 
 // ImageUsage relates the values of a VersionCatalog to the policies that use it, and to their clusters.
 type ImageUsage struct {
+	objects  model.Snapshot
 	catalog  *fleetv1.VersionCatalog
 	policies []*fleetv1.RolloutPolicy
 	selected map[*fleetv1.RolloutPolicy][]*fleetv1.WorkloadCluster
@@ -31,15 +31,16 @@ type ImageUsage struct {
 }
 
 // ImageUsageOf finds the users of a catalog among the policies, management clusters and clusters of some objects.
-func ImageUsageOf(c *fleetv1.VersionCatalog, o *input.Objects) ImageUsage {
-	u := ImageUsage{catalog: c, selected: map[*fleetv1.RolloutPolicy][]*fleetv1.WorkloadCluster{}}
+func ImageUsageOf(c *fleetv1.VersionCatalog, o *model.Snapshot) ImageUsage {
+	u := ImageUsage{objects: *o, catalog: c, selected: map[*fleetv1.RolloutPolicy][]*fleetv1.WorkloadCluster{}}
+	u.objects.Catalogs = model.With(o.Catalogs, c)
 	for _, p := range o.Policies {
 		if p.Spec.Target.Catalog() == c.Name && inNamespace(p, c.Namespace) {
 			u.policies = append(u.policies, p)
-			u.selected[p] = seriesOf(p, o).Selected()
+			u.selected[p] = o.Series(p).Selected()
 		}
 	}
-	u.clusters = filter(o.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return inNamespace(wc, c.Namespace) })
+	u.clusters = filter(o.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return inNamespace(wc, c.Namespace) })
 	return u
 }
 
@@ -135,14 +136,14 @@ func takesValue(wc *fleetv1.WorkloadCluster, t fleetv1.Target, name string) bool
 
 // Unreached describes the entries of a catalog that are probably mistakes, since they apply to no cluster, omit staging or block
 // nothing. Past and future releases are not compared with the clusters.
-func Unreached(c *fleetv1.VersionCatalog, o *input.Objects) (warnings []string) {
+func Unreached(c *fleetv1.VersionCatalog, o *model.Snapshot) (warnings []string) {
 	withValues := filter(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return len(v.Values) > 0 || len(v.BlockedValues) > 0 })
 	if len(withValues) == 0 {
 		return nil
 	}
 	u := ImageUsageOf(c, o)
 	for _, v := range withValues {
-		for _, finding := range append(u.unmatchedBlocks(v, allIn(o.Rollouts, c.Namespace)), u.unreached(v.Version)...) {
+		for _, finding := range append(u.unmatchedBlocks(v, o.In(c.Namespace).Rollouts), u.unreached(v.Version)...) {
 			warnings = append(warnings, "VersionCatalog "+c.Name+", "+v.Version+": "+finding)
 		}
 	}
@@ -174,7 +175,7 @@ func (u ImageUsage) unreached(release string) []string {
 func (u ImageUsage) Refusal(release string) string {
 	for _, p := range u.policies {
 		target := p.Spec.Target.ForVersion(release).WithValues(u.catalog.ValuesOf(release))
-		series := model.Namespace{Catalogs: []*fleetv1.VersionCatalog{u.catalog}}.Series(p)
+		series := u.objects.Series(p)
 		for _, wc := range u.selected[p] {
 			if err := checkValues(target, series.WithPublishedImages(wc, target)); err != nil && u.installs(p, release, wc) {
 				return fmt.Sprintf("the hub would refuse to upgrade %s, because %v", wc.Path(), err)

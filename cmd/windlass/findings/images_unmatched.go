@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -57,9 +56,9 @@ func (u ImageUsage) unmatchedBlocks(listed fleetv1.ListedVersion, rollouts []*fl
 
 // UnmatchedEntries describes the images and variables of a policy whose pool or kind no cluster of its namespace has. Clusters that it
 // does not select count too, because staging and production often have the same entries.
-func UnmatchedEntries(p *fleetv1.RolloutPolicy, o *input.Objects) (warnings []string) {
+func UnmatchedEntries(p *fleetv1.RolloutPolicy, o *model.Snapshot) (warnings []string) {
 	t := p.Spec.Target.ClusterAPI
-	clusters := filter(allIn(o.Clusters, p.Namespace), func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.ControlPlane != nil })
+	clusters := filter(o.In(p.Namespace).WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.ControlPlane != nil })
 	add := func(list string, index int, why string) {
 		if why != "" && len(clusters) > 0 {
 			warnings = append(warnings, fmt.Sprintf("RolloutPolicy %s: target.clusterAPI.%s[%d] has no effect: %s", p.Name, list, index, why))

@@ -9,8 +9,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"sigs.k8s.io/yaml"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 func decode[T fleetv1.WorkloadCluster | fleetv1.RolloutPolicy | fleetv1.VersionCatalog | fleetv1.Rollout](t *testing.T, text string) *T {
@@ -23,7 +23,7 @@ func decode[T fleetv1.WorkloadCluster | fleetv1.RolloutPolicy | fleetv1.VersionC
 }
 
 // stagedFleet has the policies and clusters test and prod, each with the pool gpu, and the cluster shop with a ClusterClass.
-func stagedFleet(t *testing.T) *input.Objects {
+func stagedFleet(t *testing.T) *model.Snapshot {
 	t.Helper()
 	const group = "version: v1.33.4, byKubelet: [{name: v1.33.4, count: 1}], machineTemplate: a, " +
 		"kubeletSource: {templateKind: VSphereMachineTemplate, images: [{field: template, value: old, role: Image}]}"
@@ -37,9 +37,9 @@ func stagedFleet(t *testing.T) *input.Objects {
 	}
 	mc := &fleetv1.ManagementCluster{}
 	mc.Name = "mgmt"
-	return &input.Objects{
-		Members: []*fleetv1.ManagementCluster{mc}, Policies: []*fleetv1.RolloutPolicy{policy("test", ""), policy("prod", "test")},
-		Clusters: []*fleetv1.WorkloadCluster{
+	return &model.Snapshot{
+		ManagementClusters: []*fleetv1.ManagementCluster{mc}, Policies: []*fleetv1.RolloutPolicy{policy("test", ""), policy("prod", "test")},
+		WorkloadClusters: []*fleetv1.WorkloadCluster{
 			cluster("test", ""), cluster("prod", ""), cluster("shop", "clusterClass: a, variables: [{name: ami, value: a}, {name: ami, pool: arm, value: b}]"),
 		},
 	}

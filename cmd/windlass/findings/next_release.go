@@ -62,7 +62,7 @@ func Upgrade(s model.Series, wc *fleetv1.WorkloadCluster, now time.Time) obstacl
 // names, and assumes a new image that fits.
 func UpgradeTo(s model.Series, wc *fleetv1.WorkloadCluster, version string, now time.Time) (u obstacle.Upgrade, missing []string) {
 	settings := s.Policy.Spec.Settings()
-	u = model.UpgradeOf(wc, s.Inventory.Members[wc.Spec.ManagementCluster], nil, now)
+	u = model.UpgradeOf(wc, s.Members[wc.Spec.ManagementCluster], nil, now)
 	u.Target = version
 	u.Groups = model.NodeGroupsOf(wc, policy.Order(settings.Order))
 	u.SingleControlPlane = settings.SingleControlPlane
@@ -71,7 +71,7 @@ func UpgradeTo(s model.Series, wc *fleetv1.WorkloadCluster, version string, now 
 		return u, nil
 	}
 	u.ImageCheck = settings.ImageCheck
-	u.Declared = model.RepositoryOf(s.Inventory.Repositories, wc) != nil
+	u.Declared = model.RepositoryOf(s.Repositories, wc) != nil
 	forCluster := model.ClusterTarget
 	if u.Declared {
 		forCluster = model.DeclaredTarget
@@ -126,7 +126,7 @@ func causedByTarget(u obstacle.Upgrade) model.Obstacles {
 // Merges warns of the clusters that a policy would give one machine template. It skips those that Git declares.
 func Merges(s model.Series) []string {
 	clusters := s.Selected()
-	declarations := model.Declarations(s.Inventory.Repositories, clusters)
+	declarations := model.Declarations(s.Repositories, clusters)
 	direct := slices.DeleteFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool { return declarations[wc.Name].Repository != nil })
 	return model.TemplateMerges(withNewestValues(s), direct)
 }

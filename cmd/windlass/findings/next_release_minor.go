@@ -37,11 +37,11 @@ type stage struct {
 
 // NewRoute returns the Route to some clusters of a policy with patchedBy.
 func NewRoute(s model.Series, waiting []*fleetv1.WorkloadCluster, calendars []*fleetv1.MaintenanceCalendar) Route {
-	r, left := Route{minor: s.Policy, catalog: s.Catalog, stages: map[string]stage{}}, s.Inventory
-	left.Clusters = waiting
-	for _, p := range s.Stages.Policies {
+	r, left := Route{minor: s.Policy, catalog: s.Catalog, stages: map[string]stage{}}, s.Snapshot
+	left.WorkloadClusters = waiting
+	for _, p := range s.Policies {
 		if slices.Contains(s.Policy.Spec.PatchedBy, p.Name) {
-			r.stages[p.Name] = stage{p, windowsOf(p, s.Inventory, calendars, nil), windowsOf(p, left, calendars, model.CommonCalendars(s.Policy, calendars))}
+			r.stages[p.Name] = stage{p, windowsOf(p, s.Snapshot, calendars, nil), windowsOf(p, left, calendars, model.CommonCalendars(s.Policy, calendars))}
 		}
 	}
 	return r
@@ -49,11 +49,12 @@ func NewRoute(s model.Series, waiting []*fleetv1.WorkloadCluster, calendars []*f
 
 // windowsOf returns the distinct windows of the clusters of a policy, to which further calendars may apply. It omits those that are
 // missing or invalid, which a plan reports anyway.
-func windowsOf(p *fleetv1.RolloutPolicy, inv model.Inventory, calendars []*fleetv1.MaintenanceCalendar, further []string) (all []window.Set) {
-	clusters, seen := model.Namespace{Inventory: inv}.Series(p).Selected(), map[string]bool{}
+func windowsOf(p *fleetv1.RolloutPolicy, inv model.Snapshot, calendars []*fleetv1.MaintenanceCalendar, further []string) (all []window.Set) {
+	series := inv.Series(p)
+	clusters, seen := series.Selected(), map[string]bool{}
 	for i, selecting := range model.SelectingCalendars(calendars, clusters) {
 		names := slices.Concat(selecting, model.CommonCalendars(p, calendars), further)
-		zone := model.Zone(clusters[i], inv.Members[clusters[i].Spec.ManagementCluster])
+		zone := model.Zone(clusters[i], series.Members[clusters[i].Spec.ManagementCluster])
 		key := fmt.Sprint(names, zone)
 		if seen[key] {
 			continue

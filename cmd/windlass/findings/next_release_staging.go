@@ -27,10 +27,10 @@ func shortTimeout(s model.Series, calendars []*fleetv1.MaintenanceCalendar, now 
 		return nil
 	}
 	var needed time.Duration
-	left := model.ByName(s.Stages.Policies) // The policies may form a cycle.
+	left := model.ByName(s.Policies) // The policies may form a cycle.
 	for p := left[follow.After]; p != nil && p.Spec.Target.Follow != nil; p = left[p.Spec.Target.Follow.After] {
 		delete(left, p.Name)
-		needed += TimeToVerify(p, s.Catalog, s.Inventory, calendars, now)
+		needed += TimeToVerify(p, s.Catalog, s.Snapshot, now)
 	}
 	if needed <= follow.AfterTimeout.Duration {
 		return nil
@@ -46,23 +46,22 @@ func TimeoutFor(needed time.Duration) time.Duration {
 }
 
 // TimeToVerify returns how long a following policy can take for a patch, if that is published at the worst time and nothing fails.
-func TimeToVerify(
-	p *fleetv1.RolloutPolicy, catalog *fleetv1.VersionCatalog, inv model.Inventory, calendars []*fleetv1.MaintenanceCalendar, now time.Time,
-) time.Duration {
+func TimeToVerify(p *fleetv1.RolloutPolicy, catalog *fleetv1.VersionCatalog, s model.Snapshot, now time.Time) time.Duration {
 	p = p.DeepCopy()
 	p.Status = fleetv1.RolloutPolicyStatus{}
 	if model.Target(p.Spec.Target).Traits().WritesVersion {
 		p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{} // Its images are not published yet.
 	}
-	inv.Upgrades = nil
+	s.Policies = []*fleetv1.RolloutPolicy{p}
+	s.Rollouts, s.ClusterUpgrades, s.Catalogs, s.Freezes = nil, nil, nil, nil // Only windows, soaks and limits count.
 	minors := map[string]bool{}
-	for _, wc := range (model.Namespace{Inventory: inv}).Series(p).Selected() {
+	for _, wc := range s.Series(p).Selected() {
 		minors[version.MinorOf(model.OldestKubelet(wc))] = true
 	}
 	var longest time.Duration
 	for minor := range minors {
 		ro := next.Unstored(p, fleetv1.RolloutSpec{Target: p.Spec.Target.ForVersion(minor + ".999"), Number: 1, Step: true})
-		if h, err := next.Plan(model.Hub{Rollout: ro, Policy: p, Calendars: calendars}, inv, now); err == nil {
+		if h, err := next.Plan(s.Hub(ro), now); err == nil {
 			longest = max(longest, longestRollout(unhindered(model.Fleet(h)), now))
 		}
 	}

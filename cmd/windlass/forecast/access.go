@@ -4,7 +4,6 @@
 package forecast
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -29,22 +28,24 @@ type registrations struct {
 // registrations also covers releases that are not published yet. A command includes the needs of the Siblings, because its flags
 // replace those of an earlier one.
 func (s *Series) registrations() (r registrations) {
-	inv, checks := s.inv, inNamespaces(s.objects.Checks, s.chosen().Namespace)
-	inv.Members = unregistered(inv.Members)
+	unregistered := input.Unregistered(s.state)
+	withSiblings := unregistered
+	withSiblings.Namespace = ""
+	withSiblings.Policies = slices.Concat(s.state.Policies, s.Siblings)
 	own := map[string]string{}
-	for _, step := range advice.MissingAccess(s.policies, inv, checks) {
+	for _, step := range advice.MissingAccess(unregistered) {
 		own[step.Args[0]] = step.When
 	}
-	for _, step := range advice.MissingAccess(slices.Concat(s.policies, inNamespaces(s.Siblings, s.chosen().Namespace)), inv, checks) {
+	for _, step := range advice.MissingAccess(withSiblings.In(s.state.Namespace)) {
 		switch name, command := step.Args[0], step.Command("", s.HubFlags); {
 		case own[name] == "", !s.mayUpgradeIn(name):
-		case input.IsOffline(inv.Members[name]):
+		case input.IsOffline(s.members[name]):
 			r.assumed = append(r.assumed, command)
 		default:
 			r.missing = append(r.missing, Missing{ManagementCluster: name, Message: own[name], Command: command})
 		}
 	}
-	for _, step := range advice.RollbackAccess(s.policies, inv, checks) {
+	for _, step := range advice.RollbackAccess(unregistered) {
 		if name := step.Args[0]; s.mayUpgradeIn(name) {
 			r.optional = append(r.optional, Missing{ManagementCluster: name, Message: step.When, Command: step.Command("", s.HubFlags)})
 		}
@@ -57,25 +58,14 @@ func (s *Series) registrations() (r registrations) {
 			}
 		}
 	}
-	selection := findings.SelectDeclared(s.inv, append(patchPolicies(s.chosen(), s.policies), s.chosen())...)
+	selection := findings.SelectDeclared(s.state, append(patchPolicies(s.chosen(), s.state.Policies), s.chosen())...)
 	r.declarers = slices.Concat(selection.Files(), selection.Omission(), selection.Roles())
 	return r
 }
 
-// unregistered removes the access that an inventory without a hub has made up.
-func unregistered(members map[string]*fleetv1.ManagementCluster) map[string]*fleetv1.ManagementCluster {
-	members = maps.Clone(members)
-	for name, mc := range members {
-		if input.IsOffline(mc) {
-			members[name] = &fleetv1.ManagementCluster{ObjectMeta: mc.ObjectMeta, Status: mc.Status}
-		}
-	}
-	return members
-}
-
 // mayUpgradeIn reports whether the policy follows releases, or has planned an upgrade in a management cluster.
 func (s *Series) mayUpgradeIn(member string) bool {
-	return s.chosen().Spec.Target.Follow != nil || slices.ContainsFunc(s.inv.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool {
+	return s.chosen().Spec.Target.Follow != nil || slices.ContainsFunc(s.state.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.ManagementCluster == member && cu.Spec.Ineligible == nil
 	})
 }

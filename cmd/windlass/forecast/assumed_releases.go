@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -22,7 +21,7 @@ import (
 
 // AssumeReleases gives each new catalog without releases those that its policies would install next, with example values. It returns a
 // note for each.
-func AssumeReleases(objects *input.Objects, stored []*fleetv1.VersionCatalog, hubFlags string, now time.Time) string {
+func AssumeReleases(objects *model.Snapshot, stored []*fleetv1.VersionCatalog, hubFlags string, now time.Time) string {
 	var notes strings.Builder
 	for _, c := range objects.Catalogs {
 		if len(c.Spec.Versions)+len(c.Status.Versions) > 0 || model.ByName(stored)[c.Name] != nil {

@@ -27,7 +27,7 @@ func (r *Rollout) checkWarnings() (warnings []string) {
 			continue
 		}
 		needs := spec.NeedsAccess()
-		for _, cu := range r.Hub.Upgrades {
+		for _, cu := range r.Hub.ClusterUpgrades {
 			applies := rule.Gates(cu) || mayTry[policy.WithLookup(cu.Spec.Artifact, cu.Spec.Lookup)] && rule.AppliesTo(fleetv1.WaveCanaries)
 			if name := cu.Spec.ManagementCluster; cu.Spec.Ineligible == nil && applies && !r.Hub.Members[name].Spec.WorkloadAccess.Allows(needs) {
 				lacking[name] = true
@@ -50,7 +50,7 @@ func (r *Rollout) withoutWorkloadAccess() []string {
 		return nil
 	}
 	lacking := map[string]bool{}
-	for _, cu := range r.Hub.Upgrades {
+	for _, cu := range r.Hub.ClusterUpgrades {
 		mc := r.Hub.Members[cu.Spec.ManagementCluster]
 		if cu.Spec.Ineligible != nil || mc == nil || input.IsOffline(mc) {
 			continue
@@ -68,8 +68,8 @@ func missingCheck(name string) string {
 
 // unusableChecks names the checks of the policies that cannot pass, although a simulation assumes that they do.
 func (s *Series) unusableChecks() (problems []string) {
-	checks := inNamespaces(s.objects.Checks, s.chosen().Namespace)
-	for _, p := range s.policies {
+	checks := s.objects.Checks
+	for _, p := range s.state.Policies {
 		for _, rule := range p.Spec.Checks {
 			if check := findByName(checks, rule.Name); check == nil {
 				problems = append(problems, missingCheck(rule.Name))

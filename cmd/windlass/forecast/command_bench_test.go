@@ -145,7 +145,7 @@ func BenchmarkClusters(b *testing.B) {
 		b.Run(fmt.Sprint(size), func(b *testing.B) {
 			objects := awaitingRelease(b, size)
 			for b.Loop() {
-				for _, c := range status.Of(&hubstate.State{Objects: objects}, now).Clusters {
+				for _, c := range status.Of(hubstate.New(objects), now).Clusters {
 					if row := c.Row(); c.NextInList() == nil {
 						b.Fatalf("%+v has no next upgrade", row)
 					}
@@ -159,7 +159,7 @@ func BenchmarkClusters(b *testing.B) {
 }
 
 // awaitingRelease returns a large fleet whose policy follows a catalog, and starts its release in an hour.
-func awaitingRelease(b *testing.B, clusters int) hubstate.Objects {
+func awaitingRelease(b *testing.B, clusters int) model.Snapshot {
 	b.Helper()
 	objects, err := input.Read(strings.NewReader(largeFleet(clusters)), input.Stdin)
 	if err != nil {
@@ -174,8 +174,8 @@ func awaitingRelease(b *testing.B, clusters int) hubstate.Objects {
 	p.Status.Steps = []fleetv1.PolicyStep{
 		{Minor: version.MinorOf(release), Next: release, Reason: policy.ReasonVersionTooNew, NotBefore: fleetv1.WholeSeconds(now.Add(time.Hour))},
 	}
-	return hubstate.Objects{
-		ManagementClusters: objects.Members, WorkloadClusters: objects.Clusters, Policies: objects.Policies, Calendars: objects.Calendars,
+	return model.Snapshot{
+		ManagementClusters: objects.ManagementClusters, WorkloadClusters: objects.WorkloadClusters, Policies: objects.Policies, Calendars: objects.Calendars,
 		Catalogs: []*fleetv1.VersionCatalog{catalog},
 	}
 }

@@ -9,16 +9,16 @@ import (
 	"slices"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
 // request describes one forecast.
 type request struct {
 	// objects are the input. fromFiles are those for which a note is printed if they have no effect.
-	objects, fromFiles *input.Objects
+	objects, fromFiles *model.Snapshot
 	in                 simulate.Input
 	zone               *time.Location
 	// events is a file, and recording receives the simulation. Both are optional.

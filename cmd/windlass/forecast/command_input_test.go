@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -154,7 +155,7 @@ func TestPlanReadsTheInventoryFromTheHubIfTheFilesHaveNone(t *testing.T) {
 	mine, _, _ := strings.Cut(string(data), "---")
 	onHub := strings.Replace(string(data), "maxConcurrency: 2", "maxConcurrency: 3", 1)
 	asked := ""
-	hub := func(namespace string) (*input.Objects, error) {
+	hub := func(namespace string) (*model.Snapshot, error) {
 		asked = namespace
 		return input.Read(nil, file(t, "hub.yaml", onHub))
 	}
@@ -283,7 +284,7 @@ func TestWindowsThatAreTooShortEndTheSimulationAtOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, wc := range objects.Clusters {
+	for _, wc := range objects.WorkloadClusters {
 		wc.Status.Durations = []fleetv1.RoleDuration{{Role: fleetv1.RoleControlPlane, P90: metav1.Duration{Duration: 25 * time.Minute}, Samples: 5}}
 	}
 	series, err := forecast.NewSeries(objects, "", "", now)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // CommonOptions holds the options that plan and simulate share.
@@ -55,7 +56,7 @@ func (c CommonOptions) progress(step string) {
 }
 
 // read reads the files, and prints notes on skipped input and deprecated fields.
-func (c CommonOptions) read() (*input.Objects, error) {
+func (c CommonOptions) read() (*model.Snapshot, error) {
 	c.progress("Reading files")
 	objects, err := input.Read(c.Stdin, c.Files...)
 	c.warn("", objects.Notes)
@@ -65,7 +66,7 @@ func (c CommonOptions) read() (*input.Objects, error) {
 	for _, p := range objects.Policies {
 		c.warn("RolloutPolicy "+p.Name+": ", p.Spec.Deprecations())
 	}
-	for _, mc := range objects.Members {
+	for _, mc := range objects.ManagementClusters {
 		c.warn("ManagementCluster "+mc.Name+": ", mc.Spec.Deprecations())
 	}
 	return objects, nil

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -30,7 +29,7 @@ type PlanCommand struct {
 
 // Run prints the plan. now is the default of From. If the files contain no inventory, hub reads it from the namespace
 // of their policy; an empty namespace means the default one.
-func (p PlanCommand) Run(out io.Writer, now time.Time, hub func(namespace string) (*input.Objects, error)) error {
+func (p PlanCommand) Run(out io.Writer, now time.Time, hub func(namespace string) (*model.Snapshot, error)) error {
 	from, zone, err := p.parse(now)
 	if err != nil {
 		return err
@@ -49,7 +48,7 @@ func (p PlanCommand) Run(out io.Writer, now time.Time, hub func(namespace string
 		_, _ = io.WriteString(out, AssumeReleases(objects, stored.Catalogs, p.HubFlags, from))
 	}
 	if len(names) > 1 {
-		fromFiles = input.Objects{Policies: fromFiles.Policies} // an object that one policy ignores may apply to another
+		fromFiles = model.NewSnapshot("", "") // An object that one policy ignores may apply to another.
 	}
 	var errs []error
 	var register []string
@@ -70,9 +69,9 @@ func (p PlanCommand) Run(out io.Writer, now time.Time, hub func(namespace string
 }
 
 // addInventory reads the hub unless the files have an inventory, and returns its objects. It defaults the name of the policy.
-func addInventory(objects *input.Objects, name *string, hub func(namespace string) (*input.Objects, error)) (*input.Objects, error) {
-	if len(objects.Members) > 0 {
-		return &input.Objects{}, nil
+func addInventory(objects *model.Snapshot, name *string, hub func(namespace string) (*model.Snapshot, error)) (*model.Snapshot, error) {
+	if len(objects.ManagementClusters) > 0 {
+		return new(model.NewSnapshot("", "")), nil
 	}
 	namespace := ""
 	for _, policy := range objects.Policies {
@@ -111,21 +110,21 @@ func keepReleases(c, stored *fleetv1.VersionCatalog) {
 	}
 }
 
-func (p PlanCommand) readFiles() (*input.Objects, error) {
+func (p PlanCommand) readFiles() (*model.Snapshot, error) {
 	objects, err := p.read()
 	switch {
 	case err != nil || !p.Direct:
 		return objects, err
 	case len(objects.Policies) == 0:
 		return nil, errors.New("--member-context reads no policy; add one with -f policy.yaml")
-	case len(objects.Members)+len(objects.Clusters) > 0:
+	case len(objects.ManagementClusters)+len(objects.WorkloadClusters) > 0:
 		return nil, errors.New("--member-context and files with a ManagementCluster or WorkloadCluster are mutually exclusive")
 	}
 	return objects, nil
 }
 
 // policies returns the names of the policies to plan. Text output covers all policies in the files, unless one is selected.
-func (p PlanCommand) policies(fromFiles *input.Objects) []string {
+func (p PlanCommand) policies(fromFiles *model.Snapshot) []string {
 	if p.Policy != "" || len(fromFiles.Policies) < 2 || cmp.Or(p.Output, "text") != "text" {
 		return []string{p.Policy}
 	}

@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
@@ -41,7 +41,7 @@ func simulated(t *testing.T, s forecast.SimulateCommand) string {
 	return out.String()
 }
 
-func noHub(string) (*input.Objects, error) { return nil, errors.New("a hub was asked") }
+func noHub(string) (*model.Snapshot, error) { return nil, errors.New("a hub was asked") }
 
 func planned(t *testing.T, p forecast.PlanCommand) string {
 	t.Helper()

@@ -69,16 +69,16 @@ type ReadRepository func(*fleetv1.ClusterRepository) (findings.RepositoryContent
 
 // AddCommits adds the commits to the plans that Simulate has returned. Each step sees the commits of the earlier ones.
 func (s *Series) AddCommits(o SeriesSummary, read ReadRepository) error {
-	c := committer{read: read, declared: model.Declarations(s.inv.Repositories, s.inv.Clusters), markers: map[string]markedFiles{}}
-	c.members = s.inv.Members
-	c.branches = branchesOf(s.inv.Clusters, c.declared)
+	c := committer{read: read, declared: model.Declarations(s.state.Repositories, s.state.WorkloadClusters), markers: map[string]markedFiles{}}
+	c.members = s.members
+	c.branches = branchesOf(s.state.WorkloadClusters, c.declared)
 	if len(c.declared) > 0 {
-		c.scanner = commit.NewScanner(s.inv.Clusters, inNamespaces(s.objects.Catalogs, s.chosen().Namespace)).WithDeclarations(c.declared)
+		c.scanner = commit.NewScanner(s.state.WorkloadClusters, s.objects.Catalogs).WithDeclarations(c.declared)
 	}
 	for _, step := range o.Steps {
 		clusters := model.ByName(step.Rollout.Hub.WorkloadClusters)
 		for i, before := range step.Rollout.Fleet.Clusters {
-			cu := step.Rollout.Hub.Upgrades[i]
+			cu := step.Rollout.Hub.ClusterUpgrades[i]
 			wc := clusters[cu.Spec.WorkloadCluster.Name]
 			if wc == nil || !mayCommit(cu, before) {
 				continue

@@ -25,7 +25,7 @@ const maxReviews = 5
 
 // reconcilePolicies starts the rollouts that are due, and returns when a policy changes next without an event.
 func (s *Series) reconcilePolicies() (next time.Time, err error) {
-	for _, p := range s.policies {
+	for _, p := range s.state.Policies {
 		recheck, err := s.reconcile(p)
 		switch {
 		case err == nil:
@@ -64,7 +64,7 @@ func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err err
 			p.Status = outcome.Policy(series, d, s.now)
 			s.makeWay(p)
 			recheck = policy.Earlier(d.Next.Recheck, d.Staging.Recheck)
-			return policy.Earlier(recheck, nextCatchUp(p, s.rollouts, s.objects.Rollouts, s.now)), problemOf(p, d)
+			return policy.Earlier(recheck, nextCatchUp(p, s.state.Rollouts, s.objects.Rollouts, s.now)), problemOf(p, d)
 		}
 	}
 }
@@ -140,7 +140,7 @@ func (s *Series) ensureRollout(p *fleetv1.RolloutPolicy) error {
 	if ro := d.Current; ro != nil {
 		s.note(fmt.Sprintf("Rollout %s of this target has ended (%s); the forecast is for a restart", ro.Name, ro.Status.Phase))
 	}
-	return s.startRelease(p, fleetv1.RolloutSpec{Target: target, Number: model.NextNumber(p, series.Rollouts), Action: "restart", Defaults: true})
+	return s.startRelease(p, fleetv1.RolloutSpec{Target: target, Number: model.NextNumber(p, series.OwnRollouts), Action: "restart", Defaults: true})
 }
 
 func (s *Series) startRelease(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) error {

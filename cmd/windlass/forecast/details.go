@@ -16,10 +16,10 @@ import (
 
 // details returns the state of the clusters that the simulator needs in addition to the fleet.
 func (r *Rollout) details() map[string]simulate.Details {
-	all, clusters := make(map[string]simulate.Details, len(r.Hub.Upgrades)), model.ByName(r.Hub.WorkloadClusters)
+	all, clusters := make(map[string]simulate.Details, len(r.Hub.ClusterUpgrades)), model.ByName(r.Hub.WorkloadClusters)
 	groups := r.unfinishedGroups()
 	for i := range r.Fleet.Clusters {
-		cu, work := r.Hub.Upgrades[i], r.Fleet.Clusters[i].Work
+		cu, work := r.Hub.ClusterUpgrades[i], r.Fleet.Clusters[i].Work
 		d := simulate.Details{StartedAt: fleetv1.Instant(cu.Status.StartedAt), NodeGroups: groups[i]}
 		d.Running, d.RunningSince = machinesInProgress(cu)
 		if at := groupStartedAt(cu); d.Running == 0 && len(work) > 0 && work[0].Whole && !at.IsZero() { // it continues, with or without Machines
@@ -43,10 +43,10 @@ func (r *Rollout) details() map[string]simulate.Details {
 func (r *Rollout) unfinishedGroups() [][]simulate.NodeGroup {
 	all := make([][]simulate.NodeGroup, len(r.Fleet.Clusters))
 	single := r.Hub
-	single.Upgrades = nil
+	single.ClusterUpgrades = nil
 	var clusterOf []int
 	for i, c := range r.Fleet.Clusters {
-		cu := r.Hub.Upgrades[i]
+		cu := r.Hub.ClusterUpgrades[i]
 		switch {
 		case len(cu.Status.Owners) > 0:
 			for _, o := range cu.Status.Owners {
@@ -63,7 +63,7 @@ func (r *Rollout) unfinishedGroups() [][]simulate.NodeGroup {
 				part := *cu
 				part.Spec.Owners = cu.Spec.Owners[k : k+1]
 				part.Spec.Position = int32(len(clusterOf))
-				single.Upgrades = append(single.Upgrades, &part)
+				single.ClusterUpgrades = append(single.ClusterUpgrades, &part)
 				clusterOf = append(clusterOf, i)
 			}
 		}
@@ -72,7 +72,7 @@ func (r *Rollout) unfinishedGroups() [][]simulate.NodeGroup {
 		return all
 	}
 	for k, c := range model.Fleet(single).Clusters {
-		if i, o := clusterOf[k], single.Upgrades[k].Spec.Owners[0]; len(c.Work) > 0 {
+		if i, o := clusterOf[k], single.ClusterUpgrades[k].Spec.Owners[0]; len(c.Work) > 0 {
 			all[i] = append(all[i], simulate.NodeGroup{Kind: o.Kind, Name: o.Name})
 		}
 	}

@@ -25,20 +25,10 @@ func (s *surprises) addEarlierUpgrades(selected map[string]*fleetv1.WorkloadClus
 		concernsOwn := p.Name == own.Name || slices.Contains(p.Spec.PatchedBy, own.Name)
 		return isMinorPolicy(p) && concernsOwn && p.Status.Rollout != ""
 	}
-	if !slices.ContainsFunc(inNamespaces(all.Policies, own.Namespace), hasStartedBeside) {
+	if !slices.ContainsFunc(all.Policies, hasStartedBeside) {
 		return
 	}
-	var freezes []*fleetv1.Freeze
-	for _, f := range inNamespaces(all.Freezes, own.Namespace, s.hubNamespace) { // Those of the hub's own namespace apply here too.
-		f = f.DeepCopy()
-		f.Namespace = own.Namespace
-		freezes = append(freezes, f)
-	}
-	finder := next.NewFinder(&hubstate.State{
-		Namespace: own.Namespace, Policies: all.Policies, ManagementClusters: all.Members, WorkloadClusters: all.Clusters,
-		Calendars: all.Calendars, Checks: all.Checks, Catalogs: all.Catalogs, Freezes: freezes, Rollouts: all.Rollouts, ClusterUpgrades: all.Upgrades,
-		Approvals: all.Approvals, Repositories: all.Repositories,
-	}, s.in.From)
+	finder := next.NewFinder(hubstate.New(*all), s.in.From)
 	first := firstStarts(s.steps, s.in.From)
 	for _, name := range slices.Sorted(maps.Keys(selected)) {
 		wc := selected[name]

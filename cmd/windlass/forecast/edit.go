@@ -34,7 +34,7 @@ func describeEdit(s *Series, stored *fleetv1.RolloutPolicy) string {
 			lines = append(lines, string(when)+": "+strings.Join(changed[when], ", "))
 		}
 	}
-	for _, ro := range inNamespaces(s.objects.Rollouts, stored.Namespace) {
+	for _, ro := range s.objects.Rollouts {
 		if ro.Spec.Policy.UID == stored.UID && ro.Status.EndedAt == nil {
 			lines = append(lines, effectOn(s, ro)...)
 		}
@@ -58,7 +58,7 @@ func effectOn(s *Series, ro *fleetv1.Rollout) (lines []string) {
 		lines = append(lines, "Supersedes rollout "+ro.Name+", which stops after its current machines")
 		causes = []string{"the target is another one"}
 	}
-	for _, a := range inNamespaces(s.objects.Approvals, ro.Namespace) {
+	for _, a := range s.objects.Approvals {
 		if len(causes) > 0 && a.Spec.Rollout == ro.Name && a.Spec.PlanDigest == ro.Status.Digest && a.Spec.Decision != fleetv1.DecisionRejected {
 			lines = append(lines, fmt.Sprintf("Voids the approval of wave %s by %s: %s", a.Spec.Wave, a.Spec.By, strings.Join(causes, "; ")))
 		}

@@ -40,8 +40,8 @@ func addEarlierPasses(s *Series, r *Rollout) {
 		return
 	}
 	hub := r.Hub
-	hub.Rollouts = s.rollouts
-	hub.Upgrades = s.inv.Upgrades
+	hub.Rollouts = s.state.Rollouts
+	hub.ClusterUpgrades = s.state.ClusterUpgrades
 	awaited := map[string]string{}
 	for _, c := range model.Fleet(hub).Clusters {
 		awaited[c.ID] = c.Others.AwaitedStage

@@ -51,7 +51,7 @@ func (s *Series) observingRuns(series model.Series) (runs []*fleetv1.CheckRun) {
 
 // isStored reports whether the fault of an incident has started before the simulation.
 func (s *Series) isStored(x release.Incident) bool {
-	return slices.ContainsFunc(s.objects.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Name == x.Upgrade }) &&
+	return slices.ContainsFunc(s.objects.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Name == x.Upgrade }) &&
 		x.BrokeAt.Before(cmp.Or(s.in.From, s.now))
 }
 

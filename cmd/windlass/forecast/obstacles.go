@@ -28,7 +28,7 @@ type clusterObstacles struct {
 func (r *Rollout) obstacles(t *Simulation) []clusterObstacles {
 	all, clusters := make([]clusterObstacles, len(r.Fleet.Clusters)), model.ByName(r.Hub.WorkloadClusters)
 	for i := range all {
-		cu := r.Hub.Upgrades[i]
+		cu := r.Hub.ClusterUpgrades[i]
 		wc := clusters[cu.Spec.WorkloadCluster.Name]
 		started := !r.initial[cu.Name].StartedAt.IsZero()
 		if wc == nil || cluster.Final(r.Fleet.Clusters[i].Phase) || started {
@@ -50,7 +50,7 @@ func (r *Rollout) obstacles(t *Simulation) []clusterObstacles {
 func (r *Rollout) awaitObstacles(at time.Time) {
 	clusters := model.ByName(r.Hub.WorkloadClusters)
 	for i, found := range r.obstacles(nil) {
-		cu := r.Hub.Upgrades[i]
+		cu := r.Hub.ClusterUpgrades[i]
 		if wait := certainWait(cu, clusters[cu.Spec.WorkloadCluster.Name], found); wait.Reason != "" && model.NotStarted(cu) {
 			c := &r.Fleet.Clusters[i]
 			c.Phase, c.Reason, c.Message, c.Since, c.RequiresAction = policy.Deferred, wait.Reason, wait.Message, at, true
@@ -92,7 +92,7 @@ func (r *Rollout) overviewOf(t *Simulation) Overview {
 	var found findings.WarningsByText
 	hosts, clusters := model.NewHosts(r.Hub.Members), model.ByName(r.Hub.WorkloadClusters)
 	for i, obstacles := range r.obstacles(t) {
-		cu := r.Hub.Upgrades[i]
+		cu := r.Hub.ClusterUpgrades[i]
 		if wait := certainWait(cu, clusters[cu.Spec.WorkloadCluster.Name], obstacles); wait.Reason != "" {
 			found.Add(cu.Path(), "the upgrade waits ("+policy.Phrase(wait.Reason)+"), because "+wait.Message)
 		}
@@ -113,7 +113,7 @@ func (r *Rollout) overviewOf(t *Simulation) Overview {
 func (s *Series) upcoming() []string {
 	series, planned := s.seriesOf(s.chosen()), map[string]bool{}
 	for _, step := range s.steps {
-		for _, cu := range step.Hub.Upgrades {
+		for _, cu := range step.Hub.ClusterUpgrades {
 			if step.Policy == s.chosen() {
 				planned[cu.Spec.WorkloadCluster.Name] = true
 			}

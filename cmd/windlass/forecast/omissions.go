@@ -23,7 +23,7 @@ func (s *Series) omissions() (all []string) {
 			all = slices.Concat(all, step.omittedRecoveries(), s.omittedDamage(step), s.omittedDrop(step), s.omittedTakeover(step), s.omittedHold(step))
 		}
 	}
-	for _, p := range s.policies {
+	for _, p := range s.state.Policies {
 		all = append(all, s.omittedIncidents(p)...)
 	}
 	return slices.Compact(slices.Sorted(slices.Values(all)))
@@ -33,7 +33,7 @@ func (s *Series) omissions() (all []string) {
 func (s *seriesStep) omittedRecoveries() (all []string) {
 	var timedOut, declared []string
 	for i, c := range s.simulation.Clusters {
-		cu := s.Hub.Upgrades[i]
+		cu := s.Hub.ClusterUpgrades[i]
 		if s.Fleet.Recovers && s.Fleet.Clusters[i].HasRetryLeft() {
 			timedOut = append(timedOut, c.Path)
 		}
@@ -81,7 +81,7 @@ func (s *seriesStep) runsAt(at time.Time) bool {
 }
 
 func (s *Series) isStaging(p *fleetv1.RolloutPolicy) bool {
-	return len(model.Followers(p.Name, s.policies)) > 0
+	return len(model.Followers(p.Name, s.state.Policies)) > 0
 }
 
 // isWitness reports whether a fault of an upgraded cluster would suspend its release.
@@ -89,7 +89,7 @@ func (s *Series) isWitness(step *seriesStep, c simulate.ClusterResult) bool {
 	if s.isStaging(step.Policy) {
 		return true
 	}
-	isCanary := slices.ContainsFunc(step.Hub.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Canary && cu.Path() == c.Path })
+	isCanary := slices.ContainsFunc(step.Hub.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Canary && cu.Path() == c.Path })
 	return isCanary || c.Trial
 }
 

@@ -74,7 +74,7 @@ func (s *seriesStep) finish() {
 		status.Proven = append(status.Proven, fleetv1.ProvenVersion{Architecture: architecture, Version: t.Verified[architecture]})
 	}
 	for i, c := range t.Clusters {
-		cu := s.Hub.Upgrades[i]
+		cu := s.Hub.ClusterUpgrades[i]
 		if cu.Status.Phase, cu.Status.Settled = fleetv1.UpgradePhase(c.Phase), true; c.Phase == policy.Succeeded {
 			status.Done++
 		}
@@ -106,7 +106,7 @@ func (s *Series) recordProgress(step *seriesStep) {
 		if step.Fleet.Clusters[i].Phase.Ended() && step.Fleet.Clusters[i].Phase == c.Phase { // The hub has recorded it.
 			continue
 		}
-		status := &step.Hub.Upgrades[i].Status
+		status := &step.Hub.ClusterUpgrades[i].Status
 		if !c.Began.IsZero() && c.Began.Before(s.now) {
 			status.StartedAt = fleetv1.WholeSeconds(c.Began)
 			status.Owners = []fleetv1.OwnerProgress{{GrantedAt: status.StartedAt}}
@@ -119,7 +119,7 @@ func (s *Series) recordProgress(step *seriesStep) {
 		status.Message = c.Message
 		status.CurrentMachine = c.FailedMachine
 		status.EndedAt = fleetv1.WholeSeconds(c.Ended)
-		if cu := step.Hub.Upgrades[i]; !c.Began.IsZero() && step.repairsVersion(cu) {
+		if cu := step.Hub.ClusterUpgrades[i]; !c.Began.IsZero() && step.repairsVersion(cu) {
 			for _, o := range finishedGroups(cu, c) {
 				status.Owners = append(status.Owners, fleetv1.OwnerProgress{Kind: o.Kind, Name: o.Name, Role: o.Role, Phase: fleetv1.UpgradeSucceeded})
 			}
@@ -136,15 +136,15 @@ func (s *Series) updateInventory(step *seriesStep) {
 		changed := (c.Phase == policy.Succeeded || replaced) && step.Fleet.Clusters[i].Phase != c.Phase
 		if changed && !c.Ended.After(s.now) && !step.installed[i] {
 			step.installed[i] = true
-			positions[step.Hub.Upgrades[i].Spec.WorkloadCluster.Name] = i
+			positions[step.Hub.ClusterUpgrades[i].Spec.WorkloadCluster.Name] = i
 		}
 	}
-	s.inv.Clusters = slices.Clone(s.inv.Clusters)
-	for i, wc := range s.inv.Clusters {
+	s.state.WorkloadClusters = slices.Clone(s.state.WorkloadClusters)
+	for i, wc := range s.state.WorkloadClusters {
 		// A patch may end after a minor upgrade that has run beside it.
 		if n, changed := positions[wc.Name]; changed && !version.LaterMinor(model.OldestKubelet(wc), step.Hub.Rollout.Spec.Target.Version) {
-			s.inv.Clusters[i] = step.afterUpgrade(n, wc, s.now)
-			s.inv.Clusters[i].Status.ClaimedBy = "" // The forecast may have begun during the upgrade.
+			s.state.WorkloadClusters[i] = step.afterUpgrade(n, wc, s.now)
+			s.state.WorkloadClusters[i].Status.ClaimedBy = "" // The forecast may have begun during the upgrade.
 		}
 	}
 }
@@ -152,14 +152,14 @@ func (s *Series) updateInventory(step *seriesStep) {
 // afterUpgrade returns the n-th cluster of a step after its upgrade. One that has failed specifies the new image.
 func (s *seriesStep) afterUpgrade(n int, before *fleetv1.WorkloadCluster, now time.Time) *fleetv1.WorkloadCluster {
 	result, target := s.simulation.Clusters[n], s.Hub.Rollout.Spec.Target
-	if result.Phase == policy.Failed && s.repairsVersion(s.Hub.Upgrades[n]) {
-		return afterFailedVersion(before, s.Hub.Upgrades[n], result)
+	if result.Phase == policy.Failed && s.repairsVersion(s.Hub.ClusterUpgrades[n]) {
+		return afterFailedVersion(before, s.Hub.ClusterUpgrades[n], result)
 	}
 	if result.Phase == policy.Failed {
 		wc := before.DeepCopy()
-		findings.ApplyImages(s.Hub.Upgrades[n], wc)
-		if len(s.Hub.Upgrades[n].Spec.Variables) > 0 { // Otherwise its kubelets show which machines are left.
-			for _, o := range s.Hub.Upgrades[n].Spec.Owners {
+		findings.ApplyImages(s.Hub.ClusterUpgrades[n], wc)
+		if len(s.Hub.ClusterUpgrades[n].Spec.Variables) > 0 { // Otherwise its kubelets show which machines are left.
+			for _, o := range s.Hub.ClusterUpgrades[n].Spec.Owners {
 				group := nodeGroup(wc, o)
 				group.Outdated = group.Replicas
 			}
@@ -167,10 +167,10 @@ func (s *seriesStep) afterUpgrade(n int, before *fleetv1.WorkloadCluster, now ti
 		return wc
 	}
 	wc := atTarget(before, model.Target(target), cmp.Or(result.Version, target.Version), policy.Order(s.Policy.Spec.Settings().Order))
-	if cu := s.Hub.Upgrades[n]; cu.Spec.Partial {
+	if cu := s.Hub.ClusterUpgrades[n]; cu.Spec.Partial {
 		wc = afterPartial(before, cu)
 	}
-	findings.ApplyImages(s.Hub.Upgrades[n], wc)
+	findings.ApplyImages(s.Hub.ClusterUpgrades[n], wc)
 	meta.RemoveStatusCondition(&wc.Status.Conditions, fleetv1.StableCondition)
 	meta.SetStatusCondition(&wc.Status.Conditions, metav1.Condition{ // an upgrade succeeds only in a healthy cluster
 		Type: fleetv1.HealthyCondition, Status: metav1.ConditionTrue, Reason: "Simulated", LastTransitionTime: metav1.NewTime(now),

@@ -172,7 +172,7 @@ func (r *Rollout) Overview() Overview {
 // members counts the management clusters of the selected clusters.
 func (r *Rollout) members() int {
 	seen := map[string]bool{}
-	for _, cu := range r.Hub.Upgrades {
+	for _, cu := range r.Hub.ClusterUpgrades {
 		seen[cu.Spec.ManagementCluster] = true
 	}
 	for _, path := range r.Plan.AtTarget {

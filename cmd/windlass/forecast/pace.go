@@ -28,11 +28,11 @@ const (
 // paceWarnings warns if a rollout takes longer than the interval of its releases. A minor upgrade does not recur.
 func (s *Series) paceWarnings(step *seriesStep) []string {
 	series, ended := s.seriesOf(step.Policy), step.simulation.wavesComplete()
-	if series.Catalog == nil || ended.IsZero() || step.Plan.Minor > 0 || len(step.Hub.Upgrades) == 0 {
+	if series.Catalog == nil || ended.IsZero() || step.Plan.Minor > 0 || len(step.Hub.ClusterUpgrades) == 0 {
 		return nil
 	}
 	// The clusters of a rollout may get their images on different days, so one stands for all.
-	wc := findByName(s.inv.Clusters, step.Hub.Upgrades[0].Spec.WorkloadCluster.Name)
+	wc := findByName(s.state.WorkloadClusters, step.Hub.ClusterUpgrades[0].Spec.WorkloadCluster.Name)
 	if wc == nil {
 		return nil
 	}

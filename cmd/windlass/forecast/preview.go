@@ -75,7 +75,7 @@ func (r *Rollout) previewOf(t *Simulation) Preview {
 		p.Stopped = fmt.Sprintf("%s(%s): %s", t.Phase, t.Reason, cmp.Or(t.rolledBack, t.Message))
 	}
 	recorded, index := model.ByName(r.Hub.WorkloadClusters), make(map[string]int, len(t.Clusters))
-	for i, cu := range r.Hub.Upgrades { // the upgrades, the fleet and the simulation all list clusters in plan order
+	for i, cu := range r.Hub.ClusterUpgrades { // the upgrades, the fleet and the simulation all list clusters in plan order
 		index[cu.Spec.WorkloadCluster.Name] = i
 	}
 	for _, w := range r.Plan.Waves {
@@ -83,7 +83,7 @@ func (r *Rollout) previewOf(t *Simulation) Preview {
 		for _, placed := range w.Clusters {
 			i := index[placed.ID]
 			c := r.preview(t.Clusters[i], r.Fleet.Clusters[i].Calendars)
-			c.Position, c.Groups = placed.Position, nodeGroups(r.Hub.Upgrades[i], recorded[placed.ID])
+			c.Position, c.Groups = placed.Position, nodeGroups(r.Hub.ClusterUpgrades[i], recorded[placed.ID])
 			if c.End.IsZero() {
 				p.Untold++
 			}

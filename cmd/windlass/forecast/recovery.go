@@ -147,7 +147,7 @@ func (s *Series) applyStandstill(step *seriesStep) {
 		*status = stop.status
 		step.Hub.RecordRecoveries(status, stop.at)
 		for i, c := range stop.clusters {
-			cu := &step.Hub.Upgrades[i].Status
+			cu := &step.Hub.ClusterUpgrades[i].Status
 			cu.Phase, cu.Reason = fleetv1.UpgradePhase(cmp.Or(c.Phase, policy.Pending)), c.Reason
 			cu.Since = fleetv1.WholeSeconds(policy.Later(c.Since, step.At))
 		}

@@ -36,7 +36,7 @@ type replacement struct {
 
 func (r *Rollout) replaced() (all []replacement) {
 	planned := map[string]*fleetv1.ClusterUpgrade{}
-	for _, cu := range r.Hub.Upgrades {
+	for _, cu := range r.Hub.ClusterUpgrades {
 		if cu.Spec.Ineligible == nil && model.Traits(cu).WritesVersion {
 			planned[cu.Spec.WorkloadCluster.Name] = cu
 		}

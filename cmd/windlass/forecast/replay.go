@@ -6,7 +6,6 @@ package forecast
 import (
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -14,11 +13,8 @@ import (
 
 // Replay is like Simulate, but also records the simulation in dst.
 func (s *Series) Replay(in simulate.Input, zone *time.Location, dst *Replay) (SeriesSummary, error) {
-	namespace := s.policies[0].Namespace
 	in.From, s.recording = s.now, dst
-	*dst = newReplay(s.objects, namespace, in)
-	dst.Inventory.Freezes = inNamespaces(s.objects.Freezes, namespace, s.hubNamespace)
-	dst.Ended = s.ended
+	*dst = Replay{Namespace: s.chosen().Namespace, Inventory: *s.objects, From: in.From, Until: in.Until, Events: in.Events, Ended: s.ended}
 	o, err := s.Simulate(in, zone)
 	if err != nil {
 		return o, err
@@ -27,14 +23,6 @@ func (s *Series) Replay(in simulate.Input, zone *time.Location, dst *Replay) (Se
 		dst.Recordings = append(dst.Recordings, step.simulation.recording)
 	}
 	return o, nil
-}
-
-func newReplay(objects *input.Objects, namespace string, in simulate.Input) Replay {
-	return Replay{Namespace: namespace, From: in.From, Until: in.Until, Events: in.Events, Inventory: input.Objects{
-		Members: inNamespaces(objects.Members, namespace), Clusters: inNamespaces(objects.Clusters, namespace),
-		Calendars: inNamespaces(objects.Calendars, namespace), Checks: inNamespaces(objects.Checks, namespace),
-		Repositories: inNamespaces(objects.Repositories, namespace),
-	}}
 }
 
 // record returns an input whose steps are also recorded.
@@ -49,9 +37,9 @@ func (t *Simulation) record(r *Rollout, in simulate.Input) simulate.Input {
 	return in
 }
 
-// catalogsAt returns copies of the catalogs of a namespace, with their listed versions in the status.
-func catalogsAt(objects *input.Objects, namespace string, at time.Time) (all []*fleetv1.VersionCatalog) {
-	for _, c := range inNamespaces(objects.Catalogs, namespace) {
+// catalogsAt returns copies of the catalogs, with their listed versions in the status.
+func catalogsAt(objects *model.Snapshot, at time.Time) (all []*fleetv1.VersionCatalog) {
+	for _, c := range objects.Catalogs {
 		c = c.DeepCopy()
 		c.Status.Versions, c.Status.Source = model.WithListed(c, nil, at), c.Spec.Source
 		if c.Status.ReadAt != nil { // a forecast assumes that the source keeps its releases

@@ -10,18 +10,21 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
 // environment is the objects that events change.
-type environment input.Objects
+type environment model.Snapshot
 
 // environmentAt returns copies of the inventory after the events up to an instant.
 func (r *Replay) environmentAt(at time.Time) *environment {
-	env := &environment{Members: copies(r.Inventory.Members), Clusters: copies(r.Inventory.Clusters), Freezes: copies(r.Inventory.Freezes)}
-	for _, mc := range env.Members {
+	env := new(environment(r.Inventory))
+	env.ManagementClusters = copies(env.ManagementClusters)
+	env.WorkloadClusters = copies(env.WorkloadClusters)
+	env.Freezes = copies(env.Freezes)
+	for _, mc := range env.ManagementClusters {
 		conditions := &mc.Status.Conditions
 		if meta.FindStatusCondition(*conditions, fleetv1.ReachableCondition) == nil && meta.IsStatusConditionTrue(*conditions, fleetv1.ReadyCondition) {
 			setCondition(conditions, fleetv1.ReachableCondition, metav1.ConditionTrue, fleetv1.AvailableReason, simulate.Event{At: r.From})
@@ -56,7 +59,7 @@ func (env *environment) apply(e simulate.Event) {
 	case simulate.ClusterWell:
 		env.setHealth(e, metav1.ConditionTrue)
 	case simulate.ClusterLeaves:
-		env.Clusters = slices.DeleteFunc(env.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Path() == e.Cluster })
+		env.WorkloadClusters = slices.DeleteFunc(env.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Path() == e.Cluster })
 	case simulate.Frozen:
 		f := &fleetv1.Freeze{Name: e.Name, CreationTimestamp: metav1.NewTime(e.At)}
 		f.Spec = fleetv1.FreezeSpec{Reason: e.Text, By: e.By, From: fleetv1.WholeSeconds(e.From), Until: fleetv1.WholeSeconds(e.Until)}
@@ -74,7 +77,7 @@ func (env *environment) apply(e simulate.Event) {
 }
 
 func (env *environment) setReachable(e simulate.Event, status metav1.ConditionStatus, reason string) {
-	for _, mc := range env.Members {
+	for _, mc := range env.ManagementClusters {
 		if mc.Name == e.Member {
 			setCondition(&mc.Status.Conditions, fleetv1.ReachableCondition, status, reason, e)
 			setCondition(&mc.Status.Conditions, fleetv1.ReadyCondition, status, reason, e)
@@ -83,7 +86,7 @@ func (env *environment) setReachable(e simulate.Event, status metav1.ConditionSt
 }
 
 func (env *environment) setHealth(e simulate.Event, status metav1.ConditionStatus) {
-	for _, wc := range env.Clusters {
+	for _, wc := range env.WorkloadClusters {
 		if wc.Path() == e.Cluster {
 			setCondition(&wc.Status.Conditions, fleetv1.HealthyCondition, status, "Simulated", e)
 		}

@@ -39,12 +39,12 @@ func applyRollbacks(hubs []model.Hub, now time.Time) {
 	}
 	byName := model.ByName(rollouts)
 	for _, h := range hubs {
-		for _, cu := range h.Upgrades {
+		for _, cu := range h.ClusterUpgrades {
 			if byName[cu.Spec.RolledBackBy] == nil {
 				cu.Spec.RolledBackBy = ""
 			}
 		}
-		if slices.ContainsFunc(h.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.RolledBackBy != "" }) {
+		if slices.ContainsFunc(h.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.RolledBackBy != "" }) {
 			h.Rollouts = rollouts
 			awaitNextImage(h, now)
 		}

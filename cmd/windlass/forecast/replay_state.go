@@ -24,7 +24,7 @@ type Replay struct {
 	// Namespace of the policies; it may be empty.
 	Namespace string
 	// Inventory has the objects that apply in that namespace, as they were at From. Its policies and catalogs are not used.
-	Inventory input.Objects
+	Inventory model.Snapshot
 	// Until is zero if the simulation had no limit.
 	From, Until time.Time
 	Events      []simulate.Event
@@ -33,12 +33,15 @@ type Replay struct {
 	// Recordings are in the order of their start.
 	Recordings []*Recording
 
-	policies history[input.Objects]
+	policies history[model.Snapshot]
 }
 
 // SetPolicies records the policies and catalogs as they are from an instant on. It must be called at least once.
 func (r *Replay) SetPolicies(at time.Time, policies []*fleetv1.RolloutPolicy, catalogs []*fleetv1.VersionCatalog) {
-	r.policies.set(at, input.Objects{Policies: copies(policies), Catalogs: copies(catalogs)})
+	current := r.Inventory
+	current.Policies = copies(policies)
+	current.Catalogs = copies(catalogs)
+	r.policies.set(at, current)
 }
 
 // Span is the time in which something changes. It lasts at least a minute.
@@ -81,25 +84,29 @@ type ReplayState struct {
 func (r *Replay) At(at time.Time) ReplayState {
 	env, current := r.environmentAt(at), r.policies.at(at)
 	s := ReplayState{Namespace: cmp.Or(r.Namespace, config.FleetNamespace), Fleets: map[string]policy.Fleet{}}
-	byName := make(map[string]*fleetv1.WorkloadCluster, len(env.Clusters))
-	for _, wc := range env.Clusters {
+	byName := make(map[string]*fleetv1.WorkloadCluster, len(env.WorkloadClusters))
+	for _, wc := range env.WorkloadClusters {
 		byName[wc.Name] = wc
 	}
 	var hubs []model.Hub
 	for _, h := range r.Ended {
-		hubs = append(hubs, model.Hub{Rollout: h.Rollout.DeepCopy(), Upgrades: copies(h.Upgrades)})
+		h.Rollout = h.Rollout.DeepCopy()
+		h.ClusterUpgrades = copies(h.ClusterUpgrades)
+		hubs = append(hubs, h)
 	}
 	for _, recording := range r.Recordings {
 		if recording.start.After(at) {
 			break
 		}
 		f := recording.fleetAt(at)
-		h := model.Hub{Rollout: recording.rolloutAt(at, f), Policy: recording.hub.Policy, Catalog: recording.hub.Catalog}
-		for i, planned := range recording.hub.Upgrades {
+		h := recording.hub
+		h.Rollout = recording.rolloutAt(at, f)
+		h.ClusterUpgrades = nil
+		for i, planned := range recording.hub.ClusterUpgrades {
 			if i < len(f.Clusters) {
-				h.Upgrades = append(h.Upgrades, recording.upgradeAt(at, i, f.Clusters[i], byName[planned.Spec.WorkloadCluster.Name]))
+				h.ClusterUpgrades = append(h.ClusterUpgrades, recording.upgradeAt(at, i, f.Clusters[i], byName[planned.Spec.WorkloadCluster.Name]))
 			} else {
-				h.Upgrades = append(h.Upgrades, planned.DeepCopy()) // it is ineligible
+				h.ClusterUpgrades = append(h.ClusterUpgrades, planned.DeepCopy()) // it is ineligible
 			}
 		}
 		predict(h, f, at)
@@ -108,9 +115,9 @@ func (r *Replay) At(at time.Time) ReplayState {
 	}
 	applyRollbacks(hubs, at)
 	for _, h := range hubs {
-		s.Objects = input.AppendObjects(append(s.Objects, h.Rollout), h.Upgrades)
+		s.Objects = input.AppendObjects(append(s.Objects, h.Rollout), h.ClusterUpgrades)
 	}
-	s.Objects = slices.Concat(s.Objects, input.AppendObjects(nil, env.Members), input.AppendObjects(nil, env.Clusters), input.AppendObjects(nil, env.Freezes),
+	s.Objects = slices.Concat(s.Objects, input.AppendObjects(nil, env.ManagementClusters), input.AppendObjects(nil, env.WorkloadClusters), input.AppendObjects(nil, env.Freezes),
 		input.AppendObjects(nil, copies(r.Inventory.Calendars)), input.AppendObjects(nil, copies(r.Inventory.Checks)), input.AppendObjects(nil, copies(r.Inventory.Repositories)),
 		input.AppendObjects(nil, copies(current.Policies)), input.AppendObjects(nil, copies(current.Catalogs)))
 	for _, o := range s.Objects {
@@ -125,7 +132,7 @@ func predict(h model.Hub, f policy.Fleet, at time.Time) {
 		return
 	}
 	predictions := model.Predictions(f, at)
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		cu.Spec.Predicted = nil
 		if p, found := predictions[cu.Name]; found {
 			cu.Spec.Predicted = &p

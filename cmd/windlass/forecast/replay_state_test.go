@@ -30,7 +30,7 @@ const samples = "../../../config/samples/"
 var from = time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)
 
 // read returns a sample with the clusters of the tour that keep selects by their index.
-func read(t *testing.T, sample string, keep func(i int) bool) *input.Objects {
+func read(t *testing.T, sample string, keep func(i int) bool) *model.Snapshot {
 	t.Helper()
 	objects, err := input.Read(nil, samples+sample)
 	if err != nil {
@@ -38,9 +38,9 @@ func read(t *testing.T, sample string, keep func(i int) bool) *input.Objects {
 	}
 	for i, o := range inventory.Fleet() {
 		if mc, is := o.(*fleetv1.ManagementCluster); is {
-			objects.Members = append(objects.Members, mc)
-		} else if keep(i - len(objects.Members)) {
-			objects.Clusters = append(objects.Clusters, o.(*fleetv1.WorkloadCluster))
+			objects.ManagementClusters = append(objects.ManagementClusters, mc)
+		} else if keep(i - len(objects.ManagementClusters)) {
+			objects.WorkloadClusters = append(objects.WorkloadClusters, o.(*fleetv1.WorkloadCluster))
 		}
 	}
 	return objects
@@ -55,7 +55,7 @@ func load(t rapid.TB, course *forecast.Replay, at time.Time) *hubstate.State {
 	return in
 }
 
-func newSeries(t rapid.TB, objects *input.Objects) *forecast.Series {
+func newSeries(t rapid.TB, objects *model.Snapshot) *forecast.Series {
 	s, err := forecast.NewSeries(objects, "", "", from)
 	if err != nil {
 		t.Fatal(err)

@@ -18,14 +18,14 @@ import (
 
 // upgradeAt returns the i-th ClusterUpgrade of the plan at an instant, and updates the versions of its WorkloadCluster, which may be nil.
 func (r *Recording) upgradeAt(at time.Time, i int, c policy.Cluster, wc *fleetv1.WorkloadCluster) *fleetv1.ClusterUpgrade {
-	cu := *r.hub.Upgrades[i]
+	cu := *r.hub.ClusterUpgrades[i]
 	cu.Spec.Intent = cmp.Or(fleetv1.Intent(c.Intent), fleetv1.IntentWait)
 	cu.Status = statusOf(c)
 	batches, final := r.batches[c.ID], r.clusters[i].last()
 	if len(batches) > 0 && !batches[0].At.After(at) {
 		cu.Status.StartedAt, cu.Status.Attempts = fleetv1.WholeSeconds(batches[0].At), 1
 	}
-	if started := r.hub.Upgrades[i].Status.StartedAt; started != nil && !started.After(r.start) { // it has started before the simulation
+	if started := r.hub.ClusterUpgrades[i].Status.StartedAt; started != nil && !started.After(r.start) { // it has started before the simulation
 		cu.Status.StartedAt = started
 	}
 	if wc != nil && (cu.Status.StartedAt != nil || c.Phase == policy.Succeeded) {

@@ -11,9 +11,6 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -66,7 +63,7 @@ type Missing struct {
 
 // New plans a new rollout of a policy at a point in time. The name may be empty if there is only one policy. The Freezes
 // of hubNamespace apply to all namespaces. The errors are those that the hub would show on the policy.
-func New(objects *input.Objects, name, hubNamespace string, at time.Time) (*Rollout, error) {
+func New(objects *model.Snapshot, name, hubNamespace string, at time.Time) (*Rollout, error) {
 	s, err := NewSeries(withoutRollouts(objects), name, hubNamespace, at)
 	if err != nil {
 		return nil, err
@@ -77,16 +74,16 @@ func New(objects *input.Objects, name, hubNamespace string, at time.Time) (*Roll
 	return s.steps[0].Rollout, nil
 }
 
-func withoutRollouts(objects *input.Objects) *input.Objects {
+func withoutRollouts(objects *model.Snapshot) *model.Snapshot {
 	others := *objects
-	others.Rollouts, others.Upgrades = nil, nil
+	others.Rollouts, others.ClusterUpgrades = nil, nil
 	return &others
 }
 
 // planned makes and commits the plan of the Rollout of a hub.
-func planned(hub model.Hub, inv model.Inventory, at time.Time) (*Rollout, error) {
+func planned(hub model.Hub, at time.Time) (*Rollout, error) {
 	p := hub.Policy
-	in, err := hub.Input(inv)
+	in, err := hub.Input()
 	if err != nil {
 		return nil, fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
 	}
@@ -100,12 +97,12 @@ func planned(hub model.Hub, inv model.Inventory, at time.Time) (*Rollout, error)
 	if err != nil {
 		return nil, err
 	}
-	hub = model.Committed(hub, inv, result, outcome.Committed(hub.Rollout.Status, result, at))
-	hub.Upgrades = model.OwnUpgrades(hub)
-	makeNamesUnique(hub.Upgrades)
+	hub = model.Committed(hub, result, outcome.Committed(hub.Rollout.Status, result, at))
+	hub.ClusterUpgrades = model.OwnUpgrades(hub)
+	makeNamesUnique(hub.ClusterUpgrades)
 	r := newRollout(hub, at)
 	r.Plan = result
-	r.repositories = inv.Repositories
+	r.repositories = hub.Repositories
 	model.AddDeferrals(&r.Fleet, hub, at)
 	r.awaitObstacles(at)
 	return r, nil
@@ -148,7 +145,7 @@ func makeNamesUnique(upgrades []*fleetv1.ClusterUpgrade) {
 // the unmet prerequisites of those with planned clusters.
 func assumeUpgradeAccess(members map[string]policy.Member, hub model.Hub) []Missing {
 	planned := map[string]bool{}
-	for _, cu := range hub.Upgrades {
+	for _, cu := range hub.ClusterUpgrades {
 		planned[cu.Spec.ManagementCluster] = planned[cu.Spec.ManagementCluster] || cu.Spec.Ineligible == nil
 	}
 	var missing []Missing
@@ -165,13 +162,13 @@ func assumeUpgradeAccess(members map[string]policy.Member, hub model.Hub) []Miss
 
 // policyIn returns the chosen policy in the namespace of the inventory. A policy without a namespace gets the one of the
 // inventory, if there is only one.
-func policyIn(objects *input.Objects, name string) (*fleetv1.RolloutPolicy, error) {
+func policyIn(objects *model.Snapshot, name string) (*fleetv1.RolloutPolicy, error) {
 	p, err := selectPolicy(objects.Policies, name)
 	if err != nil {
 		return nil, err
 	}
 	var namespaces []string
-	for _, mc := range objects.Members {
+	for _, mc := range objects.ManagementClusters {
 		namespaces = append(namespaces, mc.Namespace)
 	}
 	slices.Sort(namespaces)
@@ -268,21 +265,4 @@ func selectPolicy(policies []*fleetv1.RolloutPolicy, name string) (*fleetv1.Roll
 		return nil, fmt.Errorf("there are %d policies: %s; choose one with --policy", len(names), strings.Join(names, ", "))
 	}
 	return nil, fmt.Errorf("there is no RolloutPolicy %q; available: %s", name, strings.Join(names, ", "))
-}
-
-// inventoryOf returns the clusters that a policy of this namespace can select.
-func inventoryOf(objects *input.Objects, namespace string) model.Inventory {
-	inv := model.Inventory{
-		Members: map[string]*fleetv1.ManagementCluster{}, Clusters: inNamespaces(objects.Clusters, namespace),
-		Repositories: inNamespaces(objects.Repositories, namespace),
-	}
-	for _, mc := range inNamespaces(objects.Members, namespace) {
-		inv.Members[mc.Name] = mc
-	}
-	return inv
-}
-
-// inNamespaces returns the objects in the given namespaces, and those without a namespace.
-func inNamespaces[T metav1.Object](all []T, namespaces ...string) []T {
-	return slices.DeleteFunc(slices.Clone(all), func(o T) bool { return o.GetNamespace() != "" && !slices.Contains(namespaces, o.GetNamespace()) })
 }

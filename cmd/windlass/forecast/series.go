@@ -12,7 +12,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -31,16 +30,15 @@ type Series struct {
 	// Siblings are the policies that are applied together with this one.
 	Siblings []*fleetv1.RolloutPolicy
 
-	objects      *input.Objects
-	hubNamespace string
-	// policies are copies, those that are followed first.
-	policies []*fleetv1.RolloutPolicy
-	catalogs []*fleetv1.VersionCatalog
-	inv      model.Inventory
-	// rollouts are all Rollouts of the policies: those that had ended before the simulation, and those of the steps.
-	rollouts []*fleetv1.Rollout
-	ended    []model.Hub
-	steps    []*seriesStep
+	// objects are the input, in the namespace of the policy.
+	objects *model.Snapshot
+	// state is the simulated hub. Its policies are copies, those that are followed first. It has only their Rollouts: those that had
+	// ended before the simulation, and those of the steps.
+	state model.Snapshot
+	// members are the ManagementClusters by name.
+	members map[string]*fleetv1.ManagementCluster
+	ended   []model.Hub
+	steps   []*seriesStep
 	// notes are warnings about the input.
 	notes []string
 	// nameWarnings are by policy. They come from the stored status, which the simulation replaces.
@@ -74,28 +72,33 @@ type seriesStep struct {
 }
 
 // hasSteps reports whether the chosen policy has several versions.
-func hasSteps(objects *input.Objects, name string) bool {
+func hasSteps(objects *model.Snapshot, name string) bool {
 	p, err := selectPolicy(objects.Policies, name)
 	return err == nil && p.Spec.Target.HasSteps()
 }
 
 // NewSeries prepares the simulation of a policy with one version or several. It continues the Rollouts among the objects.
-func NewSeries(objects *input.Objects, name, hubNamespace string, at time.Time) (*Series, error) {
+func NewSeries(objects *model.Snapshot, name, hubNamespace string, at time.Time) (*Series, error) {
 	p, err := policyIn(objects, name)
 	if err != nil {
 		return nil, err
 	}
-	s := &Series{objects: objects, hubNamespace: hubNamespace, inv: inventoryOf(objects, p.Namespace), now: at}
-	s.policies = withEarlierStages(p, model.ByName(inNamespaces(objects.Policies, p.Namespace)), p.Namespace)
-	s.catalogs = catalogsAt(objects, s.policies[0].Namespace, at)
-	if err := checkInventory(s.inv); err != nil {
+	given := *objects
+	given.HubNamespace = hubNamespace
+	given = given.In(p.Namespace)
+	s := &Series{objects: &given, state: given, members: model.ByName(given.ManagementClusters), now: at}
+	s.state.Policies = withEarlierStages(p, model.ByName(given.Policies), p.Namespace)
+	s.state.Catalogs = catalogsAt(&given, at)
+	s.state.Rollouts, s.state.ClusterUpgrades = nil, nil // restore adds those that the simulation continues.
+	s.state.Approvals = nil                              // The input of a simulation approves the rollouts that it starts.
+	if err := checkInventory(given); err != nil {
 		return nil, err
 	}
-	rollouts, upgrades := model.Migrate(objects.Rollouts, objects.Upgrades, s.inv.Clusters)
+	rollouts, upgrades := model.Migrate(given.Rollouts, given.ClusterUpgrades, given.WorkloadClusters)
 	s.nameWarnings = map[string][]string{}
-	for _, p := range s.policies {
+	for _, p := range s.state.Policies {
 		withUpgrades := s.seriesOf(p)
-		withUpgrades.Inventory.Upgrades = inNamespaces(objects.Upgrades, p.Namespace)
+		withUpgrades.ClusterUpgrades = given.ClusterUpgrades
 		s.nameWarnings[p.Name] = advice.NameWarnings(withUpgrades)
 		if err := s.restore(p, storedOf(p, rollouts, upgrades)); err != nil {
 			return nil, err
@@ -122,7 +125,7 @@ func withEarlierStages(p *fleetv1.RolloutPolicy, others map[string]*fleetv1.Roll
 }
 
 // chosen returns the policy that the forecast is about.
-func (s *Series) chosen() *fleetv1.RolloutPolicy { return s.policies[len(s.policies)-1] }
+func (s *Series) chosen() *fleetv1.RolloutPolicy { return s.state.Policies[len(s.state.Policies)-1] }
 
 // firstStep returns the first step of a policy that is no rollback, or nil.
 func (s *Series) firstStep(p *fleetv1.RolloutPolicy) *seriesStep {
@@ -142,7 +145,7 @@ func (s *Series) note(text string) {
 }
 
 // Rollouts returns the rollouts of a policy, which has one unless it has several versions. Like New, it ignores running rollouts.
-func Rollouts(objects *input.Objects, name, hubNamespace string, at time.Time) (all []*Rollout, err error) {
+func Rollouts(objects *model.Snapshot, name, hubNamespace string, at time.Time) (all []*Rollout, err error) {
 	if !hasSteps(objects, name) {
 		r, err := New(objects, name, hubNamespace, at)
 		return []*Rollout{r}, err
@@ -167,13 +170,12 @@ func findByName[T metav1.Object](all []T, name string) (found T) {
 	return found
 }
 
-func (s *Series) policy(name string) *fleetv1.RolloutPolicy { return findByName(s.policies, name) }
+func (s *Series) policy(name string) *fleetv1.RolloutPolicy {
+	return findByName(s.state.Policies, name)
+}
 
 func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) model.Series {
-	series := model.Namespace{
-		Inventory: s.inv, Policies: s.policies, Catalogs: s.catalogs, Rollouts: s.rollouts,
-		Checks: inNamespaces(s.objects.Checks, p.Namespace), Freezes: inNamespaces(s.objects.Freezes, p.Namespace, s.hubNamespace),
-	}.Series(p)
+	series := s.state.Series(p)
 	series.CheckRuns = s.observingRuns(series)
 	return series
 }
@@ -185,7 +187,7 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 	events := slices.SortedStableFunc(slices.Values(in.Events), func(a, b simulate.Event) int { return a.At.Compare(b.At) })
 	for {
 		for ; len(events) > 0 && !events[0].At.After(s.now); events = events[1:] {
-			for _, c := range s.catalogs {
+			for _, c := range s.state.Catalogs {
 				applyToCatalog(c, events[0])
 			}
 		}
@@ -196,18 +198,18 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 		}
 		s.simulateOverlapping()
 		if s.recording != nil {
-			s.recording.SetPolicies(s.now, s.policies, s.catalogs)
+			s.recording.SetPolicies(s.now, s.state.Policies, s.state.Catalogs)
 		}
 		if len(events) > 0 {
 			next = policy.Earlier(next, events[0].At)
 		}
-		for _, p := range s.policies {
+		for _, p := range s.state.Policies {
 			next = policy.Earlier(next, s.nextFailure(p))
 			next = policy.Earlier(next, s.nextVerdict(p))
 		}
 		for _, step := range s.overlapping {
 			if !step.finished {
-				next = policy.Earlier(policy.Earlier(next, step.simulation.EndedAt), step.nextStandstill(s.now, s.policies))
+				next = policy.Earlier(policy.Earlier(next, step.simulation.EndedAt), step.nextStandstill(s.now, s.state.Policies))
 			}
 		}
 		if next.IsZero() || next.After(in.Until) {
@@ -246,16 +248,8 @@ func publishValues(c *fleetv1.VersionCatalog, e simulate.Event) {
 
 // hub returns the objects that the hub would have for a Rollout.
 func (s *Series) hub(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) model.Hub {
-	series := s.seriesOf(p)
-	hub := model.Hub{
-		Rollout: ro, Policy: p, Catalog: series.Catalog, Rollouts: series.Rollouts, Upgrades: s.inv.Upgrades,
-		Calendars: inNamespaces(s.objects.Calendars, p.Namespace), Compiled: &model.Calendars{},
-		Freezes: inNamespaces(s.objects.Freezes, p.Namespace, s.hubNamespace), Checks: inNamespaces(s.objects.Checks, p.Namespace),
-	}
-	if isMinorPolicy(s.chosen()) { // It and its patch policies depend on each other.
-		hub.Policies = s.policies
-		hub.Rollouts = slices.Clip(s.rollouts)
-	}
+	hub := s.state.Hub(ro)
+	hub.Policy = p // It may be terminating.
 	return hub
 }
 
@@ -264,12 +258,9 @@ func (s *Series) start(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) error {
 	ro.CreationTimestamp = metav1.NewTime(s.now)
 	hub := s.hub(p, ro)
 	if ro.IsRollback() { // Its reason is recorded from there.
-		hub.Rollouts = append(hub.Rollouts, ro)
+		hub.Rollouts = append(slices.Clip(hub.Rollouts), ro)
 	}
-	if hasAfterTimeout(p) { // Its caveat depends on the policy that it follows.
-		hub.Policies = s.policies
-	}
-	r, err := planned(hub, s.inv, s.now)
+	r, err := planned(hub, s.now)
 	if err != nil {
 		return err
 	}
@@ -287,13 +278,13 @@ func hasAfterTimeout(p *fleetv1.RolloutPolicy) bool {
 
 func (s *Series) addStep(r *Rollout) {
 	r.nameWarnings = s.nameWarnings[r.Policy.Name]
-	s.rollouts, s.inv.Upgrades = append(s.rollouts, r.Hub.Rollout), slices.Concat(s.inv.Upgrades, r.Hub.Upgrades)
+	s.state.Rollouts, s.state.ClusterUpgrades = append(s.state.Rollouts, r.Hub.Rollout), slices.Concat(s.state.ClusterUpgrades, r.Hub.ClusterUpgrades)
 	addEarlierPasses(s, r)
 	if !slices.ContainsFunc(s.overlapping, func(step *seriesStep) bool { return !step.finished }) {
 		s.overlapping = nil
 	}
 	step := &seriesStep{Rollout: r, installed: map[int]bool{}}
-	step.awaited = slices.ContainsFunc(s.policies[slices.Index(s.policies, r.Policy)+1:], hasAfterTimeout)
+	step.awaited = slices.ContainsFunc(s.state.Policies[slices.Index(s.state.Policies, r.Policy)+1:], hasAfterTimeout)
 	s.steps, s.overlapping = append(s.steps, step), append(s.overlapping, step)
 }
 
@@ -357,9 +348,9 @@ func (s *Series) ReadEvents(path string) ([]simulate.Event, error) {
 		first.zone = s.Zone
 		return first.ReadEvents(path)
 	}
-	all := &Rollout{zone: s.Zone, Policy: &fleetv1.RolloutPolicy{}, catalogs: s.catalogs, Fleet: policy.Fleet{Members: map[string]policy.Member{}}}
-	all.Hub.Repositories = s.inv.Repositories
-	for _, wc := range s.inv.Clusters {
+	all := &Rollout{zone: s.Zone, Policy: &fleetv1.RolloutPolicy{}, catalogs: s.state.Catalogs, Fleet: policy.Fleet{Members: map[string]policy.Member{}}}
+	all.Hub.Repositories = s.state.Repositories
+	for _, wc := range s.state.WorkloadClusters {
 		all.Fleet.Clusters, all.Fleet.Members[wc.Spec.ManagementCluster] = append(all.Fleet.Clusters, policy.Cluster{Path: wc.Path()}), policy.Member{}
 	}
 	for _, f := range s.objects.Freezes {
@@ -367,8 +358,8 @@ func (s *Series) ReadEvents(path string) ([]simulate.Event, error) {
 	}
 	all.Policy.Spec.CheckWorkloads = new(false) // Those of the policies are added.
 	all.Fleet.Waves = []policy.Wave{{Name: fleetv1.WaveCanaries}, {Name: fleetv1.WaveCatchUp}}
-	for _, p := range s.policies {
-		all.Policy.Spec.Checks = append(all.Policy.Spec.Checks, p.Spec.ChecksOf(nil, inNamespaces(s.objects.Checks, p.Namespace))...)
+	for _, p := range s.state.Policies {
+		all.Policy.Spec.Checks = append(all.Policy.Spec.Checks, p.Spec.ChecksOf(nil, s.objects.Checks)...)
 		for _, w := range p.Spec.WavesOrDefault() {
 			all.Fleet.Waves = append(all.Fleet.Waves, policy.Wave{Name: w.Name})
 		}

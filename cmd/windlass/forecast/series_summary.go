@@ -120,12 +120,12 @@ func (s *Series) summary() SeriesSummary {
 	}
 	o.Refreshes = s.nextRefreshes()
 	o.Warnings, o.patched = s.unusableChecks(), s.isPatched(s.chosen())
-	for _, p := range s.policies {
+	for _, p := range s.state.Policies {
 		if !slices.Contains(s.chosen().Spec.PatchedBy, p.Name) {
 			o.addStatus(p)
 		}
 	}
-	for _, wc := range s.inv.Clusters {
+	for _, wc := range s.state.WorkloadClusters {
 		o.Versions[cmp.Or(model.OldestKubelet(wc), "unknown")]++
 	}
 	return o

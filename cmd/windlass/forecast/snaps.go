@@ -15,7 +15,7 @@ import (
 // inPlace iterates over the planned in-place upgrades with their clusters.
 func (r *Rollout) inPlace(yield func(*fleetv1.ClusterUpgrade, *fleetv1.WorkloadCluster) bool) {
 	clusters := model.ByName(r.Hub.WorkloadClusters)
-	for _, cu := range r.Hub.Upgrades {
+	for _, cu := range r.Hub.ClusterUpgrades {
 		wc := clusters[cu.Spec.WorkloadCluster.Name]
 		if wc != nil && cu.Spec.Ineligible == nil && model.Traits(cu).InstallsSnap && !yield(cu, wc) {
 			return
@@ -53,16 +53,15 @@ func (r *Rollout) refreshes() []string {
 	if !followsChannel(r.Policy.Spec.Target) {
 		return nil
 	}
-	stages := model.Stages{Policies: r.Hub.Policies, Catalogs: r.Hub.Catalogs}.With(r.Hub.Catalog)
 	v := r.Hub.Rollout.Spec.Target.Version
 	var found findings.WarningsByText
 	for cu, wc := range r.inPlace {
 		cause := ""
 		switch {
 		case cu.Spec.Snap == nil:
-			cause = cmp.Or(stages.WhyByChannel(r.Policy, v, wc), "the revisions of this release have not been read from the snap store")
+			cause = cmp.Or(r.Hub.WhyByChannel(r.Policy, v, wc), "the revisions of this release have not been read from the snap store")
 		case !cu.Spec.Snap.ByRevision:
-			cause = cmp.Or(stages.WhyByChannel(r.Policy, v, wc), "the running rollout was planned that way")
+			cause = cmp.Or(r.Hub.WhyByChannel(r.Policy, v, wc), "the running rollout was planned that way")
 		}
 		found.Add(wc.Path(), describeRefresh(cause))
 	}
@@ -75,11 +74,10 @@ func (s *Series) nextRefreshes() []string {
 	if !followsChannel(p.Spec.Target) || isMinorPolicy(p) || slices.ContainsFunc(s.steps, func(step *seriesStep) bool { return step.Policy == p }) {
 		return nil
 	}
-	stages := s.seriesOf(p).Stages
 	var found findings.WarningsByText
 	for _, wc := range s.seriesOf(p).Selected() {
 		if model.SupportsInPlace(wc) {
-			found.Add(wc.Path(), describeRefresh(stages.WhyByChannel(p, "", wc)))
+			found.Add(wc.Path(), describeRefresh(s.state.WhyByChannel(p, "", wc)))
 		}
 	}
 	return append(found.Lines(), findings.OtherChannels(s.seriesOf(p).Selected(), *p.Spec.Target.Channel)...)

@@ -25,7 +25,7 @@ type stored struct {
 // storedOf returns copies of the objects that belong to a policy. A policy without a UID is identified by its name.
 func storedOf(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) stored {
 	own := stored{upgrades: map[string][]*fleetv1.ClusterUpgrade{}}
-	for _, ro := range inNamespaces(rollouts, p.Namespace) {
+	for _, ro := range rollouts {
 		if ro.Spec.Policy.Name == p.Name && (p.UID == "" || ro.Spec.Policy.UID == p.UID) {
 			own.rollouts = append(own.rollouts, ro.DeepCopy())
 		}
@@ -33,7 +33,7 @@ func storedOf(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, upgrades []
 	slices.SortFunc(own.rollouts, func(a, b *fleetv1.Rollout) int {
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Spec.Number, b.Spec.Number))
 	})
-	for _, cu := range inNamespaces(upgrades, p.Namespace) {
+	for _, cu := range upgrades {
 		if ro := findByName(own.rollouts, cu.Spec.Rollout.Name); ro != nil && ro.UID == cu.Spec.Rollout.UID {
 			own.upgrades[ro.Name] = append(own.upgrades[ro.Name], cu.DeepCopy())
 		}
@@ -42,7 +42,7 @@ func storedOf(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, upgrades []
 }
 
 // missing names an object without which the rollouts of a policy cannot be continued, or returns an empty string.
-func (own stored) missing(p *fleetv1.RolloutPolicy, inv model.Inventory) string {
+func (own stored) missing(p *fleetv1.RolloutPolicy, members map[string]*fleetv1.ManagementCluster) string {
 	if len(own.rollouts) == 0 && p.Status.Rollout != "" {
 		return "Rollout " + p.Status.Rollout
 	}
@@ -54,7 +54,7 @@ func (own stored) missing(p *fleetv1.RolloutPolicy, inv model.Inventory) string 
 			return "a ClusterUpgrade of Rollout " + ro.Name
 		}
 		for _, cu := range own.upgrades[ro.Name] {
-			if inv.Members[cu.Spec.ManagementCluster] == nil {
+			if members[cu.Spec.ManagementCluster] == nil {
 				return "ManagementCluster " + cu.Spec.ManagementCluster
 			}
 		}
@@ -64,7 +64,7 @@ func (own stored) missing(p *fleetv1.RolloutPolicy, inv model.Inventory) string 
 
 // restore adds the stored Rollouts of a policy. Those that are running become steps.
 func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
-	if missing := own.missing(p, s.inv); missing != "" {
+	if missing := own.missing(p, s.members); missing != "" {
 		own = stored{}
 		s.notes = append(s.notes, fmt.Sprintf("%s is missing, so RolloutPolicy %s is forecast as if it had no rollout yet; "+
 			"an export needs rollouts and clusterupgrades to continue one", missing, p.Name))
@@ -77,14 +77,18 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 		return nil
 	}
 	p.UID = own.rollouts[len(own.rollouts)-1].Spec.Policy.UID
+	before := s.state // This is the hub before the simulation changes any Rollout.
+	before.Rollouts, before.ClusterUpgrades = own.rollouts, nil
 	for _, ro := range own.rollouts {
-		hub := model.Hub{Rollout: ro, Rollouts: own.rollouts, Policies: []*fleetv1.RolloutPolicy{p}}
-		switch hub.Relate(); {
+		before.ClusterUpgrades = append(before.ClusterUpgrades, own.upgrades[ro.Name]...)
+	}
+	for _, ro := range own.rollouts {
+		switch hub := before.Hub(ro); {
 		case ro.Spec.Policy.UID != p.UID:
 		case ro.Status.EndedAt != nil:
 			s.addEnded(ro, own.upgrades[ro.Name])
 		case ro.IsRollback():
-			s.restoreRollback(p, ro, own)
+			s.restoreRollback(p, hub)
 		case hub.Superseded || !model.Wants(p, ro.Spec), ro.Status.Plan == nil && s.seriesOf(p).ValuesChanged(ro.Spec.Target):
 			s.notes = append(s.notes, fmt.Sprintf("the policy supersedes Rollout %s; the forecast assumes that its upgrades stop immediately", ro.Name))
 			ro.Status.Phase, ro.Status.EndedAt = fleetv1.RolloutSuperseded, fleetv1.WholeSeconds(s.now)
@@ -101,28 +105,24 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 }
 
 // restoreRollback continues a rollback that has not ended, unless another upgrade has taken over its cluster, or the hub drops it.
-func (s *Series) restoreRollback(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, own stored) {
-	hub := model.Hub{Rollout: ro, Policy: p, Policies: s.policies, Rollouts: own.rollouts, Members: s.inv.Members, WorkloadClusters: s.inv.Clusters}
-	hub.Repositories = s.inv.Repositories
-	hub.Catalog = s.seriesOf(p).Catalog
-	for _, other := range own.rollouts {
-		hub.Upgrades = append(hub.Upgrades, own.upgrades[other.Name]...)
-	}
-	switch {
+func (s *Series) restoreRollback(p *fleetv1.RolloutPolicy, hub model.Hub) {
+	switch ro := hub.Rollout; {
 	case hub.RollbackIsObsolete(), model.Fleet(hub).Stopped == policy.PhaseSuperseded:
 		ro.Status.Phase = fleetv1.RolloutSuperseded
 		ro.Status.EndedAt = fleetv1.WholeSeconds(s.now)
 		s.addEnded(ro, nil)
 	case ro.Status.Plan != nil:
-		s.addStep(s.continued(p, ro, own.upgrades[ro.Name]))
+		s.addStep(s.continued(p, ro, model.OwnUpgrades(hub)))
 	default:
 		s.startRollback(p, ro)
 	}
 }
 
 func (s *Series) addEnded(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) {
-	s.rollouts, s.inv.Upgrades = append(s.rollouts, ro), append(s.inv.Upgrades, upgrades...)
-	s.ended = append(s.ended, model.Hub{Rollout: ro, Upgrades: upgrades})
+	s.state.Rollouts, s.state.ClusterUpgrades = append(s.state.Rollouts, ro), append(s.state.ClusterUpgrades, upgrades...)
+	hub := s.state.Hub(ro)
+	hub.ClusterUpgrades = upgrades
+	s.ended = append(s.ended, hub)
 }
 
 // continued returns a rollout whose plan the hub has committed.
@@ -131,11 +131,10 @@ func (s *Series) continued(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, upgrad
 		return cmp.Or(cmp.Compare(a.Spec.Position, b.Spec.Position), cmp.Compare(a.Name, b.Name))
 	})
 	hub := s.hub(p, ro)
-	hub.Upgrades, hub.Members, hub.WorkloadClusters = upgrades, s.inv.Members, s.inv.Clusters
-	hub.Approvals, hub.AuthorsVerified = inNamespaces(s.objects.Approvals, p.Namespace), func(*fleetv1.Approval) bool { return true }
-	hub.Repositories = s.inv.Repositories
+	hub.ClusterUpgrades = upgrades
+	hub.Approvals, hub.AuthorsVerified = s.objects.Approvals, func(*fleetv1.Approval) bool { return true }
 	r := newRollout(hub, s.now)
-	r.continued, r.Plan = true, r.committedPlan(s.inv)
+	r.continued, r.Plan = true, r.committedPlan()
 	if !ro.IsRollback() { // An upgrade reports its obstacle only in its turn.
 		r.awaitObstacles(s.now)
 	}
@@ -143,11 +142,11 @@ func (s *Series) continued(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, upgrad
 }
 
 // committedPlan reconstructs the plan from the objects of the hub.
-func (r *Rollout) committedPlan(inv model.Inventory) plan.Plan {
+func (r *Rollout) committedPlan() plan.Plan {
 	counts := r.Hub.Rollout.Status.Plan
 	committed := plan.Plan{Hash: counts.Hash, Patch: int(counts.Patch), Minor: int(counts.Minor), Total: int(counts.Total + counts.AtTarget + counts.Ineligible)}
 	byWave, inPlan := map[string][]plan.Cluster{}, map[string]bool{}
-	for _, cu := range r.Hub.Upgrades {
+	for _, cu := range r.Hub.ClusterUpgrades {
 		id := cu.Spec.WorkloadCluster.Name
 		inPlan[cu.Path()] = true
 		if why := cu.Spec.Ineligible; why != nil {
@@ -165,7 +164,7 @@ func (r *Rollout) committedPlan(inv model.Inventory) plan.Plan {
 		}
 	}
 	// The hub only counts the clusters that were at the target. They stay unnamed if the policy can no longer be planned.
-	if in, err := r.Hub.PlanInput(inv); err == nil {
+	if in, err := r.Hub.PlanInput(); err == nil {
 		current, _ := plan.Make(in)
 		committed.AtTarget = slices.DeleteFunc(current.AtTarget, func(path string) bool { return inPlan[path] })
 	}

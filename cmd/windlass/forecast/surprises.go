@@ -28,11 +28,14 @@ type surprises struct {
 // AddSurprises adds to the result of a Series what a user may not expect of the windows, the deferrals and the other policies.
 func (o *SeriesSummary) AddSurprises(of *Series) {
 	s := &surprises{Series: of}
-	p, calendars := s.chosen(), inNamespaces(s.objects.Calendars, s.chosen().Namespace)
-	series := model.Namespace{Inventory: inventoryOf(s.objects, p.Namespace), Policies: s.policies, Catalogs: catalogsAt(s.objects, p.Namespace, o.From)}.Series(p)
+	p, calendars := s.chosen(), s.objects.Calendars
+	before := *s.objects
+	before.Policies = s.state.Policies
+	before.Catalogs = catalogsAt(s.objects, o.From)
+	series := before.Series(p)
 	selected := model.ByName(series.Selected())
-	for _, stage := range append(patchPolicies(p, s.policies), p) {
-		for _, wc := range s.seriesOf(stage).WithoutCalendar(calendars) {
+	for _, stage := range append(patchPolicies(p, s.state.Policies), p) {
+		for _, wc := range s.seriesOf(stage).WithoutCalendar() {
 			if selected[wc.Name] != nil {
 				s.found.Add(wc.Path(), "the upgrade waits ("+policy.Phrase(policy.ReasonNoCalendar)+"), because "+model.WhyNoCalendar(stage, calendars))
 			}
@@ -43,9 +46,9 @@ func (o *SeriesSummary) AddSurprises(of *Series) {
 			s.addClusterWarnings(step, selected)
 		}
 	}
-	for _, other := range inNamespaces(s.objects.Policies, p.Namespace) {
+	for _, other := range s.objects.Policies {
 		if other.Name != p.Name && !next.IsIntendedOverlap(p, other) {
-			shared := model.Namespace{Inventory: series.Inventory, Policies: inNamespaces(s.objects.Policies, p.Namespace)}.Series(other).Selected()
+			shared := s.objects.Series(other).Selected()
 			s.addOverlap(other.Name, slices.DeleteFunc(shared, func(wc *fleetv1.WorkloadCluster) bool { return selected[wc.Name] == nil }))
 		}
 	}
@@ -78,7 +81,7 @@ func (s *surprises) addClusterWarnings(step *seriesStep, selected map[string]*fl
 		}
 	}
 	for i, result := range step.simulation.Clusters {
-		cu := step.Hub.Upgrades[i]
+		cu := step.Hub.ClusterUpgrades[i]
 		wc := clusters[cu.Spec.WorkloadCluster.Name]
 		if wc == nil || result.Began.IsZero() {
 			continue
@@ -118,7 +121,7 @@ func (s *surprises) addOverlap(other string, shared []*fleetv1.WorkloadCluster) 
 	if len(shared) == 0 {
 		return
 	}
-	theirs, err := NewSeries(s.objects, other, s.hubNamespace, s.in.From)
+	theirs, err := NewSeries(s.objects, other, s.state.HubNamespace, s.in.From)
 	if err == nil {
 		_, err = theirs.Simulate(simulate.Input{Approved: true, Quiet: true}, s.zone)
 	}

@@ -57,7 +57,7 @@ func (r *Rollout) needTrials() map[string]bool {
 	for _, a := range r.Fleet.Artifacts {
 		all[policy.WithLookup(a.Name, a.Lookup)] = r.Fleet.Trials.Enabled && a.Evidence != policy.EvidencePassed
 	}
-	for _, cu := range r.Hub.Upgrades {
+	for _, cu := range r.Hub.ClusterUpgrades {
 		if cu.Spec.Canary {
 			delete(all, policy.WithLookup(cu.Spec.Artifact, cu.Spec.Lookup))
 		}

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
@@ -16,9 +15,10 @@ import (
 )
 
 // checkInventory rejects clusters that a plan would silently omit, or that are too large to simulate.
-func checkInventory(inv model.Inventory) error {
-	for _, wc := range inv.Clusters {
-		if inv.Members[wc.Spec.ManagementCluster] == nil {
+func checkInventory(s model.Snapshot) error {
+	members := model.ByName(s.ManagementClusters)
+	for _, wc := range s.WorkloadClusters {
+		if members[wc.Spec.ManagementCluster] == nil {
 			return fmt.Errorf("cluster %s belongs to ManagementCluster %s, which is not in the inventory; add it with -f",
 				wc.Path(), wc.Spec.ManagementCluster)
 		}
@@ -38,9 +38,9 @@ func checkInventory(inv model.Inventory) error {
 }
 
 // Notes returns the warnings about the input of a finished simulation, including the objects of the files that had no effect.
-func (s *Series) Notes(fromFiles *input.Objects) []string {
-	notes := slices.Concat(s.notes, s.omissions(), unused(s.chosen(), s.steps, fromFiles, s.hubNamespace), s.unusedRepositories(fromFiles))
-	for _, c := range inNamespaces(s.objects.Catalogs, s.chosen().Namespace) {
+func (s *Series) Notes(fromFiles *model.Snapshot) []string {
+	notes := slices.Concat(s.notes, s.omissions(), unused(s.chosen(), s.steps, fromFiles, s.state.HubNamespace), s.unusedRepositories(fromFiles))
+	for _, c := range s.objects.Catalogs {
 		if s.chosen().Spec.Target.Follow != nil && c.Spec.Source != "" && len(c.Status.Versions) == 0 && len(s.in.Events) == 0 {
 			notes = append(notes, "VersionCatalog "+c.Name+": its source is not read here; use the catalog of the hub, or list releases in spec.versions")
 		}
@@ -51,18 +51,18 @@ func (s *Series) Notes(fromFiles *input.Objects) []string {
 	return append(notes, findings.UnmatchedEntries(s.chosen(), s.objects)...)
 }
 
-func (s *Series) unusedRepositories(fromFiles *input.Objects) (notes []string) {
+func (s *Series) unusedRepositories(fromFiles *model.Snapshot) (notes []string) {
 	for _, repo := range fromFiles.Repositories {
 		if namespace := s.chosen().Namespace; repo.Namespace != "" && repo.Namespace != namespace {
 			notes = append(notes, fmt.Sprintf("ClusterRepository %s does not apply: it is in namespace %s, and the policy is in %s", repo.Name, repo.Namespace, namespace))
-		} else if !findings.MatchesAny(repo, s.inv.Clusters) {
+		} else if !findings.MatchesAny(repo, s.state.WorkloadClusters) {
 			notes = append(notes, "ClusterRepository "+repo.Name+" does not apply: spec.clusters matches no cluster")
 		}
 	}
 	return notes
 }
 
-func unused(p *fleetv1.RolloutPolicy, steps []*seriesStep, objects *input.Objects, hubNamespace string) []string {
+func unused(p *fleetv1.RolloutPolicy, steps []*seriesStep, objects *model.Snapshot, hubNamespace string) []string {
 	var notes []string
 	namespace := p.Namespace
 	for _, f := range objects.Freezes {
@@ -84,7 +84,7 @@ func unused(p *fleetv1.RolloutPolicy, steps []*seriesStep, objects *input.Object
 				c.Name, c.Namespace, namespace))
 		}
 	}
-	if others := len(objects.Clusters) - len(inNamespaces(objects.Clusters, namespace)); others > 0 {
+	if others := len(objects.WorkloadClusters) - len(objects.In(namespace).WorkloadClusters); others > 0 {
 		notes = append(notes, fmt.Sprintf("the policy in namespace %s cannot select the WorkloadClusters of other namespaces (%d)", namespace, others))
 	}
 	if len(objects.Approvals) > 0 && !slices.ContainsFunc(steps, func(s *seriesStep) bool { return s.continued }) {

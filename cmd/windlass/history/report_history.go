@@ -63,7 +63,7 @@ func rolloutsOf(s *hubstate.State, now time.Time) (all []*recordedRollout) {
 	return all
 }
 
-func publicationTimes(namespace model.Namespace) map[string]time.Time {
+func publicationTimes(namespace model.Snapshot) map[string]time.Time {
 	times := map[string]time.Time{}
 	for _, c := range namespace.Catalogs {
 		for _, v := range c.Status.Versions {

@@ -12,14 +12,13 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // limits returns what the report cannot know: first what is wrong with this hub, then what holds for any.
 func (b *builder) limits() (all []string) {
-	status, _ := show.ReportOf(&hubstate.State{Leader: b.state.Leader}, "", b.now) // It fails only for a named policy.
+	status, _ := show.ReportOf(b.state.WhatIf(model.NewSnapshot("", "")), "", b.now) // It fails only for a named policy.
 	if problem := status.Hub.Problem(); problem != "" {
 		all = append(all, "The hub is not running, so the state of the clusters may be out of date: "+recordedMessage(problem)+".")
 	}

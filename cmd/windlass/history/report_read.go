@@ -24,7 +24,7 @@ import (
 func Read(ctx context.Context, hub client.Reader, namespace, hubNamespace string, more hubstate.Kinds) (*hubstate.State, error) {
 	scope := hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace, With: hubstate.Rollouts | hubstate.History | hubstate.Lease | more}
 	s, err := hubstate.Read(ctx, &recentReader{Reader: hub}, scope)
-	return s, cmp.Or(err, s.Unread["RolloutRecord"], s.Unread["VersionCatalog"])
+	return s, cmp.Or(err, s.Err(model.KindRecord), s.Err(model.KindCatalog))
 }
 
 // recentReader omits the ClusterUpgrades of the old Rollouts that it has listed. They are most of a hub's data, and their records

@@ -176,7 +176,7 @@ func TestMissingFieldsGetTheDefaultsOfTheAPIServer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := objects.Members[0].Spec
+	got := objects.ManagementClusters[0].Spec
 	if got.Access != fleetv1.AccessReadOnly || got.Engine != fleetv1.EngineHub || got.Refresh != fleetv1.RefreshProvider {
 		t.Errorf("access %s, engine %s, refresh %s", got.Access, got.Engine, got.Refresh)
 	}
@@ -209,7 +209,7 @@ func TestListsAndDirectoriesAreReadAndNewerInventoryFieldsAreIgnored(t *testing.
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := []int{len(objects.Policies), len(objects.Members), len(objects.Clusters)}
+	got := []int{len(objects.Policies), len(objects.ManagementClusters), len(objects.WorkloadClusters)}
 	if diff := cmp.Diff([]int{1, 1, 1}, got); diff != "" {
 		t.Errorf("policies, management clusters and clusters (-want +got):\n%s", diff)
 	}

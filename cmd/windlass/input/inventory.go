@@ -18,6 +18,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/inventory"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // The code in inventory*.go builds the inventory of management clusters without a hub, from their API servers or from dumps.
@@ -31,11 +32,11 @@ type Source struct {
 }
 
 // CollectInventory reads all sources concurrently. The result has those that could be read, and the error names the others.
-func CollectInventory(ctx context.Context, sources []Source, namespace string, now time.Time) (*Objects, error) {
+func CollectInventory(ctx context.Context, sources []Source, namespace string, now time.Time) (*model.Snapshot, error) {
 	if len(validation.IsDNS1123Label(namespace)) > 0 {
-		return &Objects{}, fmt.Errorf("--namespace %q is not the name of a namespace, such as fleet", namespace)
+		return &model.Snapshot{}, fmt.Errorf("--namespace %q is not the name of a namespace, such as fleet", namespace)
 	}
-	found, errs := make([]Objects, len(sources)), make([]error, len(sources))
+	found, errs := make([]model.Snapshot, len(sources)), make([]error, len(sources))
 	var group sync.WaitGroup
 	for i, name := range SourceNames(sources) {
 		source := sources[i]
@@ -46,10 +47,9 @@ func CollectInventory(ctx context.Context, sources []Source, namespace string, n
 		})
 	}
 	group.Wait()
-	all := &Objects{}
+	all := &model.Snapshot{}
 	for i := range found {
 		all.Merge(&found[i])
-		all.Notes = append(all.Notes, found[i].Notes...)
 	}
 	return all, errors.Join(errs...)
 }
@@ -62,20 +62,20 @@ func SourceNames(sources []Source) (names []string) {
 	return names
 }
 
-func (s Source) collect(ctx context.Context, mc *fleetv1.ManagementCluster, now time.Time, into *Objects) error {
+func (s Source) collect(ctx context.Context, mc *fleetv1.ManagementCluster, now time.Time, into *model.Snapshot) error {
 	objects, notes, err := s.Read(ctx)
 	if err != nil {
 		return err
 	}
-	if into.Clusters, err = inventory.Snapshot(ctx, mc, objects, now); err != nil {
+	if into.WorkloadClusters, err = inventory.Snapshot(ctx, mc, objects, now); err != nil {
 		return err
 	}
-	if len(into.Clusters) == 0 {
+	if len(into.WorkloadClusters) == 0 {
 		notes = append(notes, "it has no Cluster")
 	}
 	inventory.DescribeInstallation(&mc.Status, objects)
-	allowImages(mc, into.Clusters)
-	into.Members = append(into.Members, mc)
+	allowImages(mc, into.WorkloadClusters)
+	into.ManagementClusters = append(into.ManagementClusters, mc)
 	for _, note := range notes {
 		into.Notes = append(into.Notes, s.Label+": "+note)
 	}

@@ -18,8 +18,8 @@ import (
 )
 
 // InventoryNamespace returns the given namespace, else that of the clusters, else that of the catalogs. It is empty if there is none.
-func InventoryNamespace(objects *Objects, given string) (string, error) {
-	found := namespacesOf(objects.Clusters)
+func InventoryNamespace(objects *model.Snapshot, given string) (string, error) {
+	found := namespacesOf(objects.WorkloadClusters)
 	if len(found) == 0 {
 		found = namespacesOf(objects.Catalogs)
 	}
@@ -39,8 +39,8 @@ func namespacesOf[T metav1.Object](objects []T) (all []string) {
 }
 
 // Restrict removes the clusters and catalogs of other namespaces, and returns notes that name them. Those without a namespace get this one.
-func Restrict(objects *Objects, namespace string) []string {
-	return append(restrict(&objects.Clusters, "WorkloadCluster", namespace), restrict(&objects.Catalogs, "VersionCatalog", namespace)...)
+func Restrict(objects *model.Snapshot, namespace string) []string {
+	return append(restrict(&objects.WorkloadClusters, "WorkloadCluster", namespace), restrict(&objects.Catalogs, "VersionCatalog", namespace)...)
 }
 
 func restrict[T metav1.Object](objects *[]T, kind, namespace string) []string {
@@ -60,8 +60,8 @@ func restrict[T metav1.Object](objects *[]T, kind, namespace string) []string {
 }
 
 // ApplyCatalogs gives the catalogs of files the status that they would have on a hub with the stored ones, before it reads
-// their sources again. It adds the other stored catalogs.
-func ApplyCatalogs(objects *Objects, stored []*fleetv1.VersionCatalog, now time.Time) {
+// their sources again.
+func ApplyCatalogs(objects *model.Snapshot, stored []*fleetv1.VersionCatalog, now time.Time) {
 	for _, c := range objects.Catalogs {
 		if i := slices.IndexFunc(stored, func(other *fleetv1.VersionCatalog) bool { return other.Name == c.Name }); i >= 0 {
 			c.Status = stored[i].Status
@@ -71,5 +71,4 @@ func ApplyCatalogs(objects *Objects, stored []*fleetv1.VersionCatalog, now time.
 		}
 		c.Status.Versions = model.WithListed(c, nil, now)
 	}
-	objects.Merge(&Objects{Catalogs: stored})
 }

@@ -21,6 +21,17 @@ const offlineLabel, offlineValue = "app.kubernetes.io/created-by", "windlass-inv
 // IsOffline reports whether a ManagementCluster was made up by Collect, so that its real registration is unknown.
 func IsOffline(mc *fleetv1.ManagementCluster) bool { return mc.Labels[offlineLabel] == offlineValue }
 
+// Unregistered removes the access that an inventory without a hub has made up. Its management clusters may not be registered at all.
+func Unregistered(s model.Snapshot) model.Snapshot {
+	s.ManagementClusters = slices.Clone(s.ManagementClusters)
+	for i, mc := range s.ManagementClusters {
+		if IsOffline(mc) {
+			s.ManagementClusters[i] = &fleetv1.ManagementCluster{ObjectMeta: mc.ObjectMeta, Status: mc.Status}
+		}
+	}
+	return s
+}
+
 // managementCluster returns a registration that allows both upgrade methods, so that a plan shows the full effect of a policy.
 func managementCluster(name, namespace string, now time.Time) *fleetv1.ManagementCluster {
 	mc := &fleetv1.ManagementCluster{

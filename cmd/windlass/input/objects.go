@@ -72,7 +72,7 @@ func (c *collector) addKind(kind string, d Document, values map[string]any) erro
 	case "RolloutPolicy":
 		return readValidated(&c.Policies, func(o *fleetv1.RolloutPolicy) []string { return o.Spec.Unknown }, d, values)
 	case "ManagementCluster":
-		return readValidated(&c.Members, func(o *fleetv1.ManagementCluster) []string { return o.Spec.Unknown }, d, values)
+		return readValidated(&c.ManagementClusters, func(o *fleetv1.ManagementCluster) []string { return o.Spec.Unknown }, d, values)
 	case "MaintenanceCalendar":
 		return cmp.Or(readValidated(&c.Calendars, func(o *fleetv1.MaintenanceCalendar) []string { return o.Spec.Unknown }, d, values),
 			checkTimeZone(d.Place, values))
@@ -91,9 +91,9 @@ func (c *collector) addKind(kind string, d Document, values map[string]any) erro
 	case "Rollout":
 		return readUnvalidated(&c.Rollouts, func(*fleetv1.Rollout) []string { return nil }, d, values)
 	case "ClusterUpgrade":
-		return readUnvalidated(&c.Upgrades, func(*fleetv1.ClusterUpgrade) []string { return nil }, d, values)
+		return readUnvalidated(&c.ClusterUpgrades, func(*fleetv1.ClusterUpgrade) []string { return nil }, d, values)
 	case "RolloutAction", "RolloutRecord", "CheckRun":
-		return nil // a forecast does not depend on them
+		return nil // See skippedKinds.
 	}
 	return fmt.Errorf("%s: kind %q is not known; use one of %s", d.Place, kind, kinds)
 }
@@ -112,11 +112,11 @@ func (c *collector) addCluster(d Document, values map[string]any) error {
 	}{wc, (*spec)(&wc.Spec), (*status)(&wc.Status)}
 	if data, err := json.Marshal(values); err == nil {
 		if unknown, err := kjson.UnmarshalStrict(data, &strict, kjson.DisallowUnknownFields); err == nil && len(unknown) == 0 {
-			c.Clusters = append(c.Clusters, wc)
+			c.WorkloadClusters = append(c.WorkloadClusters, wc)
 			return nil
 		}
 	}
-	return readUnvalidated(&c.Clusters, func(*fleetv1.WorkloadCluster) []string { return nil }, d, values)
+	return readUnvalidated(&c.WorkloadClusters, func(*fleetv1.WorkloadCluster) []string { return nil }, d, values)
 }
 
 // readValidated reads an object of a kind that users write. It sets the defaults and validates the object as the API server

@@ -24,7 +24,7 @@ func declarationOf(s *hubstate.State, wc *fleetv1.WorkloadCluster, isSelected bo
 	for _, p := range s.Policies {
 		if !isSelected && slices.Contains(s.Series(p).Omitted(), wc) {
 			d.omittedBy = p.Name
-			d.omitted = findings.DeclaredSelection{Inventory: s.Inventory(wc.Namespace), Omitted: []*fleetv1.WorkloadCluster{wc}}
+			d.omitted = findings.DeclaredSelection{Inventory: s.In(wc.Namespace), Omitted: []*fleetv1.WorkloadCluster{wc}}
 			break
 		}
 	}

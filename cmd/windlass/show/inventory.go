@@ -23,23 +23,23 @@ import (
 )
 
 // PrintInventory writes an inventory as a table, or as the List that plan and simulate read.
-func PrintInventory(out io.Writer, output string, objects *input.Objects) error {
+func PrintInventory(out io.Writer, output string, objects *model.Snapshot) error {
 	list := struct {
 		APIVersion string          `json:"apiVersion"`
 		Kind       string          `json:"kind"`
 		Items      []client.Object `json:"items"`
-	}{APIVersion: "v1", Kind: "List", Items: input.AppendObjects(input.AppendObjects(nil, objects.Members), objects.Clusters)}
+	}{APIVersion: "v1", Kind: "List", Items: input.AppendObjects(input.AppendObjects(nil, objects.ManagementClusters), objects.WorkloadClusters)}
 	return term.Print(out, output, list, func(out io.Writer) error {
 		_, err := io.WriteString(out, inventoryTable(objects))
 		return err
 	})
 }
 
-func inventoryTable(objects *input.Objects) string {
+func inventoryTable(objects *model.Snapshot) string {
 	var rows []term.Row
 	var details strings.Builder
-	machines, hosts := 0, model.NewHosts(model.ByName(objects.Members))
-	for _, wc := range objects.Clusters {
+	machines, hosts := 0, model.NewHosts(model.ByName(objects.ManagementClusters))
+	for _, wc := range objects.WorkloadClusters {
 		method, why := upgradeMethod(wc)
 		health, cause := healthOf(wc)
 		machines += int(wc.Status.Machines)
@@ -54,18 +54,18 @@ func inventoryTable(objects *input.Objects) string {
 			}
 		}
 	}
-	for _, mc := range objects.Members {
+	for _, mc := range objects.ManagementClusters {
 		details.WriteString("  " + mc.Name + ": Cluster API " + cmp.Or(mc.Status.ClusterAPIRelease, "of an unknown release") + "\n")
 		for _, r := range mc.Status.ClusterAPIReleases {
 			details.WriteString("    " + term.Line(r.Object) + " has " + r.Release + "\n")
 		}
 	}
-	page := term.Table("", "CLUSTER DISTRIBUTION VERSION HEALTH UPGRADE", rows) + findings.ImageSources(objects.Clusters...) + declarerTable(objects.Clusters)
+	page := term.Table("", "CLUSTER DISTRIBUTION VERSION HEALTH UPGRADE", rows) + findings.ImageSources(objects.WorkloadClusters...) + declarerTable(objects.WorkloadClusters)
 	if details.Len() > 0 {
 		page += "\nDETAILS\n" + details.String()
 	}
-	return page + fmt.Sprintf("\n%s with %s in %s.\n", text.Count(len(objects.Clusters), "cluster"), text.Count(machines, "machine"),
-		text.Count(len(objects.Members), "management cluster"))
+	return page + fmt.Sprintf("\n%s with %s in %s.\n", text.Count(len(objects.WorkloadClusters), "cluster"), text.Count(machines, "machine"),
+		text.Count(len(objects.ManagementClusters), "management cluster"))
 }
 
 // upgradeMethod returns how a policy with default settings can upgrade a cluster, or why it cannot.

@@ -77,7 +77,7 @@ func releaseResult(s *hubstate.State, r Report, o WatchOptions) (over bool, err 
 	}
 	over = true
 	for _, p := range policiesFor(s, o) {
-		awaitsCatalog := p.Spec.Target.Catalog() != "" && s.Unread["VersionCatalog"] != nil
+		awaitsCatalog := p.Spec.Target.Catalog() != "" && s.Lacks(model.KindCatalog)
 		if p.Status.ObservedGeneration < p.Generation || awaitsCatalog {
 			return false, nil
 		}
@@ -170,7 +170,7 @@ func whyNeverStarted(s *hubstate.State, series model.Series, wanted string) stri
 // hasRelease reports whether the clusters of a policy need no rollout for a version.
 func hasRelease(s *hubstate.State, series model.Series, wanted string) bool {
 	ro := next.Unstored(series.Policy, fleetv1.RolloutSpec{Target: series.Target(wanted), Step: true})
-	in, err := s.Hub(ro).PlanInput(series.Inventory)
+	in, err := s.Hub(ro).PlanInput()
 	if err != nil || in.HasWork() {
 		return false
 	}

@@ -17,6 +17,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -99,7 +100,7 @@ func checkReadable(ctx context.Context, hub client.Reader, o WatchOptions) error
 	}
 	_, err = ReportOf(s, o.Policy, o.Now())
 	if o.Release != "" {
-		return cmp.Or(err, s.Unread["VersionCatalog"], checkRelease(s, o))
+		return cmp.Or(err, s.Err(model.KindCatalog), checkRelease(s, o))
 	}
 	return err
 }

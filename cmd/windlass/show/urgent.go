@@ -47,7 +47,7 @@ func (x *index) unmatchedAcceptances() (warnings []string) {
 func meantBy(entry string, s model.Series) (releases []string) {
 	v, _, _ := strings.Cut(entry, "@")
 	hasApplied := func(ro *fleetv1.Rollout) bool { return model.ReleaseID(ro.Spec.Target) == entry }
-	if slices.Contains(s.ReleaseIDs(v), entry) || slices.ContainsFunc(s.Rollouts, hasApplied) {
+	if slices.Contains(s.ReleaseIDs(v), entry) || slices.ContainsFunc(s.OwnRollouts, hasApplied) {
 		return nil
 	}
 	for _, step := range s.Policy.Status.Steps {

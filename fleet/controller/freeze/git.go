@@ -33,7 +33,7 @@ func withOpenInGit(found []*fleetv1.ClusterUpgrade, spec *fleetv1.FreezeSpec, ro
 	for _, wc := range h.WorkloadClusters {
 		clusters[wc.UID] = wc
 	}
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		wc := clusters[cu.Spec.WorkloadCluster.UID]
 		if wc == nil || !mayStartFromGit(cu, wc) || slices.ContainsFunc(found, func(other *fleetv1.ClusterUpgrade) bool {
 			return other.Spec.WorkloadCluster.UID == wc.UID

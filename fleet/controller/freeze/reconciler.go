@@ -116,7 +116,7 @@ func (r *Reconciler) notHolding(ctx context.Context, fz *fleetv1.Freeze) (upgrad
 	if r.Current != nil && (confirmed == nil || confirmed.Status != metav1.ConditionTrue || confirmed.ObservedGeneration != fz.Generation) {
 		undecided = slices.ContainsFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return !r.Current(ctx, client.ObjectKeyFromObject(ro)) })
 	}
-	if h.Upgrades, err = kube.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, namespace); err != nil {
+	if h.ClusterUpgrades, err = kube.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, namespace); err != nil {
 		return nil, false, err
 	}
 	h.WorkloadClusters, err = kube.Shared[fleetv1.WorkloadCluster](ctx, r.Hub, namespace)

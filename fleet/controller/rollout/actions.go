@@ -137,7 +137,7 @@ func isRepeat(ro *fleetv1.Rollout, a *fleetv1.RolloutAction, done *fleetv1.Recor
 func fleetFor(h model.Hub, a *fleetv1.RolloutAction) policy.Fleet {
 	reused := slices.ContainsFunc(h.Rollout.Status.Actions, func(done fleetv1.RecordedAction) bool { return done.Name == a.Name })
 	others := map[string]bool{}
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		others[cu.Name] = cu.Spec.ActionUID != a.UID && (cu.Spec.ActionUID != "" || reused)
 	}
 	f := model.Fleet(h)
@@ -191,7 +191,7 @@ func urgentUntil(a *fleetv1.RolloutAction) time.Time {
 // actOnClusters applies an action to one batch of ClusterUpgrades, and returns errMoreBatches if more remain.
 func (r actionRunner) actOnClusters(ctx context.Context, h model.Hub, a *fleetv1.RolloutAction, ids []string, byUser bool) error {
 	var wants []desiredSpec
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		if cu.Spec.Rollout.UID != h.Rollout.UID || !slices.Contains(ids, cu.Name) {
 			continue
 		}
@@ -210,11 +210,7 @@ func (r actionRunner) actOnClusters(ctx context.Context, h model.Hub, a *fleetv1
 		wants = append(wants, desiredSpec{cu, spec})
 	}
 	if a.Spec.Verb == fleetv1.VerbRetry {
-		inv, err := inventory(ctx, r.hub, h.Rollout.Namespace)
-		if err != nil {
-			return err
-		}
-		withCurrentRepositories(h, inv, firstBatch(wants), byUser)
+		withCurrentRepositories(h, firstBatch(wants), byUser)
 	}
 	if err := r.writer.writeSpecs(ctx, firstBatch(wants)); err != nil || len(wants) <= batchSize {
 		return err

@@ -4,7 +4,6 @@
 package rollout
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -18,15 +17,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model/stored"
 	"github.com/windlass-dev/windlass/policy"
 )
-
-// readChecks reads Checks and CheckRuns if any rollout has checks, since one may wait for the soak of another.
-func (in inputs) readChecks(ctx context.Context, h *model.Hub) error {
-	runsChecks := func(ro *fleetv1.Rollout) bool { return isOpen(ro) && len(ro.Status.Checks) > 0 }
-	if len(h.CheckRules())+len(h.Rollout.Status.Checks) == 0 && !slices.ContainsFunc(h.Rollouts, runsChecks) {
-		return nil
-	}
-	return cmp.Or(readAll(ctx, in.hub, h.Rollout.Namespace, &h.Checks), readAll(ctx, in.hub, h.Rollout.Namespace, &h.CheckRuns))
-}
 
 // storeChecks copies the checks of the policy and their revisions into the status, where other controllers read them.
 // It runs before any decision, so no cluster starts without them, and no edit is evaluated before it is recorded. It
@@ -50,7 +40,7 @@ func checkFailures(h model.Hub) []fleetv1.CheckFailure {
 		return h.Rollout.Status.CheckHistory.Failures
 	}
 	paths := map[string]string{}
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		paths[cu.Name] = cu.Path()
 	}
 	var results []policy.Check
@@ -67,7 +57,7 @@ func checkFailures(h model.Hub) []fleetv1.CheckFailure {
 func overrideChecks(h model.Hub, f policy.Fleet, a *fleetv1.RolloutAction, o policy.Outcome, now time.Time) (all []fleetv1.CheckFailure, remark string) {
 	var paths []string
 	var bypassed []policy.Check
-	upgrades := model.ByName(h.Upgrades)
+	upgrades := model.ByName(h.ClusterUpgrades)
 	for i := range f.Clusters {
 		if c := &f.Clusters[i]; c.Wave >= 0 {
 			upgrade := *upgrades[c.ID]

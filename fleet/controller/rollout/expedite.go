@@ -155,10 +155,13 @@ func (r *PolicyReconciler) refuseOrphanedExpedites(ctx context.Context, p types.
 }
 
 // dropDeletedExpedites keeps an action from applying until its policy is reconciled, as after a restart of the hub. p is a copy.
-func (in inputs) dropDeletedExpedites(ctx context.Context, p *fleetv1.RolloutPolicy) error {
-	if len(p.Status.Expedited) == 0 {
+func (in inputs) dropDeletedExpedites(ctx context.Context, h *model.Hub) error {
+	if h.Policy == nil || len(h.Policy.Status.Expedited) == 0 {
 		return nil
 	}
+	p := h.Policy.DeepCopy()
+	h.Policy = p
+	h.Policies = model.With(h.Policies, p)
 	actions, err := expediteActions(ctx, in.hub, client.ObjectKeyFromObject(p))
 	existing := model.ByName(actions)
 	p.Status.Expedited = slices.DeleteFunc(p.Status.Expedited, func(e fleetv1.ExpeditedRelease) bool { return existing[e.Action] == nil })

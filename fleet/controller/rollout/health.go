@@ -23,12 +23,12 @@ type HealthSource interface {
 	Confirm(context.Context, multicluster.ClusterName)
 }
 
-func (r *Reconciler) healthAsOf(inv model.Inventory) map[string]time.Time {
+func (r *Reconciler) healthAsOf(h model.Hub) map[string]time.Time {
 	if r.Health == nil {
 		return nil
 	}
-	all := make(map[string]time.Time, len(inv.Members))
-	for name, mc := range inv.Members {
+	all := make(map[string]time.Time, len(h.Members))
+	for name, mc := range h.Members {
 		all[name] = r.Health.ConfirmedAt(member.Name(mc.Namespace, name))
 	}
 	return all

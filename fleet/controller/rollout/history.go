@@ -25,14 +25,15 @@ func lagsOf(h model.Hub, upgrades []*fleetv1.ClusterUpgrade, now time.Time) map[
 	if len(upgrades) == 0 {
 		return nil
 	}
-	inv := model.Inventory{Members: h.Members, Repositories: h.Repositories, Upgrades: h.Upgrades}
 	clusters := model.ByName(h.WorkloadClusters)
+	s := h.Snapshot
+	s.WorkloadClusters = nil
 	for _, cu := range upgrades {
 		if wc := clusters[cu.Spec.WorkloadCluster.Name]; wc != nil {
-			inv.Clusters = append(inv.Clusters, wc)
+			s.WorkloadClusters = append(s.WorkloadClusters, wc)
 		}
 	}
-	lags := model.Namespace{Inventory: inv, Policies: h.Policies, Rollouts: h.Rollouts, Catalogs: h.Catalogs}.Lags(now)
+	lags := s.Lags(now)
 	since := make(map[string]*metav1.Time, len(upgrades))
 	for _, cu := range upgrades {
 		since[cu.Name] = fleetv1.WholeSeconds(lags[cu.Path()].Since)

@@ -39,7 +39,7 @@ func identityOf(t *testing.T, spec, values string) [3]string {
 	if p.Spec.Target.HasSteps() {
 		target = model.Series{Policy: p, Catalog: catalog}.Target("v1.33.9")
 	}
-	in, err := model.PlanInput(&p.Spec, target, model.Inventory{Members: map[string]*fleetv1.ManagementCluster{"mgmt": {}}, Clusters: []*fleetv1.WorkloadCluster{wc}})
+	in, err := model.PlanInput(&p.Spec, target, model.Snapshot{ManagementClusters: []*fleetv1.ManagementCluster{{Name: "mgmt"}}, WorkloadClusters: []*fleetv1.WorkloadCluster{wc}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,7 +22,7 @@ func intents(h model.Hub, f policy.Fleet, d policy.Decision, now time.Time) (sto
 	for _, hold := range d.Held {
 		held[hold.ID] = outcome.Hold(hold.Waiting)
 	}
-	byName, changed := model.ByName(h.Upgrades), map[string]bool{}
+	byName, changed := model.ByName(h.ClusterUpgrades), map[string]bool{}
 	behindAtStart, outsideWindow := lagsAtStart(h, d, byName, now), workOutsideWindows(h, f, now)
 	starts := &outcome.StartRecorder{Hub: h, Fleet: f, Decision: d, Now: now}
 	reverted := revertedClusters(f)
@@ -44,7 +44,7 @@ func intents(h model.Hub, f policy.Fleet, d policy.Decision, now time.Time) (sto
 		spec.Start = starts.WithIntent(cu, spec)
 		wants = append(wants, desiredSpec{cu, spec})
 	}
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		if cu.Spec.Rollout.UID != h.Rollout.UID || changed[cu.Name] {
 			continue
 		}

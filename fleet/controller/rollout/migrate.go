@@ -15,7 +15,7 @@ import (
 
 // migrateStatus stores the migrated status of the Rollout, and reports whether that was due.
 func (w writer) migrateStatus(ctx context.Context, h model.Hub) (due bool, err error) {
-	migrated, _ := model.Migrate([]*fleetv1.Rollout{h.Rollout}, h.Upgrades, h.WorkloadClusters)
+	migrated, _ := model.Migrate([]*fleetv1.Rollout{h.Rollout}, h.ClusterUpgrades, h.WorkloadClusters)
 	if migrated[0] == h.Rollout {
 		return false, nil
 	}
@@ -25,7 +25,7 @@ func (w writer) migrateStatus(ctx context.Context, h model.Hub) (due bool, err e
 // migrateUpgrades stores a batch of the Rollout's migrated ClusterUpgrades. Their events cause the next reconcile.
 func (w writer) migrateUpgrades(ctx context.Context, migrated model.Hub, stored []*fleetv1.ClusterUpgrade) error {
 	var wants []desiredSpec
-	for i, cu := range migrated.Upgrades {
+	for i, cu := range migrated.ClusterUpgrades {
 		if cu != stored[i] && cu.Spec.Rollout.UID == migrated.Rollout.UID {
 			wants = append(wants, desiredSpec{stored[i], cu.Spec})
 		}

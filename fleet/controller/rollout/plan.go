@@ -38,7 +38,7 @@ type planner struct {
 // plan creates the ClusterUpgrades of a Rollout and then commits the plan. Before the commit each reconcile updates
 // them to the current inventory; after it they are fixed (invariant "Fixed membership"). After a crash before the
 // commit, planning starts again.
-func (pl planner) plan(ctx context.Context, h *model.Hub, inv model.Inventory) (committed bool, err error) {
+func (pl planner) plan(ctx context.Context, h *model.Hub) (committed bool, err error) {
 	ro := h.Rollout
 	if why := cmp.Or(h.Policy.Spec.WhyUnknown(), ro.Spec.Unreadable); why != "" {
 		h.PlanReason, h.PlanMessage = policy.ReasonUnknownField, why
@@ -48,11 +48,11 @@ func (pl planner) plan(ctx context.Context, h *model.Hub, inv model.Inventory) (
 	if m := pl.backlog.of(ro); len(m.toCreate) > 0 {
 		return false, pl.createBatch(ctx, m)
 	}
-	if why := planWait(h, inv); why.Reason != "" {
+	if why := planWait(h); why.Reason != "" {
 		h.PlanReason, h.PlanMessage = why.Reason, why.Message
 		return false, nil
 	}
-	in, err := h.Input(inv)
+	in, err := h.Input()
 	if err != nil {
 		h.PlanReason, h.PlanMessage = policy.ReasonInvalid, err.Error()
 		return false, nil //nolint:nilerr // an invalid policy is reported in its status
@@ -68,7 +68,7 @@ func (pl planner) plan(ctx context.Context, h *model.Hub, inv model.Inventory) (
 	if err != nil {
 		return false, err
 	}
-	wanted := model.Committed(*h, inv, p, outcome.Committed(ro.Status, p, pl.clock.Now()))
+	wanted := model.Committed(*h, p, outcome.Committed(ro.Status, p, pl.clock.Now()))
 	wroteUpgrades, err := pl.syncUpgrades(ctx, h, wanted)
 	if err != nil || wroteUpgrades {
 		return false, err
@@ -79,12 +79,11 @@ func (pl planner) plan(ctx context.Context, h *model.Hub, inv model.Inventory) (
 }
 
 // planWait returns why the inventory does not allow a plan yet, if it does not. A rollback has no waves, so no name delays it.
-func planWait(h *model.Hub, inv model.Inventory) policy.Waiting {
-	if why := missingInventory(inv); why != "" {
+func planWait(h *model.Hub) policy.Waiting {
+	if why := missingInventory(h.Snapshot); why != "" {
 		return policy.Waiting{Reason: policy.ReasonInventoryIncomplete, Message: why}
 	}
-	inv.Upgrades = h.Upgrades
-	unmatched := outcome.UnmatchedNames(model.Namespace{Inventory: inv, Policies: h.Policies}.Series(h.Policy))
+	unmatched := outcome.UnmatchedNames(h.OwnSeries())
 	if unmatched.Blocks && !h.Rollout.IsRollback() {
 		return policy.Waiting{Reason: policy.ReasonClusterNotFound, Message: strings.Join(unmatched.Never, "; ")}
 	}
@@ -93,15 +92,16 @@ func planWait(h *model.Hub, inv model.Inventory) policy.Waiting {
 
 // missingInventory returns a message that lists the management clusters whose inventory is incomplete, or an empty
 // string.
-func missingInventory(inv model.Inventory) string {
+func missingInventory(s model.Snapshot) string {
 	recorded := map[string]int32{}
-	for _, wc := range inv.Clusters {
+	for _, wc := range s.WorkloadClusters {
 		if wc.Status.ObservedTime != nil {
 			recorded[wc.Spec.ManagementCluster]++
 		}
 	}
 	var missing []string
-	for name, mc := range inv.Members {
+	for _, mc := range s.ManagementClusters {
+		name := mc.Name
 		ready := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition)
 		switch {
 		case ready == nil:

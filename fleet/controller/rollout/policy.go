@@ -129,7 +129,7 @@ func (r *PolicyReconciler) withOwnLimits(s model.Series, d model.Decision, now t
 	t, next := s.Policy.Spec.Target, &d.Next
 	switch {
 	case t.HasSteps():
-		if why := missingInventory(s.Inventory); why != "" && (next.Start != nil || next.Problem.Reason != "") {
+		if why := missingInventory(s.Snapshot); why != "" && (next.Start != nil || next.Problem.Reason != "") {
 			next.Start = nil
 			next.Problem = policy.Waiting{Reason: policy.ReasonInventoryIncomplete, Message: why}
 			next.Recheck = now.Add(2 * time.Second)
@@ -151,11 +151,11 @@ func (r *PolicyReconciler) readLive(ctx context.Context, s *model.Series) (curre
 	if live.ResourceVersion != s.Policy.ResourceVersion {
 		return false, nil
 	}
-	rollouts, err := rolloutsOf(ctx, r.Live, live)
-	if err != nil || len(rollouts) != len(s.Rollouts) {
+	withLive, err := withLiveRollouts(ctx, r.Live, *s)
+	if err != nil || len(withLive.OwnRollouts) != len(s.OwnRollouts) {
 		return false, err
 	}
-	s.Rollouts, s.Inventory.Upgrades = model.Migrate(rollouts, s.Inventory.Upgrades, s.Inventory.Clusters)
+	*s = withLive
 	return true, nil
 }
 
@@ -163,14 +163,10 @@ func (r *PolicyReconciler) readLive(ctx context.Context, s *model.Series) (curre
 // cannot be used the policy is planned, but nothing starts (invariant "Windows before each start").
 func (r *PolicyReconciler) report(ctx context.Context, s model.Series, d model.Decision, now time.Time) (reconcile.Result, error) {
 	p := s.Policy
-	calendars, err := kube.List[fleetv1.MaintenanceCalendar](ctx, r.Hub, client.InNamespace(p.Namespace))
-	if err != nil {
-		return reconcile.Result{}, err
-	}
-	if message := r.compiled.WrongCalendar(&p.Spec, p.Namespace, calendars); message != "" && !lacksRollout(p, d) {
+	if message := r.compiled.WrongCalendar(&p.Spec, p.Namespace, s.Calendars); message != "" && !lacksRollout(p, d) {
 		d.Next.Problem = cmp.Or(d.Next.Problem, policy.Waiting{Reason: policy.ReasonCalendarInvalid, Message: message})
 	}
-	err = r.writeStatus(ctx, p, d.Current, outcome.Policy(s, d, now))
+	err := r.writeStatus(ctx, p, d.Current, outcome.Policy(s, d, now))
 	if lacksRollout(p, d) && d.Withheld.Reason == "" { // It was deleted, and waits for a restart.
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
@@ -180,7 +176,7 @@ func (r *PolicyReconciler) report(ctx context.Context, s model.Series, d model.D
 
 // reportProblem reports a policy about which nothing can be decided.
 func (r *PolicyReconciler) reportProblem(ctx context.Context, p *fleetv1.RolloutPolicy, why policy.Waiting) error {
-	return client.IgnoreNotFound(r.writeStatus(ctx, p, nil, outcome.NotReady(model.Namespace{}.Series(p), why, r.Clock.Now())))
+	return client.IgnoreNotFound(r.writeStatus(ctx, p, nil, outcome.NotReady(model.NewSnapshot(p.Namespace, r.HubNamespace).Series(p), why, r.Clock.Now())))
 }
 
 func (r *PolicyReconciler) writeStatus(ctx context.Context, p *fleetv1.RolloutPolicy, current *fleetv1.Rollout, s fleetv1.RolloutPolicyStatus) error {

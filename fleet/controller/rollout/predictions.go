@@ -133,7 +133,7 @@ func isBlocked(c *policy.Cluster) bool {
 
 // predictionOverdue reports whether a cluster has not started, or not ended, long after its predicted time.
 func predictionOverdue(h model.Hub, now time.Time) bool {
-	return slices.ContainsFunc(h.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool {
+	return slices.ContainsFunc(h.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool {
 		p := cu.Spec.Predicted
 		if p == nil || !needsPrediction(h, cu) {
 			return false
@@ -165,7 +165,7 @@ func (w writer) writePredictions(
 	ctx context.Context, h model.Hub, all map[string]fleetv1.Prediction,
 ) (left bool, err error) {
 	wrote := 0
-	for _, cu := range h.Upgrades {
+	for _, cu := range h.ClusterUpgrades {
 		if !needsPrediction(h, cu) {
 			continue
 		}

@@ -12,8 +12,8 @@ import (
 )
 
 // Refusal returns why the hub would refuse an action on a Rollout now, or an empty string. It applies the preconditions of the hub
-// itself, except for the user's permissions. series describes the policy, and only a Restart needs it.
-func Refusal(h model.Hub, series model.Series, a *fleetv1.RolloutAction, now time.Time) string {
+// itself, except for the user's permissions.
+func Refusal(h model.Hub, a *fleetv1.RolloutAction, now time.Time) string {
 	restarts := a.Spec.Verb == fleetv1.VerbRestart
 	if restarts {
 		if why := restartRefusal(h, a); why != "" {
@@ -26,6 +26,6 @@ func Refusal(h model.Hub, series model.Series, a *fleetv1.RolloutAction, now tim
 	if !restarts {
 		return ""
 	}
-	_, why := model.RestartTargetAt(series, h.Rollout.Spec.Target, now)
+	_, why := model.RestartTargetAt(h.Series(policyByName(h)), h.Rollout.Spec.Target, now)
 	return why
 }

@@ -102,7 +102,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if err := r.writePendingBatch(ctx, ro); err != nil {
 		return r.withRequeue(reconcile.Result{}, err)
 	}
-	h, inv, current, err := r.gather(ctx, ro)
+	h, current, err := r.gather(ctx, ro)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -112,9 +112,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if due, err := r.writer().migrateStatus(ctx, h); due {
 		return r.withRequeue(reconcile.Result{}, err) // The write triggers the next reconcile.
 	}
-	stored := h.Upgrades
-	h.Rollouts, h.Upgrades = model.Migrate(h.Rollouts, h.Upgrades, h.WorkloadClusters)
-	result, err := r.advance(ctx, h, inv)
+	stored := h.ClusterUpgrades
+	h.Rollouts, h.ClusterUpgrades = model.Migrate(h.Rollouts, h.ClusterUpgrades, h.WorkloadClusters)
+	result, err := r.advance(ctx, h)
 	if err != nil {
 		return result, err
 	}
@@ -122,10 +122,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 }
 
 // advance takes the next step of a Rollout.
-func (r *Reconciler) advance(ctx context.Context, h model.Hub, inv model.Inventory) (reconcile.Result, error) {
+func (r *Reconciler) advance(ctx context.Context, h model.Hub) (reconcile.Result, error) {
 	ro := h.Rollout
-	if len(h.Actions) > 0 {
-		return r.withRequeue(reconcile.Result{}, r.actionRunner().act(ctx, h, h.Actions[0])) // The write triggers the next reconcile.
+	if len(h.PendingActions) > 0 {
+		return r.withRequeue(reconcile.Result{}, r.actionRunner().act(ctx, h, h.PendingActions[0])) // The write triggers the next reconcile.
 	}
 	if ro.Status.EndedAt != nil {
 		return r.afterEnd(ctx, h)
@@ -134,15 +134,15 @@ func (r *Reconciler) advance(ctx context.Context, h model.Hub, inv model.Invento
 		return r.withRequeue(reconcile.Result{}, err)
 	}
 	if isPlanning(ro) && h.Policy != nil && !h.Superseded && !h.RollbackIsObsolete() {
-		return r.withRequeue(r.planAndReport(ctx, h, inv))
+		return r.withRequeue(r.planAndReport(ctx, h))
 	}
 	r.backlog.of(ro).toCreate = nil
 	return r.withRequeue(r.recoverOrDecide(ctx, h))
 }
 
 // planAndReport advances the plan. While that is not committed, it reports the reason in the status.
-func (r *Reconciler) planAndReport(ctx context.Context, h model.Hub, inv model.Inventory) (reconcile.Result, error) {
-	committed, err := r.planner().plan(ctx, &h, inv)
+func (r *Reconciler) planAndReport(ctx context.Context, h model.Hub) (reconcile.Result, error) {
+	committed, err := r.planner().plan(ctx, &h)
 	if err != nil || committed {
 		return reconcile.Result{}, r.reportDenial(ctx, h.Rollout, policy.ReasonRequestFailed, err) // A commit triggers the next reconcile.
 	}
@@ -302,7 +302,7 @@ func controlsFingerprint(h model.Hub) string {
 	for _, o := range h.Calendars {
 		add(o)
 	}
-	for _, o := range h.Actions {
+	for _, o := range h.PendingActions {
 		add(o)
 	}
 	slices.Sort(all)
@@ -313,6 +313,10 @@ func controlsFingerprint(h model.Hub) string {
 // their cached versions. It is safe for concurrent use.
 func (r *Reconciler) Current(ctx context.Context, rollout types.NamespacedName) bool {
 	applied, found := r.applied.Load(rollout)
-	h := model.Hub{Rollout: &fleetv1.Rollout{}}
-	return found && r.Hub.Get(ctx, rollout, h.Rollout) == nil && r.inputs().readControls(ctx, &h) == nil && applied == controlsFingerprint(h)
+	ro := &fleetv1.Rollout{}
+	if !found || r.Hub.Get(ctx, rollout, ro) != nil {
+		return false
+	}
+	h, err := r.inputs().read(ctx, model.NewSnapshot(ro.Namespace, r.HubNamespace), ro, controlKinds)
+	return err == nil && applied == controlsFingerprint(h)
 }

@@ -17,7 +17,7 @@ func brokenWithoutFailure(h model.Hub, end time.Time) []*fleetv1.ClusterUpgrade 
 	inventory := model.ByName(h.WorkloadClusters)
 	return slices.DeleteFunc(model.OwnUpgrades(h), func(cu *fleetv1.ClusterUpgrade) bool {
 		wc := inventory[cu.Spec.WorkloadCluster.Name]
-		return wc == nil || cu.Status.Phase == fleetv1.UpgradeFailed || model.BrokenAtRest(wc, h.Upgrades, end) != cu
+		return wc == nil || cu.Status.Phase == fleetv1.UpgradeFailed || model.BrokenAtRest(wc, h.ClusterUpgrades, end) != cu
 	})
 }
 

@@ -124,7 +124,7 @@ func TestEachClusterIsRecorded(t *testing.T) {
 			other := upgrade("eu-2", 0, c.status)
 			other.Spec.Rollout.UID = "another"
 			parts := rollout.RecordParts(model.Hub{
-				Rollout: numberedRollout("k8s-1", 1), Upgrades: []*fleetv1.ClusterUpgrade{other, cu},
+				Rollout: numberedRollout("k8s-1", 1), ClusterUpgrades: []*fleetv1.ClusterUpgrade{other, cu},
 			}, fleetv1.RolloutStatus{})
 			c.want.Name, c.want.UID, c.want.Wave, c.want.From = "a/shop/eu-1", "uid-1", "rest", []string{"v1.33.4"}
 			if diff := cmp.Diff([]fleetv1.RecordedCluster{c.want}, parts[1].Spec.Clusters); diff != "" {
@@ -218,7 +218,7 @@ func TestARecordOf10000ClustersHasPartsUnder100KiB(t *testing.T) {
 			Conditions: []metav1.Condition{{Type: fleetv1.OutsideWindowCondition, Message: long}},
 		})
 		cu.Spec.Action = strings.Repeat("a", 253)
-		h.Upgrades = append(h.Upgrades, cu)
+		h.ClusterUpgrades = append(h.ClusterUpgrades, cu)
 	}
 	parts := rollout.RecordParts(h, fleetv1.RolloutStatus{})
 	if len(parts) != 201 || parts[200].Name != "k8s-1-201" || parts[200].Spec.Parts != 201 {

@@ -34,7 +34,7 @@ func TestPartsWithVariablesAndValuesStayBelowTheirLimit(t *testing.T) {
 		cu.Spec.Start = &fleetv1.UpgradeStart{
 			Variables: changes[:4], Approvals: slices.Repeat([]fleetv1.CountedApproval{{Name: long, By: long}}, fleetv1.MaxApprovers),
 		}
-		cu.Spec.Variables, h.Upgrades = changes, append(h.Upgrades, cu)
+		cu.Spec.Variables, h.ClusterUpgrades = changes, append(h.ClusterUpgrades, cu)
 	}
 	var clusters []fleetv1.RecordedCluster
 	for _, part := range rollout.RecordParts(h, fleetv1.RolloutStatus{}) {
@@ -43,7 +43,7 @@ func TestPartsWithVariablesAndValuesStayBelowTheirLimit(t *testing.T) {
 		}
 		clusters = append(clusters, part.Spec.Clusters...)
 	}
-	if len(clusters) != len(h.Upgrades) {
+	if len(clusters) != len(h.ClusterUpgrades) {
 		t.Fatalf("%d clusters are recorded", len(clusters))
 	}
 	if diff := cmp.Diff([]fleetv1.VariableChange{changes[0], changes[10], changes[20], changes[30]}, clusters[59].Variables); diff != "" {
@@ -55,10 +55,10 @@ func TestPartsLeaveRoomForCommits(t *testing.T) {
 	h, long := model.Hub{Rollout: numberedRollout("k8s-1", 1)}, strings.Repeat("x", 250)
 	for i := range int32(fleetv1.MaxRecordedClusters) {
 		cu := upgrade(fmt.Sprint(long, i), i, fleetv1.ClusterUpgradeStatus{})
-		cu.Spec.Repository, h.Upgrades = &fleetv1.UpgradeRepository{Name: long}, append(h.Upgrades, cu)
+		cu.Spec.Repository, h.ClusterUpgrades = &fleetv1.UpgradeRepository{Name: long}, append(h.ClusterUpgrades, cu)
 	}
 	planned := rollout.RecordParts(h, fleetv1.RolloutStatus{})[1].Spec.Clusters
-	h.Upgrades[0].Status.Commit = &fleetv1.CommitStatus{Base: "base", Hash: long[:64]}
+	h.ClusterUpgrades[0].Status.Commit = &fleetv1.CommitStatus{Base: "base", Hash: long[:64]}
 	got := rollout.RecordParts(h, fleetv1.RolloutStatus{})[1].Spec.Clusters
 	if len(got) != len(planned) || len(got) >= fleetv1.MaxRecordedClusters {
 		t.Errorf("a part has %d clusters, and had %d before the commit", len(got), len(planned))

@@ -22,7 +22,7 @@ import (
 func TestARecordIsCompleteOncePart1Exists(t *testing.T) {
 	h := model.Hub{Rollout: numberedRollout("k8s-1", 1)}
 	for i := range 2*fleetv1.MaxRecordedClusters + 1 {
-		h.Upgrades = append(h.Upgrades, upgrade("c", int32(i), fleetv1.ClusterUpgradeStatus{}))
+		h.ClusterUpgrades = append(h.ClusterUpgrades, upgrade("c", int32(i), fleetv1.ClusterUpgradeStatus{}))
 	}
 	var mu sync.Mutex
 	crash, left := errors.New("crash"), 0

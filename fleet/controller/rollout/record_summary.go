@@ -68,7 +68,7 @@ func blocks(h model.Hub) (list []fleetv1.RecordedBlock) {
 	return list[max(0, len(list)-maxBlocks):]
 }
 
-// approvals returns the Approvals of the rollout. The Hub of a report also has those of other rollouts.
+// approvals returns the Approvals of the rollout.
 func approvals(h model.Hub, clusters []fleetv1.RecordedCluster) []fleetv1.RecordedApproval {
 	used := map[string]bool{}
 	for _, c := range clusters {

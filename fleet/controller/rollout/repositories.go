@@ -15,22 +15,22 @@ import (
 // of the failure may be just that.
 
 // withCurrentRepositories changes the specs of retried upgrades whose cluster has joined, changed or left its ClusterRepository.
-func withCurrentRepositories(h model.Hub, inv model.Inventory, retried []desiredSpec, byUser bool) {
+func withCurrentRepositories(h model.Hub, retried []desiredSpec, byUser bool) {
 	if h.Policy == nil || h.Rollout.IsRollback() || !model.Method(h.Rollout.Spec.Target.ClusterAPI).Traits().WritesVersion {
 		return
 	}
-	clusters := model.ByName(inv.Clusters)
+	clusters := model.ByName(h.WorkloadClusters)
 	var moved []plan.Cluster
 	for _, want := range retried {
 		wc := clusters[want.spec.WorkloadCluster.Name]
-		if wc != nil && changesRepository(want.cu, wc, model.RepositoryOf(inv.Repositories, wc), h.Rollout.Spec.Target, byUser) {
+		if wc != nil && changesRepository(want.cu, wc, model.RepositoryOf(h.Repositories, wc), h.Rollout.Spec.Target, byUser) {
 			moved = append(moved, plan.Cluster{ID: wc.Name, Path: wc.Path()})
 		}
 	}
 	if len(moved) == 0 {
 		return
 	}
-	for _, planned := range model.Upgrades(h, inv, plan.Plan{Waves: []plan.Wave{{Clusters: moved}}}) {
+	for _, planned := range model.Upgrades(h, plan.Plan{Waves: []plan.Wave{{Clusters: moved}}}) {
 		i := slices.IndexFunc(retried, func(want desiredSpec) bool {
 			return want.spec.WorkloadCluster.Name == planned.Spec.WorkloadCluster.Name
 		})

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/controller/load"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
@@ -21,10 +22,7 @@ func (r actionRunner) restart(ctx context.Context, h model.Hub, a *fleetv1.Rollo
 	if i := slices.IndexFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return createdFor(ro, a) && ro.UID != h.Rollout.UID }); i >= 0 {
 		return restarted(h.Rollouts[i]), nil // An earlier attempt created it, and the values may have changed since.
 	}
-	s, err := readSeries(ctx, r.hub, policyByName(h), model.Namespace{})
-	if err != nil {
-		return "", err
-	}
+	s := h.Series(policyByName(h))
 	target, whyNot := model.RestartTargetAt(s, h.Rollout.Spec.Target, r.clock.Now())
 	if whyNot != "" {
 		return "", refusedError(whyNot)
@@ -99,11 +97,11 @@ func (r actionRunner) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutA
 func (r actionRunner) restartDeleted(
 	ctx context.Context, p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, a *fleetv1.RolloutAction,
 ) (fleetv1.ActionResult, string, error) {
-	var n model.Namespace
-	if err := readAll(ctx, r.live, p.Namespace, &n.Catalogs); err != nil {
+	s, err := load.Snapshot(ctx, r.live, p.Namespace, "", model.KindCatalog)
+	if err != nil {
 		return "", "", err
 	}
-	series := n.Series(p)
+	series := s.Series(p)
 	if i := slices.IndexFunc(p.Status.Steps, func(s fleetv1.PolicyStep) bool { return s.Rollout == a.Spec.Rollout }); i >= 0 && p.Spec.Target.HasSteps() {
 		target := series.Target(p.Status.Steps[i].Version)
 		// Nothing but a restart continues a minor upgrade, and its rollout still waits for staging.

@@ -29,7 +29,7 @@ func (r *PolicyReconciler) awaitRestore(ctx context.Context, p *fleetv1.RolloutP
 		Message: "its restore from a backup has not finished; repeat that, or remove the annotation " + fleetv1.RestoringAnnotation,
 	}
 	before := p.DeepCopy()
-	p.Status = outcome.NotReady(model.Namespace{}.Series(p), why, r.Clock.Now())
+	p.Status = outcome.NotReady(model.NewSnapshot(p.Namespace, r.HubNamespace).Series(p), why, r.Clock.Now())
 	p.Status.ClusterNames = before.Status.ClusterNames // No cluster was read.
 	var err error
 	if !equality.Semantic.DeepEqual(before.Status, p.Status) {

@@ -28,7 +28,7 @@ func (r actionRunner) rollBack(ctx context.Context, h model.Hub, a *fleetv1.Roll
 	if refusal != "" {
 		return nil, r.writeResult(ctx, a, fleetv1.ActionRefused, refusal, now)
 	}
-	if undone := model.ByName(h.Upgrades)[ro.Spec.Rollback.Upgrade]; undone != nil {
+	if undone := model.ByName(h.ClusterUpgrades)[ro.Spec.Rollback.Upgrade]; undone != nil {
 		spec := undone.Spec
 		spec.RolledBackBy = ro.Name
 		if err := r.writer.writeSpecs(ctx, []desiredSpec{{undone, spec}}); err != nil {
@@ -49,15 +49,12 @@ func (r actionRunner) createRollback(ctx context.Context, h model.Hub, a *fleetv
 	case len(a.Spec.Clusters) != 1:
 		return nil, "spec.clusters: must be one cluster with Rollback, for example [mgmt-a/shop/eu-1]", nil
 	}
-	s, err := readSeries(ctx, r.hub, h.Policy, model.Namespace{})
+	s, err := withLiveRollouts(ctx, r.live, h.OwnSeries())
 	if err != nil {
 		return nil, "", err
 	}
-	if s.Rollouts, err = rolloutsOf(ctx, r.live, h.Policy); err != nil { // The cache may lack one that was just created.
-		return nil, "", err
-	}
-	if i := slices.IndexFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.IsRollback() && createdFor(ro, a) }); i >= 0 {
-		return s.Rollouts[i], "", nil
+	if i := slices.IndexFunc(s.OwnRollouts, func(ro *fleetv1.Rollout) bool { return ro.IsRollback() && createdFor(ro, a) }); i >= 0 {
+		return s.OwnRollouts[i], "", nil
 	}
 	spec, refusal := s.RequestedRollback(a.Spec.Clusters[0])
 	if refusal != "" {

@@ -33,7 +33,7 @@ func (r *PolicyReconciler) storeStaging(ctx context.Context, s model.Series, sta
 	if _, err := kube.WriteStatus(ctx, r.Hub, p, &p.Status, status, client.MergeFromWithOptimisticLock{}); err != nil {
 		return client.IgnoreNotFound(err)
 	}
-	r.sightings.Keep(key, s.Inventory, now)
+	r.sightings.Keep(key, s.Snapshot, now)
 	for _, e := range append(outcome.IncidentChanges(before, model.Incidents(p)), recoveryEvents(recovered)...) {
 		if r.Events != nil {
 			r.Events.Eventf(p, nil, e.Type, e.What, e.Action, "%s", e.Message)
@@ -62,8 +62,8 @@ func keepBaselines(ctx context.Context, hub client.Writer, s model.Series, stagi
 	if len(staging.Broken)+len(staging.Recovered) == 0 {
 		return nil
 	}
-	clusters, baselines := model.ByName(s.Inventory.Clusters), lastBaselines(s.CheckRuns)
-	last := lastUpgrades(s.Inventory.Upgrades)
+	clusters, baselines := model.ByName(s.WorkloadClusters), lastBaselines(s.CheckRuns)
+	last := lastUpgrades(s.ClusterUpgrades)
 	for _, cu := range slices.Concat(staging.Broken, staging.Recovered) {
 		if later := last[cu.Spec.WorkloadCluster.Name]; later != nil && later.Name != cu.Name { // Its rollout keeps the annotation current.
 			continue

@@ -61,7 +61,7 @@ func (change uncheckedChange) write(ctx context.Context, hub client.Writer) erro
 // uncheckedChanges returns the changes of the clusters that this rollout was the last to upgrade or check, with removals last.
 func uncheckedChanges(h model.Hub, d policy.Decision, s *fleetv1.RolloutStatus) []uncheckedChange {
 	var set, removed []uncheckedChange
-	last, baselines := lastUpgrades(h.Upgrades), lastBaselines(h.CheckRuns)
+	last, baselines := lastUpgrades(h.ClusterUpgrades), lastBaselines(h.CheckRuns)
 	suspended := map[string]bool{}
 	for _, x := range model.Incidents(h.Policy) {
 		suspended[x.Upgrade] = x.Cause == release.CauseCheck && x.Suspensions > 0 && x.State != release.IncidentEnded

@@ -41,7 +41,7 @@ func coveredWaits(h model.Hub) func(*policy.Cluster) bool {
 		for _, ro := range h.Rollouts {
 			running[ro.UID] = ro.Status.EndedAt == nil
 		}
-		for _, cu := range h.Upgrades {
+		for _, cu := range h.ClusterUpgrades {
 			if cu.Status.Claimed && running[cu.Spec.Rollout.UID] {
 				paths[cu.Path()] = true
 			}

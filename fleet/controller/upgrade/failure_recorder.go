@@ -20,6 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/workload"
+	"github.com/windlass-dev/windlass/fleet/controller/load"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
@@ -154,17 +155,9 @@ func (f *FailureRecorder) record(ctx context.Context, m member.Member, mc *fleet
 
 // failedArtifacts returns the stored record of a cluster with what each policy has found since.
 func failedArtifacts(ctx context.Context, hub client.Reader, wc *fleetv1.WorkloadCluster, stored []fleetv1.FailedArtifact) ([]fleetv1.FailedArtifact, error) {
-	policies, err := kube.Shared[fleetv1.RolloutPolicy](ctx, hub, wc.Namespace)
+	s, err := load.Snapshot(ctx, hub, wc.Namespace, "", model.KindPolicy|model.KindRollout|model.KindClusterUpgrade)
 	if err != nil {
 		return nil, err
 	}
-	rollouts, err := kube.Shared[fleetv1.Rollout](ctx, hub, wc.Namespace)
-	if err != nil {
-		return nil, err
-	}
-	upgrades, err := kube.Shared[fleetv1.ClusterUpgrade](ctx, hub, wc.Namespace)
-	if err != nil {
-		return nil, err
-	}
-	return workload.LastFailures(model.FailedArtifacts(wc, stored, policies, rollouts, upgrades)), nil
+	return workload.LastFailures(s.FailedArtifacts(wc, stored)), nil
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/workload"
-	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/controller/load"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
 )
@@ -32,15 +32,11 @@ func updateMinorRecord(ctx context.Context, hub client.Reader, writer drive.Memb
 	if !equality.Semantic.DeepEqual(stored, wc.Status.MinorUpgrade) { // The inventory lags, and its next write causes another reconcile.
 		return nil
 	}
-	rollouts, err := kube.Shared[fleetv1.Rollout](ctx, hub, wc.Namespace)
+	s, err := load.Snapshot(ctx, hub, wc.Namespace, "", model.KindRollout|model.KindClusterUpgrade)
 	if err != nil {
 		return err
 	}
-	upgrades, err := kube.Shared[fleetv1.ClusterUpgrade](ctx, hub, wc.Namespace)
-	if err != nil {
-		return err
-	}
-	next := model.NextMinorRecord(wc, rollouts, upgrades)
+	next := s.NextMinorRecord(wc)
 	if equality.Semantic.DeepEqual(next, stored) {
 		return nil
 	}

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/controller/load"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/fleet/remote/commit"
@@ -21,19 +21,17 @@ import (
 
 // proposalMessage reads what the reviewer of a proposal needs to know, and returns its commit message.
 func (c *committer) proposalMessage(ctx context.Context, cu *fleetv1.ClusterUpgrade, ro *fleetv1.Rollout, edits []commit.Edit) (string, error) {
-	h, repo := model.Hub{Rollout: ro, Upgrades: []*fleetv1.ClusterUpgrade{cu}}, &fleetv1.ClusterRepository{}
-	wc := &fleetv1.WorkloadCluster{}
-	var policiesErr, calendarsErr error
-	h.Policies, policiesErr = kube.Shared[fleetv1.RolloutPolicy](ctx, c.Hub, cu.Namespace)
-	h.Calendars, calendarsErr = kube.Shared[fleetv1.MaintenanceCalendar](ctx, c.Hub, cu.Namespace)
-	err := errors.Join(policiesErr, calendarsErr,
+	wc, repo := &fleetv1.WorkloadCluster{}, &fleetv1.ClusterRepository{}
+	s, err := load.Snapshot(ctx, c.Hub, cu.Namespace, "", model.KindPolicy|model.KindCalendar)
+	err = errors.Join(err,
 		c.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, wc),
 		c.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.Repository.Name}, repo))
 	if err != nil {
 		return "", err
 	}
-	h.WorkloadClusters = []*fleetv1.WorkloadCluster{wc}
-	h.Relate()
+	s.WorkloadClusters = []*fleetv1.WorkloadCluster{wc}
+	s.ClusterUpgrades = []*fleetv1.ClusterUpgrade{cu}
+	h := s.Hub(ro)
 	review := commit.Review{Rollout: ro, Edits: edits, Windows: nextWindows(h, c.Clock.Now())}
 	if e, found := model.Expedited(h.Policy, ro); found && c.Clock.Now().Before(e.Until.Time) {
 		review.Expedited = &e

@@ -64,7 +64,7 @@ func RecordClusterNames(s model.Series) *fleetv1.ClusterNames {
 		return record
 	}
 	stored := ptr.Deref(status.ClusterNames, fleetv1.ClusterNames{})
-	matched := paths(append(s.Selected(), s.Omitted()...)).Insert(stored.Matched...).Insert(deletedClusters(s.Inventory)...)
+	matched := paths(append(s.Selected(), s.Omitted()...)).Insert(stored.Matched...).Insert(deletedClusters(s.Snapshot)...)
 	unknown := sets.New(stored.Unknown...)
 	if status.ClusterNames == nil && status.ObservedGeneration > 0 {
 		unknown = named
@@ -81,7 +81,7 @@ func recordExceptions(s model.Series) *fleetv1.ExceptedNames {
 	}
 	others := ptr.Deref(status.ClusterNames, fleetv1.ClusterNames{})
 	stored := ptr.Deref(others.Except, fleetv1.ExceptedNames{})
-	matched := paths(s.Inventory.Clusters).Insert(slices.Concat(stored.Matched, others.Matched, deletedClusters(s.Inventory))...)
+	matched := paths(s.WorkloadClusters).Insert(slices.Concat(stored.Matched, others.Matched, deletedClusters(s.Snapshot))...)
 	unknown := sets.New(stored.Unknown...)
 	// A hub that has seen these names without recording them is of an earlier release.
 	isObserved := status.ObservedGeneration > 0 && status.ObservedGeneration == s.Policy.Generation
@@ -107,9 +107,9 @@ func classify(named, matched, unknown sets.Set[string]) (withMatch, withoutHisto
 }
 
 // deletedClusters returns the paths of the clusters that are gone, but still have a ClusterUpgrade.
-func deletedClusters(inv model.Inventory) (deleted []string) {
-	existing := paths(inv.Clusters)
-	for _, cu := range inv.Upgrades {
+func deletedClusters(s model.Snapshot) (deleted []string) {
+	existing := paths(s.WorkloadClusters)
+	for _, cu := range s.ClusterUpgrades {
 		if path := cu.Path(); !existing.Has(path) {
 			deleted = append(deleted, path)
 		}

@@ -24,7 +24,7 @@ func UnmatchedSelectors(s model.Series) (messages []string) {
 	if len(selectors) == 0 {
 		return nil
 	}
-	existing := labelsOf(s.Inventory.Clusters)
+	existing := labelsOf(s.WorkloadClusters)
 	for i := range selectors {
 		selector, err := metav1.LabelSelectorAsSelector(&selectors[i])
 		if err != nil {
@@ -36,7 +36,7 @@ func UnmatchedSelectors(s model.Series) (messages []string) {
 			messages = append(messages, field+"no cluster has the label "+label+didYouMean(text.Nearest(label, sets.List(existing))))
 		}
 		matches := func(wc *fleetv1.WorkloadCluster) bool { return selector.Matches(labels.Set(wc.Labels)) }
-		if len(absent) == 0 && !slices.ContainsFunc(s.Inventory.Clusters, matches) {
+		if len(absent) == 0 && !slices.ContainsFunc(s.WorkloadClusters, matches) {
 			messages = append(messages, field+"no cluster matches "+selector.String())
 		}
 	}

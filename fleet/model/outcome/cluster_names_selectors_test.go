@@ -31,8 +31,8 @@ func TestUnmatchedSelectors(t *testing.T) {
 			t.Fatal(err)
 		}
 		s := series()
-		s.Inventory.Clusters[0].Labels = map[string]string{"team": "shop"}
-		s.Inventory.Clusters[1].Labels = map[string]string{"team": "bank", "tier": "prod"}
+		s.WorkloadClusters[0].Labels = map[string]string{"team": "shop"}
+		s.WorkloadClusters[1].Labels = map[string]string{"team": "bank", "tier": "prod"}
 		s.Policy.Spec.Clusters.Except = &fleetv1.ClusterExceptions{Selectors: []metav1.LabelSelector{*parsed}}
 		if diff := cmp.Diff(want, outcome.UnmatchedSelectors(s)); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", selector, diff)

@@ -40,7 +40,7 @@ func UnmatchedNames(s model.Series) Unmatched {
 		return Unmatched{}
 	}
 	record, spec := RecordClusterNames(s), &s.Policy.Spec
-	existing, unread := paths(s.Inventory.Clusters), unreadManagementClusters(s.Inventory)
+	existing, unread := paths(s.WorkloadClusters), unreadManagementClusters(s)
 	var harmful, others, unknown []entry
 	add := func(f field, matched, wasUnknown sets.Set[string]) {
 		for _, name := range f.names {
@@ -68,13 +68,13 @@ func UnmatchedNames(s model.Series) Unmatched {
 }
 
 // unreadManagementClusters returns the management clusters that may have clusters which the inventory lacks (invariant "Isolated outages").
-func unreadManagementClusters(inv model.Inventory) sets.Set[string] {
+func unreadManagementClusters(s model.Series) sets.Set[string] {
 	recorded := map[string]int32{}
-	for _, wc := range inv.Clusters {
+	for _, wc := range s.WorkloadClusters {
 		recorded[wc.Spec.ManagementCluster]++
 	}
 	unread := sets.New[string]()
-	for name, mc := range inv.Members {
+	for name, mc := range s.Members {
 		expected := int32(1)
 		if mc.Status.Clusters != nil {
 			expected = *mc.Status.Clusters

@@ -20,10 +20,10 @@ func series(names ...string) model.Series {
 		Recovery: fleetv1.RecoveryAutomatic, Clusters: fleetv1.ClusterSelection{All: new(true)},
 		Waves: []fleetv1.Wave{{Name: "early", Names: names}},
 	}}}
-	s.Inventory.Members = map[string]*fleetv1.ManagementCluster{"m": {}, "unread": {}}
+	s.Members = map[string]*fleetv1.ManagementCluster{"m": {}, "unread": {}}
 	for _, name := range []string{"eu-1", "eu-2"} {
 		spec := fleetv1.WorkloadClusterSpec{ManagementCluster: "m", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name}}
-		s.Inventory.Clusters = append(s.Inventory.Clusters, &fleetv1.WorkloadCluster{Spec: spec})
+		s.WorkloadClusters = append(s.WorkloadClusters, &fleetv1.WorkloadCluster{Spec: spec})
 	}
 	return s
 }
@@ -75,7 +75,7 @@ func TestFind(t *testing.T) {
 			typo, func(s *model.Series) {
 				spec := fleetv1.ClusterUpgradeSpec{ManagementCluster: "m", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: "eu-l"}}
 				s.Policy.Status.ObservedGeneration = 1
-				s.Inventory.Upgrades = []*fleetv1.ClusterUpgrade{{Spec: spec}}
+				s.ClusterUpgrades = []*fleetv1.ClusterUpgrade{{Spec: spec}}
 			}, outcome.Unmatched{},
 		},
 	} {
@@ -87,7 +87,7 @@ func TestFind(t *testing.T) {
 			}
 			s.Policy.Status.ClusterNames = outcome.RecordClusterNames(s)
 			s.Policy.Status.ObservedGeneration = 1
-			s.Inventory.Upgrades = nil
+			s.ClusterUpgrades = nil
 			if diff := cmp.Diff(tc.want, outcome.UnmatchedNames(s)); diff != "" {
 				t.Errorf("from the stored status (-want +got):\n%s", diff)
 			}

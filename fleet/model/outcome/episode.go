@@ -104,7 +104,7 @@ func withoutSurplus(all []fleetv1.Episode, mayDrop func(fleetv1.Episode) bool) [
 
 // isRecorded reports whether a Rollout has ended well after an episode. Its record is written before its end is.
 func (o observer) isRecorded(e fleetv1.Episode) bool {
-	return e.Until != nil && slices.ContainsFunc(o.Rollouts, func(ro *fleetv1.Rollout) bool {
+	return e.Until != nil && slices.ContainsFunc(o.OwnRollouts, func(ro *fleetv1.Rollout) bool {
 		return fleetv1.Instant(ro.Status.EndedAt).Sub(e.Until.Time) > relapse
 	})
 }
@@ -115,7 +115,7 @@ func (o observer) faults() (all []fleetv1.Episode) {
 			continue
 		}
 		cu, wc := o.upgrade(x.Upgrade), o.cluster(x.Cluster)
-		if cu != nil && wc != nil && model.Breaks(x, model.ByName(o.Rollouts)[cu.Spec.Rollout.Name], cu, wc) {
+		if cu != nil && wc != nil && model.Breaks(x, model.ByName(o.OwnRollouts)[cu.Spec.Rollout.Name], cu, wc) {
 			all = append(all, fleetv1.Episode{
 				Kind: fleetv1.EpisodeBroken, Cluster: x.Cluster, Rollout: cu.Spec.Rollout.Name, From: metav1.NewTime(x.BrokeAt.Truncate(time.Second)),
 				Message: fleetv1.BoundTo(maxMessage, x.Message), Suspended: x.Suspensions > 0, Unrelated: x.OwnFault || x.Dismissed,
@@ -127,9 +127,9 @@ func (o observer) faults() (all []fleetv1.Episode) {
 
 // faultsWithoutIncident returns the faults that the policy's upgrades have left without failing, except in the clusters of some episodes.
 func (o observer) faultsWithoutIncident(known []fleetv1.Episode) (all []fleetv1.Episode) {
-	for _, wc := range o.Inventory.Clusters {
-		cu := model.BrokenAtRest(wc, o.Inventory.Upgrades, o.now)
-		if cu == nil || model.ByName(o.Rollouts)[cu.Spec.Rollout.Name] == nil {
+	for _, wc := range o.WorkloadClusters {
+		cu := model.BrokenAtRest(wc, o.ClusterUpgrades, o.now)
+		if cu == nil || model.ByName(o.OwnRollouts)[cu.Spec.Rollout.Name] == nil {
 			continue
 		}
 		if slices.ContainsFunc(known, func(e fleetv1.Episode) bool { return e.Cluster == wc.Path() }) {
@@ -152,10 +152,10 @@ func (o observer) stops() (all []fleetv1.Episode) {
 		add(fleetv1.EpisodePause, "", "")
 	}
 	stopped := o.Series
-	stopped.Inventory.Clusters = slices.DeleteFunc(slices.Clone(o.Inventory.Clusters), func(wc *fleetv1.WorkloadCluster) bool {
+	stopped.WorkloadClusters = slices.DeleteFunc(slices.Clone(o.WorkloadClusters), func(wc *fleetv1.WorkloadCluster) bool {
 		return !model.OwnerDefers(wc, o.now) && !isPaused(wc)
 	})
-	if len(stopped.Inventory.Clusters) == 0 || len(o.Policy.Spec.PatchedBy) > 0 { // Its patch policies have the same clusters.
+	if len(stopped.WorkloadClusters) == 0 || len(o.Policy.Spec.PatchedBy) > 0 { // Its patch policies have the same clusters.
 		return all
 	}
 	for _, wc := range stopped.Selected() {
@@ -219,7 +219,7 @@ func hasStopped(cu *fleetv1.ClusterUpgrade) bool {
 // lastStarted returns the upgrade that a cluster has started most recently, or an empty one.
 func (o observer) lastStarted(wc *fleetv1.WorkloadCluster) *fleetv1.ClusterUpgrade {
 	last := &fleetv1.ClusterUpgrade{}
-	for _, cu := range o.Inventory.Upgrades {
+	for _, cu := range o.ClusterUpgrades {
 		if cu.Spec.WorkloadCluster.Name == wc.Name && fleetv1.Instant(cu.Status.StartedAt).After(fleetv1.Instant(last.Status.StartedAt)) {
 			last = cu
 		}
@@ -261,7 +261,7 @@ func (o observer) passesItsChecks(wc *fleetv1.WorkloadCluster) (passes bool) {
 }
 
 func (o observer) cluster(path string) *fleetv1.WorkloadCluster {
-	for _, wc := range o.Inventory.Clusters {
+	for _, wc := range o.WorkloadClusters {
 		if wc.Status.Path == path {
 			return wc
 		}
@@ -270,7 +270,7 @@ func (o observer) cluster(path string) *fleetv1.WorkloadCluster {
 }
 
 func (o observer) upgrade(name string) *fleetv1.ClusterUpgrade {
-	for _, cu := range o.Inventory.Upgrades {
+	for _, cu := range o.ClusterUpgrades {
 		if cu.Name == name {
 			return cu
 		}

@@ -20,7 +20,7 @@ import (
 
 // Sighting is the inventory as one reconcile of a policy has read it.
 type Sighting struct {
-	Members  map[string]*fleetv1.ManagementCluster
+	Members  []*fleetv1.ManagementCluster
 	Clusters []*fleetv1.WorkloadCluster
 	At       time.Time
 }
@@ -40,13 +40,13 @@ func (s *Sightings) Last(policy types.NamespacedName) Sighting {
 }
 
 // Keep replaces the Sighting of a policy. Call it after the episodes that follow from the previous one are stored.
-func (s *Sightings) Keep(policy types.NamespacedName, inv model.Inventory, now time.Time) {
+func (s *Sightings) Keep(policy types.NamespacedName, read model.Snapshot, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.last == nil {
 		s.last = map[types.NamespacedName]Sighting{}
 	}
-	s.last[policy] = Sighting{Members: inv.Members, Clusters: inv.Clusters, At: now}
+	s.last[policy] = Sighting{Members: read.ManagementClusters, Clusters: read.WorkloadClusters, At: now}
 }
 
 // Forget drops the Sighting of a deleted policy.
@@ -58,19 +58,19 @@ func (s *Sightings) Forget(policy types.NamespacedName) {
 
 // lagsOfDeleted returns an episode for each cluster that was behind at the last sighting, and no longer exists.
 func (o observer) lagsOfDeleted(last Sighting) (all []fleetv1.Episode) {
-	existing := model.ByName(o.Inventory.Clusters)
-	deleted := o.Series
-	deleted.Inventory.Members = last.Members // The whole management cluster may be unregistered.
-	deleted.Inventory.Clusters = nil
+	existing := model.ByName(o.WorkloadClusters)
+	deleted := o.Snapshot
+	deleted.ManagementClusters = last.Members // The whole management cluster may be unregistered.
+	deleted.WorkloadClusters = nil
 	for _, wc := range last.Clusters {
 		if existing[wc.Name] == nil {
-			deleted.Inventory.Clusters = append(deleted.Inventory.Clusters, wc)
+			deleted.WorkloadClusters = append(deleted.WorkloadClusters, wc)
 		}
 	}
-	if len(deleted.Inventory.Clusters) == 0 {
+	if len(deleted.WorkloadClusters) == 0 {
 		return nil
 	}
-	for _, lag := range deleted.Lags(o.now) {
+	for _, lag := range deleted.Series(o.Policy).Lags(o.now) {
 		if lag.Since.After(last.At) { // The cluster may have been gone before that release.
 			continue
 		}

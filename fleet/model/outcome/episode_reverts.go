@@ -16,13 +16,13 @@ import (
 // reverts returns an episode for each cluster of the policy that another client has set back.
 func (o observer) reverts() (all []fleetv1.Episode) {
 	reverted := o.Series
-	reverted.Inventory.Clusters = nil
-	for _, wc := range o.Inventory.Clusters {
+	reverted.WorkloadClusters = nil
+	for _, wc := range o.WorkloadClusters {
 		if wc.Status.Verified.WentBack() {
-			reverted.Inventory.Clusters = append(reverted.Inventory.Clusters, wc)
+			reverted.WorkloadClusters = append(reverted.WorkloadClusters, wc)
 		}
 	}
-	if len(reverted.Inventory.Clusters) == 0 || len(o.Policy.Spec.PatchedBy) > 0 { // Its patch policies have the same clusters.
+	if len(reverted.WorkloadClusters) == 0 || len(o.Policy.Spec.PatchedBy) > 0 { // Its patch policies have the same clusters.
 		return nil
 	}
 	for _, wc := range reverted.Selected() {

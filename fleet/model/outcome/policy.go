@@ -25,7 +25,7 @@ func Policy(series model.Series, d model.Decision, now time.Time) fleetv1.Rollou
 	if series.Policy.Spec.Target.HasSteps() {
 		s := steps(series, d.Next, now)
 		series.RecordLags(&s, now)
-		s.Deferrals = model.Deferrals(series.Policy, series.Rollouts, series.Inventory, now)
+		s.Deferrals = series.Deferrals(now)
 		s.Expedited = series.Policy.Status.Expedited
 		s.Yielding = d.Yielding
 		return s
@@ -44,12 +44,12 @@ func Policy(series model.Series, d model.Decision, now time.Time) fleetv1.Rollou
 	s.Behind = d.Behind
 	s.Yielding = d.Yielding
 	s.Verified = series.VerifiedForFollowers(now)
-	s.Unverified = model.Unverified(p, series.Rollouts)
-	s.Artifacts = model.Artifacts(p, series.Rollouts)
+	s.Unverified = series.Unverified()
+	s.Artifacts = series.Artifacts()
 	s.Steps = nil
 	s.Ineligible = nil
 	series.RecordLags(&s, now)
-	s.Deferrals = model.Deferrals(series.Policy, series.Rollouts, series.Inventory, now)
+	s.Deferrals = series.Deferrals(now)
 	return s
 }
 

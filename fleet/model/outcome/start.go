@@ -139,9 +139,7 @@ func (r *StartRecorder) variables(cu *fleetv1.ClusterUpgrade, wc *fleetv1.Worklo
 	}
 	target := r.Hub.Rollout.Spec.Target
 	if r.Hub.Policy != nil {
-		series := model.Namespace{Rollouts: r.Hub.Rollouts}.Series(r.Hub.Policy)
-		series.Catalog = r.Hub.Catalog
-		wc = series.WithPublishedImages(wc, target)
+		wc = r.Hub.OwnSeries().WithPublishedImages(wc, target)
 	}
 	target.ClusterAPI = cu.Spec.ClusterAPI
 	return model.VariableChanges(target, wc)

@@ -27,10 +27,10 @@ func steps(series model.Series, d model.Steps, now time.Time) fleetv1.RolloutPol
 	p := series.Policy
 	s := fleetv1.RolloutPolicyStatus{
 		Conditions: slices.Clone(p.Status.Conditions), ObservedGeneration: p.Generation, Target: "versions=" + strings.Join(p.Spec.Target.Versions, ","),
-		Number: model.NextNumber(p, series.Rollouts) - 1, Selected: int32(d.Selected), Canaries: int32(d.Canaries), Steps: d.Steps,
+		Number: model.NextNumber(p, series.OwnRollouts) - 1, Selected: int32(d.Selected), Canaries: int32(d.Canaries), Steps: d.Steps,
 		Verified:       series.VerifiedForFollowers(now),
-		Unverified:     model.Unverified(p, series.Rollouts),
-		Artifacts:      model.Artifacts(p, series.Rollouts),
+		Unverified:     series.Unverified(),
+		Artifacts:      series.Artifacts(),
 		Fixes:          p.Status.Fixes,
 		Suspensions:    p.Status.Suspensions,
 		Episodes:       p.Status.Episodes,
@@ -79,7 +79,7 @@ func steps(series model.Series, d model.Steps, now time.Time) fleetv1.RolloutPol
 // minorUpgradeRunning reports whether a policy that changes minor versions has a step in progress.
 func minorUpgradeRunning(s model.Series) bool {
 	return s.Policy.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow &&
-		slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.Status.StartedAt != nil && ro.Status.EndedAt == nil })
+		slices.ContainsFunc(s.OwnRollouts, func(ro *fleetv1.Rollout) bool { return ro.Status.StartedAt != nil && ro.Status.EndedAt == nil })
 }
 
 // stalled returns why a valid policy does not keep its clusters up to date.
@@ -107,7 +107,7 @@ func stalled(s model.Series, d model.Steps, now time.Time) policy.Waiting {
 
 // awaitsNextImage reports whether the last rollout of a step is rolled back, so that clusters are ineligible only until the next one.
 func awaitsNextImage(s model.Series, d model.Steps) bool {
-	return slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool {
+	return slices.ContainsFunc(s.OwnRollouts, func(ro *fleetv1.Rollout) bool {
 		return ro.IsRollback() && slices.ContainsFunc(d.Steps, func(step fleetv1.PolicyStep) bool { return step.Rollout == ro.Spec.Rollback.Rollout })
 	})
 }

@@ -14,10 +14,10 @@ import (
 
 // MissingAccess returns one windlass register command for each management cluster whose registration lacks something that the policies
 // of a namespace need, now or with a later release. Its only argument is the name of the management cluster.
-func MissingAccess(policies []*fleetv1.RolloutPolicy, inv model.Inventory, checks []*fleetv1.Check) (steps []Step) {
-	needed := neededAccess(policies, inv, checks)
+func MissingAccess(s model.Snapshot) (steps []Step) {
+	needed, members := neededAccess(s), model.ByName(s.ManagementClusters)
 	for _, name := range slices.Sorted(maps.Keys(needed)) {
-		mc := inv.Members[name]
+		mc := members[name]
 		if lacking := needed[name].lacking(mc); len(lacking) > 0 {
 			if needed[name].lacksRollbacks(mc) {
 				lacking = append(lacking, rollbackPatchesFlag)
@@ -25,7 +25,7 @@ func MissingAccess(policies []*fleetv1.RolloutPolicy, inv model.Inventory, check
 			steps = append(steps, Step{
 				When: "its registration lacks " + strings.Join(lacking, ", "),
 				Verb: "register", Args: []string{name}, Namespace: mc.Namespace,
-				Flags: append([]string{"--member-context=…"}, needed[name].flags(mc, inv.Clusters)...),
+				Flags: append([]string{"--member-context=…"}, needed[name].flags(mc, s.WorkloadClusters)...),
 			})
 		}
 	}
@@ -42,11 +42,11 @@ type access struct {
 }
 
 // neededAccess has an entry for each management cluster in which a policy selects a cluster.
-func neededAccess(policies []*fleetv1.RolloutPolicy, inv model.Inventory, checks []*fleetv1.Check) map[string]access {
-	needed, declarations := map[string]access{}, model.Declarations(inv.Repositories, inv.Clusters)
-	for _, p := range policies {
-		target, workloads := p.Spec.Target.ClusterAPI, workloadAccess(p, model.ByName(checks))
-		for _, wc := range (model.Namespace{Inventory: inv, Policies: policies}).Series(p).Selected() {
+func neededAccess(s model.Snapshot) map[string]access {
+	needed, declarations := map[string]access{}, model.Declarations(s.Repositories, s.WorkloadClusters)
+	for _, p := range s.Policies {
+		target, workloads := p.Spec.Target.ClusterAPI, workloadAccess(p, model.ByName(s.Checks))
+		for _, wc := range s.Series(p).Selected() {
 			a := needed[wc.Spec.ManagementCluster].with(target)
 			a.workloads = union(a.workloads, workloads...)
 			if declarations[wc.Name].Repository == nil {
@@ -182,20 +182,21 @@ func grantAccess(s subject) []Step {
 	if mc == nil {
 		return nil
 	}
-	inv := s.Inventory(s.namespace)
-	needed := neededAccess(append(linkedPolicies(s), s.ownPolicy()), inv, s.ChecksIn(s.namespace))[mc.Name]
+	own := s.In(s.namespace)
+	own.Policies = append(linkedPolicies(s), s.ownPolicy())
+	needed := neededAccess(own)[mc.Name]
 	checks := s.rolloutChecks()
 	for _, cu := range s.filter(s.ownRollout(), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.ManagementCluster == mc.Name }) {
 		level, _ := checks.NeededAccess(cu)
 		needed.workloads = union(needed.workloads, level)
 	}
-	flags := needed.with(s.ownRollout().Spec.Target.ClusterAPI).flags(mc, inv.Clusters)
+	flags := needed.with(s.ownRollout().Spec.Target.ClusterAPI).flags(mc, own.WorkloadClusters)
 	return register("grant the hub the access that the message names", flags...)(s)
 }
 
 func (s subject) rolloutChecks() model.Checks {
 	ro := s.ownRollout()
-	return model.NewChecks(ro, ro.Status.Checks, s.ChecksIn(s.namespace), nil)
+	return model.NewChecks(ro, ro.Status.Checks, s.In(s.namespace).Checks, nil)
 }
 
 // allowChecks is grantAccess for the first cluster in which the hub may not run a check.

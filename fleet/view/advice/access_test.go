@@ -52,7 +52,8 @@ func TestOneCommandGrantsAllMissingAccess(t *testing.T) {
 			t.Fatal(err)
 		}
 		var got []string
-		for _, step := range MissingAccess(s.Policies, s.Inventory(""), checks) {
+		s.Checks = checks
+		for _, step := range MissingAccess(s.Snapshot) {
 			got = append(got, step.Flags...)
 		}
 		if diff := cmp.Diff(tc.want, strings.Join(got, " ")); diff != "" {
@@ -85,7 +86,7 @@ cluster:
 		policy       *fleetv1.RolloutPolicySpec
 		cluster      *fleetv1.WorkloadClusterStatus
 		registration *fleetv1.ManagementClusterSpec
-		inventory    *model.Inventory
+		inventory    *model.Snapshot
 	}
 	for name, tc := range map[string]struct {
 		change func(objects)
@@ -113,13 +114,13 @@ cluster:
 	} {
 		s := expiringState(t, fleet)
 		s.ManagementClusters[0].Spec = fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true}
-		inv := s.Inventory("")
+		inv := s.Snapshot
 		tc.change(objects{&s.Policies[0].Spec, &s.WorkloadClusters[0].Status, &s.ManagementClusters[0].Spec, &inv})
 		var got []string
-		for _, step := range MissingAccess(s.Policies, inv, nil) {
+		for _, step := range MissingAccess(inv) {
 			got = append(append(got, "required:"), step.Flags...)
 		}
-		for _, step := range RollbackAccess(s.Policies, inv, nil) {
+		for _, step := range RollbackAccess(inv) {
 			got = append(append(got, "optional:"), step.Flags...)
 		}
 		if diff := cmp.Diff(tc.want, strings.Join(got, " ")); diff != "" {

@@ -14,13 +14,13 @@ import (
 
 // withoutCalendar returns an item for the clusters of a policy that lack a calendar, even before a release waits.
 func (a advisor) withoutCalendar(p *fleetv1.RolloutPolicy, listed []Item) []Item {
-	if a.Unread["MaintenanceCalendar"] != nil {
+	if a.Lacks(model.KindCalendar) {
 		return nil
 	}
-	s, calendars := a.subjectOf(p), a.CalendarsIn(p.Namespace)
+	s, calendars := a.subjectOf(p), a.In(p.Namespace).Calendars
 	s.policyName = p.Name
 	var all []Cause
-	for _, wc := range a.Series(p).WithoutCalendar(calendars) {
+	for _, wc := range a.Series(p).WithoutCalendar() {
 		if slices.ContainsFunc(listed, func(item Item) bool { return item.concerns(wc) }) {
 			continue
 		}

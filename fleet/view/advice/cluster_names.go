@@ -67,7 +67,7 @@ func NameWarnings(s model.Series) (warnings []string) {
 		effect := "requires action"
 		switch {
 		case !unmatched.Blocks:
-		case slices.ContainsFunc(s.Rollouts, isPlannedAndOpen):
+		case slices.ContainsFunc(s.OwnRollouts, isPlannedAndOpen):
 			effect = "continues the current rollout, but plans no other"
 		default:
 			effect = "plans no rollout"

@@ -109,7 +109,7 @@ func (s subject) overdueItems(reason string, lags []model.ClusterLag) []Item {
 		message = fmt.Sprintf("VersionCatalog %s replaces each image before it qualifies for %s", s.catalogName(), policy.JoinNames(paths))
 	}
 	target := s.ownPolicy().Spec.Target
-	if why := s.Series(s.ownPolicy()).Stages.WhyByChannel(s.ownPolicy(), "", lags[0].Cluster); why != "" && target.Channel != nil && lags[0].Missed > 1 {
+	if why := s.Series(s.ownPolicy()).WhyByChannel(s.ownPolicy(), "", lags[0].Cluster); why != "" && target.Channel != nil && lags[0].Missed > 1 {
 		message += "; the channel keeps moving first. Shorten minAge, add maintenance windows, or refresh by revision, which is not possible because " + why
 	}
 	s.lagging = paths[0]
@@ -157,7 +157,7 @@ func (s subject) circumstances(l model.ClusterLag) release.Circumstances {
 	c := release.Circumstances{MinAges: s.minAges(s.stages())}
 	c.KeepsValues = keep > 0 && keep >= c.MinAges
 	// A channel keeps nothing, but one bad revision and its correction must not require action.
-	if stages := s.Series(s.ownPolicy()).Stages; stages.FollowsRevisions(s.ownPolicy()) {
+	if stages := s.Series(s.ownPolicy()).Snapshot; stages.FollowsRevisions(s.ownPolicy()) {
 		c.KeepsValues = stages.WhyByChannel(s.ownPolicy(), "", l.Cluster) == "" || !l.Exceeds(c.MinAges+release.LagGrace, s.now)
 	}
 	own := stepOf(s.ownPolicy(), l)

@@ -44,7 +44,7 @@ type channelRace struct {
 // newChannelRace returns nil unless the channel has outrun a rollout and its successors. It counts revisions, because one that is
 // replaced before it has passed in staging gets no rollout.
 func newChannelRace(m *minorPolicy, waiting []*fleetv1.WorkloadCluster, since time.Time) *channelRace {
-	if m.object.Spec.Target.Channel == nil || m.Unread["MaintenanceCalendar"] != nil {
+	if m.object.Spec.Target.Channel == nil || m.Lacks(model.KindCalendar) {
 		return nil
 	}
 	times := m.Series(m.object).ReleaseTimes(waiting[0], m.to.String()+".0", m.now)
@@ -77,7 +77,7 @@ func (r *channelRace) describe() string {
 func (r *channelRace) remedy() []Step {
 	for _, lead := range []time.Duration{approvalTime, 0} {
 		for _, hurriesStaging := range []bool{false, true} {
-			replay := replay{channelRace: r, lead: lead, hurriesStaging: hurriesStaging, calendars: model.ByName(r.CalendarsIn(r.namespace))}
+			replay := replay{channelRace: r, lead: lead, hurriesStaging: hurriesStaging, calendars: model.ByName(r.In(r.namespace).Calendars)}
 			if replay.reachesAll() {
 				return replay.steps()
 			}
@@ -159,10 +159,10 @@ func soaksOf(p *fleetv1.RolloutPolicy) (sum time.Duration) {
 func (r *replay) timetables(clusters []*fleetv1.WorkloadCluster, policies ...*fleetv1.RolloutPolicy) (all []timetable) {
 	var named []string
 	for _, p := range policies {
-		named = append(named, model.CommonCalendars(p, r.CalendarsIn(r.namespace))...)
+		named = append(named, model.CommonCalendars(p, r.In(r.namespace).Calendars)...)
 	}
 	distinct := map[string]timetable{}
-	for i, selecting := range model.SelectingCalendars(r.CalendarsIn(r.namespace), clusters) {
+	for i, selecting := range model.SelectingCalendars(r.In(r.namespace).Calendars, clusters) {
 		t := timetable{calendars: union(selecting, named...)}
 		for _, cu := range r.UpgradesOf(r.namespace, clusters[i].Path()) {
 			t.zone = cu.Spec.TimeZone
@@ -232,7 +232,7 @@ func (r *replay) addWindow(t timetable, ready time.Time) {
 
 // steps returns a command for each added window.
 func (r *replay) steps() (steps []Step) {
-	stored := model.ByName(r.CalendarsIn(r.namespace))
+	stored := model.ByName(r.In(r.namespace).Calendars)
 	when := "until the minor upgrade has finished, add a window on %ss at %02d:%02d to calendar %s. Patches use it too"
 	for _, name := range slices.Sorted(maps.Keys(stored)) {
 		for _, w := range r.calendars[name].Spec.Windows[len(stored[name].Spec.Windows):] {

@@ -77,7 +77,7 @@ func (m *minorPolicy) idleSince(waiting []*fleetv1.WorkloadCluster) (since time.
 		since = policy.Earlier(since, wc.CreationTimestamp.Time)
 	}
 	since = policy.Later(since, m.object.CreationTimestamp.Time)
-	for _, ro := range m.Series(m.object).Rollouts {
+	for _, ro := range m.Series(m.object).OwnRollouts {
 		if ro.Spec.Recovery == nil {
 			since = policy.Later(since, ro.CreationTimestamp.Time)
 		}
@@ -99,7 +99,7 @@ func (m *minorPolicy) idleSince(waiting []*fleetv1.WorkloadCluster) (since time.
 
 // lostSuccessors returns the successors since a time that have lost their release too, the oldest first.
 func (m *minorPolicy) lostSuccessors(since time.Time) (lost []*fleetv1.Rollout) {
-	for _, ro := range m.Series(m.object).Rollouts {
+	for _, ro := range m.Series(m.object).OwnRollouts {
 		reason := waitOf(ro).Reason
 		isLost := ro.Status.Phase == fleetv1.RolloutSuperseded || reason == policy.ReasonChannelMoved || policy.ReasonIs(reason, policy.LostRelease)
 		if isLost && ro.Spec.Recovery != nil && ro.CreationTimestamp.After(since) {

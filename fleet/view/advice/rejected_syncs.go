@@ -67,7 +67,7 @@ func (a advisor) syncProblem(wc *fleetv1.WorkloadCluster) string {
 		return "has a later version than Git, so Cluster API rejects every sync of " + tool.Object
 	case tool.VersionRejected, last == nil, !hasWrittenVersion(last):
 	case wc.Status.GitOpsManager != "": // The tool has applied the version since.
-	case a.Unread["ClusterRepository"] == nil && a.RepositoryOf(wc) == nil:
+	case !a.Lacks(model.KindRepository) && a.RepositoryOf(wc) == nil:
 		return "was upgraded without a commit, so Cluster API rejects every sync of " + cmp.Or(wc.Status.DeclaredBy.Tool, wc.Status.DeclaredBy.Name) +
 			" that has the previous version. The hub cannot read whether one has failed"
 	}

@@ -25,7 +25,7 @@ func (s subject) repository() (name string, repo *fleetv1.ClusterRepository) {
 
 func editRepository(s subject) []Step {
 	name, repo := s.repository()
-	if name != "" && repo == nil && s.Unread["ClusterRepository"] == nil {
+	if name != "" && repo == nil && !s.Lacks(model.KindRepository) {
 		return kubectl("apply the manifest of ClusterRepository "+name, "apply", nil, "-f", "…")
 	}
 	return stepsIf(name != "", kubectl("correct the ClusterRepository", "edit", []string{"clusterrepository", name})...)
@@ -54,7 +54,7 @@ func applyCredentials(s subject) []Step {
 func (s subject) hasChangedRepository() bool {
 	name, planned := s.repository()
 	wc := s.ClusterOf(s.clusters[0])
-	return name == "" || wc != nil && s.Unread["ClusterRepository"] == nil && (planned == nil || s.RepositoryOf(wc) != planned)
+	return name == "" || wc != nil && !s.Lacks(model.KindRepository) && (planned == nil || s.RepositoryOf(wc) != planned)
 }
 
 // retryWithRepository offers the retry with which a cluster uses the repository that declares it now, or none.
@@ -63,7 +63,7 @@ func retryWithRepository(s subject) []Step {
 		return nil
 	}
 	switch wc := s.ClusterOf(s.clusters[0]); {
-	case wc == nil, s.Unread["ClusterRepository"] != nil, s.ownRollout().IsRollback():
+	case wc == nil, s.Lacks(model.KindRepository), s.ownRollout().IsRollback():
 	case s.RepositoryOf(wc) != nil:
 		return onClusters(math.MaxInt, "retry, which commits the target to ClusterRepository "+s.RepositoryOf(wc).Name, "retry")(s)
 	case s.clusters[0].Status.Commit == nil && !wc.Status.DeclaredBy.UndoesWrites():

@@ -16,10 +16,10 @@ const rollbackPatchesFlag = "--rollback-patches"
 
 // RollbackAccess is like MissingAccess for the registrations that allow the upgrades of the policies, but not all of their rollbacks.
 // The commands of MissingAccess already cover the others.
-func RollbackAccess(policies []*fleetv1.RolloutPolicy, inv model.Inventory, checks []*fleetv1.Check) (steps []Step) {
-	needed := neededAccess(policies, inv, checks)
+func RollbackAccess(s model.Snapshot) (steps []Step) {
+	needed, members := neededAccess(s), model.ByName(s.ManagementClusters)
 	for _, name := range slices.Sorted(maps.Keys(needed)) {
-		a, mc := needed[name], inv.Members[name]
+		a, mc := needed[name], members[name]
 		if !a.lacksRollbacks(mc) || len(a.lacking(mc)) > 0 {
 			continue
 		}

@@ -66,7 +66,7 @@ func firstVersions(s model.Series, steps []fleetv1.PolicyStep) []string {
 		if lacksValues(s, step.Next) {
 			continue
 		}
-		if ro := model.ByName(s.Rollouts)[step.Rollout]; ro != nil && !hasLostRelease(ro) {
+		if ro := model.ByName(s.OwnRollouts)[step.Rollout]; ro != nil && !hasLostRelease(ro) {
 			all = append(all, step.Version)
 		}
 		if !hubstate.StopsRelease(step.Reason) {
@@ -75,7 +75,7 @@ func firstVersions(s model.Series, steps []fleetv1.PolicyStep) []string {
 	}
 	slices.Sort(all)
 	return slices.DeleteFunc(slices.Compact(all), func(v string) bool {
-		return v == "" || slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.Spec.Target.Version == v && ro.Status.StartedAt != nil })
+		return v == "" || slices.ContainsFunc(s.OwnRollouts, func(ro *fleetv1.Rollout) bool { return ro.Spec.Target.Version == v && ro.Status.StartedAt != nil })
 	})
 }
 
@@ -95,7 +95,7 @@ func lacksValues(s model.Series, v string) bool {
 // withOtherImage returns the clusters whose control plane has a version, but not the values that the policy is going to install with it.
 func withOtherImage(s *hubstate.State, series model.Series, v string) (paths []string) {
 	target := series.Target(v)
-	for _, ro := range series.Rollouts {
+	for _, ro := range series.OwnRollouts {
 		if ro.Spec.Target.Version == v && !outcome.Ended(ro.Status.Phase) { // It keeps the values that it was created with.
 			target = ro.Spec.Target
 		}

@@ -12,12 +12,13 @@ import (
 )
 
 // OptionalAccess is like MissingAccess for the writes without which in-place upgrades work, but leave manual steps.
-func OptionalAccess(policies []*fleetv1.RolloutPolicy, inv model.Inventory) (steps []Step) {
-	inPlace := slices.DeleteFunc(slices.Clone(policies), func(p *fleetv1.RolloutPolicy) bool {
+func OptionalAccess(s model.Snapshot) (steps []Step) {
+	members := model.ByName(s.ManagementClusters)
+	s.Policies = slices.DeleteFunc(slices.Clone(s.Policies), func(p *fleetv1.RolloutPolicy) bool {
 		return !model.Target(p.Spec.Target).Traits().InstallsSnap
 	})
-	for _, name := range slices.Sorted(maps.Keys(neededAccess(inPlace, inv, nil))) {
-		mc := inv.Members[name]
+	for _, name := range slices.Sorted(maps.Keys(neededAccess(s))) {
+		mc := members[name]
 		if mc.Spec.SetWorkerRelease && mc.Spec.CompleteK8sdUpgrades {
 			continue
 		}
@@ -25,7 +26,7 @@ func OptionalAccess(policies []*fleetv1.RolloutPolicy, inv model.Inventory) (ste
 		steps = append(steps, Step{
 			When: "let the hub give new workers their cluster's release, and complete k8sd's own upgrade if it stays open",
 			Verb: "register", Args: []string{name}, Namespace: mc.Namespace,
-			Flags: slices.Concat([]string{"--member-context=…"}, reads.flags(mc, inv.Clusters), []string{"--set-worker-release", "--complete-k8sd-upgrades"}),
+			Flags: slices.Concat([]string{"--member-context=…"}, reads.flags(mc, s.WorkloadClusters), []string{"--set-worker-release", "--complete-k8sd-upgrades"}),
 		})
 	}
 	return steps

@@ -51,7 +51,7 @@ func uncheckedWorkloads(state *hubstate.State, mc *fleetv1.ManagementCluster) []
 func hasDefaultCheck(s *hubstate.State, wc *fleetv1.WorkloadCluster) bool {
 	return slices.ContainsFunc(s.Policies, func(p *fleetv1.RolloutPolicy) bool {
 		isDefault := func(rule fleetv1.PolicyCheck) bool { return rule.Default }
-		return slices.ContainsFunc(p.Spec.ChecksOf(nil, s.ChecksIn(p.Namespace)), isDefault) && s.Selects(p, wc)
+		return slices.ContainsFunc(p.Spec.ChecksOf(nil, s.In(p.Namespace).Checks), isDefault) && s.Selects(p, wc)
 	})
 }
 
@@ -63,7 +63,7 @@ func allowWorkloadChecks(s subject) []Step {
 	}
 	allow := register("if only the management cluster has a route to them, give it a proxy-url in your kubeconfig, and register it again")
 	if !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) {
-		flags := append([]string{"--workload-access=Read"}, NamespacesFlag(mc, s.Inventory(s.namespace).Clusters)...)
+		flags := append([]string{"--workload-access=Read"}, NamespacesFlag(mc, s.In(s.namespace).WorkloadClusters)...)
 		allow = register("let the hub check workloads; it may then read the Secrets of those namespaces", flags...)
 	}
 	return append(allow(s), register("accept that only nodes are checked", "--workload-access=None")(s)...)

@@ -128,5 +128,5 @@ func (a advisor) valuesReplaced(ro *fleetv1.Rollout) bool {
 		return false
 	}
 	p := a.Policy(ro.Namespace, ro.Spec.Policy.Name)
-	return p != nil && p.Spec.Target.Catalog() != "" && a.Unread["VersionCatalog"] == nil && a.Series(p).ValuesRecalled(ro.Spec.Target)
+	return p != nil && p.Spec.Target.Catalog() != "" && !a.Lacks(model.KindCatalog) && a.Series(p).ValuesRecalled(ro.Spec.Target)
 }

@@ -73,7 +73,7 @@ func (s subject) notVerified(own, after model.Series, target fleetv1.Target) []I
 // has lost each before it had passed. It need not be current, because a step ends when its last cluster leaves the minor version.
 func withoutPass(other model.Series, v string) *fleetv1.Rollout {
 	last := &fleetv1.Rollout{}
-	for _, ro := range other.Rollouts {
+	for _, ro := range other.OwnRollouts {
 		if ro.Spec.Target.Version == v && !ro.IsRollback() && ro.Spec.Number > last.Spec.Number {
 			last = ro
 		}
@@ -163,7 +163,7 @@ func inspectEarlierPolicy(s subject) []Step {
 
 // currentOf returns the current rollout of the subject's version in another policy, or nil.
 func (s subject) currentOf(other model.Series) *fleetv1.Rollout {
-	for _, ro := range other.Rollouts {
+	for _, ro := range other.OwnRollouts {
 		if ro.Spec.Target.Version == s.version && s.IsCurrent(ro) {
 			return ro
 		}

@@ -5,7 +5,6 @@ package advice
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -121,15 +120,15 @@ func (a advisor) rollbackFor(cu *fleetv1.ClusterUpgrade) (undo *fleetv1.RolloutR
 	}
 	series := a.Series(p)
 	spec, refusal := series.RequestedRollback(cu.Path())
-	mc := series.Inventory.Members[cu.Spec.ManagementCluster]
+	mc := series.Members[cu.Spec.ManagementCluster]
 	if refusal == "" || mc == nil || mc.Spec.RollbackPatches {
 		return spec.Rollback, false
 	}
 	mc = mc.DeepCopy()
 	mc.Spec.RollbackPatches = true
-	series.Inventory.Members = maps.Clone(series.Inventory.Members)
-	series.Inventory.Members[mc.Name] = mc
-	spec, _ = series.RequestedRollback(cu.Path())
+	allowed := series.Snapshot
+	allowed.ManagementClusters = model.With(allowed.ManagementClusters, mc)
+	spec, _ = allowed.Series(p).RequestedRollback(cu.Path())
 	return spec.Rollback, true
 }
 

@@ -5,7 +5,6 @@ package hubstate
 
 import (
 	"context"
-	"reflect"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -13,7 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/controller/load"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -42,77 +42,49 @@ type Scope struct {
 }
 
 // Read reads a hub through a client, a cache or objects in memory. Clusters, policies and rollouts are required. If the user may not list
-// another kind, or the hub lacks its CRD, that is only noted in Unread. With an error, the state has the objects read until then.
+// another kind, or the hub lacks its CRD, that only stays unread. With an error, the state has the objects read until then.
 func Read(ctx context.Context, hub client.Reader, scope Scope) (*State, error) {
-	s := &State{Namespace: scope.Namespace, Unread: map[string]error{}, hubNamespace: scope.HubNamespace}
-	r := &reader{hub: hub, state: s, required: true}
-	list(ctx, r, &s.ManagementClusters)
-	list(ctx, r, &s.WorkloadClusters)
-	list(ctx, r, &s.Policies)
+	s := &State{Snapshot: model.NewSnapshot(scope.Namespace, scope.HubNamespace), listErrors: map[model.Kinds]error{}}
+	kinds := model.KindManagementCluster | model.KindWorkloadCluster | model.KindPolicy | model.KindCatalog | model.KindRepository |
+		model.KindCheck | model.KindCalendar | model.KindFreeze | model.KindHubFreeze
 	if scope.With&Rollouts != 0 {
-		list(ctx, r, &s.Rollouts)
-		list(ctx, r, &s.ClusterUpgrades)
-	}
-	r.required = false
-	list(ctx, r, &s.Catalogs)
-	list(ctx, r, &s.Repositories)
-	list(ctx, r, &s.Checks)
-	list(ctx, r, &s.Calendars)
-	list(ctx, r, &s.Freezes)
-	r.readHubFreezes(ctx, scope.HubNamespace)
-	if scope.With&Rollouts != 0 {
-		list(ctx, r, &s.Approvals)
-	}
-	isFull := func(p *fleetv1.RolloutPolicy) bool { return len(p.Status.Incidents) >= release.MaxIncidents }
-	isChecking := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == policy.ReasonChecking }
-	showsChecks := slices.ContainsFunc(s.ClusterUpgrades, isChecking) || s.stoppedWithChecks() || s.mayIgnoreCheck()
-	if scope.With&CheckRuns != 0 || showsChecks || slices.ContainsFunc(s.Policies, isFull) {
-		list(ctx, r, &s.CheckRuns)
+		kinds |= model.KindRollout | model.KindClusterUpgrade | model.KindApproval
 	}
 	if scope.With&History != 0 {
-		list(ctx, r, &s.Actions)
-		list(ctx, r, &s.Records)
+		kinds |= model.KindAction | model.KindRecord
 	}
-	if scope.With&Lease != 0 && r.err == nil {
-		s.Leader, r.err = ReadLeader(ctx, hub, scope.HubNamespace)
+	err := s.list(ctx, hub, kinds)
+	if err == nil && (scope.With&CheckRuns != 0 || s.showsChecks()) {
+		err = s.list(ctx, hub, model.KindCheckRun)
 	}
-	return s, r.err
+	if err == nil && scope.With&Lease != 0 {
+		s.Leader, err = ReadLeader(ctx, hub, scope.HubNamespace)
+	}
+	return s, err
 }
 
-// reader stops at its first error.
-type reader struct {
-	hub      client.Reader
-	state    *State
-	required bool
-	err      error
+// list reads some kinds, and records the error of each.
+func (s *State) list(ctx context.Context, hub client.Reader, kinds model.Kinds) error {
+	const required = model.KindManagementCluster | model.KindWorkloadCluster | model.KindPolicy | model.KindRollout | model.KindClusterUpgrade
+	for kind := model.Kinds(1); kind <= kinds; kind <<= 1 {
+		err := load.Into(ctx, hub, &s.Snapshot, kinds&kind)
+		if err == nil {
+			continue
+		}
+		s.listErrors[kind] = err
+		isUnavailable := apierrors.IsForbidden(err) || apierrors.IsNotFound(err) || meta.IsNoMatchError(err)
+		if kind&required != 0 || !isUnavailable {
+			return err
+		}
+	}
+	return nil
 }
 
-func list[T any, P interface {
-	*T
-	client.Object
-}](ctx context.Context, r *reader, into *[]P) {
-	err := r.err
-	if err == nil {
-		*into, err = kube.Shared[T, P](ctx, r.hub, r.state.Namespace)
-	}
-	if err != nil {
-		r.state.Unread[reflect.TypeFor[T]().Name()] = err
-	}
-	if r.required || !apierrors.IsForbidden(err) && !apierrors.IsNotFound(err) && !meta.IsNoMatchError(err) {
-		r.err = err
-	}
-}
-
-func (r *reader) readHubFreezes(ctx context.Context, namespace string) {
-	s := r.state
-	if r.err != nil || namespace == "" || s.Namespace == "" || s.Namespace == namespace || s.Unread["Freeze"] != nil {
-		return
-	}
-	freezes, err := kube.Shared[fleetv1.Freeze](ctx, r.hub, namespace)
-	s.Freezes = append(s.Freezes, freezes...)
-	if s.hubFreezesUnread = apierrors.IsForbidden(err); err != nil && !s.hubFreezesUnread {
-		r.err, s.Unread["Freeze"] = err, err
-	}
+// showsChecks reports whether a view needs the CheckRuns although its reader has not requested them.
+func (s *State) showsChecks() bool {
+	isFull := func(p *fleetv1.RolloutPolicy) bool { return len(p.Status.Incidents) >= release.MaxIncidents }
+	isChecking := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == policy.ReasonChecking }
+	return slices.ContainsFunc(s.ClusterUpgrades, isChecking) || s.stoppedWithChecks() || s.mayIgnoreCheck() || slices.ContainsFunc(s.Policies, isFull)
 }
 
 // awaitsCheck reports whether a wait is for a check that may still pass.

@@ -7,9 +7,6 @@ import (
 	"cmp"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
@@ -86,84 +83,8 @@ func (s *State) Fleet(ro *fleetv1.Rollout) policy.Fleet {
 	return s.fleets[ro]
 }
 
-func in[P metav1.Object](all []P, namespaces ...string) []P {
-	return slices.DeleteFunc(slices.Clone(all), func(o P) bool { return !slices.Contains(namespaces, o.GetNamespace()) })
-}
-
-// verified reports whether the hub has found that the API server verified the author of an Approval. That is the case
-// if the Valid condition exists and is not Unknown.
-func verified(a *fleetv1.Approval) bool {
-	valid := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition)
-	return valid != nil && valid.Status != metav1.ConditionUnknown
-}
-
 // Selects reports whether a valid policy selects a cluster.
 func (s *State) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) bool {
 	mc := s.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster)
-	if mc == nil || p.Namespace != wc.Namespace {
-		return false
-	}
-	inv := model.Inventory{Members: map[string]*fleetv1.ManagementCluster{mc.Name: mc}, Clusters: []*fleetv1.WorkloadCluster{wc}}
-	if wc.Status.DeclaredBy.UndoesWrites() { // The selection of no other cluster depends on them.
-		inv.Repositories = in(s.Repositories, wc.Namespace)
-	}
-	if len(p.Spec.PatchedBy) > 0 {
-		return len(model.Namespace{Inventory: inv, Policies: in(s.Policies, p.Namespace)}.Series(p).Selected()) > 0
-	}
-	selection, err := model.PlanInput(&p.Spec, p.Spec.Target, inv)
-	return err == nil && len(selection.Candidates) > 0
-}
-
-// Series returns the objects that the next Rollout of a policy depends on.
-func (s *State) Series(p *fleetv1.RolloutPolicy) model.Series { return s.In(p.Namespace).Series(p) }
-
-// In returns the objects of a namespace.
-func (s *State) In(ns string) model.Namespace {
-	return model.Namespace{
-		Inventory: s.Inventory(ns), Policies: in(s.Policies, ns), Catalogs: in(s.Catalogs, ns), Rollouts: in(s.Rollouts, ns),
-		Checks: in(s.Checks, ns), CheckRuns: in(s.CheckRuns, ns), Freezes: in(s.Freezes, ns, s.hubNamespace),
-	}
-}
-
-// Outlooks returns, in the order of Policies, which releases the clusters of each policy can be behind.
-func (s *State) Outlooks() (all []model.Outlook) {
-	for _, p := range s.Policies {
-		all = append(all, s.Series(p).Outlook())
-	}
-	return all
-}
-
-// Inventory returns the objects of a namespace that a plan depends on.
-func (s *State) Inventory(namespace string) model.Inventory {
-	return model.Inventory{
-		Members: model.ByName(in(s.ManagementClusters, namespace)), Repositories: in(s.Repositories, namespace),
-		Clusters: in(s.WorkloadClusters, namespace), Upgrades: in(s.ClusterUpgrades, namespace),
-	}
-}
-
-// ChecksIn returns the Checks of a namespace.
-func (s *State) ChecksIn(namespace string) []*fleetv1.Check { return in(s.Checks, namespace) }
-
-// Hub returns the objects that the decisions about a rollout depend on.
-func (s *State) Hub(ro *fleetv1.Rollout) model.Hub {
-	ns, members := ro.Namespace, map[string]*fleetv1.ManagementCluster{}
-	for _, mc := range in(s.ManagementClusters, ns) {
-		members[mc.Name] = mc
-	}
-	h := model.Hub{
-		Rollout: ro, Members: members, WorkloadClusters: in(s.WorkloadClusters, ns), Policies: in(s.Policies, ns), Rollouts: in(s.Rollouts, ns),
-		Upgrades: in(s.ClusterUpgrades, ns), Catalogs: s.Catalogs, Checks: in(s.Checks, ns), CheckRuns: in(s.CheckRuns, ns),
-		Calendars: in(s.Calendars, ns), Freezes: in(s.Freezes, ns, s.hubNamespace), Approvals: in(s.Approvals, ns),
-		Repositories: in(s.Repositories, ns), AuthorsVerified: verified, Compiled: &model.Calendars{},
-	}
-	h.Relate()
-	if why := ro.Status.Waiting; ro.Status.Plan == nil && why != nil {
-		h.PlanReason, h.PlanMessage = why.Reason, why.Message
-	}
-	return h
-}
-
-// CalendarsIn returns the calendars of a namespace.
-func (s *State) CalendarsIn(namespace string) []*fleetv1.MaintenanceCalendar {
-	return in(s.Calendars, namespace)
+	return mc != nil && p.Namespace == wc.Namespace && s.Snapshot.Selects(p, wc, mc)
 }

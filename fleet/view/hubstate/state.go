@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package hubstate is one indexed snapshot of the hub's objects, for all code that reports on them.
+// Package hubstate is an indexed model.Snapshot of the hub's objects, for all code that reports on them.
 package hubstate
 
 import (
@@ -16,38 +16,15 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Objects holds what was read from a hub, in any order. The items may belong to a cache, and must not be modified.
-type Objects struct {
-	// Namespace is empty for all.
-	Namespace string
+// State is a Snapshot with indexes, which are built at their first use. It is safe for concurrent use.
+type State struct {
+	model.Snapshot
+
 	// Leader is nil if the Lease was not requested.
 	Leader *Leader
+	// listErrors has the error for each kind that could not be listed.
+	listErrors map[model.Kinds]error
 
-	ManagementClusters []*fleetv1.ManagementCluster
-	WorkloadClusters   []*fleetv1.WorkloadCluster
-	Policies           []*fleetv1.RolloutPolicy
-	Rollouts           []*fleetv1.Rollout
-	ClusterUpgrades    []*fleetv1.ClusterUpgrade
-	Catalogs           []*fleetv1.VersionCatalog
-	Repositories       []*fleetv1.ClusterRepository
-	Checks             []*fleetv1.Check
-	CheckRuns          []*fleetv1.CheckRun
-	Calendars          []*fleetv1.MaintenanceCalendar
-	Freezes            []*fleetv1.Freeze
-	Approvals          []*fleetv1.Approval
-	Actions            []*fleetv1.RolloutAction
-	Records            []*fleetv1.RolloutRecord
-
-	// Unread has the error for each kind that could not be listed.
-	Unread map[string]error
-
-	hubFreezesUnread bool
-	hubNamespace     string
-}
-
-// State is Objects with indexes, which are built at their first use. It is safe for concurrent use.
-type State struct {
-	Objects
 	members           index[*fleetv1.ManagementCluster]
 	clusters          index[*fleetv1.WorkloadCluster]
 	policies          index[*fleetv1.RolloutPolicy]
@@ -60,6 +37,17 @@ type State struct {
 	mu     sync.Mutex
 	fleets map[*fleetv1.Rollout]policy.Fleet
 }
+
+// New indexes a Snapshot.
+func New(s model.Snapshot) *State { return &State{Snapshot: s} }
+
+// WhatIf indexes an edited copy of the Snapshot. It keeps the leader and the errors.
+func (s *State) WhatIf(edited model.Snapshot) *State {
+	return &State{Snapshot: edited, Leader: s.Leader, listErrors: s.listErrors}
+}
+
+// Err returns why a kind could not be listed. It is nil if the kind was read, or was not requested.
+func (s *State) Err(kind model.Kinds) error { return s.listErrors[kind] }
 
 type key struct{ namespace, name string }
 
@@ -121,7 +109,8 @@ func (s *State) Catalog(namespace, name string) *fleetv1.VersionCatalog {
 
 // RepositoryOf returns the ClusterRepository that declares a cluster, or nil.
 func (s *State) RepositoryOf(wc *fleetv1.WorkloadCluster) *fleetv1.ClusterRepository {
-	return model.RepositoryOf(in(s.Repositories, wc.Namespace), wc)
+	own := slices.DeleteFunc(slices.Clone(s.Repositories), func(repo *fleetv1.ClusterRepository) bool { return repo.Namespace != wc.Namespace })
+	return model.RepositoryOf(own, wc)
 }
 
 // ClusterOf returns the cluster of an upgrade, or nil if it was deleted, even if another one has its name now.
@@ -163,16 +152,18 @@ func (s *State) Qualify(namespace, name string) string {
 // Warnings describes the objects that could not be read.
 func (s *State) Warnings() []string {
 	all := s.ReadErrors()
-	if s.hubFreezesUnread {
-		all = append(all, freezesUnread(s.hubNamespace))
+	if s.Err(model.KindHubFreeze) != nil {
+		all = append(all, freezesUnread(s.HubNamespace))
 	}
 	return all
 }
 
 // ReadErrors is Warnings without the Freezes of the hub's namespace, which a tenant can never list.
 func (s *State) ReadErrors() (all []string) {
-	for _, err := range s.Unread {
-		all = append(all, err.Error())
+	for kind, err := range s.listErrors {
+		if kind != model.KindHubFreeze {
+			all = append(all, err.Error())
+		}
 	}
 	slices.Sort(all)
 	return slices.Compact(all)

@@ -124,7 +124,7 @@ func whyStopped(ro *fleetv1.Rollout) string {
 
 // planned returns a rollout as the hub would plan it now, or none if it would not.
 func (f *Finder) planned(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec, from time.Time, delay string) []*rollout {
-	h, err := Plan(f.state.Hub(Unstored(p, spec)), f.state.Inventory(p.Namespace), f.now)
+	h, err := Plan(f.state.Hub(Unstored(p, spec)), f.now)
 	if err != nil { // The status of the policy reports that.
 		return nil
 	}
@@ -155,8 +155,8 @@ func Unstored(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) *fleetv1.Rollo
 }
 
 // Plan returns a hub as it would be once the plan of its Rollout is committed.
-func Plan(h model.Hub, inv model.Inventory, now time.Time) (model.Hub, error) {
-	in, err := h.Input(inv)
+func Plan(h model.Hub, now time.Time) (model.Hub, error) {
+	in, err := h.Input()
 	if err != nil {
 		return h, err
 	}
@@ -164,7 +164,7 @@ func Plan(h model.Hub, inv model.Inventory, now time.Time) (model.Hub, error) {
 	if err != nil {
 		return h, err
 	}
-	h = model.Committed(h, inv, p, outcome.Committed(h.Rollout.Status, p, now))
+	h = model.Committed(h, p, outcome.Committed(h.Rollout.Status, p, now))
 	for _, cu := range model.OwnUpgrades(h) { // The name of a handwritten WorkloadCluster does not end in a hash.
 		cu.Name = h.Rollout.Name + "-" + cu.Spec.WorkloadCluster.Name
 	}

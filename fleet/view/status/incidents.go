@@ -118,7 +118,7 @@ func (f *Fleet) shownIncidents(p *fleetv1.RolloutPolicy, stored []release.Incide
 
 // unlistedFaults returns the clusters whose checks fail, and for which the status of a policy has no room.
 func (f *Fleet) unlistedFaults(p *fleetv1.RolloutPolicy, listed map[string]release.Incident) []Incident {
-	upgrades, found := model.ByName(f.State.Inventory(p.Namespace).Upgrades), map[string]Incident{}
+	upgrades, found := model.ByName(f.State.In(p.Namespace).ClusterUpgrades), map[string]Incident{}
 	for _, run := range f.State.CheckRuns {
 		cu := upgrades[run.Spec.ClusterUpgrade]
 		observes := run.Spec.Observes && !run.Spec.Stopped && run.Namespace == p.Namespace && run.Labels[model.PolicyLabel] == p.Name

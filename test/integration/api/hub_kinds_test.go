@@ -115,7 +115,7 @@ var _ = Describe("immutability", func() {
 			cu.Spec.Cluster.Name, cu.Spec.Action = strings.Repeat("x", 250), strings.Repeat("a", 253)
 			cu.Status.Message = strings.Repeat("m", fleetv1.MaxMessage)
 			cu.Status.Conditions = []metav1.Condition{{Type: fleetv1.OutsideWindowCondition, Message: cu.Status.Message}}
-			h.Upgrades = append(h.Upgrades, cu)
+			h.ClusterUpgrades = append(h.ClusterUpgrades, cu)
 		}
 		parts := rollout.RecordParts(h, fleetv1.RolloutStatus{Phase: fleetv1.RolloutSucceeded, EndedAt: new(metav1.Unix(1_800_000_000, 0))})
 		Expect(parts).To(HaveLen(2))

@@ -63,9 +63,9 @@ var _ = It("windlass inventory uses an exec plugin and matches the hub's invento
 		for i := range list.Items {
 			recorded = append(recorded, &list.Items[i])
 		}
-		g.Expect(read.Clusters).To(HaveLen(len(recorded)))
+		g.Expect(read.WorkloadClusters).To(HaveLen(len(recorded)))
 		// Only the hub has the fields that depend on earlier observations.
-		g.Expect(statuses(read.Clusters...)).To(And(HaveLen(2), BeComparableTo(statuses(recorded...),
+		g.Expect(statuses(read.WorkloadClusters...)).To(And(HaveLen(2), BeComparableTo(statuses(recorded...),
 			cmpopts.IgnoreFields(fleetv1.WorkloadClusterStatus{}, "ObservedTime", "Durations", "Replacements", "JoinedUpTo"),
 			cmpopts.IgnoreFields(metav1.Condition{}, "LastTransitionTime"),
 			cmpopts.IgnoreSliceElements(func(c metav1.Condition) bool {
