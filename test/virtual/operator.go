@@ -92,7 +92,7 @@ func (c operator) Create(ctx context.Context, o client.Object, opts ...client.Cr
 	if err != nil {
 		return err
 	}
-	errs, err := input.Admit(content)
+	errs, err := input.AdmitSchema(content)
 	if err != nil || len(errs) > 0 {
 		return fmt.Errorf("%w%w", err, apierrors.NewInvalid(kind.GroupKind(), o.GetName(), errs))
 	}

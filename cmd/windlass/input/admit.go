@@ -13,11 +13,14 @@ import (
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // The code in admit*.go checks objects as the API server of a hub would, without one: it uses the schemas and rules of the CRDs, and
-// the code of the API server. It does not check the admission policies.
+// the code of the API server.
 
 // These are the CEL cost limits of the API server for all rules of an object, and for one rule.
 const (
@@ -25,9 +28,26 @@ const (
 	ruleBudget   = 1_000_000
 )
 
-// Admit sets the defaults of an object and returns the errors with which the API server would reject its creation. It ignores
-// the status. An object without a namespace is valid.
+// Admit is AdmitSchema with the only validation of the admission policies that does not depend on the user. An export of a stored
+// object is exempt from that, because it applies only to a change.
 func Admit(object map[string]any) (field.ErrorList, error) {
+	errs, err := AdmitSchema(object)
+	u, p := unstructured.Unstructured{Object: object}, &fleetv1.RolloutPolicy{}
+	if err != nil || len(errs) > 0 || u.GetKind() != "RolloutPolicy" || u.GetResourceVersion() != "" {
+		return errs, err
+	}
+	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(object, p) // The caller reports what cannot be decoded.
+	needsApproval := p.Spec.Canaries.Approval != nil || slices.ContainsFunc(p.Spec.Waves, func(w fleetv1.Wave) bool { return w.Approval != nil })
+	if needsApproval && (p.Spec.Change == nil || p.Spec.Change.RequestedBy == "") {
+		errs = append(errs, field.Invalid(field.NewPath("spec", "change", "requestedBy"), field.OmitValueType{},
+			"is required when a wave needs approval, since the requester cannot approve the change; write the name with which you log in to the hub"))
+	}
+	return errs, nil
+}
+
+// AdmitSchema sets the defaults of an object and returns the errors with which its CRD would reject its creation. It ignores
+// the status. An object without a namespace is valid.
+func AdmitSchema(object map[string]any) (field.ErrorList, error) {
 	k, err := kindOf(object)
 	if err != nil {
 		return nil, err

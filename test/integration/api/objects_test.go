@@ -135,7 +135,7 @@ func offlineErrors(o client.Object) (all field.ErrorList, ours bool) {
 	Expect(err).NotTo(HaveOccurred())
 	values := map[string]any{}
 	Expect(json.Unmarshal(data, &values)).To(Succeed())
-	errs, err := input.Admit(values)
+	errs, err := input.AdmitSchema(values)
 	Expect(err).NotTo(HaveOccurred())
 	return errs, true
 }
