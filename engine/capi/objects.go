@@ -113,6 +113,8 @@ func (s TopologyStatus) Pending() bool { return s.Stale || s.Failed() }
 type TopologyPool struct {
 	Name        string
 	MachinePool bool
+	// Pinned means that the entry has a version of its own, which takes precedence over that of the topology.
+	Pinned bool
 	// Held means that Windlass has deferred the upgrade of the pool.
 	Held bool
 	// HeldReplicas is the size in the topology entry of a held pool. Cluster API does not pass it on during the deferral.

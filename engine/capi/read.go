@@ -66,7 +66,7 @@ func (o object) topologyPools(path []string, machinePools bool) []TopologyPool {
 			sequence = holdSequenceAnnotation
 		}
 		pool := TopologyPool{
-			Name: entry.text("name"), MachinePool: machinePools, DeferredBy: sequence,
+			Name: entry.text("name"), MachinePool: machinePools, DeferredBy: sequence, Pinned: entry.text("version") != "",
 			Held: entry.text("metadata", "annotations", DeferAnnotation) == DeferredByWindlass,
 		}
 		if pool.Held {

@@ -252,6 +252,9 @@ func trimPools(pools []any, version string) []any {
 		if replicas := o.count("replicas"); replicas != nil && annotations[DeferAnnotation] == DeferredByWindlass {
 			kept["replicas"] = int64(*replicas)
 		}
+		if own := o.text("version"); own != "" {
+			kept["version"] = own
+		}
 		o.keepVariables(object{kept}, poolOverrides, version)
 		trimmed = append(trimmed, kept)
 	}

@@ -58,11 +58,6 @@ func pinnedVersion(r replacement) policy.Waiting {
 	if cp := r.ControlPlane; cp.Pinned != "" {
 		return refusal(policy.ReasonVersionPinned, "%s", PinnedMessage(cp.Kind+"/"+cp.Name, cp.Pinned))
 	}
-	for _, o := range r.Pools {
-		if o.Pinned != "" {
-			return refusal(policy.ReasonVersionPinned, "%s %s", o.Pinned, pinnedProblem(o.PinnedKind))
-		}
-	}
 	return policy.Waiting{}
 }
 
@@ -70,12 +65,8 @@ func pinnedVersion(r replacement) policy.Waiting {
 // conflicts with it.
 func PinnedMessage(object, field string) string {
 	kind, _, _ := strings.Cut(object, "/")
-	return field + " of " + object + " " + pinnedProblem(kind)
-}
-
-func pinnedProblem(kind string) string {
 	problem, fix := obstacle.DescribePin(kind)
-	return problem + ": " + fix
+	return field + " of " + object + " " + problem + ": " + fix
 }
 
 // restartsInPlace returns the refusal of a cluster whose control plane would lose its quorum, because its provider does not surge.

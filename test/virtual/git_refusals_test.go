@@ -131,7 +131,7 @@ func TestAMachinePoolThatCannotBeHeldIsRefused(t *testing.T) {
 	c.MachinePools = []int{1}
 	f := newGitFixture(t, newVersion, c)
 	f.edit(noCanaries)
-	f.wantAfter(5*time.Minute, "Refused .*eu-mp")
+	f.wantAfter(5*time.Minute, "VersionRefused .*MachinePool eu-mp cannot be held")
 	f.wantUntouched()
 }
 

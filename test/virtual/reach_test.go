@@ -49,3 +49,14 @@ func TestAChangeWaitsUntilItCannotReachAnExcludedPool(t *testing.T) {
 		})
 	}
 }
+
+func TestACommitToTheManifestOfAnotherGroupIsPushedDespiteAnExcludedPool(t *testing.T) {
+	t.Parallel()
+	f := newGitFixture(t, newVersion, inGit("eu", false))
+	f.Git.Protected = "protected" // The simulated tool renders each file like a chart, so the commit must not arrive.
+	f.planFrozen(func() {
+		f.editFile("\nversion: ", "\nkind: KubeadmControlPlane\nmetadata:\n  name: eu-cp\nversion: ")
+		f.eu().Exclude("MachineDeployment", "eu-md2", virtual.Exclusion{})
+	})
+	f.await(time.Hour, "eu", "PushRejected")
+}

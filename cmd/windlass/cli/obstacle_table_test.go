@@ -6,10 +6,7 @@ package cli
 import (
 	stdcmp "cmp"
 	"fmt"
-	"go/ast"
-	"go/types"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -21,6 +18,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/obstacle"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -51,71 +49,94 @@ func withImage(image string) func(*virtual.Cluster) {
 	}
 }
 
-// obstacleCases has a case for each rule, by its fact and its first version.
+// obstacleCases has a case for each rule, by its name. Further words tell the cases of one rule apart.
 var obstacleCases = map[string]obstacleCase{
-	"replacesOnDelete": {spec: "rollout: {strategy: {type: OnDelete}}", want: "has the rollout strategy OnDelete", waits: refused},
-	"deletesBeforeSurge": {
+	"ExcludedPoolReached": {
+		cluster: func(c *virtual.Cluster) {
+			c.Class = true
+			c.Pools = []int{1}
+		},
+		setup: func(v *views) { v.env.Owner(mgmt, "eu").Exclude("MachineDeployment", "eu-md", virtual.Exclusion{}) },
+		want:  "MachineDeployment/eu-md, which is excluded", waits: refused,
+	},
+	"MachinePoolReached": {
+		cluster: func(c *virtual.Cluster) {
+			c.Class = true
+			c.MachinePools = []int{1}
+		},
+		to: virtual.InitialVersion, method: "clusterAPI: {clusterClass: next}", want: "would reach MachinePool/eu-mp at once", waits: refused,
+	},
+	"Paused": {
+		kind: virtual.Canonical, to: "v1.34.1", method: "channel: 1.34-classic/stable", upgrade: "singleControlPlane: Allow",
+		setup: func(v *views) {
+			v.env.Annotate(mgmt, "Machine", "eu-cp-1", map[string]string{capi.PausedAnnotation: "true"})
+		},
+		want: "machine eu-cp-1 of CK8sControlPlane/eu-cp is paused", waits: policy.ReasonOwnerPaused,
+	},
+	"AddOns":           {want: "a minor upgrade changes none of your add-ons"},
+	"OnDeleteStrategy": {spec: "rollout: {strategy: {type: OnDelete}}", want: "has the rollout strategy OnDelete", waits: refused},
+	"DeletesBeforeSurge": {
 		kind: virtual.RKE2, spec: "rolloutStrategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0}}", want: "maxSurge to 1", waits: refused,
 	},
-	"lacksStrategyType": {kind: virtual.RKE2, spec: "rolloutStrategy: {rollingUpdate: {maxSurge: 1}}", want: "would replace no machine", waits: refused},
-	"pinnedVersion": {
+	"NoStrategyType": {kind: virtual.RKE2, spec: "rolloutStrategy: {rollingUpdate: {maxSurge: 1}}", want: "would replace no machine", waits: refused},
+	"PinnedVersion": {
 		kind: virtual.Canonical, cluster: func(c *virtual.Cluster) { c.Pools = []int{1} }, want: "spec.channel of CK8sConfigTemplate/", waits: refused,
 		setup: func(v *views) { v.env.PinWorkers(mgmt, "eu-md", "channel", "1.33-classic/stable") },
 	},
-	"recreatesSingleNode": {kind: virtual.K0s, spec: "updateStrategy: Recreate, k0sConfigSpec: {args: [--single]}", want: "with --single", waits: refused},
-	"restartsDespiteTemplate": {
+	"K0sSingleNode": {kind: virtual.K0s, spec: "updateStrategy: Recreate, k0sConfigSpec: {args: [--single]}", want: "with --single", waits: refused},
+	"K0sRestartsInPlace": {
 		kind: virtual.K0s, spec: "updateStrategy: InPlace", method: "clusterAPI: {templates: {controlPlane: new}}", want: "despite its new template", waits: refused,
 		setup: func(v *views) { v.env.AddImage(mgmt, "new", virtual.Image{}) },
 	},
-	"upgradedByAKS": {kind: virtual.AKS, spec: "autoUpgradeProfile: {upgradeChannel: stable}", want: "all pools at once", waits: refused},
-	"upgradedByGKE": {
+	"AKSUpgradeChannel": {kind: virtual.AKS, spec: "autoUpgradeProfile: {upgradeChannel: stable}", want: "all pools at once", waits: refused},
+	"GKEWithoutVersion": {
 		kind: virtual.GKE, spec: "version: ''", setup: func(v *views) { v.env.NoScaling = true }, want: "GKE upgrades it by itself", waits: refused,
 	},
-	"alwaysUpgradedByCloud": {kind: virtual.GKE, spec: "releaseChannel: stable", want: `has spec.releaseChannel "stable", and is also upgraded by GKE`},
-	"unlistedVersion": {
+	"UpgradedByCloud": {kind: virtual.GKE, spec: "releaseChannel: stable", want: `has spec.releaseChannel "stable", and is also upgraded by GKE`},
+	"VersionNotInClass": {
 		cluster: func(c *virtual.Cluster) { c.Class = true }, want: "lists only v1.33.4, v1.34.2 in spec.kubernetesVersions", waits: refused,
 		setup: func(v *views) {
 			v.setSpec("ClusterClass", virtual.InitialImage, "kubernetesVersions: [v1.32.1, v1.33.4, v1.34.2]")
 		},
 	},
-	"dqlite v1.36.0": {
+	"DqliteDatastore": {
 		kind: virtual.Canonical, from: "v1.35.3", to: "v1.36.3", spec: "spec: {controlPlane: {datastoreType: k8s-dqlite}}",
 		method: "channel: 1.36-classic/stable", upgrade: "singleControlPlane: Allow", want: "there is no migration", waits: obstructed,
 	},
-	"oldEtcd v1.36.0": {
+	"OldEtcd": {
 		from: "v1.35.3", to: "v1.36.3", spec: fmt.Sprintf(kubeadmConfig, "etcd: {local: {imageTag: 3.5.21-0}}"),
 		want: "etcd 3.6; that edit can replace machines at once, outside any window", waits: obstructed,
 	},
-	"removedEtcdFlags": {
+	"RemovedEtcdFlag": {
 		from: "v1.36.3", to: "v1.37.1", spec: fmt.Sprintf(kubeadmConfig, "etcd: {local: {extraArgs: [{name: experimental-initial-corrupt-check, value: 'true'}]}}"),
 		want: "--feature-gates=InitialCorruptCheck=true", waits: obstructed,
 	},
-	"withKubeadm(oldClusterAPI) v1.33.12": {to: "v1.33.12", clusterAPI: "v1.12.7", want: "gets stuck at v1.33.12", waits: obstructed},
-	"withKubeadm(oldClusterAPI) v1.36.0":  {from: "v1.35.3", to: "v1.36.3", clusterAPI: "v1.11.11", want: "ControlPlaneKubeletLocalMode"},
-	"oldClusterAPI v1.30.0":               untestedWith(30),
-	"oldClusterAPI v1.31.0":               untestedWith(31),
-	"oldClusterAPI v1.32.0":               untestedWith(32),
-	"oldClusterAPI v1.33.0":               untestedWith(33),
-	"oldClusterAPI v1.34.0":               untestedWith(34),
-	"oldClusterAPI v1.35.0":               untestedWith(35),
-	"oldClusterAPI v1.36.0":               untestedWith(36),
-	"oldClusterAPI v1.37.0":               untestedWith(37),
-	"removedFlags": {
+	"OldClusterAPI":              {to: "v1.33.12", clusterAPI: "v1.12.7", want: "gets stuck at v1.33.12", waits: obstructed},
+	"ClusterAPISetsRemovedGate":  {from: "v1.35.3", to: "v1.36.3", clusterAPI: "v1.11.11", want: "ControlPlaneKubeletLocalMode"},
+	"UntestedClusterAPI v1.30.0": untestedWith(30),
+	"UntestedClusterAPI v1.31.0": untestedWith(31),
+	"UntestedClusterAPI v1.32.0": untestedWith(32),
+	"UntestedClusterAPI v1.33.0": untestedWith(33),
+	"UntestedClusterAPI v1.34.0": untestedWith(34),
+	"UntestedClusterAPI v1.35.0": untestedWith(35),
+	"UntestedClusterAPI v1.36.0": untestedWith(36),
+	"UntestedClusterAPI v1.37.0": untestedWith(37),
+	"RemovedFlag": {
 		kind: virtual.Talos, from: "v1.32.3", to: "v1.33.4", want: "sets CPUManager in machine.kubelet.extraArgs", waits: obstructed,
 		spec: "controlPlaneConfig: {controlplane: {strategicPatches: ['machine: {kubelet: {extraArgs: {feature-gates: CPUManager=true}}}']}}",
 	},
-	"removedGatesOfKubeadm": {from: "v1.32.3", to: "v1.33.4", spec: fmt.Sprintf(kubeadmConfig, "featureGates: {EtcdLearnerMode: true}"), want: "EtcdLearnerMode"},
-	"fixedKubelet":          {cluster: withImage("node-a"), want: "has the fixed node image node-a", waits: obstructed},
-	"unknownKubelet": {
+	"RemovedKubeadmGate": {from: "v1.32.3", to: "v1.33.4", spec: fmt.Sprintf(kubeadmConfig, "featureGates: {EtcdLearnerMode: true}"), want: "EtcdLearnerMode"},
+	"FixedKubelet":       {cluster: withImage("node-a"), want: "has the fixed node image node-a", waits: obstructed},
+	"UnknownKubelet": {
 		setup: func(v *views) {
 			v.env.Annotate(mgmt, "Cluster", "eu", map[string]string{fleetv1.KubeletSourceAnnotation: "Apt"})
 		}, want: `because it is "Apt"`,
 	},
-	"wrongImageVersion": {
+	"WrongImageVersion": {
 		cluster: withImage("ubuntu-v1.33.4"), method: "clusterAPI: {images: [{value: ubuntu-v1.34.0}]}", upgrade: "imageCheck: Wait",
 		want: "publish an image of v1.34.1", waits: obstructed,
 	},
-	"otherImageFamily": {
+	"OtherImageFamily": {
 		cluster: withImage("flatcar-v1.33.4"), method: "clusterAPI: {images: [{value: ubuntu-v1.34.1}]}", upgrade: "imageCheck: Wait",
 		want: "may be another operating system", waits: obstructed,
 		setup: func(v *views) {
@@ -125,19 +146,19 @@ var obstacleCases = map[string]obstacleCase{
 			}
 		},
 	},
-	"oldTalos": {
+	"OldTalos": {
 		kind: virtual.Talos, from: "v1.34.2", to: "v1.35.1", machineStatus: "nodeInfo: {kubeletVersion: v1.34.2, osImage: Talos (v1.11.5)}",
 		want: "supports Kubernetes up to v1.34", waits: obstructed,
 	},
-	"system v1.35.0": {
+	"CgroupV1": {
 		kind: virtual.Canonical, from: "v1.34.2", to: "v1.35.1", machineStatus: "nodeInfo: {kubeletVersion: v1.34.2, osImage: Ubuntu 20.04}",
 		method: "channel: 1.35-classic/stable", upgrade: "singleControlPlane: Allow", want: "suggests cgroup v1",
 	},
-	"expiringCertificates": {machineStatus: "certificatesExpiryDate: '2027-01-11T08:00:00Z'", want: "certificates expire on 2027-01-11"},
-	"longDrain": {
+	"ExpiringCertificates": {machineStatus: "certificatesExpiryDate: '2027-01-11T08:00:00Z'", want: "certificates expire on 2027-01-11"},
+	"LongDrain": {
 		setup: func(v *views) { v.env.SetDrainTimeout(mgmt, "eu-cp-1", 5*time.Hour) }, upgrade: "machine: {timeout: 1h}", want: "for a drain",
 	},
-	"newerThanTable": {from: "v1.37.1", to: "v1.38.1", want: "its obstacles are unknown"},
+	"NewerThanTable": {from: "v1.37.1", to: "v1.38.1", want: "its obstacles are unknown"},
 }
 
 func untestedWith(minor int) obstacleCase {
@@ -145,37 +166,20 @@ func untestedWith(minor int) obstacleCase {
 }
 
 func TestEachObstacleHasACase(t *testing.T) {
+	// Only preflight or only doctor prints these, and their own tests cover them.
+	cases := []string{"NotFullyChecked", "UncheckedFlags", "V1beta1Contract"}
+	for name := range obstacleCases {
+		cases = append(cases, strings.Fields(name)[0])
+	}
 	var rules []string
-	for _, file := range sources(t, "fleet/cluster/obstacle") {
-		ast.Inspect(file, func(n ast.Node) bool {
-			if table, is := n.(*ast.ValueSpec); is && table.Names[0].Name == "rules" {
-				for _, row := range table.Values[0].(*ast.CompositeLit).Elts {
-					rules = append(rules, nameOfRule(row.(*ast.CompositeLit)))
-				}
-			}
-			return true
-		})
+	for _, rule := range obstacle.Rules() {
+		rules = append(rules, rule.Name)
 	}
 	slices.Sort(rules)
-	if diff := cmp.Diff(rules, slices.Sorted(maps.Keys(obstacleCases))); diff != "" {
+	slices.Sort(cases)
+	if diff := cmp.Diff(rules, slices.Compact(cases)); diff != "" {
 		t.Errorf("(-rules +cases):\n%s", diff)
 	}
-}
-
-// textArguments matches the parts of a fact that do not name it.
-var textArguments = regexp.MustCompile("^is\\(\".*\", (\\w+)\\)|\\(`.*")
-
-func nameOfRule(row *ast.CompositeLit) string {
-	var fact, from string
-	for _, element := range row.Elts {
-		switch field := element.(*ast.KeyValueExpr); types.ExprString(field.Key) {
-		case "fact":
-			fact = textArguments.ReplaceAllString(types.ExprString(field.Value), "$1")
-		case "from":
-			from = " " + strings.Trim(types.ExprString(field.Value.(*ast.CompositeLit).Elts[0]), `"`)
-		}
-	}
-	return fact + from
 }
 
 func TestPreflightPlanAndTheHubAgreeOnEachObstacle(t *testing.T) {

@@ -76,7 +76,7 @@ type ProviderSettings struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	PinnedField string `json:"pinnedField,omitempty"`
-	// pinnedBy is the config that has pinnedField, as <kind>/<name>. It is absent if the node group itself has it.
+	// pinnedBy is the config or the Cluster that has pinnedField, as <kind>/<name>. It is absent if the node group itself has it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	PinnedBy string `json:"pinnedBy,omitempty"`
@@ -92,4 +92,37 @@ type ProviderSettings struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	EtcdTag string `json:"etcdTag,omitempty"`
+}
+
+// UnheldPool is a MachinePool or an excluded MachineDeployment. The hub refuses a change that would reach it out of turn.
+type UnheldPool struct {
+	// kind of the pool.
+	// +required
+	// +kubebuilder:validation:MaxLength=63
+	Kind string `json:"kind"`
+	// name of the pool.
+	// +required
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name"`
+	// entry is its name in spec.topology of the Cluster, if it is there.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Entry string `json:"entry,omitempty"`
+	// version is the version of new machines.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Version string `json:"version,omitempty"`
+	// machineTemplate is the name of the infrastructure template for new machines.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	MachineTemplate string `json:"machineTemplate,omitempty"`
+	// excluded is true if it has the annotation fleet.windlass.dev/exclude.
+	// +optional
+	Excluded bool `json:"excluded,omitempty"`
+	// paused is true if it has spec.paused, or the annotation cluster.x-k8s.io/paused.
+	// +optional
+	Paused bool `json:"paused,omitempty"`
+	// deferred is true if another client has deferred its upgrade in spec.topology.
+	// +optional
+	Deferred bool `json:"deferred,omitempty"`
 }

@@ -97,6 +97,11 @@ type WorkloadClusterStatus struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=100
 	Pools []OwnerStatus `json:"pools,omitempty"`
+	// unheldPools lists up to 100 pools that the hub cannot pause during an upgrade: MachinePools, and excluded pools.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	UnheldPools []UnheldPool `json:"unheldPools,omitempty"`
 	// machines counts the machines of the cluster.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -368,16 +373,23 @@ type OwnerStatus struct {
 	// onDelete is true if its rollout strategy replaces only machines that are deleted.
 	// +optional
 	OnDelete bool `json:"onDelete,omitempty"`
+	// pausedBy is the field or annotation with which another client has paused it, or has deferred its upgrade.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	PausedBy string `json:"pausedBy,omitempty"`
+	// pausedMachine is the name of its first Machine that is paused.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	PausedMachine string `json:"pausedMachine,omitempty"`
 	// restartsInPlace is true for a control plane of one or two machines that its provider upgrades without a surge, which costs the quorum.
 	// +optional
 	RestartsInPlace bool `json:"restartsInPlace,omitempty"`
 
-	// pinned is a field that takes precedence over the version, or conflicts with it. For workers it names its object too, and only
-	// windlass inventory sets it.
+	// pinned is a field that takes precedence over the version, or conflicts with it. Workers have settings.pinnedField instead.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Pinned string `json:"pinned,omitempty"`
-	// pinnedKind is the kind of the object that pinned names for workers.
+	// pinnedKind is no longer set. settings.pinnedBy names the object.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	PinnedKind string `json:"pinnedKind,omitempty"`

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -111,4 +113,32 @@ func notFullyChecked(s subject) []match {
 		return nil
 	}
 	return []match{{object: "Cluster/" + s.Name, text: "was not fully checked: " + gap, unknown: seeUnknownFacts}}
+}
+
+// paused finds the pauses for which the hub waits before it starts a cluster. Only the engine leaves a paused Machine alone, and it
+// ignores spec.paused and deferrals.
+func paused(s subject) (all []match) {
+	if s.Target == "" {
+		return nil
+	}
+	var unless string
+	lacksTarget := func(kubelet fleetv1.VersionCount) bool { return !version.Fits(kubelet.Name, s.Target) }
+	if !s.awaitsWrite() && !slices.ContainsFunc(s.group.ByKubelet, lacksTarget) {
+		unless = "it needs no upgrade"
+	}
+	if by := s.group.PausedBy; by == capi.PausedAnnotation || by != "" && !s.InPlace {
+		all = append(all, match{object: s.id(), text: "is paused by " + by, fix: by, unless: unless})
+	}
+	if name := s.group.PausedMachine; name != "" && s.InPlace {
+		all = append(all, match{object: "machine " + name + " of " + s.id(), text: "is paused", fix: "its annotation " + capi.PausedAnnotation, unless: unless})
+	}
+	return all
+}
+
+// onlyV1beta1Contract has no version of the providers to go by. Their releases up to v0.6.3 have only that contract.
+func onlyV1beta1Contract(s subject) []match {
+	if s.group == nil || s.group.Kind != "CK8sControlPlane" {
+		return nil
+	}
+	return []match{{object: "the Canonical Kubernetes providers", text: "implement only the v1beta1 contract up to v0.6"}}
 }

@@ -29,6 +29,8 @@ type Upgrade struct {
 	ClusterAPI *fleetv1.ClusterAPITarget
 	// Committed are the values of a commit. From is empty unless an earlier commit was verified.
 	Committed []fleetv1.VariableChange
+	// Edits are the lines of that commit. They are empty unless it was rendered.
+	Edits []Edit
 	// ImageCheck, Restores and UsualChanges are copied from the ClusterUpgrade.
 	ImageCheck   fleetv1.ImageCheck
 	Restores     bool
@@ -83,7 +85,7 @@ type Finding struct {
 	Severity Severity
 	// Unread means that the finding is about a fact that is missing.
 	Unread bool
-	// Reason is that with which the hub waits for a Refusal: KnownObstacle, which a user can bypass, or VersionRefused.
+	// Reason is that with which the hub waits for a Refusal: KnownObstacle, which a user can bypass, VersionRefused or OwnerPaused.
 	Reason string
 }
 
@@ -92,7 +94,7 @@ func (u Upgrade) Findings() []Finding { return u.evaluate(func(*rule) bool { ret
 
 // Find returns the obstacles of an upgrade, except for its Refusals. Each is a warning unless the failure is certain.
 func Find(u Upgrade) []fleetv1.Finding {
-	return plain(u.evaluate(func(r *rule) bool { return !r.refuses && !r.ofCluster && r.name != "UncheckedFlags" }))
+	return plain(u.evaluate(func(r *rule) bool { return !r.refuses && !r.pauses && !r.ofCluster && r.name != "UncheckedFlags" }))
 }
 
 // Refusals returns the obstacles that a user cannot bypass.
@@ -103,7 +105,7 @@ func (u Upgrade) Refusals() []fleetv1.Finding {
 // Check returns the Refusals, the other obstacles, and warnings about what Windlass has not examined. unread is the part of them that is
 // about missing facts.
 func (u Upgrade) Check() (all, unread []fleetv1.Finding) {
-	found := u.evaluate(func(r *rule) bool { return !r.ofCluster || r.name == "NotFullyChecked" })
+	found := u.evaluate(func(r *rule) bool { return r.name != "AddOns" && r.name != "V1beta1Contract" })
 	all = plain(found)
 	return all, plain(slices.DeleteFunc(found, func(f Finding) bool { return !f.Unread || !f.Warning }))
 }
@@ -128,7 +130,7 @@ func (u Upgrade) evaluate(selected func(*rule) bool) (all []Finding) {
 	apply := func(s subject) {
 		for _, m := range s.rule.fact(s) {
 			f := s.finding(m)
-			isWritten := s.rule.refuses && !s.awaitsWrite()
+			isWritten := s.rule.refuses && !s.rule.ofCluster && !s.awaitsWrite()
 			isListed := slices.ContainsFunc(all, func(other Finding) bool { return other.Finding == f.Finding })
 			if !isWritten && !isListed {
 				all = append(all, f)
@@ -196,9 +198,12 @@ func (s subject) finding(m match) Finding {
 	f := Finding{Finding: s.describe(m), Rule: s.rule.name, Severity: s.severity(m), Unread: m.unknown != ""}
 	f.Warning = f.Severity != Refusal
 	switch {
+	case f.Severity != Refusal:
 	case s.rule.refuses:
 		f.Reason = policy.ReasonVersionRefused
-	case f.Severity == Refusal:
+	case s.rule.pauses:
+		f.Reason = policy.ReasonOwnerPaused
+	default:
 		f.Reason = policy.ReasonKnownObstacle
 	}
 	return f
@@ -230,6 +235,9 @@ func (s subject) describe(m match) fleetv1.Finding {
 	}
 	fill := strings.NewReplacer("${target}", s.Target, "${fix}", m.fix, "${releases}", strings.Join(s.rule.releases, ", ")+" or later").Replace
 	f := fleetv1.Finding{Object: m.object, Problem: strings.TrimSuffix(m.text+", "+fill(s.rule.effect), ", "), Fix: fill(s.rule.fix)}
+	if s.rule.fixEdits || s.rule.fixReplaces {
+		f.Fix += s.origin(f)
+	}
 	if s.rule.fixReplaces && s.followsConfig() {
 		f.Fix += "; that edit can replace machines at once, outside any window"
 	}
@@ -240,6 +248,27 @@ func (s subject) describe(m match) fleetv1.Finding {
 		f.Problem += ", unless " + m.unless
 	}
 	return f
+}
+
+// origin completes the advice to edit an object. If a ClusterClass or a chart generates that object, a direct edit would be reverted.
+func (s subject) origin(f fleetv1.Finding) (advice string) {
+	class := s.Cluster.ClusterClass
+	namesSource := strings.Contains(f.Fix, "ClusterClass "+class) || strings.Contains(f.Object+f.Fix, "spec.topology")
+	if class != "" && !namesSource && !s.rule.ofCluster {
+		advice = "; ClusterClass " + class + " generates the node groups, so make that edit in its templates, or in spec.topology of the Cluster"
+	}
+	switch tool := cmp.Or(s.Cluster.GitOps, &fleetv1.GitOpsStatus{}).Object; {
+	case s.isFromHelm():
+		advice += "; the cluster comes from " + tool + ", so edit its values or its chart, and not the generated objects"
+	case strings.HasPrefix(tool, "Application"):
+		advice += "; the cluster comes from " + tool + ", so edit its source or its Helm values, and not the generated objects"
+	}
+	return advice
+}
+
+// isFromHelm reports whether a HelmRelease or a plain Helm release applies the cluster.
+func (s subject) isFromHelm() bool {
+	return s.Cluster.GitOps != nil && strings.HasPrefix(s.Cluster.GitOps.Object, "Helm")
 }
 
 // followsConfig reports whether Cluster API replaces the machines of the group when its configuration changes. It does not watch the

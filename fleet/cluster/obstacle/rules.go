@@ -3,6 +3,8 @@
 
 package obstacle
 
+import fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+
 // newestKnown is the newest minor version whose obstacles are in the table. removed.txt may also have the next one, from a
 // pre-release. Those lines only give warnings.
 const newestKnown = "v1.37"
@@ -29,10 +31,12 @@ type rule struct {
 	releases []string
 	// refuses makes the cluster wait with VersionRefused instead, which no user can bypass. It applies only to a spec that the hub would write.
 	refuses bool
+	// pauses makes it wait with OwnerPaused. The hub finds that in the gates of policy/cluster.
+	pauses bool
 	// ofCluster applies the rule once. Its node group is the control plane, which is nil if the inventory lacks it.
 	ofCluster bool
-	// fixReplaces means that the fix changes the configuration of machines.
-	fixReplaces bool
+	// fixEdits means that the fix edits an object of the cluster, and fixReplaces that this changes the configuration of machines.
+	fixEdits, fixReplaces bool
 	// effect continues the sentence of the fact. It and fix can contain ${target}, ${releases}, and the ${fix} of the fact.
 	effect, fix string
 	// source is the primary source.
@@ -41,21 +45,34 @@ type rule struct {
 
 var rules = [...]rule{
 	{
+		name: "Paused", severity: Refusal, summary: "A node group is paused or deferred, or a Machine that would be upgraded in place is paused.",
+		fact: paused, pauses: true, fix: "remove ${fix}",
+	},
+	{
+		name: "MachinePoolReached", severity: Refusal, summary: "A commit, a ClusterClass or a variable would reach a MachinePool, which cannot be held.",
+		fact: unheldPools(reachedMachinePool), refuses: true, ofCluster: true, fix: "${fix}",
+	},
+	{
+		name: "ExcludedPoolReached", severity: Refusal, summary: "A commit or a change of the topology could replace the machines of an excluded pool.",
+		fact: unheldPools(reachedExcludedPool), refuses: true, ofCluster: true, fixEdits: true,
+		fix: "remove its annotation " + fleetv1.ExcludeAnnotation + ", or ${fix}",
+	},
+	{
 		name: "OnDeleteStrategy", severity: Refusal, summary: "A node group has the rollout strategy OnDelete, so Cluster API would not replace its machines.",
 		fact: replacesOnDelete, refuses: true,
 		effect: "so Cluster API would not replace its machines", fix: "set it to RollingUpdate${fix}",
-		source: "https://cluster-api.sigs.k8s.io/tasks/upgrading-clusters",
+		fixEdits: true, source: "https://cluster-api.sigs.k8s.io/tasks/upgrading-clusters",
 	},
 	{
 		name: "DeletesBeforeSurge", severity: Refusal, summary: "A control plane with fewer than 3 machines would delete one before it creates the next.",
 		fact: is("has fewer than 3 machines", deletesBeforeSurge), refuses: true,
 		effect: "and its provider would try to delete one before it creates the next", fix: "set spec.rolloutStrategy.rollingUpdate.maxSurge to 1",
-		source: rke2,
+		fixEdits: true, source: rke2,
 	},
 	{
 		name: "NoStrategyType", severity: Refusal, summary: "An RKE2 control plane has a rollout strategy without a type, and would replace no machine.",
 		fact: is("has a spec.rolloutStrategy without the type RollingUpdate", lacksStrategyType), refuses: true,
-		effect: "so its provider would replace no machine", fix: "set that type", source: rke2,
+		effect: "so its provider would replace no machine", fix: "set that type", fixEdits: true, source: rke2,
 	},
 	{
 		name: "PinnedVersion", severity: Refusal, summary: "Another field takes precedence over the version of a node group, or conflicts with it.",
@@ -64,24 +81,24 @@ var rules = [...]rule{
 	{
 		name: "K0sSingleNode", severity: Refusal, summary: "A k0s control plane runs with --single, so no new machine could join it.",
 		fact: is("runs k0s with --single", recreatesSingleNode), refuses: true, effect: "so no new machine could join it",
-		fix: "upgrade it with updateStrategy InPlace, and without a new template or ClusterClass", source: k0smotron,
+		fix: "upgrade it with updateStrategy InPlace, and without a new template or ClusterClass", fixEdits: true, source: k0smotron,
 	},
 	{
 		name: "K0sRestartsInPlace", severity: Refusal, summary: "A k0s control plane with fewer than 3 machines would restart in place despite its new template.",
 		fact: is("has updateStrategy InPlace and fewer than 3 machines", restartsDespiteTemplate), refuses: true,
 		effect: "and may be unavailable during the upgrade despite its new template",
-		fix:    "set its updateStrategy to Recreate, or annotate the Cluster with fleet.windlass.dev/allow-single-control-plane=true", source: k0smotron,
+		fix:    "set its updateStrategy to Recreate, or annotate the Cluster with fleet.windlass.dev/allow-single-control-plane=true", fixEdits: true, source: k0smotron,
 	},
 	{
 		name: "AKSUpgradeChannel", severity: Refusal, summary: "An AKS cluster has an upgrade channel with which all pools would be upgraded at once.",
 		fact: upgradedByAKS, refuses: true, effect: "so its provider would upgrade all pools at once, regardless of windows and Freezes",
-		fix: "set it to none or node-image", source: "https://github.com/kubernetes-sigs/cluster-api-provider-azure",
+		fix: "set it to none or node-image", fixEdits: true, source: "https://github.com/kubernetes-sigs/cluster-api-provider-azure",
 	},
 	{
 		name: "GKEWithoutVersion", severity: Refusal, summary: "A GKE control plane or pool has no version, so GKE upgrades it by itself.",
 		fact: is("has no version", upgradedByGKE), refuses: true,
 		effect: "so GKE upgrades it by itself. With one, its provider would try to undo each automatic upgrade",
-		fix:    "remove the cluster from the policy, or set the version that it runs", source: "https://github.com/kubernetes-sigs/cluster-api-provider-gcp",
+		fix:    "remove the cluster from the policy, or set the version that it runs", fixEdits: true, source: "https://github.com/kubernetes-sigs/cluster-api-provider-gcp",
 	},
 	{
 		name: "VersionNotInClass", severity: Refusal, summary: "The kubernetesVersions of the ClusterClass omit the target.",
@@ -179,14 +196,20 @@ var rules = [...]rule{
 	{
 		name: "ExpiringCertificates", severity: Warning, summary: "The certificates of a Machine expire before the planned start, or within 30 days if there is none.",
 		fact: expiringCertificates, effect: "and its control plane does not work without them",
-		fix:    "replace its machines earlier, for example with spec.rollout.before.certificatesExpiryDays, which ignores maintenance windows",
-		source: "https://cluster-api.sigs.k8s.io/tasks/certs/auto-rotate-certificates-in-kcp",
+		fix:      "replace its machines earlier, for example with spec.rollout.before.certificatesExpiryDays, which ignores maintenance windows",
+		fixEdits: true, source: "https://cluster-api.sigs.k8s.io/tasks/certs/auto-rotate-certificates-in-kcp",
 	},
 	{
 		name: "LongDrain", severity: Note, summary: "The drain timeout of a node group exceeds the policy's upgrade.machine.timeout.",
 		fact: longDrain, effect: "so the cluster may keep its slot for that long with each machine",
-		fix:    "lower nodeDrainTimeoutSeconds if the upgrade should not wait for such drains",
-		source: "https://cluster-api.sigs.k8s.io/tasks/automated-machine-management/machine_deletions",
+		fix:      "lower nodeDrainTimeoutSeconds if the upgrade should not wait for such drains",
+		fixEdits: true, source: "https://cluster-api.sigs.k8s.io/tasks/automated-machine-management/machine_deletions",
+	},
+	{
+		name: "V1beta1Contract", severity: Note, summary: "The Canonical Kubernetes providers need a contract that Cluster API plans to drop in v1.16.",
+		fact: onlyV1beta1Contract, ofCluster: true, effect: "which Cluster API plans to drop in v1.16, in April 2027",
+		fix:    "keep Cluster API at v1.15 or earlier until you run providers with the v1beta2 contract (docs/platforms/canonical-kubernetes.md#cluster-api-releases)",
+		source: supportMatrix,
 	},
 	{
 		name: "NewerThanTable", severity: Note, summary: "The target is a newer minor version than this release of Windlass knows.",

@@ -29,6 +29,23 @@ func (w *ClusterState) exclude() {
 	})
 }
 
+// UnheldPools returns the MachinePools and the excluded pools, except those that are being deleted.
+func (w *ClusterState) UnheldPools() (all []fleetv1.UnheldPool) {
+	for i, g := range slices.Concat(w.Groups, w.Excluded) {
+		excluded := i >= len(w.Groups)
+		if g.Deleting || !excluded && g.GVK.Kind != capi.MachinePoolKind {
+			continue
+		}
+		entry := w.Cluster.Pool(g.Meta)
+		all = append(all, fleetv1.UnheldPool{
+			Kind: g.GVK.Kind, Name: g.Name, Entry: fleetv1.BoundTo(fleetv1.MaxText, entry.Name),
+			Version: fleetv1.BoundTo(fleetv1.MaxText, g.Version), MachineTemplate: fleetv1.BoundTo(fleetv1.MaxText, g.Template.Name),
+			Excluded: excluded, Paused: g.Paused || g.SpecPaused, Deferred: entry.DeferredBy != "",
+		})
+	}
+	return all
+}
+
 // WithoutNodes returns a group of workers that has machines, none of which has a Node.
 func (w *ClusterState) WithoutNodes() (NodeGroup, bool) {
 	for _, g := range w.Groups {

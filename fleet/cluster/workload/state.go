@@ -108,10 +108,9 @@ type NodeGroup struct {
 	Unavailable bool
 	// StatusReplicas is how many machines a control plane had when it wrote its conditions.
 	StatusReplicas int32
-	// Pinned and Problem have the same meaning as in capi.ControlPlane. PinnedKind is the kind of the config that
-	// pins workers.
-	Pinned, PinnedKind string
-	Problem            capi.Problem
+	// Pinned and Problem have the same meaning as in capi.ControlPlane.
+	Pinned  string
+	Problem capi.Problem
 	// Configs are the bootstrap config and the infrastructure pool of workers, if their kinds can pin a version.
 	Configs []capi.Ref
 	// RestartsInPlace means that the provider upgrades a control plane of one or two machines without a surge.

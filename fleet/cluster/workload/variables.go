@@ -96,13 +96,7 @@ func (w *ClusterState) changesOf(g NodeGroup, changes []fleetv1.VariableChange) 
 	})
 }
 
-// VariablesReach reports whether a target changes a variable or an override that applies to a node group.
-func (w *ClusterState) VariablesReach(g NodeGroup, t *fleetv1.ClusterAPITarget) bool {
-	changes, _ := w.VariableChanges(t) // VariableRefusal reports the error.
-	return len(w.changesOf(g, changes)) > 0
-}
-
-// VariableRefusal returns why the variables of a target cannot be written, held or verified; empty if they can.
+// VariableRefusal returns why the variables of a target cannot be written; empty if they can.
 func (w *ClusterState) VariableRefusal(t *fleetv1.ClusterAPITarget) string {
 	changes, err := w.VariableChanges(t)
 	if err != nil {
@@ -114,15 +108,6 @@ func (w *ClusterState) VariableRefusal(t *fleetv1.ClusterAPITarget) string {
 			return "two node groups in spec.topology are named " + p.Name + ", so their overrides cannot be told apart: rename the pool"
 		}
 		names[p.Name] = true
-	}
-	for _, g := range w.Groups {
-		if g.GVK.Kind != capi.MachinePoolKind || g.Deleting {
-			continue
-		}
-		if own := w.changesOf(g, changes); len(own) > 0 {
-			return fmt.Sprintf("variable %s would change for %s, whose node image can be neither held nor verified: give it an override, "+
-				"and keep that value with an entry with pool: %s in target.clusterAPI.variables", own[0].Field(), g.ID(), w.Cluster.Pool(g.Meta).Name)
-		}
 	}
 	return ""
 }

@@ -26,7 +26,12 @@ func removedFlags(g workload.NodeGroup) []fleetv1.RemovedFlag {
 // withObstacleFacts adds the fields that package obstacle reads.
 func withObstacleFacts(w *workload.ClusterState, g workload.NodeGroup, s fleetv1.OwnerStatus) fleetv1.OwnerStatus {
 	s.RemovedFlags, s.FlagsUnread = removedFlags(g), g.FlagsUnread()
+	if entry := w.Cluster.Pool(g.Meta); entry.Pinned {
+		g.Settings.PinnedField = "the version of entry " + entry.Name + " in spec.topology.workers"
+		g.Settings.PinnedBy = "Cluster/" + w.Cluster.Name
+	}
 	s.Settings = boundSettings(g.Settings)
+	s.PausedBy = w.HoldOn(g).Foreign
 	mayBeRejected := len(s.RemovedFlags) > 0 || s.Settings.EtcdTag != ""
 	if mayBeRejected && g.FlagsFromClass != nil {
 		s.FlagsFromClass = &fleetv1.ClassInputs{Variables: slices.Clone(g.FlagsFromClass.Variables)}
@@ -38,6 +43,9 @@ func withObstacleFacts(w *workload.ClusterState, g workload.NodeGroup, s fleetv1
 	inPlace := w.NotInPlace() == ""
 	for _, m := range w.MachinesOf(g) {
 		s.DrainTimeoutSeconds = max(s.DrainTimeoutSeconds, int64(m.DrainTimeout.Seconds()))
+		if m.Paused && !m.Deleting {
+			s.PausedMachine = cmp.Or(s.PausedMachine, m.Name)
+		}
 		matters := inPlace || obstacle.IsTalos(m.OSImage)
 		if matters && m.OSImage+m.Kernel != "" {
 			s.Systems = append(s.Systems, fleetv1.BoundTo(fleetv1.MaxText, known(m.OSImage)+" with kernel "+known(m.Kernel)))

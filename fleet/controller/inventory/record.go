@@ -111,6 +111,8 @@ func Status(managementCluster string, w workload.ClusterState) fleetv1.WorkloadC
 		s.ControlPlane.Outdated = max(s.ControlPlane.Outdated, 1) // the class in its spec may not be that of its machines
 	}
 	s.Holds, s.GitOpsManager = holds(w), fleetv1.BoundTo(maxManager, w.GitOpsManager())
+	s.UnheldPools = w.UnheldPools()
+	s.UnheldPools = s.UnheldPools[:min(len(s.UnheldPools), fleetv1.MaxPools)]
 	s.DeclaredBy = workload.DeclaredBy(&w)
 	s.GitOps = workload.Tool{}.Status(w.Cluster.Meta)
 	s.Conditions = []metav1.Condition{healthy(w), paused(w)}
@@ -204,7 +206,7 @@ func groupStatus(w *workload.ClusterState, o workload.NodeGroup) fleetv1.OwnerSt
 	return withObstacleFacts(w, o, fleetv1.OwnerStatus{
 		Kind: o.GVK.Kind, Name: o.Name, Version: o.Version, Replicas: ptr.Deref(o.Replicas, 0), Ready: o.ReadyReplicas, Outdated: outdated,
 		MachineTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.Template.Name), Hosted: o.Hosted(), OnDelete: o.OnDelete,
-		Pinned: fleetv1.BoundTo(maxPinned, o.Pinned), PinnedKind: o.PinnedKind, RestartsInPlace: o.RestartsInPlace,
+		Pinned: fleetv1.BoundTo(maxPinned, o.Pinned), RestartsInPlace: o.RestartsInPlace,
 		PreviousTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.PreviousTemplate()),
 		ByRelease:        counts(release), ByKubelet: counts(kubelet), ByArchitecture: counts(architecture),
 		Snap: snapStatus(w, o),

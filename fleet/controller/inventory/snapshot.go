@@ -8,7 +8,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -40,7 +39,6 @@ func Snapshot(
 		w.MachinePoolsUnread = kinds.MachinePool.Empty()
 		w.WorkloadAccess, w.RegisteredVariables = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead), mc.Spec.Variables
 		w.ReadUnwatched(store.facts)
-		markPins(w.Groups)
 		wc := newWorkloadCluster(mc, c)
 		wc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
 		wc.Annotations, wc.Status = nil, Status(mc.Name, w)
@@ -121,16 +119,6 @@ func index(objects []*unstructured.Unstructured) (s store, kinds capi.Kinds, clu
 		}
 	}
 	return s, kinds, clusters
-}
-
-// markPins makes workers with a pinned version ineligible. A hub plans them instead, and waits until the pin is removed.
-func markPins(groups []workload.NodeGroup) {
-	for i, g := range groups {
-		if s := g.Settings; s.PinnedBy != "" {
-			groups[i].PinnedKind, _, _ = strings.Cut(s.PinnedBy, "/")
-			groups[i].Pinned = s.PinnedField + " of " + s.PinnedBy
-		}
-	}
 }
 
 func (s store) facts(namespace string, ref capi.Ref) nodeimage.Facts {

@@ -42,6 +42,7 @@ func (s *clusterSnapshot) findObstacle(ctx context.Context, hub client.Reader, n
 	}
 	state.RegisteredVariables = workload.VariableFields(cu.Spec.ClusterAPI)
 	current := &fleetv1.WorkloadCluster{Spec: fleetv1.WorkloadClusterSpec{Cluster: cu.Spec.Cluster}, Status: inventory.Status("", state)}
+	current.Status.UnheldPools = nil // The method checks those whenever a write is due, and knows the commit.
 	current.Annotations = recorded.Annotations
 	state.Sealer.SealStatus(cu.Spec.Cluster.Name, &recorded.Status) // Other upgrades may disclose more values than this one.
 	inventory.AddSourceHistory(&current.Status, &recorded.Status, nil)

@@ -19,8 +19,8 @@ const maxKustomizationBytes = 256 << 10
 func kustomizePatches(files []git.File) map[string]bool {
 	patches := map[string]bool{}
 	for _, f := range files {
-		dir, name := path.Split(f.Path)
-		if !slices.Contains([]string{"kustomization.yaml", "kustomization.yml", "Kustomization"}, name) || len(f.Data) > maxKustomizationBytes {
+		dir := path.Dir(f.Path)
+		if !isKustomization(f) || len(f.Data) > maxKustomizationBytes {
 			continue
 		}
 		var kustomization struct {
@@ -36,4 +36,8 @@ func kustomizePatches(files []git.File) map[string]bool {
 		}
 	}
 	return patches
+}
+
+func isKustomization(f git.File) bool {
+	return slices.Contains([]string{"kustomization.yaml", "kustomization.yml", "Kustomization"}, path.Base(f.Path))
 }

@@ -23,6 +23,8 @@ var (
 	nameWord = regexp.MustCompile(`[a-z0-9]+`)
 	// repeatedKind matches the kinds of which one cluster has several objects.
 	repeatedKind = regexp.MustCompile(`(?:MachineDeployment|MachinePool|Template|Config)$`)
+	// spreadingField matches the fields of a kustomization that copy a value, or that apply a patch to other objects than it names.
+	spreadingField = regexp.MustCompile(`\b(?:replacements|vars|target|transformers)"?:`)
 )
 
 // layout finds out whose markers are at the path of a cluster. Helm values need not name their cluster, and a name can match by
@@ -36,6 +38,8 @@ type layout struct {
 	patches map[string]bool
 	// dedicated means that root is named after the cluster, and shared that it has the same file for this cluster and for another.
 	dedicated, shared bool
+	// spreads means that a kustomization may apply a line of one manifest to other objects.
+	spreads bool
 }
 
 func (s Scanner) newLayout(wc *fleetv1.WorkloadCluster, root string, files []git.File, markers []Marker) layout {
@@ -43,6 +47,7 @@ func (s Scanner) newLayout(wc *fleetv1.WorkloadCluster, root string, files []git
 	l.dedicated = l.isOwn(l.namedIn(root, ""))
 	owners := map[string]*fleetv1.WorkloadCluster{}
 	for _, f := range files {
+		l.spreads = l.spreads || isKustomization(f) && spreadingField.Match(f.Data)
 		file := l.relative(f.Path)
 		if owner := l.namedIn(file, file); owner != nil {
 			pattern := withoutName(file, owner)
@@ -55,10 +60,11 @@ func (s Scanner) newLayout(wc *fleetv1.WorkloadCluster, root string, files []git
 	return l
 }
 
-// markForeign sets Foreign in the markers, and returns warnings where the evidence is too weak, each at its first marker.
+// markForeign sets Foreign and spreads in the markers, and returns warnings where the evidence is too weak, each at its first marker.
 func (l layout) markForeign() (warnings []string) {
 	warned := map[string]bool{}
 	for i, m := range l.markers {
+		l.markers[i].spreads = l.spreads
 		switch refusal, warning := l.check(m); {
 		case refusal != "":
 			l.markers[i].Foreign = refusal

@@ -39,6 +39,8 @@ type Marker struct {
 	implied string
 	// inCommand means that Value is only the version within a longer command.
 	inCommand bool
+	// spreads means that kustomize may apply the value to other objects than its Document.
+	spreads bool
 }
 
 // Version returns the Kubernetes version that the value is or implies, with a leading v, and otherwise an empty string.

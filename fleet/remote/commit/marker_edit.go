@@ -12,6 +12,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/windlass-dev/windlass/fleet/cluster/obstacle"
 	"github.com/windlass-dev/windlass/fleet/remote/git"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -22,6 +23,17 @@ type Edit struct {
 
 	// To has no YAML quotes.
 	To string
+}
+
+// Reach describes a commit for obstacle.Upgrade.Edits.
+func Reach(edits []Edit) (all []obstacle.Edit) {
+	for _, e := range edits {
+		if e.spreads {
+			e.Document = Document{}
+		}
+		all = append(all, obstacle.Edit{Kind: e.Document.Kind, Name: e.Document.Name, UsesValues: e.UsesValues()})
+	}
+	return all
 }
 
 var (

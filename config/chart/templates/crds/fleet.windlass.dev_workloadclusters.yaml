@@ -502,15 +502,25 @@ spec:
                     format: int32
                     minimum: 0
                     type: integer
+                  pausedBy:
+                    description: pausedBy is the field or annotation with which another
+                      client has paused it, or has deferred its upgrade.
+                    maxLength: 512
+                    type: string
+                  pausedMachine:
+                    description: pausedMachine is the name of its first Machine that
+                      is paused.
+                    maxLength: 253
+                    type: string
                   pinned:
-                    description: |-
-                      pinned is a field that takes precedence over the version, or conflicts with it. For workers it names its object too, and only
-                      windlass inventory sets it.
+                    description: pinned is a field that takes precedence over the
+                      version, or conflicts with it. Workers have settings.pinnedField
+                      instead.
                     maxLength: 128
                     type: string
                   pinnedKind:
-                    description: pinnedKind is the kind of the object that pinned
-                      names for workers.
+                    description: pinnedKind is no longer set. settings.pinnedBy names
+                      the object.
                     maxLength: 63
                     type: string
                   previousTemplate:
@@ -591,9 +601,9 @@ spec:
                           Talos or Canonical Kubernetes has maxSurge: 0.'
                         type: boolean
                       pinnedBy:
-                        description: pinnedBy is the config that has pinnedField,
-                          as <kind>/<name>. It is absent if the node group itself
-                          has it.
+                        description: pinnedBy is the config or the Cluster that has
+                          pinnedField, as <kind>/<name>. It is absent if the node
+                          group itself has it.
                         maxLength: 512
                         type: string
                       pinnedField:
@@ -1302,15 +1312,25 @@ spec:
                       format: int32
                       minimum: 0
                       type: integer
+                    pausedBy:
+                      description: pausedBy is the field or annotation with which
+                        another client has paused it, or has deferred its upgrade.
+                      maxLength: 512
+                      type: string
+                    pausedMachine:
+                      description: pausedMachine is the name of its first Machine
+                        that is paused.
+                      maxLength: 253
+                      type: string
                     pinned:
-                      description: |-
-                        pinned is a field that takes precedence over the version, or conflicts with it. For workers it names its object too, and only
-                        windlass inventory sets it.
+                      description: pinned is a field that takes precedence over the
+                        version, or conflicts with it. Workers have settings.pinnedField
+                        instead.
                       maxLength: 128
                       type: string
                     pinnedKind:
-                      description: pinnedKind is the kind of the object that pinned
-                        names for workers.
+                      description: pinnedKind is no longer set. settings.pinnedBy
+                        names the object.
                       maxLength: 63
                       type: string
                     previousTemplate:
@@ -1393,9 +1413,9 @@ spec:
                             Talos or Canonical Kubernetes has maxSurge: 0.'
                           type: boolean
                         pinnedBy:
-                          description: pinnedBy is the config that has pinnedField,
-                            as <kind>/<name>. It is absent if the node group itself
-                            has it.
+                          description: pinnedBy is the config or the Cluster that
+                            has pinnedField, as <kind>/<name>. It is absent if the
+                            node group itself has it.
                           maxLength: 512
                           type: string
                         pinnedField:
@@ -1692,6 +1712,53 @@ spec:
                 - machine
                 - time
                 type: object
+              unheldPools:
+                description: 'unheldPools lists up to 100 pools that the hub cannot
+                  pause during an upgrade: MachinePools, and excluded pools.'
+                items:
+                  description: UnheldPool is a MachinePool or an excluded MachineDeployment.
+                    The hub refuses a change that would reach it out of turn.
+                  properties:
+                    deferred:
+                      description: deferred is true if another client has deferred
+                        its upgrade in spec.topology.
+                      type: boolean
+                    entry:
+                      description: entry is its name in spec.topology of the Cluster,
+                        if it is there.
+                      maxLength: 512
+                      type: string
+                    excluded:
+                      description: excluded is true if it has the annotation fleet.windlass.dev/exclude.
+                      type: boolean
+                    kind:
+                      description: kind of the pool.
+                      maxLength: 63
+                      type: string
+                    machineTemplate:
+                      description: machineTemplate is the name of the infrastructure
+                        template for new machines.
+                      maxLength: 512
+                      type: string
+                    name:
+                      description: name of the pool.
+                      maxLength: 253
+                      type: string
+                    paused:
+                      description: paused is true if it has spec.paused, or the annotation
+                        cluster.x-k8s.io/paused.
+                      type: boolean
+                    version:
+                      description: version is the version of new machines.
+                      maxLength: 512
+                      type: string
+                  required:
+                  - kind
+                  - name
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
               unsupported:
                 description: unsupported explains why the cluster cannot be upgraded,
                   such as machines without a known node group.

@@ -4,7 +4,6 @@
 package replace
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -34,7 +33,7 @@ func (Method) Edits(markers []commit.Marker, cu *fleetv1.ClusterUpgrade, wc *fle
 	if err := checkImage(markers, edits, cu, wc); err != nil {
 		return nil, fmt.Errorf("%s: %w", markers[0].Path, err)
 	}
-	return edits, cmp.Or(commit.CheckEdits(edits), checkMachinePools(edits, cu.Spec.ClusterAPI, wc))
+	return edits, commit.CheckEdits(edits)
 }
 
 // revertedVersions returns the versions in Git that a retry overwrites although no spec has them. If all specs have the target, they
@@ -114,21 +113,6 @@ func checkImage(markers []commit.Marker, edits []commit.Edit, cu *fleetv1.Cluste
 		if !sets(c.To) {
 			return fmt.Errorf("no marker changes the image of %s from %s to %s; %s", c.Group.ID, c.Value, c.To, advice)
 		}
-	}
-	return nil
-}
-
-// checkMachinePools refuses a commit that would start a MachinePool together with the control plane.
-func checkMachinePools(edits []commit.Edit, t *fleetv1.ClusterAPITarget, wc *fleetv1.WorkloadClusterStatus) error {
-	i := slices.IndexFunc(wc.Pools, func(o fleetv1.OwnerStatus) bool { return o.Kind == capi.MachinePoolKind })
-	switch {
-	case i < 0 || len(edits) == 0:
-	case wc.ClusterClass == "":
-		return fmt.Errorf("without a ClusterClass, MachinePool %s cannot be held until the control plane is upgraded; "+
-			"give the cluster a ClusterClass, or upgrade it directly", wc.Pools[i].Name)
-	case len(t.MarkedValues()) > 0 && slices.ContainsFunc(edits, commit.Edit.UsesValues):
-		return fmt.Errorf("a new value might change the node image of MachinePool %s, which can be neither held nor verified; "+
-			"use target.clusterAPI.variables instead of values", wc.Pools[i].Name)
 	}
 	return nil
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
-func TestEditsLeaveNoOldImageAndStartNoMachinePool(t *testing.T) {
+func TestEditsLeaveNoOldImage(t *testing.T) {
 	const image = "image: ami-1 # windlass: ${values.image}\n"
 	variable := func(value string) []fleetv1.ClusterVariable {
 		return []fleetv1.ClusterVariable{{Name: "image", Value: value}}
@@ -23,9 +23,9 @@ func TestEditsLeaveNoOldImageAndStartNoMachinePool(t *testing.T) {
 	type target = fleetv1.ClusterAPITarget
 	values := target{Values: []string{"image"}}
 	for name, tc := range map[string]struct {
-		lines, class, pool string
-		target             target
-		want               string
+		lines, class string
+		target       target
+		want         string
 	}{
 		"a marked value":    {lines: image, target: values, want: "v1.33.9 ami-2"},
 		"an unmarked value": {target: values, want: "c.yaml: no marker uses a value of the release, so the cluster would keep its node image"},
@@ -33,15 +33,7 @@ func TestEditsLeaveNoOldImageAndStartNoMachinePool(t *testing.T) {
 		"an unmarked variable that contains the version": {
 			class: "a", target: target{Variables: variable("os-v1.33.9")}, want: "c.yaml: no marker changes variable image from ami-1 to os-v1.33.9",
 		},
-		"an unmarked class":          {class: "a", target: target{ClusterClass: "b"}, want: "c.yaml: no marker changes the ClusterClass from a to b"},
-		"a MachinePool with a class": {class: "a", pool: "MachinePool", want: "v1.33.9"},
-		"a MachinePool without a class": {
-			pool: "MachinePool", want: "without a ClusterClass, MachinePool pool cannot be held until the control plane is upgraded",
-		},
-		"a MachinePool with a value": {
-			lines: image, class: "a", pool: "MachinePool", target: values,
-			want: "a new value might change the node image of MachinePool pool, which can be neither held nor verified",
-		},
+		"an unmarked class": {class: "a", target: target{ClusterClass: "b"}, want: "c.yaml: no marker changes the ClusterClass from a to b"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			markers, err := commit.FindMarkers("c.yaml", []git.File{{Path: "c.yaml", Data: []byte("version: v1.33.4 # windlass: ${version}\n" + tc.lines)}})
@@ -53,7 +45,7 @@ func TestEditsLeaveNoOldImageAndStartNoMachinePool(t *testing.T) {
 				Repository: &fleetv1.UpgradeRepository{Values: map[string]string{"image": "ami-2"}},
 			}}, &fleetv1.WorkloadClusterStatus{
 				ClusterClass: tc.class, Variables: variable("ami-1"), ControlPlane: &fleetv1.OwnerStatus{Kind: "KubeadmControlPlane", Version: "v1.33.4"},
-				Pools: []fleetv1.OwnerStatus{{Kind: tc.pool, Name: "pool", Version: "v1.33.4"}},
+				Pools: []fleetv1.OwnerStatus{{Kind: "MachineDeployment", Name: "pool", Version: "v1.33.4"}},
 			})
 			var got []string
 			for _, e := range edits {
