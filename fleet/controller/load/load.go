@@ -26,9 +26,9 @@ func Snapshot(ctx context.Context, hub client.Reader, namespace, hubNamespace st
 // Into reads those of some kinds that a Snapshot lacks. It stops at the first error.
 func Into(ctx context.Context, hub client.Reader, s *model.Snapshot, kinds model.Kinds) error {
 	r := &reader{hub: hub, snapshot: s, wanted: kinds & s.Unread}
+	list(ctx, r, model.KindPolicy, &s.Policies)
 	list(ctx, r, model.KindManagementCluster, &s.ManagementClusters)
 	list(ctx, r, model.KindWorkloadCluster, &s.WorkloadClusters)
-	list(ctx, r, model.KindPolicy, &s.Policies)
 	list(ctx, r, model.KindRollout, &s.Rollouts)
 	list(ctx, r, model.KindClusterUpgrade, &s.ClusterUpgrades)
 	list(ctx, r, model.KindCatalog, &s.Catalogs)
