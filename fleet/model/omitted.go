@@ -21,12 +21,13 @@ func (s Series) Omitted() []*fleetv1.WorkloadCluster {
 
 // Selects reports whether a policy selects one cluster of a ManagementCluster. An invalid policy selects none.
 func (s Snapshot) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster) bool {
-	match, err := newMatcher(&p.Spec, in(s.Policies, p.Namespace))
+	s = s.In(p.Namespace)
+	match, err := newMatcher(&p.Spec, s.Policies)
 	if err != nil || !match.selects(wc, mc) {
 		return false
 	}
 	mayBeOmitted := match.omitsApplied && wc.Status.DeclaredBy.UndoesWrites()
-	return !mayBeOmitted || RepositoryOf(in(s.Repositories, wc.Namespace), wc) != nil
+	return !mayBeOmitted || RepositoryOf(s.Repositories, wc) != nil
 }
 
 // selected returns the clusters that the policy selects.

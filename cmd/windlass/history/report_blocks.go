@@ -15,7 +15,7 @@ const blockKind = "Block"
 
 // knownBlocks returns the blocks that the catalogs have recorded, and those that only a record still has.
 func (b *builder) knownBlocks() (all []fleetv1.RecordedBlock) {
-	for _, c := range b.state.In(b.state.Namespace).Catalogs {
+	for _, c := range b.state.Catalogs {
 		all = append(all, c.Status.Blocks...)
 	}
 	for _, r := range slices.Backward(b.rollouts) {

@@ -38,15 +38,14 @@ func rolloutsOf(s *hubstate.State, now time.Time) (all []*recordedRollout) {
 		}
 	}
 	slices.SortFunc(parts, func(a, b *fleetv1.RolloutRecord) int { return cmp.Compare(a.Spec.Part, b.Spec.Part) })
-	byName, namespace := map[string]*recordedRollout{}, s.In(s.Namespace)
-	published := publicationTimes(namespace)
+	byName, published := map[string]*recordedRollout{}, publicationTimes(s)
 	for _, part := range parts {
 		spec := &part.Spec
 		r := byName[spec.Rollout.Name]
 		if r == nil {
 			r = &recordedRollout{RolloutRecordSpec: *spec, missingParts: spec.Parts}
-			r.recalled = namespace.Recalls(spec.Version, nil)
-			r.valuesRecalled = namespace.Recalls(spec.Version, spec.Values)
+			r.recalled = s.Recalls(spec.Version, nil)
+			r.valuesRecalled = s.Recalls(spec.Version, spec.Values)
 			r.published = published
 			r.Clusters = nil
 			byName[spec.Rollout.Name] = r
@@ -63,11 +62,11 @@ func rolloutsOf(s *hubstate.State, now time.Time) (all []*recordedRollout) {
 	return all
 }
 
-func publicationTimes(namespace model.Snapshot) map[string]time.Time {
+func publicationTimes(s *hubstate.State) map[string]time.Time {
 	times := map[string]time.Time{}
-	for _, c := range namespace.Catalogs {
+	for _, c := range s.Catalogs {
 		for _, v := range c.Status.Versions {
-			if !namespace.Recalls(v.Version, nil) {
+			if !s.Recalls(v.Version, nil) {
 				times[v.Version] = policy.Later(times[v.Version], v.FirstSeen.Time)
 			}
 		}

@@ -48,7 +48,7 @@ func (b *builder) knownFreezes() []freeze {
 			known[id] = f
 		}
 	}
-	for _, object := range b.state.In(b.state.Namespace).Freezes {
+	for _, object := range b.state.Freezes {
 		current := rollout.RecordedFreeze(object, b.state.Namespace)
 		id := identity{current.Name, fleetv1.Instant(current.From).Unix()}
 		known[id] = freeze{RecordedFreeze: current, seen: b.now, rollouts: known[id].rollouts, spec: &object.Spec}

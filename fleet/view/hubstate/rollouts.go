@@ -86,5 +86,5 @@ func (s *State) Fleet(ro *fleetv1.Rollout) policy.Fleet {
 // Selects reports whether a valid policy selects a cluster.
 func (s *State) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) bool {
 	mc := s.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster)
-	return mc != nil && p.Namespace == wc.Namespace && s.Snapshot.Selects(p, wc, mc)
+	return mc != nil && p.Namespace == wc.Namespace && s.In(p.Namespace).Selects(p, wc, mc)
 }

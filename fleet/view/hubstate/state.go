@@ -33,6 +33,7 @@ type State struct {
 	byPolicy          groups[*fleetv1.Rollout]
 	byRollout, byPath groups[*fleetv1.ClusterUpgrade]
 	minor             minorUpgrades
+	namespaces        namespaces
 	// mu guards fleets.
 	mu     sync.Mutex
 	fleets map[*fleetv1.Rollout]policy.Fleet
@@ -48,6 +49,31 @@ func (s *State) WhatIf(edited model.Snapshot) *State {
 
 // Err returns why a kind could not be listed. It is nil if the kind was read, or was not requested.
 func (s *State) Err(kind model.Kinds) error { return s.listErrors[kind] }
+
+// namespaces has the results of In. Views call that for each cluster, and it reads every object of a hub.
+type namespaces struct {
+	mu     sync.Mutex
+	byName map[string]model.Snapshot
+}
+
+// In is model.Snapshot.In.
+func (s *State) In(namespace string) model.Snapshot {
+	s.namespaces.mu.Lock()
+	defer s.namespaces.mu.Unlock()
+	if s.namespaces.byName == nil {
+		s.namespaces.byName = map[string]model.Snapshot{}
+	}
+	if _, found := s.namespaces.byName[namespace]; !found {
+		s.namespaces.byName[namespace] = s.Snapshot.In(namespace)
+	}
+	return s.namespaces.byName[namespace]
+}
+
+// Series is model.Snapshot.Series.
+func (s *State) Series(p *fleetv1.RolloutPolicy) model.Series { return s.In(p.Namespace).Series(p) }
+
+// Hub is model.Snapshot.Hub.
+func (s *State) Hub(ro *fleetv1.Rollout) model.Hub { return s.In(ro.Namespace).Hub(ro) }
 
 type key struct{ namespace, name string }
 
@@ -109,8 +135,7 @@ func (s *State) Catalog(namespace, name string) *fleetv1.VersionCatalog {
 
 // RepositoryOf returns the ClusterRepository that declares a cluster, or nil.
 func (s *State) RepositoryOf(wc *fleetv1.WorkloadCluster) *fleetv1.ClusterRepository {
-	own := slices.DeleteFunc(slices.Clone(s.Repositories), func(repo *fleetv1.ClusterRepository) bool { return repo.Namespace != wc.Namespace })
-	return model.RepositoryOf(own, wc)
+	return model.RepositoryOf(s.In(wc.Namespace).Repositories, wc)
 }
 
 // ClusterOf returns the cluster of an upgrade, or nil if it was deleted, even if another one has its name now.

@@ -31,12 +31,6 @@ type Freeze struct {
 }
 
 func (f *Fleet) addFreezes() {
-	byNamespace := map[string][]*fleetv1.Freeze{}
-	for _, c := range f.Clusters {
-		if _, found := byNamespace[c.Namespace]; !found {
-			byNamespace[c.Namespace] = f.State.In(c.Namespace).Freezes // Those of the hub's own namespace apply everywhere.
-		}
-	}
 	objects := slices.SortedFunc(slices.Values(f.State.Freezes), func(a, b *fleetv1.Freeze) int {
 		return cmp.Or(fleetv1.Instant(a.Spec.From).Compare(fleetv1.Instant(b.Spec.From)), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
@@ -51,7 +45,7 @@ func (f *Fleet) addFreezes() {
 		}
 		covers := model.FreezeCoverage(&object.Spec)
 		for _, c := range f.Clusters {
-			if slices.Contains(byNamespace[c.Namespace], object) && covers(c.Object, c.policyNames()) {
+			if slices.Contains(f.State.In(c.Namespace).Freezes, object) && covers(c.Object, c.policyNames()) {
 				freeze.Clusters = append(freeze.Clusters, c.Name)
 				c.Progress.Freezes = append(c.Progress.Freezes, freeze)
 			}
