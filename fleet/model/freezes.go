@@ -68,21 +68,26 @@ func coverage(s *fleetv1.FreezeScope) func(managementCluster, path string, wc *f
 	}
 }
 
-// NotHolding returns the upgrades of some rollouts that a Freeze covers and in which machines may still start, by path. An upgrade that
+// IsRunning reports whether a Rollout has a plan, and has not ended.
+func IsRunning(ro *fleetv1.Rollout) bool { return ro.Status.Plan != nil && ro.Status.EndedAt == nil }
+
+// NotHolding returns the upgrades of running rollouts that a Freeze covers and in which machines may still start, by path. An upgrade that
 // bypasses freezes is not covered.
-func NotHolding(s *fleetv1.FreezeSpec, h Hub) []*fleetv1.ClusterUpgrade {
+func (s Snapshot) NotHolding(spec *fleetv1.FreezeSpec) []*fleetv1.ClusterUpgrade {
 	policies, clusters := map[types.UID]string{}, map[types.UID]*fleetv1.WorkloadCluster{}
-	for _, ro := range h.Rollouts {
-		policies[ro.UID] = ro.Spec.Policy.Name
+	for _, ro := range s.Rollouts {
+		if IsRunning(ro) {
+			policies[ro.UID] = ro.Spec.Policy.Name
+		}
 	}
-	for _, wc := range h.WorkloadClusters {
+	for _, wc := range s.WorkloadClusters {
 		clusters[wc.UID] = wc
 	}
-	all, covers := FreezeUnreadable(s) || value(s.Scope.All), coverage(&s.Scope)
+	all, covers := FreezeUnreadable(spec) || value(spec.Scope.All), coverage(&spec.Scope)
 	var found []*fleetv1.ClusterUpgrade
-	for _, cu := range h.ClusterUpgrades {
+	for _, cu := range s.ClusterUpgrades {
 		policy, open := policies[cu.Spec.Rollout.UID]
-		if open && mayStartMachines(cu) && (all || slices.Contains(s.Scope.Policies, policy) ||
+		if open && mayStartMachines(cu) && (all || slices.Contains(spec.Scope.Policies, policy) ||
 			covers(cu.Spec.ManagementCluster, cu.Path(), clusters[cu.Spec.WorkloadCluster.UID])) {
 			found = append(found, cu)
 		}

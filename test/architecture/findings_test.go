@@ -97,6 +97,7 @@ func TestPrivilegesAreFound(t *testing.T) {
 		`_ = model.Series{Policy: p}`:            "constructs a snapshot",
 		`_ = model.Hub{Rollout: ro}`:             "constructs a snapshot",
 		`_ = &model.Snapshot{}`:                  "constructs a snapshot",
+		`var h model.Hub`:                        "constructs a snapshot",
 		`var s model.Snapshot`:                   "constructs a snapshot",
 		`_ = new(model.Snapshot)`:                "constructs a snapshot",
 		`_ = hubstate.State{Policies: all}`:      "constructs a snapshot",
@@ -131,8 +132,7 @@ func hasNode(file *ast.File, is func(string, ast.Node) bool) bool {
 	return false
 }
 
-// constructsSnapshot also finds the zero value of a Snapshot, in which every kind counts as read and empty. That of the types which
-// embed it accompanies errors.
+// constructsSnapshot also finds zero values, in which every kind counts as read and empty.
 func constructsSnapshot(pkg string, node ast.Node) bool {
 	nameOf := func(typ ast.Expr) string {
 		if qualified, is := typ.(*ast.SelectorExpr); is {
@@ -143,15 +143,15 @@ func constructsSnapshot(pkg string, node ast.Node) bool {
 		}
 		return ""
 	}
-	const snapshot = "model.Snapshot"
+	types := []string{"model.Snapshot", "model.Hub", "model.Series", "hubstate.State"}
 	switch node := node.(type) {
 	case *ast.CompositeLit:
-		embedsSnapshot := slices.Contains([]string{"model.Hub", "model.Series", "hubstate.State"}, nameOf(node.Type))
-		return nameOf(node.Type) == snapshot || embedsSnapshot && len(node.Elts) > 0
+		accompaniesError := len(node.Elts) == 0 && nameOf(node.Type) == "model.Hub"
+		return slices.Contains(types, nameOf(node.Type)) && !accompaniesError
 	case *ast.ValueSpec:
-		return nameOf(node.Type) == snapshot
+		return slices.Contains(types, nameOf(node.Type))
 	case *ast.CallExpr:
-		return lastName(node.Fun) == "new" && len(node.Args) == 1 && nameOf(node.Args[0]) == snapshot
+		return lastName(node.Fun) == "new" && len(node.Args) == 1 && slices.Contains(types, nameOf(node.Args[0]))
 	}
 	return false
 }

@@ -14,8 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/history"
 	"github.com/windlass-dev/windlass/config"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/controller/load"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/status"
@@ -61,8 +60,7 @@ func (o Options) stateWithRecords(ctx context.Context, s *hubView, namespace str
 		}
 		state.Leader = s.Leader
 	}
-	state.Records, err = kube.Shared[fleetv1.RolloutRecord](ctx, s.hub, namespace)
-	return state, err
+	return state, load.Into(ctx, s.hub, &state.Snapshot, model.KindRecord)
 }
 
 func (o Options) buildReport(r *http.Request, s *hubView) (result history.Report, err error) {

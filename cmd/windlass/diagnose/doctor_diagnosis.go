@@ -14,6 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/internal/program"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
@@ -80,7 +81,7 @@ func Diagnose(s Seen, own CLIBuild, now time.Time) Diagnosis {
 		return *d
 	}
 	readable := d.manifests(s, install)
-	state := cmp.Or(s.Fleet, &hubstate.State{})
+	state := cmp.Or(s.Fleet, hubstate.New(model.NewSnapshot("", "")))
 	required := advice.Required(state, cmp.Or(s.Clock, now))
 	d.replicas(s, own.HubFlags, cmp.Or(s.Clock, now))
 	d.leader(s, state.Leader, required)

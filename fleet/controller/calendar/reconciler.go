@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/controller/load"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
@@ -57,21 +58,17 @@ func (r *Reconciler) timeZones(ctx context.Context, cal *fleetv1.MaintenanceCale
 	if cal.Spec.TimeZoneFrom != fleetv1.TimeZoneFromCluster {
 		return []string{cmp.Or(model.WindowSpec(&cal.Spec, "").TimeZone, time.UTC.String())}, nil
 	}
-	clusters, err := kube.Shared[fleetv1.WorkloadCluster](ctx, r.Hub, cal.Namespace)
+	objects, err := load.Snapshot(ctx, r.Hub, cal.Namespace, "", model.KindWorkloadCluster|model.KindManagementCluster)
 	if err != nil {
 		return nil, err
 	}
-	members, err := kube.Shared[fleetv1.ManagementCluster](ctx, r.Hub, cal.Namespace)
-	if err != nil {
-		return nil, err
-	}
-	byName := model.ByName(members)
+	byName := model.ByName(objects.ManagementClusters)
 	selector := labels.Everything()
 	if s, err := metav1.LabelSelectorAsSelector(cal.Spec.ClusterSelector); err == nil && cal.Spec.ClusterSelector != nil {
 		selector = s
 	}
 	var zones []string
-	for _, wc := range clusters {
+	for _, wc := range objects.WorkloadClusters {
 		zone := model.Zone(wc, byName[wc.Spec.ManagementCluster])
 		if zone != "" && selector.Matches(labels.Set(wc.Labels)) {
 			zones = append(zones, zone)

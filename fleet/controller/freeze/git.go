@@ -24,16 +24,16 @@ func isStopping(cu *fleetv1.ClusterUpgrade) bool {
 }
 
 // withOpenInGit adds the covered upgrades that Git can start, also if they have no slot, or their rollout has ended.
-func withOpenInGit(found []*fleetv1.ClusterUpgrade, spec *fleetv1.FreezeSpec, rollouts []*fleetv1.Rollout, h model.Hub) []*fleetv1.ClusterUpgrade {
+func withOpenInGit(found []*fleetv1.ClusterUpgrade, spec *fleetv1.FreezeSpec, s model.Snapshot) []*fleetv1.ClusterUpgrade {
 	policies := map[types.UID]string{}
-	for _, ro := range rollouts {
+	for _, ro := range s.Rollouts {
 		policies[ro.UID] = ro.Spec.Policy.Name
 	}
 	clusters := map[types.UID]*fleetv1.WorkloadCluster{}
-	for _, wc := range h.WorkloadClusters {
+	for _, wc := range s.WorkloadClusters {
 		clusters[wc.UID] = wc
 	}
-	for _, cu := range h.ClusterUpgrades {
+	for _, cu := range s.ClusterUpgrades {
 		wc := clusters[cu.Spec.WorkloadCluster.UID]
 		if wc == nil || !mayStartFromGit(cu, wc) || slices.ContainsFunc(found, func(other *fleetv1.ClusterUpgrade) bool {
 			return other.Spec.WorkloadCluster.UID == wc.UID

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/controller/load"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
@@ -104,23 +105,19 @@ func (r *Reconciler) notHolding(ctx context.Context, fz *fleetv1.Freeze) (upgrad
 	if fz.Spec.Effect == fleetv1.FreezeNoNewClusters {
 		return nil, false, nil
 	}
-	var h model.Hub
-	namespace := r.namespaceOf(fz)
-	rollouts, err := kube.Shared[fleetv1.Rollout](ctx, r.Hub, namespace)
+	s, err := load.Snapshot(ctx, r.Hub, r.namespaceOf(fz), "", model.KindRollout)
 	if err != nil {
 		return nil, false, err
 	}
-	h.Rollouts = slices.DeleteFunc(slices.Clone(rollouts), func(ro *fleetv1.Rollout) bool { return ro.Status.Plan == nil || ro.Status.EndedAt != nil })
 	// Check this before reading the upgrades, so that they include every start that was decided without the Freeze.
 	confirmed := meta.FindStatusCondition(fz.Status.Conditions, fleetv1.HoldingCondition)
 	if r.Current != nil && (confirmed == nil || confirmed.Status != metav1.ConditionTrue || confirmed.ObservedGeneration != fz.Generation) {
-		undecided = slices.ContainsFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return !r.Current(ctx, client.ObjectKeyFromObject(ro)) })
+		undecided = slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool {
+			return model.IsRunning(ro) && !r.Current(ctx, client.ObjectKeyFromObject(ro))
+		})
 	}
-	if h.ClusterUpgrades, err = kube.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, namespace); err != nil {
-		return nil, false, err
-	}
-	h.WorkloadClusters, err = kube.Shared[fleetv1.WorkloadCluster](ctx, r.Hub, namespace)
-	return withOpenInGit(model.NotHolding(&fz.Spec, h), &fz.Spec, rollouts, h), undecided, err
+	err = load.Into(ctx, r.Hub, &s, model.KindClusterUpgrade|model.KindWorkloadCluster)
+	return withOpenInGit(s.NotHolding(&fz.Spec), &fz.Spec, s), undecided, err
 }
 
 // namespaceOf returns the namespace whose clusters a Freeze may cover; empty for all.
@@ -133,37 +130,27 @@ func (r *Reconciler) namespaceOf(fz *fleetv1.Freeze) string {
 
 // countClusters returns how many clusters a Freeze covers in a namespace, which is empty for all.
 func (r *Reconciler) countClusters(ctx context.Context, fz *fleetv1.Freeze, namespace string) (int, error) {
-	clusters, err := kube.Shared[fleetv1.WorkloadCluster](ctx, r.Hub, namespace)
+	kinds := model.KindWorkloadCluster
+	if len(fz.Spec.Scope.Policies) > 0 {
+		kinds |= model.KindRollout | model.KindClusterUpgrade
+	}
+	s, err := load.Snapshot(ctx, r.Hub, namespace, "", kinds)
 	if err != nil {
 		return 0, err
 	}
-	var byPolicy map[string]map[types.UID]bool
-	if len(fz.Spec.Scope.Policies) > 0 {
-		if byPolicy, err = r.clustersByPolicy(ctx, namespace); err != nil {
-			return 0, err
-		}
-	}
-	return model.Frozen(&fz.Spec, clusters, byPolicy), nil
+	return model.Frozen(&fz.Spec, s.WorkloadClusters, clustersByPolicy(s)), nil
 }
 
 // clustersByPolicy returns the clusters of rollouts that have not ended, by the name of their policy.
-func (r *Reconciler) clustersByPolicy(ctx context.Context, namespace string) (map[string]map[types.UID]bool, error) {
-	rollouts, err := kube.Shared[fleetv1.Rollout](ctx, r.Hub, namespace)
-	if err != nil {
-		return nil, err
-	}
+func clustersByPolicy(s model.Snapshot) map[string]map[types.UID]bool {
 	policies := map[types.UID]string{}
-	for _, ro := range rollouts {
+	for _, ro := range s.Rollouts {
 		if !outcome.Ended(ro.Status.Phase) {
 			policies[ro.UID] = ro.Spec.Policy.Name
 		}
 	}
-	upgrades, err := kube.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, namespace)
-	if err != nil {
-		return nil, err
-	}
 	clusters := map[string]map[types.UID]bool{}
-	for _, cu := range upgrades {
+	for _, cu := range s.ClusterUpgrades {
 		name, found := policies[cu.Spec.Rollout.UID]
 		if !found || cu.Spec.Ineligible != nil {
 			continue
@@ -173,5 +160,5 @@ func (r *Reconciler) clustersByPolicy(ctx context.Context, namespace string) (ma
 		}
 		clusters[name][cu.Spec.WorkloadCluster.UID] = true
 	}
-	return clusters, nil
+	return clusters
 }

@@ -22,7 +22,9 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/controller/load"
 	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
@@ -94,13 +96,13 @@ func (r *Announcer) Reconcile(ctx context.Context, req reconcile.Request) (recon
 // mayAnnounce reports whether a namespace may have an upgrade to announce. It is cheap, so that an idle hub, or one that only reads,
 // computes nothing for each change of a cluster.
 func (r *Announcer) mayAnnounce(ctx context.Context, namespace string) (bool, error) {
-	policies, policiesErr := kube.Shared[fleetv1.RolloutPolicy](ctx, r.Hub, namespace)
-	members, membersErr := kube.Shared[fleetv1.ManagementCluster](ctx, r.Hub, namespace)
-	rollouts, rolloutsErr := kube.Shared[fleetv1.Rollout](ctx, r.Hub, namespace)
-	announces := func(p *fleetv1.RolloutPolicy) bool { return slices.ContainsFunc(members, p.Spec.AnnouncesIn) }
+	s, err := load.Snapshot(ctx, r.Hub, namespace, "", model.KindPolicy|model.KindManagementCluster|model.KindRollout)
+	announces := func(p *fleetv1.RolloutPolicy) bool {
+		return slices.ContainsFunc(s.ManagementClusters, p.Spec.AnnouncesIn)
+	}
 	isOpen := func(ro *fleetv1.Rollout) bool { return ro.Status.EndedAt == nil }
-	isBusy := slices.ContainsFunc(rollouts, isOpen) || slices.ContainsFunc(policies, awaitsRollout)
-	return isBusy && slices.ContainsFunc(policies, announces), cmp.Or(policiesErr, membersErr, rolloutsErr)
+	isBusy := slices.ContainsFunc(s.Rollouts, isOpen) || slices.ContainsFunc(s.Policies, awaitsRollout)
+	return isBusy && slices.ContainsFunc(s.Policies, announces), err
 }
 
 // awaitsRollout reports whether a policy has a release that has not started, or clusters that may get a catch-up.
