@@ -98,6 +98,37 @@ func TestTheDefaultOfRevisionsRestartsNoCancelledRelease(t *testing.T) {
 	f.wantRevisions(time.Hour, 2, "4004 4004")
 }
 
+func TestTheRestartOfADeletedRolloutKeepsItsRevisions(t *testing.T) {
+	t.Parallel()
+	f := newRevisionFleet(t, "seen1", "seen2")
+	only := func(cluster string) func(*fleetv1.RolloutPolicySpec) {
+		return func(s *fleetv1.RolloutPolicySpec) {
+			s.Clusters = fleetv1.ClusterSelection{Names: []string{path(cluster)}}
+			s.Canaries.Names = s.Clusters.Names
+		}
+	}
+	freeze := &fleetv1.Freeze{
+		Name: "stop", Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{Policies: []string{policyName}}, By: f.User, Reason: "test"},
+	}
+	f.Create(freeze)
+	f.applyShort("staging", snapFollowing(""), only("seen1"))
+	f.applyShort(policyName, snapFollowing("staging"), only("seen2")) // It follows revisions only because staging does.
+	f.wantRevisions(3*time.Hour, 2, "4002 4002 4000 4000")
+
+	deleted := &fleetv1.Rollout{Namespace: virtual.Namespace, Name: f.policy(policyName).Status.Steps[0].Rollout}
+	f.Delete(deleted)
+	f.Run(time.Minute)
+	f.Delete(freeze)
+	f.Create(&fleetv1.RolloutAction{
+		Name: "again", Spec: fleetv1.RolloutActionSpec{Rollout: deleted.Name, Verb: fleetv1.VerbRestart, By: f.User, Reason: "test"},
+	})
+	f.Run(time.Minute)
+	if got := f.action("again").Status; got.Result != fleetv1.ActionDone {
+		t.Fatalf("the restart is %s: %s", got.Result, got.Message)
+	}
+	f.wantRevisions(3*time.Hour, 2, "4002 4002 4002 4002")
+}
+
 func TestWhichClustersGetAnAnnotation(t *testing.T) {
 	t.Parallel()
 	const (

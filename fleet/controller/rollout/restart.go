@@ -4,6 +4,7 @@
 package rollout
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -13,7 +14,6 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/load"
-	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
 
@@ -74,19 +74,16 @@ func (r actionRunner) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutA
 	if why, err := r.unauthorized(ctx, a); why != "" || err != nil {
 		return fleetv1.ActionRefused, why, err
 	}
-	rollouts, err := kube.List[fleetv1.Rollout](ctx, r.live, client.InNamespace(a.Namespace))
-	if err != nil {
+	// The cache may lack the Rollout of an earlier attempt, or an edit that has preceded the action.
+	s, err := load.Snapshot(ctx, r.live, a.Namespace, "", model.KindRollout|model.KindPolicy|model.KindCatalog)
+	if err = cmp.Or(err, load.Into(ctx, r.hub, &s, model.SeriesKinds)); err != nil {
 		return "", "", err
 	}
-	if i := slices.IndexFunc(rollouts, func(ro *fleetv1.Rollout) bool { return createdFor(ro, a) }); i >= 0 {
-		return fleetv1.ActionDone, restarted(rollouts[i]), nil // An earlier attempt created it.
+	if i := slices.IndexFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return createdFor(ro, a) }); i >= 0 {
+		return fleetv1.ActionDone, restarted(s.Rollouts[i]), nil // An earlier attempt created it.
 	}
-	policies, err := kube.List[fleetv1.RolloutPolicy](ctx, r.live, client.InNamespace(a.Namespace))
-	if err != nil {
-		return "", "", err
-	}
-	for _, p := range policies {
-		if result, message, err := r.restartDeleted(ctx, p, rollouts, a); result != "" || err != nil {
+	for _, p := range s.Policies {
+		if result, message, err := r.restartDeleted(ctx, s.Series(p), a); result != "" || err != nil {
 			return result, message, err
 		}
 	}
@@ -94,14 +91,8 @@ func (r actionRunner) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutA
 }
 
 // restartDeleted restarts the deleted Rollout of a policy. The result is empty if the action is not about this policy.
-func (r actionRunner) restartDeleted(
-	ctx context.Context, p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, a *fleetv1.RolloutAction,
-) (fleetv1.ActionResult, string, error) {
-	s, err := load.Snapshot(ctx, r.live, p.Namespace, "", model.KindCatalog)
-	if err != nil {
-		return "", "", err
-	}
-	series := s.Series(p)
+func (r actionRunner) restartDeleted(ctx context.Context, series model.Series, a *fleetv1.RolloutAction) (fleetv1.ActionResult, string, error) {
+	p, rollouts := series.Policy, series.OwnRollouts
 	if i := slices.IndexFunc(p.Status.Steps, func(s fleetv1.PolicyStep) bool { return s.Rollout == a.Spec.Rollout }); i >= 0 && p.Spec.Target.HasSteps() {
 		target := series.Target(p.Status.Steps[i].Version)
 		// Nothing but a restart continues a minor upgrade, and its rollout still waits for staging.
@@ -111,7 +102,7 @@ func (r actionRunner) restartDeleted(
 		return r.restartStep(ctx, p, target, rollouts, a)
 	}
 	target, invalid := model.PolicyTarget(p.Spec.Target, series.Catalog)
-	newer := func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID == p.UID && ro.Spec.Number > p.Status.Number }
+	newer := func(ro *fleetv1.Rollout) bool { return ro.Spec.Number > p.Status.Number }
 	if invalid == nil && !p.Spec.Target.HasSteps() && restartable(p, target, a.Spec.Rollout) && !slices.ContainsFunc(rollouts, newer) {
 		message, err := r.createRestarted(ctx, p, target, p.Status.Number+1, a)
 		return fleetv1.ActionDone, message, err
@@ -119,13 +110,13 @@ func (r actionRunner) restartDeleted(
 	return "", "", nil
 }
 
-// restartStep restarts a step without a Rollout, unless one was created since the status of its policy was written.
+// restartStep restarts a step without a Rollout, unless its policy has created one since its status was written.
 func (r actionRunner) restartStep(
 	ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target, rollouts []*fleetv1.Rollout, a *fleetv1.RolloutAction,
 ) (fleetv1.ActionResult, string, error) {
 	deleted := &fleetv1.Rollout{Spec: fleetv1.RolloutSpec{Target: target, Number: p.Status.Number, Step: true}}
 	for _, ro := range rollouts {
-		if ro.Spec.Policy.UID == p.UID && model.Supersedes(ro, deleted) && ro.Spec.Number > p.Status.Number {
+		if model.Supersedes(ro, deleted) && ro.Spec.Number > p.Status.Number {
 			return fleetv1.ActionRefused, alreadyRestarted(ro), nil
 		}
 	}
