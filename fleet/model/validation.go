@@ -33,6 +33,8 @@ func (s Series) problem(in plan.Input, invalid error) policy.Waiting {
 	switch f := cmp.Or(s.Policy.Spec.Target.Follow, &fleetv1.Follow{}); {
 	case invalid != nil:
 		return refusal(policy.ReasonInvalid, "%v", invalid)
+	case f.Catalog != "" && s.Catalog == nil && s.Lacks(KindCatalog):
+		return refusal(policy.ReasonCatalogNotReady, "VersionCatalog %s could not be read; that needs list on versioncatalogs", f.Catalog)
 	case f.Catalog != "" && s.Catalog == nil:
 		return refusal(policy.ReasonInvalid, "spec.target.follow.catalog: VersionCatalog %s does not exist; create it, or correct the name", f.Catalog)
 	case f.Catalog != "" && s.Catalog.Spec.WhyUnknown() != "":

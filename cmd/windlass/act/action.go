@@ -14,6 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/rollout"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
@@ -130,7 +131,8 @@ func (p *Commands) preview(ctx context.Context, a *fleetv1.RolloutAction) error 
 		return nil
 	}
 	s, err := p.readState(ctx, hubstate.Rollouts|hubstate.CheckRuns)
-	if err != nil {
+	// Freezes refuse no action, and a tenant may not list those of the hub.
+	if err != nil || s.Lacks(model.HubKinds&^model.KindHubFreeze) {
 		return nil //nolint:nilerr // A user who may read only some kinds still gets the answer of the API server.
 	}
 	ro := s.Rollout(p.Namespace, a.Spec.Rollout)

@@ -154,7 +154,7 @@ func (r *PolicyReconciler) refuseOrphanedExpedites(ctx context.Context, p types.
 	return r.refuseExpedites(ctx, p, "does not exist")
 }
 
-// dropDeletedExpedites keeps an action from applying until its policy is reconciled, as after a restart of the hub. p is a copy.
+// dropDeletedExpedites keeps an action from applying until its policy is reconciled, as after a restart of the hub.
 func (in inputs) dropDeletedExpedites(ctx context.Context, h *model.Hub) error {
 	if h.Policy == nil || len(h.Policy.Status.Expedited) == 0 {
 		return nil

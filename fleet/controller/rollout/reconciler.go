@@ -123,6 +123,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 
 // advance takes the next step of a Rollout.
 func (r *Reconciler) advance(ctx context.Context, h model.Hub) (reconcile.Result, error) {
+	if h.Lacks(model.HubKinds) { // An unread Freeze would stop nothing, and an unread ClusterUpgrade would use no slot.
+		return reconcile.Result{}, errors.New("the inputs of the decision are incomplete")
+	}
 	ro := h.Rollout
 	if len(h.PendingActions) > 0 {
 		return r.withRequeue(reconcile.Result{}, r.actionRunner().act(ctx, h, h.PendingActions[0])) // The write triggers the next reconcile.
