@@ -38,13 +38,12 @@ func verifiedVersions(list []release.Verification) (all []fleetv1.VerifiedVersio
 
 // IsObserved reports whether the clusters of a Rollout are observed after its end: it has verified a release, and a follower with
 // automatic recovery has neither that nor a later one.
-func IsObserved(ro *fleetv1.Rollout, p *fleetv1.RolloutPolicy, followers []*fleetv1.RolloutPolicy) bool {
-	if p == nil || len(followers) == 0 {
+func (s Snapshot) IsObserved(ro *fleetv1.Rollout, p *fleetv1.RolloutPolicy) bool {
+	series := s.Series(p)
+	if len(series.Followers) == 0 {
 		return false
 	}
-	s := historyOf(p, nil)
-	s.Followers = followers
-	c := s.convert()
+	c := series.convert()
 	return c.state.IsObserved(c.record(ro))
 }
 

@@ -14,36 +14,35 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Migrate adds the artifacts to plans that were committed before Windlass had any. A running Rollout gets them in its
+// Migrated adds the artifacts to plans that were committed before Windlass had any. A running Rollout gets them in its
 // ClusterUpgrades, from which its next decision derives the evidence. One that has ended gets that evidence in its status.
 //
-// The results have the order of the arguments, with a copy in place of each object that changes. Migrating them again changes nothing.
-func Migrate(
-	rollouts []*fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade, clusters []*fleetv1.WorkloadCluster,
-) ([]*fleetv1.Rollout, []*fleetv1.ClusterUpgrade) {
-	unnamed := withoutArtifact(rollouts, upgrades)
-	if len(unnamed) == 0 && !slices.ContainsFunc(rollouts, lacksCancellation) {
-		return rollouts, upgrades
+// The result keeps the order of the objects, with a copy in place of each one that changes. Migrating it again changes nothing.
+func (s Snapshot) Migrated() Snapshot {
+	unnamed := withoutArtifact(s.Rollouts, s.ClusterUpgrades)
+	if len(unnamed) == 0 && !slices.ContainsFunc(s.Rollouts, lacksCancellation) {
+		return s
 	}
-	rollouts, upgrades = slices.Clone(rollouts), slices.Clone(upgrades)
-	byName := ByName(clusters)
-	for i, ro := range rollouts {
+	s.Rollouts = slices.Clone(s.Rollouts)
+	s.ClusterUpgrades = slices.Clone(s.ClusterUpgrades)
+	byName := ByName(s.WorkloadClusters)
+	for i, ro := range s.Rollouts {
 		if len(unnamed[ro.UID]) == 0 && !lacksCancellation(ro) {
 			continue
 		}
 		var named []*fleetv1.ClusterUpgrade
 		artifact := artifactNamer(ro.Spec.Target)
 		for _, index := range unnamed[ro.UID] {
-			cu := *upgrades[index]
+			cu := *s.ClusterUpgrades[index]
 			cu.Spec.Artifact = artifact(byName[cu.Spec.WorkloadCluster.Name], cu.Spec.Repository != nil)
 			named = append(named, &cu)
 			if ro.Status.EndedAt == nil {
-				upgrades[index] = &cu
+				s.ClusterUpgrades[index] = &cu
 			}
 		}
-		rollouts[i] = migratedRollout(ro, named, byName)
+		s.Rollouts[i] = migratedRollout(ro, named, byName)
 	}
-	return rollouts, upgrades
+	return s
 }
 
 // withoutArtifact returns the indexes of the ClusterUpgrades that are still to be migrated, by the UID of their Rollout.

@@ -93,10 +93,8 @@ func (s Series) ReleaseTimes(wc *fleetv1.WorkloadCluster, v string, now time.Tim
 	return c.state.ReleaseTimes(c.Workload(wc.Name), v, now)
 }
 
-// NextNumber returns the number of the next Rollout of a policy.
-func NextNumber(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) int64 {
-	return historyOf(p, rollouts).state().NextNumber()
-}
+// NextNumber returns the number of the next Rollout of the policy.
+func (s Series) NextNumber() int64 { return s.state().NextNumber() }
 
 // ArtifactProgress is how far an artifact has come in one policy.
 type ArtifactProgress struct {

@@ -83,8 +83,3 @@ func (h Hub) OwnSeries() Series {
 	}
 	return h.series(p, h.Members)
 }
-
-// historyOf returns a Series of which only Rollouts are read, for questions about their results.
-func historyOf(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) Series {
-	return Series{Unread: AllKinds, Policy: p, OwnRollouts: rollouts}
-}

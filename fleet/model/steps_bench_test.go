@@ -48,7 +48,7 @@ func nightlySeries(clusters int, minAge time.Duration) model.Series {
 		}
 		s.Catalog.Status.Versions = model.WithListed(s.Catalog, nil, now.Add(time.Duration(n-30)*day))
 		if n == 0 {
-			s.OwnRollouts = []*fleetv1.Rollout{{
+			s.Rollouts = []*fleetv1.Rollout{{
 				Name:   "first",
 				Spec:   fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{UID: s.Policy.UID}, Target: s.Target(v), Number: 1, Step: true},
 				Status: fleetv1.RolloutStatus{Phase: fleetv1.RolloutSucceeded, Plan: &fleetv1.RolloutPlan{}, EndedAt: &metav1.Time{Time: now.Add(-day)}},
@@ -58,5 +58,5 @@ func nightlySeries(clusters int, minAge time.Duration) model.Series {
 	for _, wc := range s.WorkloadClusters {
 		wc.Status.Variables = []fleetv1.ClusterVariable{osVariable("", "ami-"+wc.Labels["region"]+"0")}
 	}
-	return s
+	return s.Series(s.Policy)
 }

@@ -140,7 +140,7 @@ func (s *Series) ensureRollout(p *fleetv1.RolloutPolicy) error {
 	if ro := d.Current; ro != nil {
 		s.note(fmt.Sprintf("Rollout %s of this target has ended (%s); the forecast is for a restart", ro.Name, ro.Status.Phase))
 	}
-	return s.startRelease(p, fleetv1.RolloutSpec{Target: target, Number: model.NextNumber(p, series.OwnRollouts), Action: "restart", Defaults: true})
+	return s.startRelease(p, fleetv1.RolloutSpec{Target: target, Number: series.NextNumber(), Action: "restart", Defaults: true})
 }
 
 func (s *Series) startRelease(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) error {

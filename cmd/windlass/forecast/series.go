@@ -94,13 +94,13 @@ func NewSeries(objects *model.Snapshot, name, hubNamespace string, at time.Time)
 	if err := checkInventory(given); err != nil {
 		return nil, err
 	}
-	rollouts, upgrades := model.Migrate(given.Rollouts, given.ClusterUpgrades, given.WorkloadClusters)
+	migrated := given.Migrated()
 	s.nameWarnings = map[string][]string{}
 	for _, p := range s.state.Policies {
 		withUpgrades := s.seriesOf(p)
 		withUpgrades.ClusterUpgrades = given.ClusterUpgrades
 		s.nameWarnings[p.Name] = advice.NameWarnings(withUpgrades)
-		if err := s.restore(p, storedOf(p, rollouts, upgrades)); err != nil {
+		if err := s.restore(p, storedOf(migrated.Series(p))); err != nil {
 			return nil, err
 		}
 	}

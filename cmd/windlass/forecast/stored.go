@@ -22,18 +22,13 @@ type stored struct {
 	upgrades map[string][]*fleetv1.ClusterUpgrade
 }
 
-// storedOf returns copies of the objects that belong to a policy. A policy without a UID is identified by its name.
-func storedOf(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) stored {
-	own := stored{upgrades: map[string][]*fleetv1.ClusterUpgrade{}}
-	for _, ro := range rollouts {
-		if ro.Spec.Policy.Name == p.Name && (p.UID == "" || ro.Spec.Policy.UID == p.UID) {
-			own.rollouts = append(own.rollouts, ro.DeepCopy())
-		}
-	}
+// storedOf returns copies of the objects that belong to the policy.
+func storedOf(s model.Series) stored {
+	own := stored{rollouts: copies(s.OwnRollouts), upgrades: map[string][]*fleetv1.ClusterUpgrade{}}
 	slices.SortFunc(own.rollouts, func(a, b *fleetv1.Rollout) int {
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Spec.Number, b.Spec.Number))
 	})
-	for _, cu := range upgrades {
+	for _, cu := range s.ClusterUpgrades {
 		if ro := findByName(own.rollouts, cu.Spec.Rollout.Name); ro != nil && ro.UID == cu.Spec.Rollout.UID {
 			own.upgrades[ro.Name] = append(own.upgrades[ro.Name], cu.DeepCopy())
 		}

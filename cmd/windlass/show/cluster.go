@@ -16,7 +16,6 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -42,7 +41,7 @@ func (x *index) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 	c.StartedAt, c.EndedAt = s.StartedAt, s.EndedAt
 	c.Groups = nodeGroups(cu, c.Groups)
 	c.Machines = machines(cu, c.Groups)
-	hasChanged := s.Phase == fleetv1.UpgradeSucceeded && wc != nil && !hubstate.Reached(cu, wc)
+	hasChanged := s.Phase == fleetv1.UpgradeSucceeded && wc != nil && !model.Reached(cu, wc)
 	if hasChanged || c.Repaired != "" {
 		c.Machines = []Machine{} // some machines have been replaced since, so the upgrade's list is stale
 	}

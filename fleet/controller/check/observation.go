@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/controller/load"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -34,8 +34,8 @@ func (r *Reconciler) mayBeObserved(ctx context.Context, run *fleetv1.CheckRun) (
 	if r.Clock.Since(fleetv1.Instant(cu.Status.EndedAt)) < release.ObservationPeriod {
 		return true, nil
 	}
-	policies, err := kube.Shared[fleetv1.RolloutPolicy](ctx, r.Hub, run.Namespace)
-	return model.IsObserved(ro, p, model.Followers(p.Name, policies)), err
+	s, err := load.Snapshot(ctx, r.Hub, run.Namespace, "", model.KindPolicy|model.KindCatalog)
+	return s.IsObserved(ro, p), err
 }
 
 // observationDemand is demandFor for a run that observes a cluster. Its policy stops it.

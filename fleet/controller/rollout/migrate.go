@@ -10,12 +10,13 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 )
 
-// Decisions read the result of model.Migrate, so none of them waits until it is stored. The status of a Rollout is stored first:
+// Decisions read the result of Snapshot.Migrated, so none of them waits until it is stored. The status of a Rollout is stored first:
 // once its ClusterUpgrades have artifacts, nothing else shows that its plan had none.
 
 // migrateStatus stores the migrated status of the Rollout, and reports whether that was due.
 func (w writer) migrateStatus(ctx context.Context, h model.Hub) (due bool, err error) {
-	migrated, _ := model.Migrate([]*fleetv1.Rollout{h.Rollout}, h.ClusterUpgrades, h.WorkloadClusters)
+	h.Rollouts = []*fleetv1.Rollout{h.Rollout}
+	migrated := h.Migrated().Rollouts
 	if migrated[0] == h.Rollout {
 		return false, nil
 	}

@@ -113,7 +113,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		return r.withRequeue(reconcile.Result{}, err) // The write triggers the next reconcile.
 	}
 	stored := h.ClusterUpgrades
-	h.Rollouts, h.ClusterUpgrades = model.Migrate(h.Rollouts, h.ClusterUpgrades, h.WorkloadClusters)
+	h.Snapshot = h.Migrated()
 	result, err := r.advance(ctx, h)
 	if err != nil {
 		return result, err

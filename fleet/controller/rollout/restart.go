@@ -57,7 +57,7 @@ func restartNumber(h model.Hub) int64 {
 	if !h.Rollout.Spec.Step {
 		return h.Rollout.Spec.Number + 1
 	}
-	return max(model.NextNumber(policyByName(h), h.Rollouts), h.Rollout.Spec.Number+1)
+	return max(h.Series(policyByName(h)).NextNumber(), h.Rollout.Spec.Number+1)
 }
 
 func restarted(ro *fleetv1.Rollout) string {
@@ -92,18 +92,18 @@ func (r actionRunner) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutA
 
 // restartDeleted restarts the deleted Rollout of a policy. The result is empty if the action is not about this policy.
 func (r actionRunner) restartDeleted(ctx context.Context, series model.Series, a *fleetv1.RolloutAction) (fleetv1.ActionResult, string, error) {
-	p, rollouts := series.Policy, series.OwnRollouts
+	p := series.Policy
 	if i := slices.IndexFunc(p.Status.Steps, func(s fleetv1.PolicyStep) bool { return s.Rollout == a.Spec.Rollout }); i >= 0 && p.Spec.Target.HasSteps() {
 		target := series.Target(p.Status.Steps[i].Version)
 		// Nothing but a restart continues a minor upgrade, and its rollout still waits for staging.
 		if model.Fingerprint(target) != p.Status.Steps[i].Values && len(p.Spec.PatchedBy) == 0 {
 			return fleetv1.ActionRefused, model.ValuesReplaced(p, target.Version), nil
 		}
-		return r.restartStep(ctx, p, target, rollouts, a)
+		return r.restartStep(ctx, series, target, a)
 	}
 	target, invalid := model.PolicyTarget(p.Spec.Target, series.Catalog)
 	newer := func(ro *fleetv1.Rollout) bool { return ro.Spec.Number > p.Status.Number }
-	if invalid == nil && !p.Spec.Target.HasSteps() && restartable(p, target, a.Spec.Rollout) && !slices.ContainsFunc(rollouts, newer) {
+	if invalid == nil && !p.Spec.Target.HasSteps() && restartable(p, target, a.Spec.Rollout) && !slices.ContainsFunc(series.OwnRollouts, newer) {
 		message, err := r.createRestarted(ctx, p, target, p.Status.Number+1, a)
 		return fleetv1.ActionDone, message, err
 	}
@@ -111,16 +111,15 @@ func (r actionRunner) restartDeleted(ctx context.Context, series model.Series, a
 }
 
 // restartStep restarts a step without a Rollout, unless its policy has created one since its status was written.
-func (r actionRunner) restartStep(
-	ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target, rollouts []*fleetv1.Rollout, a *fleetv1.RolloutAction,
-) (fleetv1.ActionResult, string, error) {
+func (r actionRunner) restartStep(ctx context.Context, s model.Series, target fleetv1.Target, a *fleetv1.RolloutAction) (fleetv1.ActionResult, string, error) {
+	p := s.Policy
 	deleted := &fleetv1.Rollout{Spec: fleetv1.RolloutSpec{Target: target, Number: p.Status.Number, Step: true}}
-	for _, ro := range rollouts {
+	for _, ro := range s.OwnRollouts {
 		if model.Supersedes(ro, deleted) && ro.Spec.Number > p.Status.Number {
 			return fleetv1.ActionRefused, alreadyRestarted(ro), nil
 		}
 	}
-	message, err := r.createRestarted(ctx, p, target, model.NextNumber(p, rollouts), a)
+	message, err := r.createRestarted(ctx, p, target, s.NextNumber(), a)
 	return fleetv1.ActionDone, message, err
 }
 

@@ -20,8 +20,7 @@ import (
 func (r *PolicyReconciler) readSeries(ctx context.Context, p *fleetv1.RolloutPolicy) (model.Series, error) {
 	s, err := load.Snapshot(ctx, r.Hub, p.Namespace, r.HubNamespace, model.SeriesKinds)
 	s.RunningSince = r.runningSince
-	s.Rollouts, s.ClusterUpgrades = model.Migrate(s.Rollouts, s.ClusterUpgrades, s.WorkloadClusters)
-	return s.Series(p), err
+	return s.Migrated().Series(p), err
 }
 
 // withLiveRollouts reads the Rollouts of the policy again without the cache, which may lack one that was just created.
@@ -29,8 +28,8 @@ func withLiveRollouts(ctx context.Context, live client.Reader, series model.Seri
 	s, p := series.Snapshot, series.Policy
 	own, err := rolloutsOf(ctx, live, p)
 	others := slices.DeleteFunc(slices.Clone(s.Rollouts), func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID == p.UID })
-	s.Rollouts, s.ClusterUpgrades = model.Migrate(append(others, own...), s.ClusterUpgrades, s.WorkloadClusters)
-	return s.Series(p), err
+	s.Rollouts = slices.Concat(others, own)
+	return s.Migrated().Series(p), err
 }
 
 // rolloutsOf returns the Rollouts of a policy. A policy with another UID is another policy.

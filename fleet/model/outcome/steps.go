@@ -27,7 +27,7 @@ func steps(series model.Series, d model.Steps, now time.Time) fleetv1.RolloutPol
 	p := series.Policy
 	s := fleetv1.RolloutPolicyStatus{
 		Conditions: slices.Clone(p.Status.Conditions), ObservedGeneration: p.Generation, Target: "versions=" + strings.Join(p.Spec.Target.Versions, ","),
-		Number: model.NextNumber(p, series.OwnRollouts) - 1, Selected: int32(d.Selected), Canaries: int32(d.Canaries), Steps: d.Steps,
+		Number: series.NextNumber() - 1, Selected: int32(d.Selected), Canaries: int32(d.Canaries), Steps: d.Steps,
 		Verified:       series.VerifiedForFollowers(now),
 		Unverified:     series.Unverified(),
 		Artifacts:      series.Artifacts(),

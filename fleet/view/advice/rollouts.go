@@ -13,6 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
@@ -321,7 +322,7 @@ func (a advisor) planned(namespace, path string) bool {
 // halfUpgraded reports whether an upgrade has left machines at different versions. A cluster with a hold has an item for that instead.
 func (a advisor) halfUpgraded(cu *fleetv1.ClusterUpgrade) bool {
 	wc, started := a.ClusterOf(cu), cu.Status.StartedAt != nil || cu.Status.Starts > 0
-	return started && cu.Status.Phase != fleetv1.UpgradeSucceeded && wc != nil && len(wc.Status.Holds) == 0 && len(a.kubelets(cu)) > 1 && !hubstate.Reached(cu, wc)
+	return started && cu.Status.Phase != fleetv1.UpgradeSucceeded && wc != nil && len(wc.Status.Holds) == 0 && len(a.kubelets(cu)) > 1 && !model.Reached(cu, wc)
 }
 
 func (a advisor) kubelets(cu *fleetv1.ClusterUpgrade) []string {

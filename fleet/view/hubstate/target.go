@@ -57,11 +57,6 @@ func inventoryDecides(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleet
 	return !checked && !sameVersion
 }
 
-// Reached reports whether the inventory has all machines of an upgrade at its target, or at a newer version.
-func Reached(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
-	return model.Reached(cu, wc)
-}
-
 // Kubelets returns the distinct versions in the node groups that an order includes.
 func Kubelets(wc *fleetv1.WorkloadCluster, order policy.Order) (all []string) {
 	for _, o := range model.NodeGroupsOf(wc, order) {

@@ -22,7 +22,7 @@ import (
 // upcoming returns the rollouts that a policy has yet to create: for its next releases, and for the clusters that are behind.
 func (f *Finder) upcoming(p *fleetv1.RolloutPolicy, running []*rollout) (all []*rollout) {
 	series := f.state.Series(p)
-	number := model.NextNumber(p, series.OwnRollouts)
+	number := series.NextNumber()
 	for _, name := range p.Status.CurrentRollouts() {
 		if ro := f.state.Rollout(p.Namespace, name); ro != nil && catchesUpAfter(p, ro) {
 			all = append(all, f.catchUp(p, ro, number, running)...)
