@@ -5,8 +5,6 @@ package model
 
 import (
 	"cmp"
-	"fmt"
-	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -21,50 +19,6 @@ func Method(clusterAPI *fleetv1.ClusterAPITarget) policy.Method {
 // Traits returns the traits of the method of a ClusterUpgrade.
 func Traits(cu *fleetv1.ClusterUpgrade) policy.MethodTraits {
 	return Method(cu.Spec.ClusterAPI).Traits()
-}
-
-// GitOpsWarning returns the warning that a GitOps tool or an operator owns the version of a cluster.
-func GitOpsWarning(wc *fleetv1.WorkloadCluster) string {
-	effect := "reverts an upgrade"
-	if wc.Status.ClusterClass != "" { // Cluster API rejects the older version, also in the dry run that comes before Flux's spec.ignore.
-		effect = "fails after an upgrade until Git has the new one"
-	}
-	owner := fmt.Sprintf("field manager %q owns", wc.Status.GitOpsManager)
-	if wc.Status.GitOpsManager == "" {
-		owner = value(wc.Status.DeclaredBy).Name + " keeps applying"
-	}
-	return fmt.Sprintf("%s: %s its version, and %s: declare the cluster in a ClusterRepository (docs/platforms/gitops.md)", wc.Path(), owner, effect)
-}
-
-// ToolFindings returns why the GitOps tool of a cluster rules out a commit, and a warning about it. Both may be empty.
-func ToolFindings(wc *fleetv1.WorkloadCluster) (refusal, warning string) {
-	s := value(wc.Status.GitOps)
-	byHelm := strings.HasPrefix(s.Object, "Helm") || wc.Status.GitOpsManager == "helm-controller" || wc.Labels["app.kubernetes.io/managed-by"] == "Helm"
-	byArgo := strings.HasPrefix(s.Object, "Application") || strings.HasPrefix(wc.Status.GitOpsManager, "argocd") ||
-		value(wc.Status.DeclaredBy).Tool == "Argo CD"
-	switch {
-	case s.Read:
-	case byArgo && s.ForbiddenKind != "":
-		return "", "Argo CD applies it, but the hub is forbidden to read its Application; check that it syncs the branch automatically " +
-			"(docs/platforms/gitops.md#argo-cd)"
-	case byArgo && s.URL != "":
-		return "", "the hub checks its Application only after you have applied the ClusterRepository; check again then"
-	case byArgo: // It only renders charts.
-		return "", "Argo CD applies it, but the hub has not found its Application; check that it syncs the branch automatically " +
-			"(docs/platforms/gitops.md#argo-cd)"
-	case byHelm:
-		check := "check that it neither waits nor rolls back"
-		if wc.Status.ClusterClass != "" {
-			check += ", and that it uses server-side apply"
-		}
-		warning = "the hub has not read the settings with which Helm applies it. A rollback would downgrade the control plane; " +
-			check + " (docs/platforms/gitops.md#helm-must-not-wait)"
-		if strings.HasPrefix(s.Object, "Helm release") && s.Warning != "" { // It has no object to read, but its templates were checked.
-			warning += ". " + s.Warning
-		}
-		return "", warning
-	}
-	return s.Refusal, s.Warning
 }
 
 // SupportsInPlace reports whether the machines of a cluster can be upgraded in place.

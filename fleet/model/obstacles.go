@@ -22,18 +22,14 @@ type Obstacles []fleetv1.Finding
 func FindObstacles(u obstacle.Upgrade) Obstacles { return obstacle.Find(u) }
 
 // Certain describes the obstacles that make a cluster wait; empty if there is none.
-func (all Obstacles) Certain() string { return strings.Join(all.texts(false), "; ") }
-
-// Warnings describes the others.
-func (all Obstacles) Warnings() []string { return all.texts(true) }
-
-func (all Obstacles) texts(warnings bool) (texts []string) {
+func (all Obstacles) Certain() string {
+	var texts []string
 	for _, f := range all {
-		if f.Warning == warnings {
+		if !f.Warning {
 			texts = append(texts, f.Object+" "+f.Problem+": "+f.Fix)
 		}
 	}
-	return texts
+	return strings.Join(texts, "; ")
 }
 
 // UpgradeOf describes the upgrade of a cluster. Without a ClusterUpgrade it has no target, and is in place if that is possible.

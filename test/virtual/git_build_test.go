@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -105,7 +105,7 @@ func TestATemplateThatACommitWouldDeleteIsReportedBeforeIt(t *testing.T) {
 		f.Annotate(mgmt, "DevMachineTemplate", name, map[string]string{virtual.PruneAnnotation: "disabled"})
 	}
 	f.Run(20 * time.Minute)
-	if refusal, warning := model.ToolFindings(virtual.List[*fleetv1.WorkloadCluster](f.Env)[0]); refusal+warning != "" {
-		t.Errorf("got the refusal %q and the warning %q, want neither", refusal, warning)
+	if got := findings.OfTool(virtual.List[*fleetv1.WorkloadCluster](f.Env)[0], nil); len(got) > 0 {
+		t.Errorf("got the findings %q, want none", got.Lines())
 	}
 }

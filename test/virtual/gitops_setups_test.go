@@ -12,8 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -43,8 +43,8 @@ func (f gitFixture) followBranch() {
 // wantFinding checks what plan and doctor print for the only cluster.
 func (f gitFixture) wantFinding(want string) {
 	f.t.Helper()
-	if refusal, warning := model.ToolFindings(virtual.List[*fleetv1.WorkloadCluster](f.Env)[0]); !strings.Contains(refusal+warning, want) {
-		f.t.Errorf("got the refusal %q and the warning %q, want %q", refusal, warning, want)
+	if got := findings.OfTool(virtual.List[*fleetv1.WorkloadCluster](f.Env)[0], nil).Lines(); !strings.Contains(strings.Join(got, ""), want) {
+		f.t.Errorf("got the findings %q, want %q", got, want)
 	}
 }
 

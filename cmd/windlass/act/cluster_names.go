@@ -3,7 +3,7 @@
 
 package act
 
-import "github.com/windlass-dev/windlass/fleet/view/advice"
+import "github.com/windlass-dev/windlass/cmd/windlass/findings"
 
 // warnOfUnmatchedNames tells an approver of the names and excepted labels in the policy that match no cluster. The list of a wave does not
 // show that one of its clusters was meant to stay behind.
@@ -16,7 +16,7 @@ func (r review) warnOfUnmatchedNames() {
 	if owner == nil {
 		return
 	}
-	warnings := advice.NameWarnings(s.Series(owner))
+	warnings := findings.OfNames(s, owner)
 	for _, warning := range warnings {
 		p.printf("Warning: %s.", warning)
 	}

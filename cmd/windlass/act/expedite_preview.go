@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
-	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -233,7 +232,7 @@ func (v *preview) schedule() string {
 
 // leftOut lists every cluster of the namespace that neither has a requested release nor gets one.
 func (v *preview) leftOut() string {
-	var found findings.WarningsByText
+	var found term.Groups
 	count := 0
 	for _, wc := range slices.SortedFunc(slices.Values(v.objects.WorkloadClusters), func(a, b *fleetv1.WorkloadCluster) int { return cmp.Compare(a.Path(), b.Path()) }) {
 		if why := v.whyLeftOut(wc); why != "" {
@@ -246,7 +245,7 @@ func (v *preview) leftOut() string {
 	}
 	var b strings.Builder
 	b.WriteString(term.Plural(count, "cluster") + " will not get it this way:\n")
-	for _, line := range found.FullLines() {
+	for _, line := range found.Lines(func(names []string) string { return strings.Join(names, ", ") }) {
 		b.WriteString(term.Wrap(term.DefaultWidth, "  ", "    ", line))
 	}
 	return b.String() + "\n"

@@ -20,7 +20,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
-	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -49,7 +48,7 @@ type clusterView struct {
 	Problem   *problem
 	Predicted *fleetv1.Prediction
 	// NextUpgrade is nil in a simulation, and if no policy has a release for the cluster. Outlook describes it until it starts.
-	NextUpgrade *next.Upgrade
+	NextUpgrade *show.NextUpgrade
 	Outlook     string
 	// Conditions are the start conditions. They are empty once the upgrade has started.
 	Conditions []policy.Condition
@@ -202,7 +201,7 @@ func (b *board) addNextUpgrade(s *hubView, page *clusterView) {
 	if s.simulated != nil || page.Status == nil {
 		return
 	}
-	u := page.Status.Next()
+	u := show.NextUpgradeOf(s.State, page.Status.Next(), b.Now())
 	page.NextUpgrade = u
 	if u == nil || u.Started {
 		return

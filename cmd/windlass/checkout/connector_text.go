@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -40,7 +41,7 @@ func (r *Connection) Text() string {
 		for _, value := range c.Values {
 			b.WriteString(wrappedLine("  ", neededValue(value)))
 		}
-		b.WriteString(doubts(c) + toolFindings(c.Cluster))
+		b.WriteString(doubts(c) + findingsText(findings.OfConnected(c.Cluster)))
 	}
 	for _, c := range r.omitted {
 		b.WriteString(wrappedLine("", c.Cluster.Path()+" is not connected: "+strings.TrimSuffix(c.Problem, ".")+"."))
@@ -70,14 +71,13 @@ func neededValue(v markedValue) string {
 	return text + "."
 }
 
-// toolFindings reports the settings of the tool that the hub has read. Those that it has not are left to plan and doctor.
-func toolFindings(wc *fleetv1.WorkloadCluster) string {
+// findingsText omits the notes on settings that the hub has not read, which plan and doctor have.
+func findingsText(found findings.List) string {
 	var b strings.Builder
-	if refusal := wc.Status.GitOps.Refusal; refusal != "" {
-		b.WriteString(wrappedLine("  ", "Warning: the hub will refuse to commit: "+refusal))
-	}
-	if warning := wc.Status.GitOps.Warning; warning != "" {
-		b.WriteString(wrappedLine("  ", "Warning: "+warning))
+	for _, f := range found {
+		if f.Severity != findings.Note {
+			b.WriteString(wrappedLine("  ", f.Severity.Label()+": "+f.Message))
+		}
 	}
 	return b.String()
 }
@@ -100,10 +100,7 @@ func doubts(c markOutcome) string {
 	for _, unsure := range c.Unsure {
 		b.WriteString(wrappedLine("  ", "Unsure: "+unsure.String()))
 	}
-	for _, warning := range c.Warnings {
-		b.WriteString(wrappedLine("  ", "Warning: "+warning))
-	}
-	return b.String()
+	return b.String() + findingsText(findings.Of(findings.DoubtfulMarkers, c.Cluster.Path(), c.Warnings...))
 }
 
 // HTTPSServer returns the value of fleetv1.GitServerAnnotation for the Secret. It is empty for SSH.

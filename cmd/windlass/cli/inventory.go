@@ -89,7 +89,14 @@ func (o *options) connectTo(m memberFlags) func() (client.Client, error) {
 }
 
 func warn(out io.Writer, notes []string) {
-	for _, note := range notes {
-		_, _ = fmt.Fprintln(out, "Warning:", term.Line(note))
+	for _, text := range notes {
+		_, _ = fmt.Fprintln(out, "Warning:", term.Line(text))
+	}
+}
+
+// note is warn for a command whose warnings can fail a pipeline.
+func note(out io.Writer, notes []string) {
+	for _, text := range notes {
+		_, _ = fmt.Fprintln(out, "Note:", term.Line(text))
 	}
 }

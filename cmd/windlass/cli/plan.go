@@ -63,7 +63,7 @@ func planCommand(o *options) *cobra.Command {
 	flags := command.Flags()
 	commonFlags(flags, &p.plan.CommonOptions)
 	flags.StringArrayVar(&p.checkouts, "checkout", nil, "Local clone to read instead of the Git server: DIR, or NAME=DIR for one ClusterRepository; can be repeated")
-	flags.StringVar(&p.failOn, "fail-on", "", "Exit with code 2 if a commit is refused or its files were not read (refused), or also if it has a warning or the policy names a missing cluster (warning)")
+	flags.StringVar(&p.failOn, "fail-on", "", "Exit with code 2 if the hub would refuse a cluster or its files were not read (refused), or also if there is a warning (warning)")
 	flags.StringArrayVar(&p.contexts, "member-context", nil, "Context of your kubeconfig for a management cluster to read instead of the hub; can be repeated")
 	flags.StringVar(&p.kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: as for kubectl")
 	flags.StringSliceVar(&p.namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
@@ -97,33 +97,23 @@ func (p *planOptions) print(c *cobra.Command) error {
 	if err := p.plan.Run(c.OutOrStdout(), p.Now(), func(namespace string) (*model.Snapshot, error) { return read(c, namespace) }); err != nil {
 		return err
 	}
-	warn(c.ErrOrStderr(), checkouts.Unused())
+	note(c.ErrOrStderr(), checkouts.Unused())
 	if len(p.findings) > 0 {
 		return &findingError{"--fail-on: " + policy.JoinNames(slices.Compact(slices.Sorted(slices.Values(p.findings))))}
 	}
 	return nil
 }
 
+// addFindings collects what makes --fail-on fail.
 func (p *planOptions) addFindings(o forecast.SeriesSummary) {
-	if p.failOn == "warning" && o.DoubtfulNames {
-		p.findings = append(p.findings, "policy "+o.Policy+" has a name that matches no cluster")
-	}
-	for _, step := range o.Steps {
-		p.addCommitFindings(step.Plan.Repositories)
-	}
-}
-
-func (p *planOptions) addCommitFindings(all []forecast.Repository) {
-	for _, repo := range all {
-		for _, c := range repo.Commits {
-			switch {
-			case c.Reason != "":
-				p.findings = append(p.findings, c.Cluster+" is refused")
-			case repo.Unread != "" && !c.Started:
-				p.findings = append(p.findings, c.Cluster+" is not checked")
-			case p.failOn == "warning" && len(c.Warnings) > 0:
-				p.findings = append(p.findings, c.Cluster+" has a warning")
-			}
+	for _, f := range o.Findings {
+		switch {
+		case f.Severity == findings.Refusal:
+			p.findings = append(p.findings, f.Object+" is refused")
+		case f.Rule == findings.FilesNotRead:
+			p.findings = append(p.findings, f.Object+" is not checked")
+		case f.Severity == findings.Warning && p.failOn == "warning":
+			p.findings = append(p.findings, f.Object+" has a warning")
 		}
 	}
 }
@@ -141,7 +131,7 @@ func (p *planOptions) throughHub(c *cobra.Command, namespace string) (*model.Sna
 func (p *planOptions) direct(c *cobra.Command, namespace string) (*model.Snapshot, error) {
 	sources := p.contextSources(p.contexts, p.kubeconfig, p.namespaces)
 	objects, err := input.CollectInventory(c.Context(), sources, cmp.Or(namespace, *p.flags.Namespace, config.FleetNamespace), p.Now())
-	warn(c.ErrOrStderr(), objects.Notes)
+	note(c.ErrOrStderr(), objects.Notes)
 	return objects, err
 }
 
@@ -171,7 +161,7 @@ func (o *options) inventoryWith(ctx context.Context, warnings io.Writer, namespa
 		})
 	}
 	for _, warning := range s.Warnings() {
-		_, err = io.WriteString(warnings, term.Wrap(term.DefaultWidth, "", "  ", "Warning: "+warning))
+		_, err = io.WriteString(warnings, term.Wrap(term.DefaultWidth, "", "  ", "Note: "+warning))
 	}
 	return &s.Snapshot, err
 }

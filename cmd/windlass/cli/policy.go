@@ -14,13 +14,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
-	"github.com/windlass-dev/windlass/policy"
 	k8sversion "github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -73,25 +73,16 @@ func (o *options) draftPolicy(c *cobra.Command, request draft.Request, paths []s
 	if err != nil {
 		return err
 	}
-	printWarnings(c, result)
-	if request.Follow && len(paths) == 0 { // The clusters in a file may not be registered at all.
-		warnOfWorkloadAccess(c, result.WithoutWorkloadAccess)
-	}
+	printFindings(c, result)
 	printSteps(c, result.Steps)
 	_, err = io.WriteString(c.OutOrStdout(), result.YAML)
 	return err
 }
 
-// printWarnings prints the warnings of a draft as comments.
-func printWarnings(c *cobra.Command, result draft.Result) {
-	for _, warning := range result.Warnings {
-		c.PrintErrln("# Warning:", term.Line(warning))
-	}
+// printFindings prints the findings of a draft as comments.
+func printFindings(c *cobra.Command, result draft.Result) {
+	c.PrintErr(result.Findings.Text(findings.Style{Prefix: "# ", HubFlags: hubFlags(c)}))
 	c.PrintErr(strings.Join(result.ClassChanges, ""))
-	c.PrintErr(result.OtherClients)
-	for _, risk := range result.Risks {
-		c.PrintErr(term.Wrap(term.DefaultWidth, "# ", "#   ", "Warning: "+risk+"."))
-	}
 }
 
 // printSteps prints the commands of a draft as comments. Consecutive ones share a reason.
@@ -102,16 +93,6 @@ func printSteps(c *cobra.Command, steps []draft.Step) {
 		}
 		c.PrintErrln("#  ", term.Line(step.Command))
 	}
-}
-
-// warnOfWorkloadAccess names the registrations that keep the hub from checking workloads.
-func warnOfWorkloadAccess(c *cobra.Command, members []string) {
-	if len(members) == 0 {
-		return
-	}
-	warning := "Warning: the hub has no workload access in " + policy.JoinNames(members) + ", so it checks only nodes there, and does " +
-		"not stop a release that breaks workloads. Register with --workload-access Read and --namespaces (docs/tasks/checks.md)."
-	c.PrintErr(term.Wrap(term.DefaultWidth, "# ", "# ", warning))
 }
 
 func checkDraftFlags(r draft.Request) error {

@@ -49,7 +49,7 @@ func (o *options) draftMinor(c *cobra.Command, r draft.MinorRequest, paths []str
 	if err != nil {
 		return err
 	}
-	printWarnings(c, result)
+	printFindings(c, result)
 	printSteps(c, result.Steps)
 	_, err = io.WriteString(c.OutOrStdout(), result.YAML)
 	return err

@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 )
 
 // preflightOptions holds the options of the preflight command, which reports obstacles to an upgrade.
@@ -74,33 +75,28 @@ func preflightCommand(o *options) *cobra.Command {
 }
 
 func (p *preflightOptions) fleet(objects *model.Snapshot) diagnose.Fleet {
-	fleet := diagnose.NewFleet(objects, p.Now())
+	fleet := diagnose.Fleet{Snapshot: *objects, HubFlags: p.hubFlags, Now: p.Now()}
 	if p.to != "" {
 		fleet.To = "v" + strings.TrimPrefix(p.to, "v")
 	}
-	fleet.HubFlags = p.hubFlags
 	return fleet
 }
 
 func (p *preflightOptions) runs(objects *model.Snapshot, where string) (runs []*diagnose.CheckRun, err error) {
 	fleet := p.fleet(objects)
 	clusters, err := p.selected(objects.WorkloadClusters, where)
-	for _, wc := range clusters {
-		u := fleet.Upgrade(wc)
-		p.addObstacles(wc, u)
-		runs = append(runs, diagnose.Readiness(wc, fleetv1.CheckRunSpec{To: p.to}, u.Budgets)...)
+	upgrades := fleet.Upgrades(clusters)
+	for _, u := range upgrades {
+		runs = append(runs, fleet.Readiness(u, fleetv1.CheckRunSpec{To: p.to})...)
 	}
+	p.addObstacles(fleet, upgrades)
 	return runs, err
 }
 
 // addObstacles omits a result without findings, unless it is the only one.
-func (p *preflightOptions) addObstacles(wc *fleetv1.WorkloadCluster, u diagnose.Upgrade) {
-	if run := diagnose.Obstacles(wc, u); len(run.Findings) > 0 || len(p.paths) > 0 {
-		p.known = append(p.known, run)
-	}
-	if note := u.AddOns(); len(note) > len(p.addOns) { // The note for kubeadm includes the other.
-		p.addOns = note
-	}
+func (p *preflightOptions) addObstacles(fleet diagnose.Fleet, upgrades []next.Planned) {
+	p.known, p.addOns = fleet.Obstacles(upgrades)
+	p.known = slices.DeleteFunc(p.known, func(run *diagnose.CheckRun) bool { return len(run.Findings) == 0 && len(p.paths) == 0 })
 }
 
 func (p *preflightOptions) offline(c *cobra.Command, policy []string) error {
@@ -150,24 +146,27 @@ func (p *preflightOptions) throughHub(c *cobra.Command, policy []string) error {
 
 // runsOfPolicies checks each cluster that some policies would upgrade.
 func (p *preflightOptions) runsOfPolicies(objects *model.Snapshot, policies []string, namespace string) (runs []*diagnose.CheckRun, err error) {
-	fleet, upgrades := p.fleet(objects), map[string][]diagnose.Upgrade{}
+	fleet, upgrades := p.fleet(objects), map[string][]next.Planned{}
 	for _, policy := range policies {
 		own, err := fleet.UpgradesOf(policy, namespace)
 		if err != nil {
 			return nil, err
 		}
-		for name, u := range own {
-			upgrades[name] = append(upgrades[name], u)
+		for _, u := range own {
+			upgrades[u.Cluster.Name] = append(upgrades[u.Cluster.Name], u)
 		}
 	}
 	planned := slices.DeleteFunc(slices.Clone(objects.WorkloadClusters), func(wc *fleetv1.WorkloadCluster) bool { return len(upgrades[wc.Name]) == 0 })
 	planned, err = p.selected(planned, "the plan of policy "+strings.Join(policies, ", "))
+	var chosen []next.Planned
 	for _, wc := range planned {
-		for _, u := range upgrades[wc.Name] {
-			p.addObstacles(wc, u)
-			runs = append(runs, diagnose.Readiness(wc, fleetv1.CheckRunSpec{To: cmp.Or(p.to, u.Target), NoDrain: u.NoDrain}, u.Budgets)...)
-		}
+		chosen = append(chosen, upgrades[wc.Name]...)
 	}
+	for _, u := range chosen {
+		noDrain := u.Upgrade != nil && model.NoDrain(u.Upgrade)
+		runs = append(runs, fleet.Readiness(u, fleetv1.CheckRunSpec{To: cmp.Or(p.to, u.Version()), NoDrain: noDrain})...)
+	}
+	p.addObstacles(fleet, chosen)
 	return runs, err
 }
 

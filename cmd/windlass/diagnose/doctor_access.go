@@ -4,9 +4,6 @@
 package diagnose
 
 import (
-	"maps"
-	"slices"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
@@ -24,31 +21,6 @@ func policiesByNamespace(s *hubstate.State) map[string][]*fleetv1.RolloutPolicy 
 		byNamespace[p.Namespace] = append(byNamespace[p.Namespace], p)
 	}
 	return byNamespace
-}
-
-// rollbackAccess warns of the registrations that allow the upgrades of a policy, but not all of its rollbacks.
-func (d *Diagnosis) rollbackAccess(s *hubstate.State, hubFlags string) {
-	policies := policiesByNamespace(s)
-	for _, namespace := range slices.Sorted(maps.Keys(policies)) {
-		for _, step := range advice.RollbackAccess(s.In(namespace)) {
-			d.Suggestions = append(d.Suggestions, Finding{
-				Message: "management cluster " + step.Args[0] + ": " + step.When + ". To allow that, run", Command: step.Command("", hubFlags),
-			})
-		}
-	}
-}
-
-// outdatedGuards warns of the registrations whose guard is that of an earlier release.
-func (d *Diagnosis) outdatedGuards(s *hubstate.State, hubFlags string) {
-	for _, mc := range s.ManagementClusters {
-		if mc.Spec.GuardVersions && mc.Status.GuardOutdated {
-			step := advice.Step{Verb: "register", Args: []string{mc.Name}, Namespace: mc.Namespace, Flags: []string{"--member-context=…", "--guard-versions"}}
-			d.Suggestions = append(d.Suggestions, Finding{
-				Message: "management cluster " + mc.Name + ": its guard lets an old manifest revert the image of a cluster with a ClusterClass. To update it, run",
-				Command: step.Command("", hubFlags),
-			})
-		}
-	}
 }
 
 func findMissingAccess(s *hubstate.State) missingAccess {

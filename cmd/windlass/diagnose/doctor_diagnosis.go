@@ -13,10 +13,12 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 
 	"github.com/windlass-dev/windlass/cmd/internal/program"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -26,16 +28,17 @@ type Diagnosis struct {
 	ToDo []Finding `json:"toDo"`
 	// NotUpgraded groups the clusters that no policy can currently upgrade by reason. This may be intentional.
 	NotUpgraded []Clusters `json:"notUpgraded"`
-	// Warnings may need no action.
-	Warnings []string `json:"warnings,omitempty"`
-	// Suggestions are warnings with a command, which applies only in the case that the message describes.
-	Suggestions []Finding `json:"suggestions,omitempty"`
+	// Findings may need no action. Warnings has each of their messages once.
+	Findings findings.List `json:"findings,omitempty"`
+	Warnings []string      `json:"warnings,omitempty"`
 	// Fine lists the checks that passed.
 	Fine []string `json:"fine"`
 	// NotLookedAt lists the resources that could not be read, each with its error.
 	NotLookedAt []string `json:"notLookedAt"`
 	// HubUnknown means that the user may not read the Lease, so that a hub which has just stopped is not detected.
 	HubUnknown bool `json:"hubUnknown,omitempty"`
+
+	hubFlags string
 }
 
 // Finding is a problem that requires action.
@@ -73,7 +76,7 @@ type CLIBuild struct {
 // Diagnose diagnoses a hub from its observed state.
 func Diagnose(s Seen, own CLIBuild, now time.Time) Diagnosis {
 	d := &Diagnosis{
-		ToDo: []Finding{}, NotUpgraded: []Clusters{}, Fine: []string{}, NotLookedAt: append([]string{}, s.Unseen...),
+		ToDo: []Finding{}, NotUpgraded: []Clusters{}, Fine: []string{}, NotLookedAt: append([]string{}, s.Unseen...), hubFlags: own.HubFlags,
 	}
 	install := term.ForHub(program.InstallCommand, own.HubFlags)
 	d.clock(s.Clock, now)
@@ -95,22 +98,12 @@ func Diagnose(s Seen, own CLIBuild, now time.Time) Diagnosis {
 	case !readable:
 		d.NotLookedAt = append(d.NotLookedAt, "management clusters and clusters, until the CRDs are up to date")
 	case s.Fleet != nil:
-		d.Warnings = append(d.Warnings, advice.PossibleRollbacks(state, "")...)
-		d.Warnings = append(d.Warnings, advice.DoubtfulNames(state, "")...)
-		d.Warnings = append(d.Warnings, advice.BriefOutages(state, cmp.Or(s.Clock, now))...)
 		d.members(state, required, own.HubFlags)
 		d.clusters(state, own.HubFlags)
-		d.rollbackAccess(state, own.HubFlags)
-		d.outdatedGuards(state, own.HubFlags)
-		d.snaps(state)
-		d.unreadLeases(state, own.HubFlags)
-		d.catalogValues(state)
-		d.obstacles(state, cmp.Or(s.Clock, now))
-		d.nextReleases(state, cmp.Or(s.Clock, now))
+		d.Findings = append(d.Findings, fleetFindings(state, cmp.Or(s.Clock, now))...)
 		d.repositories(state, s.fetched, own.HubFlags)
-		d.endOfLifeDates(state)
-		d.timeZones(state)
 	}
+	d.Warnings = d.Findings.Lines()
 	return *d
 }
 
@@ -137,4 +130,24 @@ func (d *Diagnosis) toDo(command, message string, args ...any) {
 
 func (d *Diagnosis) fine(text string, args ...any) {
 	d.Fine = append(d.Fine, fmt.Sprintf(text, args...))
+}
+
+// fleetFindings checks the next upgrade of each cluster, or else its next patch.
+func fleetFindings(s *hubstate.State, now time.Time) findings.List {
+	in := findings.Input{State: s, Now: now, Chosen: s.Policies, Clusters: s.WorkloadClusters}
+	finder := next.NewFinder(s, now)
+	for _, wc := range s.WorkloadClusters {
+		u := finder.Of(wc)
+		if u == nil { // Some obstacles need no target, such as certificates that expire.
+			in.Upgrades = append(in.Upgrades, next.Planned{Cluster: wc})
+			continue
+		}
+		// The hub has found those of this upgrade already, and requires action for them.
+		u.Planned.Started = u.Planned.Started || policy.LookupReason(u.Planned.Upgrade.Status.Reason).Ends == policy.ByAction
+		in.AddNext(u)
+	}
+	for _, p := range s.Policies {
+		in.AssumeNext(p)
+	}
+	return findings.Find(in, findings.Doctor)
 }

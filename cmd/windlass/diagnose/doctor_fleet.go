@@ -9,7 +9,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -56,12 +55,18 @@ func (d *Diagnosis) clusters(in *hubstate.State, hubFlags string) {
 	if len(in.WorkloadClusters) == 0 {
 		return
 	}
-	missing, omitted := findMissingAccess(in), d.declarers(in)
+	missing := findMissingAccess(in)
+	omitted := map[*fleetv1.WorkloadCluster]bool{}
+	for _, p := range in.Policies {
+		for _, wc := range in.Series(p).Omitted() {
+			omitted[wc] = true
+		}
+	}
 	for _, wc := range in.WorkloadClusters {
 		policies := slices.DeleteFunc(slices.Clone(in.Policies), func(p *fleetv1.RolloutPolicy) bool { return !in.Selects(p, wc) })
 		why := missing.reason(in, wc, policies, hubFlags)
 		if omitted[wc] && len(policies) == 0 {
-			why = omittedReason
+			why = Clusters{Reason: "Omitted", Message: "a tool keeps applying their version, so they need a ClusterRepository (docs/platforms/gitops.md)"}
 		}
 		if why.Reason == "" {
 			why = notUpgradedReason(in, wc, policies, hubFlags)
@@ -75,28 +80,11 @@ func (d *Diagnosis) clusters(in *hubstate.State, hubFlags string) {
 		}
 		d.NotUpgraded[at].Clusters = append(d.NotUpgraded[at].Clusters, wc.Path())
 	}
-	d.externalChanges(in)
 	left := len(in.WorkloadClusters)
 	for _, c := range d.NotUpgraded {
 		left -= len(c.Clusters)
 	}
 	d.fine("policies select %d of %s", left, term.Plural(len(in.WorkloadClusters), "cluster"))
-}
-
-// externalChanges warns of clusters that snapd may have upgraded by itself.
-func (d *Diagnosis) externalChanges(in *hubstate.State) {
-	var paths []string
-	for _, wc := range in.WorkloadClusters {
-		named := len(findings.RefreshedMachines(wc)) > 0 // They have their own warning.
-		change := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.ExternalChangeCondition)
-		if !named && wc.Status.NotInPlace == "" && change != nil && change.Reason != fleetv1.RefreshRequestedReason {
-			paths = append(paths, wc.Path())
-		}
-	}
-	if len(paths) > 0 {
-		d.Warnings = append(d.Warnings, "machines of "+policy.JoinNames(paths)+" changed their version outside a rollout. snapd installs "+
-			"patches automatically unless each node has run: snap refresh k8s --hold (docs/reference/in-place-upgrades.md)")
-	}
 }
 
 // notUpgradedReason returns why no policy can upgrade a cluster. The reason is empty if a policy can.

@@ -4,7 +4,6 @@
 package diagnose_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -34,9 +33,9 @@ func TestWorkloadAccessIsSuggestedWhereLeasesCannotBeRead(t *testing.T) {
 			}
 			c.edit(w)
 			var got []string
-			for _, s := range w.diagnose(t).Suggestions {
-				if strings.Contains(s.Message, "Leases") {
-					got = append(got, s.Command)
+			for _, s := range w.diagnose(t).Findings {
+				if s.Rule == "UnreadLeases" {
+					got = append(got, s.Steps[0].Command("", ""))
 				}
 			}
 			if diff := cmp.Diff(c.want, got); diff != "" {

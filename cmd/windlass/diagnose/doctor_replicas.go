@@ -10,6 +10,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/setup"
 )
 
@@ -24,7 +25,7 @@ func (d *Diagnosis) replicas(s Seen, hubFlags string, now time.Time) {
 		}
 		for _, p := range setup.PodProblems(&deployment, cmp.Or(s.Pods, &corev1.PodList{}).Items, hubFlags) {
 			if p.Starting && now.Sub(p.Created) < startupGrace {
-				d.Warnings = append(d.Warnings, p.String())
+				d.Findings = append(d.Findings, findings.Of(findings.PodStarting, "", p.String())...)
 			} else {
 				d.toDo(p.Command, "%s", p)
 			}

@@ -4,9 +4,7 @@
 package diagnose
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -28,9 +26,8 @@ const maxRefusals = 10
 
 type fetchedRepository struct {
 	*fleetv1.ClusterRepository
-	content  findings.RepositoryContent
-	scanner  commit.Scanner
-	warnings *findings.WarningsByText
+	content findings.RepositoryContent
+	scanner commit.Scanner
 }
 
 // FetchRepositories adds the content of the ClusterRepositories to the result of Collect.
@@ -57,15 +54,9 @@ func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hu
 			declared[r.Namespace] = model.Declarations(findings.InNamespace(in.Repositories, r.Namespace), clusters)
 			scanners[r.Namespace] = commit.NewScanner(clusters, findings.InNamespace(in.Catalogs, r.Namespace)).WithDeclarations(declared[r.Namespace])
 		}
-		r.scanner, r.warnings = scanners[r.Namespace], &findings.WarningsByText{}
-		if !findings.MatchesAny(r.ClusterRepository, clusters) {
-			d.Warnings = append(d.Warnings, name+" declares no cluster: spec.clusters matches the labels of no WorkloadCluster in its namespace")
-		}
-		if r.Spec.PushBranch != "" && r.Spec.OnSyncTimeout == fleetv1.OnSyncTimeoutRevert {
-			d.Warnings = append(d.Warnings, name+" has onSyncTimeout: Revert, which has no effect with pushBranch: the hub never reverts a merge")
-		}
-		d.Warnings = append(d.Warnings, findings.Unreviewed(name, r.ClusterRepository)...)
-		problems, total := r.problems(in, clusters, declared[r.Namespace])
+		r.scanner = scanners[r.Namespace]
+		found, total := r.findings(in, clusters, declared[r.Namespace])
+		problems := found.With(findings.Refusal)
 		switch {
 		case r.content.Refused != "":
 			d.ToDo = append(d.ToDo, r.finding(name+": "+r.content.Refused, "its Secret or its spec", hubFlags))
@@ -77,8 +68,8 @@ func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hu
 		default:
 			d.fine("%s can be fetched, and has valid markers for %d of %s", name, total-len(problems), term.Plural(total, "cluster"))
 		}
-		d.Warnings = append(d.Warnings, shorten(r.warnings.Lines(), "warnings are about the clusters of "+name)...)
-		for _, problem := range shorten(problems, "clusters have a problem") {
+		d.Findings = append(d.Findings, found.Where(func(f findings.Finding) bool { return f.Severity != findings.Refusal })...)
+		for _, problem := range shorten(slices.Sorted(slices.Values(problems.Lines()))) {
 			d.ToDo = append(d.ToDo, r.finding(name+": "+problem, "that", hubFlags))
 		}
 	}
@@ -98,9 +89,9 @@ func uncheckedPushes(all []fetchedRepository) (lines []string) {
 	return lines
 }
 
-func shorten(lines []string, rest string) []string {
+func shorten(lines []string) []string {
 	if more := len(lines) - maxRefusals; more > 1 {
-		return append(lines[:maxRefusals], fmt.Sprintf("%d more %s; the plan of their policy lists them", more, rest))
+		return append(lines[:maxRefusals], fmt.Sprintf("%d more clusters have a problem; the plan of their policy lists them", more))
 	}
 	return lines
 }
@@ -111,37 +102,37 @@ func (r fetchedRepository) finding(message, cause, hubFlags string) Finding {
 	}}}, hubFlags)
 }
 
-// problems returns why the hub would refuse clusters of the repository, and the number of all its clusters.
-func (r fetchedRepository) problems(in *hubstate.State, clusters []*fleetv1.WorkloadCluster, declared map[string]model.Declaration) (all []string, total int) {
+// findings returns those about the clusters of the repository, with at most one refusal for each, and the number of those clusters.
+func (r fetchedRepository) findings(in *hubstate.State, clusters []*fleetv1.WorkloadCluster, declared map[string]model.Declaration) (all findings.List, total int) {
 	for _, wc := range clusters {
 		if at := declared[wc.Name]; at.Repository != nil && at.Repository.Name == r.Name {
 			total++
-			if err := r.check(in, wc, at); err != nil {
-				all = append(all, wc.Path()+": "+err.Error())
-			}
+			all = append(all, r.check(in, wc, at)...)
 		}
 	}
-	slices.Sort(all)
 	return all, total
 }
 
-func (r fetchedRepository) check(in *hubstate.State, wc *fleetv1.WorkloadCluster, at model.Declaration) error {
-	refusal, warning := model.ToolFindings(wc)
-	if r.warnings.Add(wc.Path(), warning); at.Problem != "" || refusal != "" {
-		return errors.New(cmp.Or(at.Problem, refusal))
+func (r fetchedRepository) check(in *hubstate.State, wc *fleetv1.WorkloadCluster, at model.Declaration) findings.List {
+	if at.Problem != "" {
+		return findings.Of(findings.CommitRefused, wc.Path(), at.Problem)
 	}
-	if !r.content.HasFiles() {
-		return nil
+	found := findings.OfTool(wc, nil)
+	if len(found.With(findings.Refusal)) > 0 || !r.content.HasFiles() {
+		return found
 	}
 	content, err := r.content.Scan(r.scanner, wc, at.Path)
+	if err == nil {
+		found = append(found, findings.Of(findings.DoubtfulMarkers, wc.Path(), content.Doubts...)...)
+		for _, line := range content.Unmarked {
+			found = append(found, findings.Of(findings.DoubtfulMarkers, wc.Path(), line.String())...)
+		}
+		err = checkMarkers(in, wc, content.Markers)
+	}
 	if err != nil {
-		return err
+		found = append(found, findings.Of(findings.CommitRefused, wc.Path(), err.Error())...)
 	}
-	r.warnings.Add(wc.Path(), content.Doubts...)
-	for _, line := range content.Unmarked {
-		r.warnings.Add(wc.Path(), line.String())
-	}
-	return checkMarkers(in, wc, content.Markers)
+	return found
 }
 
 func checkMarkers(in *hubstate.State, wc *fleetv1.WorkloadCluster, markers []commit.Marker) error {

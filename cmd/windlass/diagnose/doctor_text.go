@@ -9,6 +9,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -48,13 +49,8 @@ func (d Diagnosis) Text(w io.Writer) error {
 		say(f.Message, "")
 		b.WriteString(cmp.Or(f.Steps, term.Command("      ", f.Command)))
 	}
-	title("WARNINGS", len(d.Warnings)+len(d.Suggestions))
-	for _, text := range d.Warnings {
-		say(text, "")
-	}
-	for _, f := range d.Suggestions {
-		say(f.Message+":", f.Command)
-	}
+	title("FINDINGS", len(d.Findings))
+	b.WriteString(d.Findings.Text(findings.Style{Prefix: "  ", HubFlags: d.hubFlags}))
 	title("CLUSTERS THAT NO POLICY UPGRADES", len(d.NotUpgraded))
 	for _, c := range d.NotUpgraded {
 		const shown = 3

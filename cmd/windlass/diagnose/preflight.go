@@ -4,6 +4,7 @@
 package diagnose
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -14,11 +15,13 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/inventory"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 )
 
 // The code in preflight*.go runs checks on demand, through the hub or directly, and prints their results.
@@ -33,8 +36,8 @@ type CheckRun struct {
 
 	spec              fleetv1.CheckRunSpec
 	managementCluster string
-	// unread are the Findings about facts that are missing.
-	unread []fleetv1.Finding
+	// unread are the Findings about facts that are missing, and notes those that a correct fleet can have too.
+	unread, notes []fleetv1.Finding
 }
 
 // NewCheckRun returns a run without a result. spec names the check and its parameters.
@@ -46,39 +49,63 @@ func NewCheckRun(wc *fleetv1.WorkloadCluster, spec fleetv1.CheckRunSpec) *CheckR
 	}
 }
 
-// Readiness returns the runs that check whether a cluster is ready for an upgrade. budgets optionally names a Check whose
-// exemptions apply.
-func Readiness(wc *fleetv1.WorkloadCluster, spec fleetv1.CheckRunSpec, budgets string) (runs []*CheckRun) {
+// Readiness returns the runs that check whether a cluster is ready for an upgrade. The exemptions of its policy's Checks apply.
+func (f Fleet) Readiness(u next.Planned, spec fleetv1.CheckRunSpec) (runs []*CheckRun) {
 	for _, spec.Builtin = range []fleetv1.Builtin{fleetv1.BuiltinDisruptionBudgets, fleetv1.BuiltinWebhooks, fleetv1.BuiltinRemovedAPIs} {
-		run := NewCheckRun(wc, spec)
-		if budgets != "" && spec.Builtin == fleetv1.BuiltinDisruptionBudgets {
-			run.spec.Check, run.spec.Builtin = budgets, ""
-		}
-		runs = append(runs, run)
+		runs = append(runs, NewCheckRun(u.Cluster, spec))
+	}
+	if u.Upgrade == nil {
+		return runs
+	}
+	checks := model.NewChecks(nil, u.Policy.Spec.Checks, f.Checks, nil)
+	exempts := func(rule fleetv1.PolicyCheck) bool {
+		own := checks.Specs[rule.Name]
+		return own != nil && len(own.ExemptBudgets) > 0 && rule.AppliesTo(u.Upgrade.Spec.Wave)
+	}
+	if i := slices.IndexFunc(checks.Rules, exempts); i >= 0 {
+		runs[0].spec.Check = checks.Rules[i].Name
+		runs[0].spec.Builtin = ""
 	}
 	return runs
 }
 
-// Obstacles returns the result of the table of known obstacles, which needs no request.
-func Obstacles(wc *fleetv1.WorkloadCluster, u Upgrade) *CheckRun {
-	r := &CheckRun{Cluster: wc.Path(), Check: "KnownObstacles", Result: fleetv1.CheckPassed}
-	r.Findings, r.unread = u.Check()
-	if u.unpublished != nil {
-		r.Findings = append(r.Findings, *u.unpublished)
-		r.unread = append(r.unread, *u.unpublished)
+// Obstacles returns a run with the findings of the table for each cluster, which need no request. addOns is a note that is printed once.
+func (f Fleet) Obstacles(upgrades []next.Planned) (runs []*CheckRun, addOns string) {
+	byPath := map[string]*CheckRun{}
+	for _, u := range upgrades {
+		if path := u.Cluster.Path(); byPath[path] == nil {
+			byPath[path] = &CheckRun{Cluster: path, Check: "KnownObstacles", Result: fleetv1.CheckPassed}
+			runs = append(runs, byPath[path])
+		}
 	}
-	pinsWorkers := slices.ContainsFunc(u.Groups, func(g fleetv1.OwnerStatus) bool { return g.Settings.PinnedBy != "" })
-	isListed := pinsWorkers && u.ineligible.Reason == policy.ReasonVersionPinned
-	if needsFix(u.ineligible.Reason) && !isListed {
-		omitted := fleetv1.Finding{Object: "Cluster/" + u.Name, Problem: "is refused with " + u.ineligible.Reason + ": " + u.ineligible.Message}
-		r.Findings = slices.Insert(r.Findings, 0, omitted)
+	for _, found := range findings.Find(findings.Input{State: hubstate.New(f.Snapshot), Now: f.Now, Upgrades: upgrades}, findings.Preflight) {
+		if found.Rule == findings.AddOns {
+			addOns = max(addOns, found.Message) // The note for kubeadm includes the other.
+		} else {
+			byPath[found.Object].add(found, f.HubFlags)
+		}
 	}
-	if model.Obstacles(r.Findings).Certain() != "" {
+	return runs, addOns
+}
+
+func (r *CheckRun) add(found findings.Finding, hubFlags string) {
+	f := cmp.Or(found.Obstacle.Finding, fleetv1.Finding{Problem: found.Message})
+	f.Warning = found.Severity != findings.Refusal
+	for _, step := range found.Steps {
+		f.Fix = step.Command("", hubFlags)
+	}
+	r.Findings = append(r.Findings, f)
+	switch {
+	case !f.Warning:
 		r.Result = fleetv1.CheckFailed
-	} else if len(r.unread) > 0 {
-		r.Result = fleetv1.CheckUnknown
+	case found.Obstacle.Unread:
+		r.unread = append(r.unread, f)
+		if r.Result == fleetv1.CheckPassed {
+			r.Result = fleetv1.CheckUnknown
+		}
+	case found.Severity == findings.Note:
+		r.notes = append(r.notes, f)
 	}
-	return r
 }
 
 func (r *CheckRun) set(s fleetv1.CheckRunStatus) {

@@ -51,7 +51,13 @@ func (r PreflightReport) Text(out io.Writer) error {
 		}
 		line("  ", summary)
 		for _, f := range run.Findings {
-			line("    ", map[bool]string{true: "Warning: "}[f.Warning]+f.Object+" "+f.Problem)
+			label := ""
+			if slices.Contains(run.notes, f) || slices.Contains(run.unread, f) {
+				label = "Note: "
+			} else if f.Warning {
+				label = "Warning: "
+			}
+			line("    ", label+f.Object+" "+f.Problem)
 			if f.Fix != "" {
 				line("      ", "Fix: "+f.Fix)
 			}

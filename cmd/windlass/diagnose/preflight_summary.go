@@ -12,9 +12,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -26,10 +26,11 @@ type section int
 const (
 	stops section = iota
 	warns
+	notes
 	unchecked
 )
 
-var headings = [...]string{stops: "STOPS THE UPGRADE", warns: "WARNINGS", unchecked: "COULD NOT BE CHECKED"}
+var headings = [...]string{stops: "STOPS THE UPGRADE", warns: "WARNINGS", notes: "NOTES", unchecked: "COULD NOT BE CHECKED"}
 
 // entry is one finding of a summary.
 type entry struct {
@@ -46,13 +47,16 @@ func (e entry) withoutNames() entry {
 
 // entriesOf returns the findings of one cluster. Checks that have no result for the same cause share one.
 func entriesOf(runs []*CheckRun) (all []entry) {
-	var unknown findings.WarningsByText
+	var unknown term.Groups
 	for _, run := range runs {
 		for _, f := range run.Findings {
 			e := entry{stops, f.Object + " " + f.Problem, f.Fix}
-			if slices.Contains(run.unread, f) {
+			switch {
+			case slices.Contains(run.unread, f):
 				e.section = unchecked
-			} else if f.Warning {
+			case slices.Contains(run.notes, f):
+				e.section = notes
+			case f.Warning:
 				e.section = warns
 			}
 			all = append(all, e)
@@ -66,7 +70,7 @@ func entriesOf(runs []*CheckRun) (all []entry) {
 			all = append(all, entry{section: unchecked, problem: fmt.Sprintf("%s lists only its first %d findings", run.Check, fleetv1.MaxFindings)})
 		}
 	}
-	for _, line := range unknown.Lines() {
+	for _, line := range unknown.Lines(policy.JoinNames) {
 		all = append(all, entry{section: unchecked, problem: line})
 	}
 	return all

@@ -14,7 +14,6 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -70,19 +69,6 @@ func leastCritical(clusters []*fleetv1.WorkloadCluster) *fleetv1.WorkloadCluster
 	})
 }
 
-// withoutWorkloadAccess returns the management clusters whose registrations keep checks from reading some of the clusters, even after the
-// draft's register command.
-func withoutWorkloadAccess(objects *model.Snapshot) (names []string) {
-	members := count(objects.WorkloadClusters, memberOf)
-	for _, mc := range objects.ManagementClusters {
-		hasClusters := slices.ContainsFunc(members, func(m valueCount) bool { return m.name == mc.Name })
-		if hasClusters && !advice.GetsReadByDefault(mc) && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) {
-			names = append(names, mc.Name)
-		}
-	}
-	return names
-}
-
 func byLabel(label valueCount) string { return "selector: {matchLabels: {" + label.name + "}}" }
 
 func byName(clusters ...*fleetv1.WorkloadCluster) string {
@@ -91,10 +77,6 @@ func byName(clusters ...*fleetv1.WorkloadCluster) string {
 		paths[i] = wc.Path()
 	}
 	return "names: [" + strings.Join(paths, ", ") + "]"
-}
-
-func memberOf(wc *fleetv1.WorkloadCluster) map[string]int {
-	return map[string]int{wc.Spec.ManagementCluster: 1}
 }
 
 // kubeletsOf counts the machines of a cluster by version.

@@ -6,7 +6,8 @@ package draft
 import (
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
@@ -25,7 +26,16 @@ func (d draft) omits(wc *fleetv1.WorkloadCluster, objects *model.Snapshot) bool 
 	return d.ReplacesMachines() && wc.Status.DeclaredBy.UndoesWrites() && model.RepositoryOf(objects.Repositories, wc) == nil
 }
 
-// otherClients returns the comment about the other clients that declare the clusters of the drafted policies.
-func (r Request) otherClients(s findings.DeclaredSelection) string {
-	return findings.DeclarerText("# ", slices.Concat(s.Files(), s.Omission(), s.Roles(), s.Repositories(r.Namespace, r.HubFlags)))
+// withRepository returns the objects as they are once a ClusterRepository declares the clusters that the policies omit.
+func withRepository(s model.Snapshot) model.Snapshot {
+	repo := &fleetv1.ClusterRepository{Name: "(new)", Spec: fleetv1.ClusterRepositorySpec{Clusters: &metav1.LabelSelector{}}}
+	for _, p := range s.Policies {
+		for _, wc := range s.Series(p).Omitted() {
+			repo.Spec.ClusterNames = append(repo.Spec.ClusterNames, wc.Path())
+		}
+	}
+	if len(repo.Spec.ClusterNames) > 0 {
+		s.Repositories = model.With(s.Repositories, repo)
+	}
+	return s
 }

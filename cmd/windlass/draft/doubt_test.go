@@ -4,7 +4,6 @@
 package draft_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -98,12 +97,12 @@ func TestDoubtAboutOneClusterRelaxesNothingForTheOthers(t *testing.T) {
 					t.Errorf("policy %s is relaxed:\n%s", p.Name, result.YAML)
 				}
 			}
-			lines := slices.Clone(result.Risks)
+			lines := result.Findings.Lines()
 			for _, step := range result.Steps {
 				lines = append(lines, step.Command)
 			}
 			notes := strings.Join(lines, "\n")
-			namesCluster := strings.Contains(notes, "will not upgrade") || strings.Contains(notes, "annotate") || strings.Contains(notes, "afterTimeout")
+			namesCluster := strings.Contains(notes, "the upgrade waits") || strings.Contains(notes, "annotate") || strings.Contains(notes, "afterTimeout")
 			if !strings.Contains(notes, tc.note) {
 				t.Errorf("got the notes\n%s\nwant %q", notes, tc.note)
 			}
@@ -122,7 +121,7 @@ func TestADraftAsksForNoWorkloadAccessThatUpgradesInclude(t *testing.T) {
 	}{
 		"read-only":                        {registration: spec{Access: fleetv1.AccessReadOnly}},
 		"read-only with an agent":          {registration: spec{Access: fleetv1.AccessReadOnly, Engine: fleetv1.EngineAgent}, want: []string{"mgmt-eu"}},
-		"read-only with None":              {registration: spec{Access: fleetv1.AccessReadOnly, WorkloadAccess: fleetv1.WorkloadAccessNone}, want: []string{"mgmt-eu"}},
+		"read-only with None":              {registration: spec{Access: fleetv1.AccessReadOnly, WorkloadAccess: fleetv1.WorkloadAccessNone}},
 		"upgrades without workload access": {registration: spec{Access: fleetv1.AccessUpgrade}, want: []string{"mgmt-eu"}},
 		"upgrades with workload access":    {registration: spec{Access: fleetv1.AccessUpgrade, WorkloadAccess: fleetv1.WorkloadAccessRead}},
 	} {
@@ -133,7 +132,13 @@ func TestADraftAsksForNoWorkloadAccessThatUpgradesInclude(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(tc.want, result.WithoutWorkloadAccess); diff != "" {
+			var got []string
+			for _, f := range result.Findings {
+				if f.Rule == "NoWorkloadAccess" {
+					got = append(got, strings.TrimPrefix(f.Object, "management cluster "))
+				}
+			}
+			if diff := cmp.Diff(tc.want, got); diff != "" {
 				t.Errorf("management clusters (-want +got):\n%s", diff)
 			}
 		})

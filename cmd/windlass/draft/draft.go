@@ -24,6 +24,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -63,6 +64,11 @@ type draft struct {
 	Catalog string
 	// Canaries is the YAML of spec.canaries.
 	Canaries string
+	// EarlyWave has the clusters that go before the others, and EarlySoak is its soak. It is empty with the default waves.
+	EarlyWave []*fleetv1.WorkloadCluster
+	EarlySoak string
+	// AtOnce is maxConcurrency of each written wave.
+	AtOnce int
 	// Clusters is the YAML of Selection. If it is empty, all are selected.
 	Selection clusterSelection
 	Clusters  string
@@ -102,25 +108,6 @@ type Request struct {
 	calendarName string
 }
 
-// Result is a complete draft.
-type Result struct {
-	YAML string
-	// Warnings name the clusters that its policies omit or cannot upgrade.
-	Warnings []string
-	// Risks are paragraphs about the clusters that need a review.
-	Risks []string
-	// ClassChanges are comments with what each ClusterClass needs before a policy can change its node image.
-	ClassChanges []string
-	// OtherClients is a comment about the tools that declare its clusters, and what those clusters need.
-	OtherClients string
-	// Steps are needed besides applying it.
-	Steps []Step
-	// WithoutWorkloadAccess names the management clusters in whose clusters only nodes are checked.
-	WithoutWorkloadAccess []string
-
-	policies []written
-}
-
 // Step is a command with the reason for running it.
 type Step struct{ Reason, Command string }
 
@@ -140,17 +127,23 @@ func (r Request) Generate(objects *model.Snapshot, now time.Time) (Result, error
 		return Result{}, err
 	}
 	result.YAML += manifest
-	result.Warnings = append(result.Warnings, r.zoneWarnings(objects)...)
+	r.addZoneGaps(&result, objects)
 	result.ClassChanges = classChanges(objects.WorkloadClusters)
-	result.WithoutWorkloadAccess = withoutWorkloadAccess(objects)
 	drafted, err := input.Read(strings.NewReader(result.YAML), input.Stdin)
 	if err != nil {
 		return result, err
 	}
-	result.Risks = append(result.Risks, guessedCanaries(drafted.Policies, objects.WorkloadClusters)...)
-	selection := findings.SelectDeclared(input.Unregistered(*objects), drafted.Policies...)
-	result.OtherClients = r.otherClients(selection)
-	result.Steps = slices.Concat(r.registrations(selection.Declared()), result.Steps)
+	result.addGuessedCanaries(drafted.Policies, objects.WorkloadClusters)
+	applied := *objects
+	applied.Policies = drafted.Policies
+	applied.Catalogs = slices.Concat(objects.Catalogs, drafted.Catalogs)
+	in := findings.Input{State: hubstate.New(applied), Now: now, Chosen: drafted.Policies}
+	for _, p := range result.policies {
+		in.Upgrades = append(in.Upgrades, p.obstacles.upgrades...)
+	}
+	isShown := func(f findings.Finding) bool { return f.Severity == findings.Refusal || !f.Obstacle.Unread } // plan has the others.
+	result.Findings = append(result.Findings, findings.Find(in, findings.Draft).Where(isShown)...)
+	result.Steps = slices.Concat(r.registrations(withRepository(input.Unregistered(applied))), result.Steps)
 	return result, nil
 }
 
@@ -172,9 +165,6 @@ func policyFor(objects *model.Snapshot, provider capi.Provider, d *draft, now ti
 		choose = d.chooseCanaries
 	}
 	if err := choose(objects, provider, current, labels, now); err != nil {
-		if refused := refusedClasses(objects.WorkloadClusters); refused != "" {
-			return "", fmt.Errorf("%w\n%s", err, refused)
-		}
 		return "", err
 	}
 	d.Name = cmp.Or(name, d.Name)
@@ -186,7 +176,7 @@ func policyFor(objects *model.Snapshot, provider capi.Provider, d *draft, now ti
 				term.ForHub("windlass", flags)+" policy new <name> -n "+namespace)
 		})
 	}
-	if _, err := d.parse(); err != nil {
+	if err := d.orderWaves(objects); err != nil {
 		return "", err
 	}
 	d.record(objects)
@@ -283,4 +273,27 @@ func (d draft) plan(objects *model.Snapshot, now time.Time) ([]*fleetv1.Workload
 func includeWaiting(p *fleetv1.RolloutPolicy) {
 	p.Spec.Clusters.ContinuouslyApplied = fleetv1.ContinuouslyAppliedInclude
 	p.Spec.Upgrade = &fleetv1.PolicyUpgrade{SingleControlPlane: fleetv1.SingleControlPlaneAllow}
+}
+
+// Result is a complete draft.
+type Result struct {
+	YAML string
+	// Findings are about its guesses, and about the clusters that its policies omit or cannot upgrade.
+	Findings findings.List
+	// ClassChanges are comments with what each ClusterClass needs before a policy can change its node image.
+	ClassChanges []string
+	// Steps are needed besides applying it.
+	Steps []Step
+
+	policies []written
+}
+
+func (r *Result) add(rule findings.Rule, object string, messages ...string) {
+	r.Findings = append(r.Findings, findings.Of(rule, object, messages...)...)
+}
+
+func (r *Result) addForEach(rule findings.Rule, clusters []*fleetv1.WorkloadCluster, message string) {
+	for _, wc := range clusters {
+		r.add(rule, wc.Path(), message)
+	}
 }

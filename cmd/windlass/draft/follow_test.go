@@ -36,9 +36,9 @@ func TestWithoutLabelsTheNamesChooseTheCanary(t *testing.T) {
 	} {
 		t.Run(c.first+" and "+c.second, func(t *testing.T) {
 			result := followDraft(t, replaced(c.first, unlabeled), replaced(c.second, unlabeled))
-			got := []bool{strings.Contains(result.YAML, "/"+c.canary+"]"), strings.Contains(strings.Join(result.Risks, ""), "is a guess")}
+			got := []bool{strings.Contains(result.YAML, "/"+c.canary+"]"), strings.Contains(strings.Join(result.Findings.Lines(), ""), "is a guess")}
 			if diff := cmp.Diff([]bool{true, c.isGuess}, got); diff != "" {
-				t.Errorf("%q\n%s\n%s", result.Risks, result.YAML, diff)
+				t.Errorf("%q\n%s\n%s", result.Findings.Lines(), result.YAML, diff)
 			}
 		})
 	}

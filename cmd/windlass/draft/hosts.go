@@ -54,7 +54,7 @@ func (p written) fitnessFor(host *fleetv1.WorkloadCluster) fitness {
 		return cannotTry
 	case !slices.ContainsFunc(p.testers, getsSameVersion):
 		return triesLater
-	case slices.ContainsFunc(p.clusters, func(wc *fleetv1.WorkloadCluster) bool { return p.obstacles.stopped[wc] }):
+	case slices.ContainsFunc(p.clusters, func(wc *fleetv1.WorkloadCluster) bool { return p.obstacles.stopped[wc.Path()] }):
 		return triesWithFailures
 	}
 	return tries
@@ -90,8 +90,10 @@ func (p written) leaderOf(host *fleetv1.WorkloadCluster, all []written) (name st
 }
 
 // orderHosts returns the leaders by the name of their WorkloadCluster, and warnings about the hosts that go first or wait for a user.
-func orderHosts(all []written, objects *model.Snapshot) (leaders map[string]string, risks []string) {
-	var found findings.WarningsByText
+func orderHosts(all []written, objects *model.Snapshot) (leaders map[string]string, risks findings.List) {
+	warn := func(wc *fleetv1.WorkloadCluster, message string) {
+		risks = append(risks, findings.Of(findings.DraftGap, wc.Path(), message)...)
+	}
 	hosts := model.NewHosts(model.ByName(objects.ManagementClusters))
 	leaders = map[string]string{}
 	for _, p := range all {
@@ -104,16 +106,16 @@ func orderHosts(all []written, objects *model.Snapshot) (leaders map[string]stri
 			leaders[wc.Name] = leader
 			switch {
 			case f == cannotTry:
-				found.Add(wc.Path(), "it runs "+role+", and no other cluster can try its releases first. A bad one could stop the upgrades and the "+
+				warn(wc, "it runs "+role+", and no other cluster can try its releases first. A bad one could stop the upgrades and the "+
 					"repair of other clusters: add a test cluster with the same distribution, minor version and node image, and draft again")
 			case p.Following == nil:
-				found.Add(wc.Path(), "it runs "+role+", so policy "+p.Name+" is paused. Remove paused once policy "+leader+" has succeeded")
+				warn(wc, "it runs "+role+", so policy "+p.Name+" is paused. Remove paused once policy "+leader+" has succeeded")
 			case f < tries:
-				found.Add(wc.Path(), "it runs "+role+", so it waits for policy "+leader+", which verifies no release until it can upgrade its clusters")
+				warn(wc, "it runs "+role+", so it waits for policy "+leader+", which verifies no release until it can upgrade its clusters")
 			}
 		}
 	}
-	return leaders, found.Lines()
+	return leaders, risks
 }
 
 // withHostsLast moves the hosts that have a leader to stages that follow it. The new stages come after all others.

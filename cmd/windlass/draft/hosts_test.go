@@ -146,7 +146,7 @@ func TestADraftGuessesNothingInFavourOfAnUpgrade(t *testing.T) {
 			if diff := cmp.Diff(tc.want, order(t, result, tc.clusters)); diff != "" {
 				t.Errorf("policies (-want +got):\n%s", diff)
 			}
-			risks := strings.Join(result.Risks, "\n")
+			risks := strings.Join(result.Findings.Lines(), "\n")
 			namesCluster := strings.Contains(risks, "it runs ") || strings.Contains(risks, "will not upgrade")
 			if !strings.Contains(risks, tc.warning) || tc.warning == "" && namesCluster {
 				t.Errorf("got the warnings\n%s\nwant %q", risks, tc.warning)

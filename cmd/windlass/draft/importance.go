@@ -9,7 +9,13 @@ import (
 	"strings"
 	"unicode"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // The values of importance.
@@ -45,17 +51,38 @@ func importance(wc *fleetv1.WorkloadCluster) int {
 	return unmarked
 }
 
-// guessedCanaries warns of the canaries that nothing marks as less important than other clusters.
-func guessedCanaries(policies []*fleetv1.RolloutPolicy, clusters []*fleetv1.WorkloadCluster) []string {
+// addGuessedCanaries names the canaries that nothing marks as less important than other clusters.
+func (r *Result) addGuessedCanaries(policies []*fleetv1.RolloutPolicy, clusters []*fleetv1.WorkloadCluster) {
 	var names []string
 	for _, p := range policies {
 		names = append(names, p.Spec.Canaries.Names...)
 	}
-	guessed := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
-		return !slices.Contains(names, wc.Path()) || importance(wc) < unmarked
-	})
-	if len(guessed) == 0 || len(names) == len(clusters) {
-		return nil
+	for _, wc := range clusters {
+		if slices.Contains(names, wc.Path()) && importance(wc) >= unmarked && len(names) < len(clusters) {
+			r.add(findings.DraftGuess, wc.Path(), "the choice as a canary is a guess, since no label or name marks it as less important; review canaries.names")
+		}
 	}
-	return []string{paths(guessed) + ": the choice as a canary is a guess, since no label or name marks it as less important; review canaries.names"}
+}
+
+// orderWaves gives the clusters that seem to be for tests a wave of their own, if others seem to be production. In the default wave, they
+// would start together.
+func (d *draft) orderWaves(objects *model.Snapshot) error {
+	const maxNames = 400 // the limit of a wave
+	p, err := d.parse()
+	if err != nil || !slices.ContainsFunc(objects.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return importance(wc) == markedProduction }) {
+		return err
+	}
+	canaries, err := metav1.LabelSelectorAsSelector(p.Spec.Canaries.Selector)
+	if err != nil {
+		return err
+	}
+	for _, wc := range withoutHosts(objects.WorkloadClusters, objects) {
+		isCanary := slices.Contains(p.Spec.Canaries.Names, wc.Path()) || canaries.Matches(labels.Set(wc.Labels))
+		if importance(wc) < unmarked && !isCanary && d.canStart(wc) && !d.omits(wc, objects) && len(d.EarlyWave) < maxNames {
+			d.EarlyWave = append(d.EarlyWave, wc)
+		}
+	}
+	d.AtOnce = max(2, len(objects.WorkloadClusters)/10) // As in the default wave.
+	d.EarlySoak = text.Setting(p.Spec.CanarySoak(nil))
+	return nil
 }

@@ -4,9 +4,6 @@
 package draft
 
 import (
-	"slices"
-
-	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -40,23 +37,4 @@ func allowDowntime(clusters []*fleetv1.WorkloadCluster) (steps []Step) {
 		})
 	}
 	return steps
-}
-
-// refusedClasses describes the clusters that a draft does not upgrade in place because of their ClusterClass; empty if there are none.
-func refusedClasses(clusters []*fleetv1.WorkloadCluster) string {
-	refused := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
-		return !model.SupportsInPlace(wc) || wc.Status.ClusterClass == ""
-	})
-	if len(refused) == 0 {
-		return ""
-	}
-	return paths(refused) + ": a cluster with a ClusterClass is patched in place only with upgrade.managedTopology: Allow, " +
-		"which no draft sets (docs/platforms/canonical-kubernetes.md#clusterclasses)"
-}
-
-func inPlaceRisks(clusters []*fleetv1.WorkloadCluster) (warnings []string) {
-	if refused := refusedClasses(clusters); refused != "" {
-		warnings = append(warnings, refused)
-	}
-	return slices.Concat(warnings, findings.SnapFiles(clusters), findings.UnheldSnaps(clusters), findings.OtherChannels(clusters, "${minor}-classic/stable"))
 }

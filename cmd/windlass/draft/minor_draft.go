@@ -109,11 +109,7 @@ func (d *drafter) isFixed() bool { return !version.OnlyMinor(d.Version) }
 
 func (d *drafter) previous() string { return release.MinorName(release.MinorNumber(d.Version) - 1) }
 
-func (d *drafter) warn(message string) {
-	if !slices.Contains(d.result.Risks, message) {
-		d.result.Risks = append(d.result.Risks, message)
-	}
-}
+func (d *drafter) warn(message string) { d.result.add(findings.DraftGap, "", message) }
 
 func (d *drafter) addStep(reason, command string) {
 	d.result.Steps = append(d.result.Steps, Step{Reason: reason, Command: command})
@@ -128,7 +124,7 @@ func (d *drafter) whyNothing() string {
 	if len(d.followers("")) == 0 {
 		return why + ". Draft one with --follow, or a single upgrade with --version"
 	}
-	return strings.Join(append([]string{why}, d.result.Risks...), "; ")
+	return strings.Join(append([]string{why}, d.result.Findings.Lines()...), "; ")
 }
 
 func (d *drafter) earlierStep() string {

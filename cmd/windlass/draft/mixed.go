@@ -47,7 +47,7 @@ func (r Request) orderedPolicies(objects *model.Snapshot, now time.Time) (Result
 	}
 	leaders, risks := orderHosts(first.policies, objects)
 	result, err := r.policies(objects, leaders, now)
-	result.Risks = append(result.Risks, risks...)
+	result.Findings = append(result.Findings, risks...)
 	return result, err
 }
 
@@ -65,9 +65,8 @@ func (r Request) policies(objects *model.Snapshot, leaders map[string]string, no
 		return result, err
 	}
 	var result Result
-	var texts, warnings []string
+	var texts []string
 	var comments strings.Builder
-	var listed []*fleetv1.WorkloadCluster
 	var rejected error
 	for i, qualifier := range r.qualifiers(objects, groups, now) {
 		g := groups[i]
@@ -79,13 +78,14 @@ func (r Request) policies(objects *model.Snapshot, leaders map[string]string, no
 			texts = append(texts, text)
 			result.addNotes(d, g)
 			if g.selection.ByName {
-				listed = append(listed, g.clusters...)
+				result.addForEach(findings.DraftGap, g.clusters, "the draft lists it by name, so it does not select future clusters like it; give the "+
+					"Clusters of each policy their own value of one label, and draft again")
 			}
 		case qualifier == "":
 			return Result{}, err
 		default:
 			comments.WriteString(term.Wrap(term.DefaultWidth, "# ", "# ", term.Line(fmt.Sprintf("No policy for %s: %v", g.provider.Name+g.suffix, err))))
-			warnings = append(warnings, fmt.Sprintf("the draft has no policy for %s: %v", paths(g.clusters), err))
+			result.addForEach(findings.DraftGap, g.clusters, "the draft has no policy for it: "+err.Error())
 			rejected = cmp.Or(rejected, err)
 		}
 	}
@@ -93,21 +93,12 @@ func (r Request) policies(objects *model.Snapshot, leaders map[string]string, no
 		return Result{}, rejected
 	}
 	result.YAML = comments.String() + strings.Join(texts, "---\n")
-	result.Warnings = slices.Concat(result.Warnings, warnings, coverageWarnings(objects.WorkloadClusters, listed))
+	for _, wc := range objects.WorkloadClusters {
+		if wc.Status.ControlPlane == nil {
+			result.add(findings.DraftGap, wc.Path(), "the draft may not cover it, because the inventory has no control plane for it; draft again once it has one")
+		}
+	}
 	return result, nil
-}
-
-// coverageWarnings describes the clusters that the selectors of a draft may miss.
-func coverageWarnings(all, listed []*fleetv1.WorkloadCluster) (warnings []string) {
-	if len(listed) > 0 {
-		warnings = append(warnings, "the draft lists "+paths(listed)+" by name, so it does not select future clusters like them; give the "+
-			"Clusters of each policy their own value of one label, and draft again")
-	}
-	hasControlPlane := func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.ControlPlane != nil }
-	if unread := slices.DeleteFunc(slices.Clone(all), hasControlPlane); len(unread) > 0 {
-		warnings = append(warnings, "the draft may not cover "+paths(unread)+", for which the inventory has no control plane; draft again once it has one")
-	}
-	return warnings
 }
 
 // qualifiers returns the part that each group adds to the name of its policy. One group of each distribution has the name that it would

@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -43,7 +44,7 @@ func generate(t *testing.T, r draft.Request, clusters ...*fleetv1.WorkloadCluste
 	if err != nil {
 		t.Fatal(err)
 	}
-	return objects.Policies, result.Warnings
+	return objects.Policies, result.Findings.Where(func(f findings.Finding) bool { return f.Rule == findings.DraftGap }).Lines()
 }
 
 func TestAMixedFleetKeepsItsNameAndOmitsNoClusterInSilence(t *testing.T) {

@@ -11,7 +11,6 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
-	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
@@ -75,22 +74,21 @@ func commonSource(clusters []*fleetv1.WorkloadCluster) string {
 func (r *Result) addNotes(d *draft, g group) {
 	r.policies = append(r.policies, *d.group...)
 	for _, p := range *d.group {
-		r.Risks = append(r.Risks, p.obstacles.warnings...)
-		if p.Following != nil && len(p.Following.untried) > 0 {
-			r.Risks = append(r.Risks, paths(p.Following.untried)+": no cluster of policy "+p.Following.After+" runs its minor version, so each "+
+		r.addForEach(findings.DraftGuess, p.EarlyWave, "the draft has guessed from its name or labels that it goes before production; review waves")
+		if p.Following != nil {
+			r.addForEach(findings.DraftGap, p.Following.untried, "no cluster of policy "+p.Following.After+" runs its minor version, so each "+
 				"of its patches waits for afterTimeout. To have them tried there, add such a cluster")
 		}
 	}
 	r.Steps = append(r.Steps, allowDowntime(g.clusters)...)
 	if slices.ContainsFunc(g.clusters, model.SupportsInPlace) {
-		r.Risks = append(r.Risks, inPlaceRisks(g.clusters)...)
 		return
 	}
 	manual := d.Follow && sourceOf(g.provider, false) == ""
 	switch {
 	case len(d.Images.Values) > 0:
 		r.Steps = append(r.Steps, Step{"After kubectl apply, publish each node image for " + paths(g.clusters), d.catalogAdd()})
-		r.Warnings = append(r.Warnings, doubtsAboutImages(g.clusters)...)
+		r.addDoubtsAboutImages(g.clusters)
 	case d.Follow && d.OwnImages:
 		r.Steps = append(r.Steps, Step{"After kubectl apply, add each version once its node image exists for " + paths(g.clusters), d.catalogAdd()})
 	case manual:
@@ -100,19 +98,14 @@ func (r *Result) addNotes(d *draft, g group) {
 	}
 	for _, v := range d.Images.Values {
 		if len(v.Current) > 1 {
-			r.Warnings = append(r.Warnings, fmt.Sprintf("the value %s of catalog %s replaces different images (%s); to keep them apart, "+
+			r.add(findings.DraftGuess, "", fmt.Sprintf("the value %s of catalog %s replaces different images (%s); to keep them apart, "+
 				"run catalog add for each, with a label of its clusters such as -l region=eu", v.Name, d.Catalog, policy.JoinNames(v.Current)))
 		}
 	}
-	fixed := slices.DeleteFunc(slices.Clone(g.clusters), func(wc *fleetv1.WorkloadCluster) bool { return !hasFixedKubelet(wc) })
-	if len(fixed) > 0 {
-		r.Warnings = append(r.Warnings, "the draft alone does not patch "+paths(fixed)+": "+whyFixed(fixed[0])+" (docs/platforms/node-images.md#troubleshooting)")
-	}
 }
 
-// doubtsAboutImages warns of the clusters for which a draft asks for node images, although they may get their kubelet in another way.
-func doubtsAboutImages(clusters []*fleetv1.WorkloadCluster) []string {
-	var found findings.WarningsByText
+// addDoubtsAboutImages names the clusters for which a draft asks for node images, although they may get their kubelet in another way.
+func (r *Result) addDoubtsAboutImages(clusters []*fleetv1.WorkloadCluster) {
 	for _, wc := range clusters {
 		groups := model.NodeGroupsOf(wc, policy.ControlPlaneFirst)
 		i := slices.IndexFunc(groups, func(o fleetv1.OwnerStatus) bool {
@@ -120,64 +113,20 @@ func doubtsAboutImages(clusters []*fleetv1.WorkloadCluster) []string {
 			return image != "" && o.KubeletSource.Unless != "" && !findings.HasVersion(wc, image)
 		})
 		if i >= 0 && !hasFixedKubelet(wc) {
-			found.Add(wc.Path(), "each release needs a node image, unless "+groups[i].KubeletSource.Unless+", which Windlass cannot tell. If so, "+
+			r.add(findings.DraftGuess, wc.Path(), "each release needs a node image, unless "+groups[i].KubeletSource.Unless+", which Windlass cannot tell. If so, "+
 				"annotate the Cluster with "+fleetv1.KubeletSourceAnnotation+"=Download, and draft again")
 		}
 	}
-	return found.Lines()
 }
 
-func hasFixedKubelet(wc *fleetv1.WorkloadCluster) bool { return whyFixed(wc) != "" }
-
-// whyFixed describes the first node group whose kubelet no draft can change, with the fix; empty if there is none.
-func whyFixed(wc *fleetv1.WorkloadCluster) string {
-	for _, o := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
+// hasFixedKubelet reports whether a node group has its kubelet in a script or an image that no draft can change.
+func hasFixedKubelet(wc *fleetv1.WorkloadCluster) bool {
+	return slices.ContainsFunc(model.NodeGroupsOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool {
 		s := o.KubeletSource
 		if s == nil || s.FollowedVersion || findings.IsCopied(wc, o) {
-			continue
+			return false
 		}
-		place := strings.TrimPrefix(s.Field+" of "+cmp.Or(s.Object, o.Name), " of ")
-		var problem, fix string
-		switch {
-		case s.Type == fleetv1.KubeletScript:
-			problem = "the Kubernetes version is fixed in " + place
-			fix = scriptFix(wc.Status.ClusterClass)
-		case s.Type != fleetv1.KubeletTemplate, s.Variable != "", findings.KubeletSource(wc) == findings.FromScript:
-			continue
-		case listedVariable(wc) != "":
-			problem = "the node image seems to be in variable " + listedVariable(wc) + ", and the hub cannot set a value inside a list"
-			fix = "give it a variable of its own in ClusterClass " + wc.Status.ClusterClass + ", and draft again"
-		case wc.Status.ClusterClass != "":
-			problem = "ClusterClass " + wc.Status.ClusterClass + " fixes the node image in " + place
-			fix = "take it from a variable and draft again, or name a new class in target.clusterAPI.clusterClass"
-		case o.Kind == capi.MachinePoolKind:
-			problem = "the node image is fixed in " + place
-			fix = "the hub does not change the image of a MachinePool"
-		default:
-			problem = "the node image is fixed in " + place
-			fix = "name its field in target.clusterAPI.images"
-		}
-		if s.Unless != "" {
-			problem += ", unless " + s.Unless
-		}
-		return problem + "; " + fix
-	}
-	return ""
-}
-
-// listedVariable returns a variable inside a list that looks like a node image; empty if there is none.
-func listedVariable(wc *fleetv1.WorkloadCluster) string {
-	for _, v := range wc.Status.Variables {
-		if strings.Contains(v.Path, "[") {
-			return strings.ReplaceAll(v.Field(), ".[", "[")
-		}
-	}
-	return ""
-}
-
-func scriptFix(class string) string {
-	if class == "" {
-		return "let the hub commit it to Git with a marker, or change it together with the version yourself"
-	}
-	return "add a patch to ClusterClass " + class + " that takes it from builtin.controlPlane.version and builtin.machineDeployment.version"
+		isInTemplate := s.Type == fleetv1.KubeletTemplate && s.Variable == "" && findings.KubeletSource(wc) != findings.FromScript
+		return s.Type == fleetv1.KubeletScript || isInTemplate
+	})
 }

@@ -109,17 +109,15 @@ func parseDays(input string) (field string, ok bool) {
 	return strings.Join(slices.Compact(days), ","), true
 }
 
-// zoneWarnings names the clusters for which the requested calendar would be closed.
-func (r Request) zoneWarnings(objects *model.Snapshot) []string {
+// addZoneGaps names the clusters for which the requested calendar would be closed.
+func (r Request) addZoneGaps(result *Result, objects *model.Snapshot) {
 	members := model.ByName(objects.ManagementClusters)
-	without := slices.DeleteFunc(slices.Clone(objects.WorkloadClusters), func(wc *fleetv1.WorkloadCluster) bool {
-		return model.Zone(wc, members[wc.Spec.ManagementCluster]) != ""
-	})
-	if !strings.EqualFold(r.Zone, ownZones) || len(without) == 0 {
-		return nil
+	for _, wc := range objects.WorkloadClusters {
+		if strings.EqualFold(r.Zone, ownZones) && model.Zone(wc, members[wc.Spec.ManagementCluster]) == "" {
+			result.add(findings.DraftGap, wc.Path(), "the calendar is closed for it until the Cluster or its ManagementCluster has an annotation such as "+
+				fleetv1.TimeZoneAnnotation+"=Europe/Berlin")
+		}
 	}
-	return []string{fmt.Sprintf("the calendar is closed for %s until the Cluster or its ManagementCluster has an annotation such as %s=Europe/Berlin",
-		paths(without), fleetv1.TimeZoneAnnotation)}
 }
 
 const anyTime = "anyTime: true"

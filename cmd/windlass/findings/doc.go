@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package findings finds what users should know about a fleet before an upgrade: its node images, snaps, repositories and other
-// clients, and what the next release would do. Several commands and the dashboard print the same findings. It writes nothing,
-// neither to a cluster nor to Git.
+// Package findings has the table of what can go wrong with an upgrade. Commands choose its rows and print them, and word none. It also
+// describes the node images and repositories of a fleet. It writes nothing, neither to a cluster nor to Git.
 //
-// The prefix of a file names its subject. Start with next_release.go.
+// Start with table.go. To add a finding, add a row there with its function in one of the files rows_*.go, and a case in test/findings.
+// If the hub has to refuse a cluster for it, add the row to fleet/cluster/obstacle instead, which this table includes.
 package findings

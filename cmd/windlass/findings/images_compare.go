@@ -13,6 +13,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -68,7 +69,7 @@ func inNamespace(o metav1.Object, namespace string) bool {
 
 // targetOf returns the target that a policy has for the current version of a cluster.
 func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, outlook model.Outlook, inGit bool) (fleetv1.Target, bool) {
-	own, v := p.Spec.Target, ClusterVersion(wc)
+	own, v := p.Spec.Target, next.ClusterVersion(wc)
 	hasVersion := own.Follow != nil || own.Version == v || slices.Contains(own.Versions, v)
 	if v == "" || !hasVersion {
 		return fleetv1.Target{}, false
@@ -192,7 +193,7 @@ func defaultImages(s model.Snapshot) (all []defaultImage) {
 
 // byCatalog compares a cluster with the defaultValue of each catalog. It is up to date if it has one of them.
 func byCatalog(wc *fleetv1.WorkloadCluster, catalogs []defaultImage) ImageStatus {
-	current, v := currentImages(wc), ClusterVersion(wc)
+	current, v := currentImages(wc), next.ClusterVersion(wc)
 	has := func(value string) bool {
 		return slices.ContainsFunc(current, func(image string) bool { return contains(image, value) })
 	}

@@ -4,7 +4,6 @@
 package findings
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -134,20 +133,24 @@ func takesValue(wc *fleetv1.WorkloadCluster, t fleetv1.Target, name string) bool
 	return slices.Contains(needed, name)
 }
 
-// Unreached describes the entries of a catalog that are probably mistakes, since they apply to no cluster, omit staging or block
-// nothing. Past and future releases are not compared with the clusters.
-func Unreached(c *fleetv1.VersionCatalog, o *model.Snapshot) (warnings []string) {
-	withValues := filter(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return len(v.Values) > 0 || len(v.BlockedValues) > 0 })
-	if len(withValues) == 0 {
-		return nil
-	}
-	u := ImageUsageOf(c, o)
-	for _, v := range withValues {
-		for _, finding := range append(u.unmatchedBlocks(v, o.In(c.Namespace).Rollouts), u.unreached(v.Version)...) {
-			warnings = append(warnings, "VersionCatalog "+c.Name+", "+v.Version+": "+finding)
+// unreachedValues describes the entries of the policies' catalogs that are probably mistakes. Past and future releases are not compared
+// with the clusters.
+func unreachedValues(in *Input) (all List) {
+	for _, c := range in.Catalogs {
+		isUsed := slices.ContainsFunc(in.Chosen, func(p *fleetv1.RolloutPolicy) bool {
+			return p.Spec.Target.Catalog() == c.Name && inNamespace(p, c.Namespace)
+		})
+		withValues := filter(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return len(v.Values) > 0 || len(v.BlockedValues) > 0 })
+		if len(withValues) == 0 || !isUsed {
+			continue
+		}
+		u := ImageUsageOf(c, &in.Snapshot)
+		for _, v := range withValues {
+			messages := append(u.unmatchedBlocks(v, in.In(c.Namespace).Rollouts), u.unreached(v.Version)...)
+			all = append(all, about("VersionCatalog "+c.Name+", "+v.Version, messages...)...)
 		}
 	}
-	return warnings
+	return all
 }
 
 func (u ImageUsage) unreached(release string) []string {
@@ -177,25 +180,12 @@ func (u ImageUsage) Refusal(release string) string {
 		target := p.Spec.Target.ForVersion(release).WithValues(u.catalog.ValuesOf(release))
 		series := u.objects.Series(p)
 		for _, wc := range u.selected[p] {
-			if err := checkValues(target, series.WithPublishedImages(wc, target)); err != nil && u.installs(p, release, wc) {
+			if err := next.CheckValues(target, series.WithPublishedImages(wc, target)); err != nil && u.installs(p, release, wc) {
 				return fmt.Sprintf("the hub would refuse to upgrade %s, because %v", wc.Path(), err)
 			}
 		}
 	}
 	return ""
-}
-
-// checkValues returns why the hub would not write the values of a target to a cluster, such as a name to an integer.
-func checkValues(t fleetv1.Target, wc *fleetv1.WorkloadCluster) error {
-	if filled, missing := model.ClusterTarget(t, wc); len(missing) == 0 {
-		if _, err := model.ImageChanges(filled.ClusterAPI, wc); err != nil && !errors.Is(err, nodeimage.ErrUnread) {
-			return err
-		}
-		if err := checkPlainNames(filled.ClusterAPI, wc); err != nil {
-			return err
-		}
-	}
-	return model.CheckVariableTypes(wc, model.VariableChanges(t, wc))
 }
 
 type clusterSet map[*fleetv1.WorkloadCluster]bool

@@ -54,14 +54,17 @@ func (u ImageUsage) unmatchedBlocks(listed fleetv1.ListedVersion, rollouts []*fl
 	return findings
 }
 
-// UnmatchedEntries describes the images and variables of a policy whose pool or kind no cluster of its namespace has. Clusters that it
+// unmatchedEntries describes the images and variables of a policy whose pool or kind no cluster of its namespace has. Clusters that it
 // does not select count too, because staging and production often have the same entries.
-func UnmatchedEntries(p *fleetv1.RolloutPolicy, o *model.Snapshot) (warnings []string) {
-	t := p.Spec.Target.ClusterAPI
-	clusters := filter(o.In(p.Namespace).WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.ControlPlane != nil })
+func unmatchedEntries(_ *Input, s model.Series) (warnings []string) {
+	if isMinorUpgrade(s.Policy) { // It has the entries of its patch policies.
+		return nil
+	}
+	t := s.Policy.Spec.Target.ClusterAPI
+	clusters := filter(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.ControlPlane != nil })
 	add := func(list string, index int, why string) {
 		if why != "" && len(clusters) > 0 {
-			warnings = append(warnings, fmt.Sprintf("RolloutPolicy %s: target.clusterAPI.%s[%d] has no effect: %s", p.Name, list, index, why))
+			warnings = append(warnings, fmt.Sprintf("target.clusterAPI.%s[%d] has no effect: %s", list, index, why))
 		}
 	}
 	for i, image := range t.ImageList() {

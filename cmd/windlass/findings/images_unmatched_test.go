@@ -11,6 +11,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
 func decode[T fleetv1.WorkloadCluster | fleetv1.RolloutPolicy | fleetv1.VersionCatalog | fleetv1.Rollout](t *testing.T, text string) *T {
@@ -76,7 +77,8 @@ func TestEntriesOfACatalogWithoutTheirEffect(t *testing.T) {
 			if tc.want != "" {
 				want = []string{prefix + tc.want}
 			}
-			if diff := cmp.Diff(want, Unreached(c, o)); diff != "" {
+			o.Catalogs = []*fleetv1.VersionCatalog{c}
+			if diff := cmp.Diff(want, unreachedValues(&Input{State: hubstate.New(*o), Chosen: o.Policies}).Lines()); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
@@ -95,9 +97,9 @@ func TestEntriesOfAPolicyThatMatchNothing(t *testing.T) {
 		p := decode[fleetv1.RolloutPolicy](t, "{metadata: {name: a}, spec: {target: {clusterAPI: {"+entries+"}}}}")
 		var want []string
 		if problem != "" {
-			want = []string{"RolloutPolicy a: target.clusterAPI." + problem + "; correct or remove the entry"}
+			want = []string{"target.clusterAPI." + problem + "; correct or remove the entry"}
 		}
-		if diff := cmp.Diff(want, UnmatchedEntries(p, stagedFleet(t))); diff != "" {
+		if diff := cmp.Diff(want, unmatchedEntries(nil, stagedFleet(t).Series(p))); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", entries, diff)
 		}
 	}

@@ -5,7 +5,6 @@ package findings
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -14,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
@@ -59,8 +59,8 @@ func ImageCandidates(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 	})
 }
 
-// HiddenVariables returns the variables that the inventory lists as a possible node image without showing any of their values.
-func HiddenVariables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
+// hiddenVariables returns the variables that the inventory lists as a possible node image without showing any of their values.
+func hiddenVariables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 	shown := slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool { return v.Value == "" })
 	explained := len(explainedImages(wc)) > 0
 	return slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool {
@@ -69,17 +69,9 @@ func HiddenVariables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 	})
 }
 
-// ClusterVersion returns the version that the control plane of a cluster specifies, or else that of its oldest kubelet.
-func ClusterVersion(wc *fleetv1.WorkloadCluster) string {
-	if cp := wc.Status.ControlPlane; cp != nil && cp.Version != "" {
-		return cp.Version
-	}
-	return model.OldestKubelet(wc)
-}
-
 // HasVersion reports whether a value contains the version number of a cluster.
 func HasVersion(wc *fleetv1.WorkloadCluster, value string) bool {
-	number, _, _ := strings.Cut(strings.TrimPrefix(ClusterVersion(wc), "v"), "+")
+	number, _, _ := strings.Cut(strings.TrimPrefix(next.ClusterVersion(wc), "v"), "+")
 	return contains(value, number)
 }
 
@@ -154,16 +146,4 @@ func withChanges(variables []fleetv1.ClusterVariable, changes []fleetv1.Variable
 		}
 	}
 	return variables
-}
-
-// checkPlainNames returns an error if a variable would get a name that only a copied machine template can take.
-func checkPlainNames(filled *fleetv1.ClusterAPITarget, wc *fleetv1.WorkloadCluster) error {
-	for _, v := range filled.VariableList() {
-		name := strings.ReplaceAll(v.Value, "${pool}", fleetv1.DefaultPool)
-		if wc.Status.ClusterClass != "" && fleetv1.IsImageName(name) && !fleetv1.IsPlainName(name) {
-			return fmt.Errorf("variable %s would be %q, which a ClusterClass may pass to a shell; use only ASCII letters, digits and -._:/@+",
-				v.Label(), v.Value)
-		}
-	}
-	return nil
 }

@@ -8,6 +8,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -23,7 +24,7 @@ func (u ImageUsage) CurrentImages(release, value string) (all []RunningImage) {
 				continue
 			}
 			for _, c := range model.VariableChanges(target, wc) {
-				if running := (RunningImage{c.From, ClusterVersion(wc)}); c.To == value && !slices.Contains(all, running) {
+				if running := (RunningImage{c.From, next.ClusterVersion(wc)}); c.To == value && !slices.Contains(all, running) {
 					all = append(all, running)
 				}
 			}

@@ -11,6 +11,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -95,7 +96,7 @@ func (n *ImageTarget) addVariables(clusters []*fleetv1.WorkloadCluster) {
 			if f, found := companionWith(wc, v.Value); found {
 				companions[v.VariableRef] = CompanionValue(f)
 			}
-			current[v.VariableRef] = append(current[v.VariableRef], currentImage{v.Value, ClusterVersion(wc)})
+			current[v.VariableRef] = append(current[v.VariableRef], currentImage{v.Value, next.ClusterVersion(wc)})
 			general := v
 			general.Pool = ""
 			if v.Pool == "" || !slices.Contains(wc.Status.Variables, general) {

@@ -14,8 +14,6 @@ import (
 
 // A machine that installs its snap from a file may have no store. Advice to set a channel would leave it without any snap.
 
-const storeSection = "docs/platforms/canonical-kubernetes.md#store-proxies-and-air-gapped-nodes"
-
 // InstallsFile reports whether the new machines of any node group install their snap from a file.
 func InstallsFile(wc *fleetv1.WorkloadCluster) bool {
 	return slices.ContainsFunc(model.NodeGroupsOf(wc, policy.ControlPlaneFirst), installsFile)
@@ -23,18 +21,6 @@ func InstallsFile(wc *fleetv1.WorkloadCluster) bool {
 
 func installsFile(group fleetv1.OwnerStatus) bool {
 	return group.Snap != nil && parse(group.Snap.Installs).Option == protocol.LocalPath
-}
-
-// SnapFiles warns of the clusters that install a file, for a draft that takes its releases from the store.
-func SnapFiles(clusters []*fleetv1.WorkloadCluster) []string {
-	var found WarningsByText
-	for _, wc := range clusters {
-		if InstallsFile(wc) {
-			found.Add(wc.Path(), "its machines install the snap from a file, but the draft uses the public snap store. If they cannot reach "+
-				"a store, name each new file in target.localPath instead ("+storeSection+")")
-		}
-	}
-	return found.Lines()
 }
 
 // file returns the path of the release; empty if it comes from a store.

@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// SnapCluster is a workload cluster with the facts that decide who updates its templates.
-type SnapCluster struct {
+// snapCluster is a workload cluster with the facts that decide who updates its templates.
+type snapCluster struct {
 	*fleetv1.WorkloadCluster
 	// Registration may be nil.
 	Registration *fleetv1.ManagementCluster
@@ -31,8 +31,8 @@ type snapRelease struct {
 	revisions       []string
 }
 
-// AfterUpgrade describes the new machines that would not install the target of a planned upgrade.
-func (c SnapCluster) AfterUpgrade(cu *fleetv1.ClusterUpgrade) []string {
+// afterUpgrade describes the new machines that would not install the target of a planned upgrade.
+func (c snapCluster) afterUpgrade(cu *fleetv1.ClusterUpgrade) []string {
 	return c.newMachines("after this upgrade, %s. Edit the templates only after the upgrade", func(group fleetv1.OwnerStatus) snapRelease {
 		i := slices.IndexFunc(cu.Spec.Owners, func(o fleetv1.UpgradeOwner) bool { return o.Kind == group.Kind && o.Name == group.Name })
 		if i < 0 || c.hubSetsTemplate(cu.Spec.Owners[i]) {
@@ -49,8 +49,8 @@ func (c SnapCluster) AfterUpgrade(cu *fleetv1.ClusterUpgrade) []string {
 	})
 }
 
-// Now describes the new machines that would not install what the cluster runs.
-func (c SnapCluster) Now() []string {
+// now describes the new machines that would not install what the cluster runs.
+func (c snapCluster) now() []string {
 	return c.newMachines("%s", func(group fleetv1.OwnerStatus) snapRelease {
 		// All machines of a pool may already have been replaced, so the version is that of the control plane.
 		r := snapRelease{version: c.version()}
@@ -68,56 +68,20 @@ func (c SnapCluster) Now() []string {
 	})
 }
 
-// OtherChannels warns of the clusters whose new machines do not install from a policy's channel, which may contain ${minor}.
-func OtherChannels(clusters []*fleetv1.WorkloadCluster, channel string) []string {
-	var found WarningsByText
-	for _, wc := range clusters {
-		c := SnapCluster{WorkloadCluster: wc}
-		r := snapRelease{version: c.version()}
-		r.target = "channel=" + strings.ReplaceAll(channel, "${minor}", strings.TrimPrefix(version.MinorOf(r.version), "v"))
-		found.Add(wc.Path(), c.newMachines("%s", func(group fleetv1.OwnerStatus) snapRelease {
-			if installs := parse(group.Snap.Installs); installs.Option == protocol.Channel && r.hasOtherRisk(installs.Value) {
-				return r
-			}
-			return snapRelease{}
-		})...)
-	}
-	return found.Lines()
-}
-
-// NewerPatch warns if the channel of a new control plane machine has a later patch than the cluster.
-func (c SnapCluster) NewerPatch(catalogs []*fleetv1.VersionCatalog) string {
-	cp, runs := c.Status.ControlPlane, c.version()
-	if runs == "" || cp.Snap == nil || cp.Snap.Installs != "channel="+stableChannel(runs) {
-		return ""
-	}
-	newer := func(v fleetv1.SeenVersion) bool {
-		return v.Offered && version.Fits(v.Version, runs) && version.Newer(v.Version, runs)
-	}
-	for _, catalog := range catalogs {
-		if catalog.Namespace != c.Namespace || catalog.Spec.Source != fleetv1.SourceSnap {
-			continue
+// onOtherChannel describes the new machines that do not install from a policy's channel, which may contain ${minor}.
+func (c snapCluster) onOtherChannel(channel string) []string {
+	r := snapRelease{version: c.version()}
+	r.target = "channel=" + strings.ReplaceAll(channel, "${minor}", strings.TrimPrefix(version.MinorOf(r.version), "v"))
+	return c.newMachines("%s", func(group fleetv1.OwnerStatus) snapRelease {
+		if installs := parse(group.Snap.Installs); installs.Option == protocol.Channel && r.hasOtherRisk(installs.Value) {
+			return r
 		}
-		if i := slices.IndexFunc(catalog.Status.Versions, newer); i >= 0 {
-			v := catalog.Status.Versions[i]
-			return "a replacement control plane machine would install " + v.Version + " from its channel, and k8sd refuses it until the " +
-				"cluster has that patch. Upgrade the cluster before you replace or add one" + guide
-		}
-	}
-	return ""
-}
-
-// RefusedMachine warns that a forecast may be too pessimistic. Only the upgrade finds out why a machine has no Node.
-func (c SnapCluster) RefusedMachine() string {
-	if !model.HasUnjoinedControlPlane(c.WorkloadCluster) {
-		return ""
-	}
-	return "a control plane machine has no Node, so this plan treats the cluster as unhealthy. If k8sd has refused that machine, the hub starts " +
-		"the upgrade anyway. With fewer than 3 joined machines, its Cluster needs the annotation " + fleetv1.AllowSingleControlPlaneAnnotation + "=true" + guide
+		return snapRelease{}
+	})
 }
 
 // version returns the newest kubelet of the control plane, or an empty string.
-func (c SnapCluster) version() (newest string) {
+func (c snapCluster) version() (newest string) {
 	if cp := c.Status.ControlPlane; cp != nil {
 		for _, kubelet := range cp.ByKubelet {
 			if version.Newer(kubelet.Name, newest) {
@@ -129,7 +93,7 @@ func (c SnapCluster) version() (newest string) {
 }
 
 // newMachines returns each warning once, in a layout for fmt. None names an object, so that clusters share them.
-func (c SnapCluster) newMachines(layout string, releaseOf func(fleetv1.OwnerStatus) snapRelease) (found []string) {
+func (c snapCluster) newMachines(layout string, releaseOf func(fleetv1.OwnerStatus) snapRelease) (found []string) {
 	add := func(group *fleetv1.OwnerStatus, describe func(fleetv1.OwnerStatus, snapRelease) string) {
 		if group == nil || group.Snap == nil {
 			return
@@ -174,7 +138,7 @@ func controlPlaneWarning(cp fleetv1.OwnerStatus, r snapRelease) string {
 	return ""
 }
 
-func (c SnapCluster) workerWarning(pool fleetv1.OwnerStatus, r snapRelease) string {
+func (c snapCluster) workerWarning(pool fleetv1.OwnerStatus, r snapRelease) string {
 	if !r.differsFrom(pool) {
 		return ""
 	}
@@ -195,15 +159,15 @@ func (c SnapCluster) workerWarning(pool fleetv1.OwnerStatus, r snapRelease) stri
 	return text
 }
 
-func (c SnapCluster) maySetRelease() bool {
+func (c snapCluster) maySetRelease() bool {
 	return c.Registration != nil && c.Registration.Spec.SetWorkerRelease
 }
 
-func (c SnapCluster) templatesAreManaged() bool {
+func (c snapCluster) templatesAreManaged() bool {
 	return c.Declared || c.Status.ClusterClass != "" || c.Status.GitOpsManager != "" || c.Status.GitOps != nil
 }
 
-func (c SnapCluster) hubSetsTemplate(o fleetv1.UpgradeOwner) bool {
+func (c snapCluster) hubSetsTemplate(o fleetv1.UpgradeOwner) bool {
 	return o.Role == fleetv1.RoleWorkers && parse(o.Target).Option == protocol.Channel && c.maySetRelease() && !c.templatesAreManaged()
 }
 

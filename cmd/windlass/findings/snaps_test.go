@@ -1,19 +1,18 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package findings_test
+package findings
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// cluster was created with v1.33.4, and runs revision 4200 of v1.34.2. It has two equal pools.
-func cluster(controlPlane, workers fleetv1.SnapStatus) *fleetv1.WorkloadCluster {
+// withSnaps returns a cluster that was created with v1.33.4, and runs revision 4200 of v1.34.2. It has two equal pools.
+func withSnaps(controlPlane, workers fleetv1.SnapStatus) *fleetv1.WorkloadCluster {
 	group := func(s fleetv1.SnapStatus) fleetv1.OwnerStatus {
 		s.Revisions = []fleetv1.RevisionCount{{Revision: "4200"}, {}}
 		return fleetv1.OwnerStatus{Version: "v1.33.4", Snap: &s, ByKubelet: []fleetv1.VersionCount{{Name: "unknown"}, {Name: "v1.34.2"}}}
@@ -42,10 +41,14 @@ func TestUnheldNamesOnlyTheMissingEditsOnceForAllClusters(t *testing.T) {
 	} {
 		t.Run(fmt.Sprint(holds), func(t *testing.T) {
 			clusters := []*fleetv1.WorkloadCluster{{}}
-			for range 500 {
-				clusters = append(clusters, cluster(fleetv1.SnapStatus{Hold: holds[0]}, fleetv1.SnapStatus{Hold: holds[1]}))
+			for i := range 500 {
+				wc := withSnaps(fleetv1.SnapStatus{Hold: holds[0]}, fleetv1.SnapStatus{Hold: holds[1]})
+				wc.Spec.Cluster.Name = fmt.Sprint(i)
+				clusters = append(clusters, wc)
 			}
-			wantOne(t, findings.UnheldSnaps(clusters), want)
+			p := &fleetv1.RolloutPolicy{}
+			in := &Input{selected: map[*fleetv1.RolloutPolicy][]*fleetv1.WorkloadCluster{p: clusters}}
+			wantOne(t, unheldSnaps(in, p).Lines(), want)
 		})
 	}
 }
@@ -69,8 +72,8 @@ func TestTheFixForNewMachinesDependsOnTheSourceOfTheirSnap(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := fleetv1.SnapStatus{Source: tc.source, Installs: tc.installs}
-			wantOne(t, findings.SnapCluster{WorkloadCluster: cluster(s, fleetv1.SnapStatus{})}.Now(), tc.controlPlane)
-			wantOne(t, findings.SnapCluster{WorkloadCluster: cluster(fleetv1.SnapStatus{}, s)}.Now(), tc.workers)
+			wantOne(t, snapCluster{WorkloadCluster: withSnaps(s, fleetv1.SnapStatus{})}.now(), tc.controlPlane)
+			wantOne(t, snapCluster{WorkloadCluster: withSnaps(fleetv1.SnapStatus{}, s)}.now(), tc.workers)
 		})
 	}
 }
@@ -87,8 +90,8 @@ func TestMachinesWithoutAStoreKeepAFile(t *testing.T) {
 			cu := &fleetv1.ClusterUpgrade{}
 			cu.Spec.Owners = []fleetv1.UpgradeOwner{{Target: tc.target, Version: "v1.34.4"}}
 			s := fleetv1.SnapStatus{Source: fleetv1.SnapFromConfig, Installs: tc.installs}
-			wantOne(t, findings.SnapCluster{WorkloadCluster: cluster(s, fleetv1.SnapStatus{})}.AfterUpgrade(cu), tc.controlPlane)
-			wantOne(t, findings.SnapCluster{WorkloadCluster: cluster(fleetv1.SnapStatus{}, s)}.AfterUpgrade(cu), tc.workers)
+			wantOne(t, snapCluster{WorkloadCluster: withSnaps(s, fleetv1.SnapStatus{})}.afterUpgrade(cu), tc.controlPlane)
+			wantOne(t, snapCluster{WorkloadCluster: withSnaps(fleetv1.SnapStatus{}, s)}.afterUpgrade(cu), tc.workers)
 		})
 	}
 }
@@ -96,13 +99,13 @@ func TestMachinesWithoutAStoreKeepAFile(t *testing.T) {
 func TestTheRegistrationDoesNotHelpWorkersThatGitDeclares(t *testing.T) {
 	cu := &fleetv1.ClusterUpgrade{}
 	cu.Spec.Owners = []fleetv1.UpgradeOwner{{Role: fleetv1.RoleWorkers, Target: "channel=1.35-classic/stable", Version: "v1.35"}}
-	c := findings.SnapCluster{
-		WorkloadCluster: cluster(fleetv1.SnapStatus{}, fleetv1.SnapStatus{Installs: "channel=1.34-classic/stable"}),
+	c := snapCluster{
+		WorkloadCluster: withSnaps(fleetv1.SnapStatus{}, fleetv1.SnapStatus{Installs: "channel=1.34-classic/stable"}),
 		Registration:    &fleetv1.ManagementCluster{Spec: fleetv1.ManagementClusterSpec{SetWorkerRelease: true}},
 	}
-	wantOne(t, c.AfterUpgrade(cu), "")
+	wantOne(t, c.afterUpgrade(cu), "")
 	c.Declared = true
-	wantOne(t, c.AfterUpgrade(cu), "does not change templates that Git")
+	wantOne(t, c.afterUpgrade(cu), "does not change templates that Git")
 }
 
 func TestNewMachinesOfAnotherChannelAreNamed(t *testing.T) {
@@ -112,8 +115,8 @@ func TestNewMachinesOfAnotherChannelAreNamed(t *testing.T) {
 		"channel=1.34-classic/edge":   "would install channel=1.34-classic/edge, although the cluster is upgraded from 1.34-classic/stable",
 	} {
 		t.Run(installs, func(t *testing.T) {
-			wc := cluster(fleetv1.SnapStatus{Source: fleetv1.SnapFromConfig, Installs: installs}, fleetv1.SnapStatus{})
-			wantOne(t, findings.OtherChannels([]*fleetv1.WorkloadCluster{wc}, "${minor}-classic/stable"), want)
+			wc := withSnaps(fleetv1.SnapStatus{Source: fleetv1.SnapFromConfig, Installs: installs}, fleetv1.SnapStatus{})
+			wantOne(t, snapCluster{WorkloadCluster: wc}.onOtherChannel("${minor}-classic/stable"), want)
 		})
 	}
 }

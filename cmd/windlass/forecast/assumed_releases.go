@@ -16,6 +16,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -86,15 +87,15 @@ func nextPatches(clusters []*fleetv1.WorkloadCluster, source fleetv1.VersionSour
 	byMinor := map[string]string{}
 	for _, wc := range clusters {
 		runs := model.OldestKubelet(wc)
-		next := findings.NextPatch(runs)
-		if next == "" {
+		patch := next.Patch(runs)
+		if patch == "" {
 			continue
 		}
-		if number, _, _ := strings.Cut(next, "+"); source != "" {
-			next = number + firstBuilds[source]
+		if number, _, _ := strings.Cut(patch, "+"); source != "" {
+			patch = number + firstBuilds[source]
 		}
-		if minor := version.MinorOf(next); version.SameDistribution(next, runs) && version.Newer(next, byMinor[minor]) {
-			byMinor[minor] = next
+		if minor := version.MinorOf(patch); version.SameDistribution(patch, runs) && version.Newer(patch, byMinor[minor]) {
+			byMinor[minor] = patch
 		}
 	}
 	return slices.Collect(maps.Values(byMinor))
@@ -104,7 +105,7 @@ func nextPatches(clusters []*fleetv1.WorkloadCluster, source fleetv1.VersionSour
 func exampleRelease(usage findings.ImageUsage, v string) fleetv1.ListedVersion {
 	byName := map[string]fleetv1.ReleaseValue{}
 	for _, p := range usage.Policies() {
-		for _, value := range findings.WithExampleValues(p.Spec.Target.ForVersion(v), usage.Selected(p)...).Values {
+		for _, value := range next.WithExampleValues(p.Spec.Target.ForVersion(v), usage.Selected(p)...).Values {
 			if !capi.IsInteger(byName[value.Name].Value) {
 				byName[value.Name] = value
 			}

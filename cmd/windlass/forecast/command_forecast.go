@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -39,10 +40,9 @@ func (c CommonOptions) forecast(r request) (o SeriesSummary, err error) {
 	if err != nil {
 		return o, err
 	}
-	defer func() { c.warn("", s.Notes(r.fromFiles)) }()
+	defer func() { c.note("", s.Notes(r.fromFiles)) }()
 	s.HubFlags = c.HubFlags
 	s.Zone = r.zone
-	s.Siblings = r.fromFiles.Policies
 	s.Progress = func(done, total int) { c.progress(fmt.Sprintf("Simulating: %d of %d clusters", done, total)) }
 	if r.stored != nil {
 		c.progress("")
@@ -54,16 +54,18 @@ func (c CommonOptions) forecast(r request) (o SeriesSummary, err error) {
 		}
 	}
 	if r.recording != nil {
-		return s.Replay(r.in, r.zone, r.recording)
+		o, err = s.Replay(r.in, r.zone, r.recording)
+	} else {
+		o, err = s.Simulate(r.in, r.zone)
 	}
-	if o, err = s.Simulate(r.in, r.zone); err != nil {
-		return o, err
+	var committed map[string]findings.Committed
+	if err == nil && r.repositories != nil {
+		committed, err = s.addCommits(&o, r.repositories)
 	}
-	o.AddSurprises(s)
-	if r.repositories == nil {
-		return o, nil
+	if err == nil {
+		s.addFindings(&o, committed)
 	}
-	return o, s.AddCommits(o, r.repositories)
+	return o, err
 }
 
 // printForecast prints the result. For a policy with one version, programs get that of its first release, which lists any other rollouts.
@@ -79,8 +81,10 @@ func (c CommonOptions) printForecast(out io.Writer, r request, o SeriesSummary) 
 	}
 	if step.Plan != nil {
 		step.Plan.Others = others
+		step.Plan.Verdict = o.Verdict
 		return term.Print(out, c.Output, step.Plan, asText)
 	}
 	step.Simulation.Others = others
+	step.Simulation.Verdict = o.Verdict
 	return term.Print(out, c.Output, step.Simulation, asText)
 }

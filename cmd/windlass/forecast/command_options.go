@@ -4,6 +4,7 @@
 package forecast
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"time"
@@ -59,24 +60,26 @@ func (c CommonOptions) progress(step string) {
 func (c CommonOptions) read() (*model.Snapshot, error) {
 	c.progress("Reading files")
 	objects, err := input.Read(c.Stdin, c.Files...)
-	c.warn("", objects.Notes)
+	c.note("", objects.Notes)
 	if err != nil {
 		return nil, err
 	}
 	for _, p := range objects.Policies {
-		c.warn("RolloutPolicy "+p.Name+": ", p.Spec.Deprecations())
+		c.note("RolloutPolicy "+p.Name+": ", p.Spec.Deprecations())
 	}
 	for _, mc := range objects.ManagementClusters {
-		c.warn("ManagementCluster "+mc.Name+": ", mc.Spec.Deprecations())
+		c.note("ManagementCluster "+mc.Name+": ", mc.Spec.Deprecations())
 	}
 	return objects, nil
 }
 
-func (c CommonOptions) warn(prefix string, notes []string) {
+func (c CommonOptions) note(prefix string, notes []string) {
 	c.progress("")
 	for _, note := range notes {
 		if c.Warnings != nil {
-			_, _ = fmt.Fprintf(c.Warnings, "Warning: %s%s\n", prefix, term.Line(note))
+			_, _ = fmt.Fprintf(c.Warnings, "Note: %s%s\n", prefix, term.Line(note))
 		}
 	}
 }
+
+func (c CommonOptions) printsText() bool { return cmp.Or(c.Output, "text") == "text" }

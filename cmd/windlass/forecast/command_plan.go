@@ -44,27 +44,29 @@ func (p PlanCommand) Run(out io.Writer, now time.Time, hub func(namespace string
 	if err != nil {
 		return err
 	}
-	if cmp.Or(p.Output, "text") == "text" { // Programs get no assumed releases.
+	if p.printsText() { // Programs get no assumed releases.
 		_, _ = io.WriteString(out, AssumeReleases(objects, stored.Catalogs, p.HubFlags, from))
 	}
 	if len(names) > 1 {
 		fromFiles = model.NewSnapshot("", "") // An object that one policy ignores may apply to another.
 	}
 	var errs []error
-	var register []string
+	var printed []SeriesSummary
 	for i, name := range names {
 		if p.Policy = name; i > 0 {
 			_, _ = io.WriteString(out, "\n")
 		}
 		r := request{objects: objects, fromFiles: &fromFiles, in: simulate.Input{From: from, Approved: true, Quiet: true}, zone: zone, repositories: p.Repositories}
-		commands, err := p.print(out, r, model.ByName(stored.Policies)[name], names)
+		o, err := p.print(out, r, model.ByName(stored.Policies)[name], names)
 		// A policy also fails with the error of the one that it follows.
 		if err != nil && !slices.ContainsFunc(errs, func(earlier error) bool { return earlier.Error() == err.Error() }) {
 			errs = append(errs, err)
 		}
-		register = append(register, commands...)
+		printed = append(printed, o)
 	}
-	_, _ = io.WriteString(out, registerText(register))
+	if p.printsText() {
+		_, _ = io.WriteString(out, findingsText(printed, p.HubFlags))
+	}
 	return errors.Join(errs...)
 }
 
@@ -125,7 +127,7 @@ func (p PlanCommand) readFiles() (*model.Snapshot, error) {
 
 // policies returns the names of the policies to plan. Text output covers all policies in the files, unless one is selected.
 func (p PlanCommand) policies(fromFiles *model.Snapshot) []string {
-	if p.Policy != "" || len(fromFiles.Policies) < 2 || cmp.Or(p.Output, "text") != "text" {
+	if p.Policy != "" || len(fromFiles.Policies) < 2 || !p.printsText() {
 		return []string{p.Policy}
 	}
 	var names []string
@@ -135,30 +137,28 @@ func (p PlanCommand) policies(fromFiles *model.Snapshot) []string {
 	return names
 }
 
-// print omits the register commands from text and returns them, so that they are printed once for all policies.
+// print omits the findings from text, so that they are printed once for all policies.
 // stored is the policy on the hub, or nil. planned are the names of all policies that are printed.
-func (p PlanCommand) print(out io.Writer, r request, stored *fleetv1.RolloutPolicy, planned []string) (register []string, err error) {
-	if cmp.Or(p.Output, "text") == "text" && len(p.Files) > 0 {
+func (p PlanCommand) print(out io.Writer, r request, stored *fleetv1.RolloutPolicy, planned []string) (SeriesSummary, error) {
+	if p.printsText() && len(p.Files) > 0 {
 		r.stored = stored
 		r.edits = out
 	}
 	o, err := p.forecast(r)
 	if err != nil {
-		return nil, err
+		return o, err
 	}
 	if p.Inspect != nil {
 		p.Inspect(o)
 	}
-	if cmp.Or(p.Output, "text") != "text" {
-		return nil, p.printForecast(out, r, o)
+	if !p.printsText() {
+		return o, p.printForecast(out, r, o)
 	}
-	return o.Register, p.printText(out, r, o, planned)
+	return o, p.printText(out, r, o, planned)
 }
 
 func (p PlanCommand) printText(out io.Writer, r request, o SeriesSummary, planned []string) error {
-	o.Register = nil
 	for i, step := range o.Steps {
-		step.Plan.Register = nil
 		if step.Policy != o.Policy && slices.Contains(planned, step.Policy) { // The plan of staging is printed once, as its own.
 			o.Steps[i].Plan = nil
 		}

@@ -4,7 +4,6 @@
 package forecast
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -86,7 +85,7 @@ func (s SimulateCommand) Record(out io.Writer, now time.Time) (*Replay, *time.Lo
 		return nil, nil, err
 	case s.MustSucceed:
 		return nil, nil, errors.New("--board and --must-succeed are mutually exclusive")
-	case cmp.Or(s.Output, "text") != "text":
+	case !s.printsText():
 		return nil, nil, fmt.Errorf("--board and --output %s are mutually exclusive", s.Output)
 	}
 	s.recording = &Replay{}
@@ -114,6 +113,9 @@ func (s SimulateCommand) report(out io.Writer, r request, o SeriesSummary) error
 	}
 	if err := s.printForecast(out, r, o); err != nil {
 		return err
+	}
+	if s.printsText() {
+		_, _ = io.WriteString(out, findingsText([]SeriesSummary{o}, s.HubFlags))
 	}
 	if phase, message := o.Failure(); s.MustSucceed && phase != "" {
 		return &UnsuccessfulError{phase, message}

@@ -4,18 +4,15 @@
 package forecast
 
 import (
-	"cmp"
 	"slices"
-	"strings"
-
-	"k8s.io/utils/ptr"
+	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/upgrade"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/commit"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -67,9 +64,10 @@ type Edit struct {
 // ReadRepository returns the content of a repository. An error ends the forecast.
 type ReadRepository func(*fleetv1.ClusterRepository) (findings.RepositoryContent, error)
 
-// AddCommits adds the commits to the plans that Simulate has returned. Each step sees the commits of the earlier ones.
-func (s *Series) AddCommits(o SeriesSummary, read ReadRepository) error {
+// addCommits adds the commits and their findings to the result of Simulate. Each step sees the commits of the earlier ones.
+func (s *Series) addCommits(o *SeriesSummary, read ReadRepository) (map[string]findings.Committed, error) {
 	c := committer{read: read, declared: model.Declarations(s.state.Repositories, s.state.WorkloadClusters), markers: map[string]markedFiles{}}
+	c.committed = map[string]findings.Committed{}
 	c.members = s.members
 	c.branches = branchesOf(s.state.WorkloadClusters, c.declared)
 	if len(c.declared) > 0 {
@@ -83,12 +81,14 @@ func (s *Series) AddCommits(o SeriesSummary, read ReadRepository) error {
 			if wc == nil || !mayCommit(cu, before) {
 				continue
 			}
-			if err := c.add(step.Plan, cu, wc, step.Result.Clusters[i].Phase == policy.Succeeded); err != nil {
-				return err
+			found, err := c.add(step.Plan, cu, wc, step.Result.Clusters[i].Phase == policy.Succeeded)
+			if err != nil {
+				return nil, err
 			}
+			o.Findings = append(o.Findings, found...)
 		}
 	}
-	return nil
+	return c.committed, nil
 }
 
 // mayCommit reports whether an upgrade has a commit, or has yet to give its cluster a version.
@@ -99,12 +99,13 @@ func mayCommit(cu *fleetv1.ClusterUpgrade, before policy.Cluster) bool {
 
 // committer simulates the commits of a series. Its maps are keyed by the name of the WorkloadCluster.
 type committer struct {
-	read     ReadRepository
-	scanner  commit.Scanner
-	declared map[string]model.Declaration
-	markers  map[string]markedFiles
-	members  map[string]*fleetv1.ManagementCluster
-	branches map[branch][]findings.DeclaredCluster
+	read      ReadRepository
+	scanner   commit.Scanner
+	declared  map[string]model.Declaration
+	markers   map[string]markedFiles
+	committed map[string]findings.Committed
+	members   map[string]*fleetv1.ManagementCluster
+	branches  map[branch][]findings.DeclaredCluster
 }
 
 type branch struct{ url, name string }
@@ -130,14 +131,14 @@ type markedFiles struct {
 	err       error
 }
 
-func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) (err error) {
+func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) (found findings.List, err error) {
 	d := c.declared[wc.Name]
 	var repo *Repository
 	var content findings.RepositoryContent
 	switch {
 	case d.Repository != nil:
 		if content, err = c.read(d.Repository); err != nil {
-			return err
+			return nil, err
 		}
 		repo = entryOf(plan, d.Repository.Name)
 		repo.URL, repo.Branch = d.Repository.Spec.URL, d.Repository.Spec.Branch
@@ -146,53 +147,49 @@ func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Wo
 	case cu.Spec.Repository != nil:
 		repo = entryOf(plan, cu.Spec.Repository.Name)
 	default:
-		return nil
+		return nil, nil
 	}
 	predicted := Commit{Cluster: wc.Path(), Path: d.Path}
-	refusal, warning := model.ToolFindings(wc)
+	found = findings.OfTool(wc, c.members[wc.Spec.ManagementCluster])
 	switch {
 	case cu.Status.Commit != nil:
 		predicted.Started, predicted.Hash = true, cu.Status.Commit.Hash
 		predicted.Branch = findings.ProposalBranch(cu)
-	case d.Problem != "", refusal != "":
-		predicted.Reason, predicted.Message = policy.ReasonCommitRefused, cmp.Or(d.Problem, refusal)
+		found = found.Where(func(f findings.Finding) bool { return f.Severity != findings.Refusal })
+	case d.Problem != "":
+		found = findings.Of(findings.CommitRefused, wc.Path(), d.Problem)
+	case len(found.With(findings.Refusal)) > 0:
 	case d.Repository == nil || cu.Spec.Repository == nil || cu.Spec.Repository.Name != d.Repository.Name:
-		predicted.Reason, predicted.Message = policy.ReasonCommitRefused, "it has joined or left a ClusterRepository since the rollout was planned; cancel and restart the rollout"
-	case content.Refused != "":
-		predicted.Reason, predicted.Message = policy.ReasonRepositoryRefused, content.Refused
+		found = findings.Of(findings.CommitRefused, wc.Path(), "it has joined or left a ClusterRepository since the rollout was planned; cancel and restart the rollout")
 	case content.HasFiles():
-		if err := c.addEdits(&predicted, content, cu, wc, succeeds); err != nil {
-			predicted.Reason, predicted.Message = policy.ReasonCommitRefused, err.Error()
+		found = append(found, c.addEdits(&predicted, content, cu, wc, succeeds)...)
+	default:
+		found = append(found, content.Findings(d.Repository, wc)...)
+	}
+	for _, f := range found.With(findings.Refusal) {
+		predicted.Reason = policy.ReasonCommitRefused
+		predicted.Message = f.Message
+		if f.Rule == findings.RepositoryRefused {
+			predicted.Reason = policy.ReasonRepositoryRefused
 		}
 	}
-	switch {
-	case c.skipsApplication(wc):
-		predicted.Notes = append(predicted.Notes, "the settings of its Application are not checked, which the hub does once it has the ClusterRepository; "+
-			"check that it syncs the branch automatically (docs/platforms/gitops.md#argo-cd)")
-	case warning != "":
-		predicted.Warnings = append(predicted.Warnings, warning)
+	// The table reports this obstacle, which only the edits make certain.
+	wait := findings.Wait(next.Planned{Cluster: wc, Upgrade: cu}, c.members[wc.Spec.ManagementCluster], c.committed[wc.Name], time.Time{})
+	if wait.Reason == policy.ReasonVersionRefused && predicted.Reason == "" && !predicted.Started {
+		predicted.Reason = wait.Reason
+		predicted.Message = wait.Message
 	}
-	predicted.Warnings = append(predicted.Warnings, findings.Unreviewed("its ClusterRepository", d.Repository)...)
+	predicted.Warnings = found.With(findings.Warning).Messages()
+	predicted.Notes = found.Where(func(f findings.Finding) bool { return f.Severity == findings.Note && f.Rule != findings.FilesNotRead }).Messages()
 	repo.Commits = append(repo.Commits, predicted)
-	return nil
+	return found, nil
 }
 
-// skipsApplication reports whether Argo CD applies a cluster, and no hub has tried to check its Application for a commit.
-func (c committer) skipsApplication(wc *fleetv1.WorkloadCluster) bool {
-	tool := ptr.Deref(wc.Status.GitOps, fleetv1.GitOpsStatus{})
-	if tool.Read || tool.ForbiddenKind != "" || !strings.HasPrefix(tool.Object, "Application ") {
-		return false
-	}
-	mc := c.members[wc.Spec.ManagementCluster]
-	withoutHub := mc != nil && input.IsOffline(mc)
-	return withoutHub || tool.URL != ""
-}
-
-// addEdits returns why the hub would refuse the commit.
-func (c committer) addEdits(predicted *Commit, files findings.RepositoryContent, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) error {
+// addEdits returns the findings about the commit.
+func (c committer) addEdits(predicted *Commit, files findings.RepositoryContent, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) findings.List {
 	d := c.declared[wc.Name]
-	current, found := c.markers[wc.Name]
-	if !found {
+	current, isScanned := c.markers[wc.Name]
+	if !isScanned {
 		current.Content, current.err = files.Scan(c.scanner, wc, d.Path)
 	}
 	var edits []commit.Edit
@@ -204,14 +201,13 @@ func (c committer) addEdits(predicted *Commit, files findings.RepositoryContent,
 			edits = nil
 		}
 	}
-	predicted.Warnings = current.Warnings(edits)
+	found := findings.Of(findings.DoubtfulMarkers, wc.Path(), current.Warnings(edits)...)
 	if files.Render != nil && len(edits) > 0 {
 		r := files.Render(findings.CommitPrediction{
 			Cluster: wc, Path: d.Path, Earlier: current.committed, Edits: edits, Others: c.branches[branchOf(d.Repository)],
 		})
 		predicted.Rendered = r.Source
-		predicted.Warnings = append(predicted.Warnings, r.Warnings...)
-		predicted.Notes = r.Notes
+		found = slices.Concat(found, findings.Of(findings.HarmfulCommit, wc.Path(), r.Warnings...), findings.Of(findings.UncertainCommit, wc.Path(), r.Notes...))
 	}
 	for _, e := range edits {
 		predicted.Edits = append(predicted.Edits, Edit{File: e.Path, Line: e.Line, From: e.Value, To: e.To})
@@ -221,7 +217,11 @@ func (c committer) addEdits(predicted *Commit, files findings.RepositoryContent,
 		}
 	}
 	c.markers[wc.Name] = current
-	return current.err
+	c.committed[wc.Name] = findings.Committed{Edits: edits, Rendered: predicted.Rendered != ""}
+	if current.err != nil {
+		return append(found, findings.Of(findings.CommitRefused, wc.Path(), current.err.Error())...)
+	}
+	return found
 }
 
 // entryOf finds or adds an entry of Repositories.

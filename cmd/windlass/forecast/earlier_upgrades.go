@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/next"
@@ -18,8 +19,8 @@ import (
 // The forecast of a patch policy omits a minor upgrade that runs beside it, and that of the minor upgrade takes its approvals for
 // granted. Either may thus show another upgrade of a cluster than its next one, which windlass status and explain name.
 
-// addEarlierUpgrades names the next upgrade of each cluster that the forecast starts with another policy.
-func (s *surprises) addEarlierUpgrades(selected map[string]*fleetv1.WorkloadCluster) {
+// noteEarlierUpgrades names the next upgrade of each cluster that the forecast starts with another policy.
+func (s *Series) noteEarlierUpgrades(selected map[string]*fleetv1.WorkloadCluster) {
 	own, all := s.chosen(), s.objects
 	hasStartedBeside := func(p *fleetv1.RolloutPolicy) bool {
 		concernsOwn := p.Name == own.Name || slices.Contains(p.Spec.PatchedBy, own.Name)
@@ -29,14 +30,16 @@ func (s *surprises) addEarlierUpgrades(selected map[string]*fleetv1.WorkloadClus
 		return
 	}
 	finder := next.NewFinder(hubstate.New(*all), s.in.From)
+	var later term.Groups
 	first := firstStarts(s.steps, s.in.From)
 	for _, name := range slices.Sorted(maps.Keys(selected)) {
 		wc := selected[name]
 		start, found := first[wc.Path()]
 		if u := finder.Of(wc); found && u != nil && !u.Started && u.Policy != start.policy {
-			s.found.Add(wc.Path(), "the times here may not hold, because its next upgrade is "+strings.TrimSuffix(u.Describe(s.in.From), "."))
+			later.Add(wc.Path(), "the times here may not hold, because its next upgrade is "+strings.TrimSuffix(u.Describe(s.in.From), "."))
 		}
 	}
+	s.notes = append(s.notes, later.Lines(policy.JoinNames)...)
 }
 
 // start is when a policy starts a cluster in the forecast.

@@ -4,18 +4,11 @@
 package forecast
 
 import (
-	"fmt"
 	"slices"
-	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/policy"
 )
-
-// revisionInterval is assumed for a channel with too little history.
-const revisionInterval = 7 * 24 * time.Hour
 
 func isMinorPolicy(p *fleetv1.RolloutPolicy) bool { return len(p.Spec.PatchedBy) > 0 }
 
@@ -50,53 +43,4 @@ func addEarlierPasses(s *Series, r *Rollout) {
 		c := &r.Fleet.Clusters[i]
 		c.Others.AwaitedStage = awaited[c.ID]
 	}
-}
-
-// missingDrain warns of the upgrades that wait for the permission to drain.
-func (r *Rollout) missingDrain() []string {
-	var found findings.WarningsByText
-	for i := range r.Fleet.Clusters {
-		if c := &r.Fleet.Clusters[i]; c.Reason == policy.ReasonDrainNotPermitted {
-			found.Add(c.Path, "the upgrade waits, because "+c.Message)
-		}
-	}
-	return found.Lines()
-}
-
-// outrunByChannel warns if the next revision of the snap may replace each one before it reaches all clusters of a minor upgrade.
-func outrunByChannel(s model.Series, calendars []*fleetv1.MaintenanceCalendar, now time.Time) []string {
-	waiting := model.AwaitingMinorUpgrade(s)
-	if len(waiting) == 0 || s.Catalog == nil || !followsChannel(s.Policy.Spec.Target) {
-		return nil
-	}
-	interval, published, cause := expectedRevisions(s, waiting[0], now)
-	route := findings.NewRoute(s, waiting, calendars)
-	var longest time.Duration
-	for _, at := range published {
-		longest = max(longest, route.Takes(at))
-	}
-	if longest < interval {
-		return nil
-	}
-	return []string{fmt.Sprintf("the minor upgrade may not finish: it refreshes by channel, so minAge, a window and the soak of staging, and a window of production "+
-		"must fit between two revisions of the snap. They take up to %s, and %s. Add maintenance windows until it has finished, or shorten minAge and the soaks",
-		roughly(longest), cause)}
-}
-
-// expectedRevisions returns how often the channel of a minor upgrade moves, some times at which it may do so, and the source of that estimate.
-func expectedRevisions(s model.Series, wc *fleetv1.WorkloadCluster, now time.Time) (interval time.Duration, published []time.Time, cause string) {
-	// A new minor version has little history, so that of the present one comes next.
-	for _, minor := range []string{s.Policy.Spec.Target.Follow.UpTo, model.StepMinor(wc)} {
-		history := cadence{releases: s.ReleaseTimes(wc, minor+".0", now)}
-		gaps := history.gaps()
-		if interval, measured := median(gaps[min(1, len(gaps)):]); measured {
-			last := history.releases[len(history.releases)-1]
-			next := last.Add(now.Sub(last).Truncate(interval) + interval)
-			return interval, []time.Time{next, next.Add(interval)}, fmt.Sprintf("%s has had one about every %s", minor, roughly(interval))
-		}
-	}
-	for at := now; at.Sub(now) < revisionInterval; at = at.Add(time.Hour) {
-		published = append(published, at)
-	}
-	return revisionInterval, published, fmt.Sprintf("revisions can come every %s (VersionCatalog %s has too little history to tell)", roughly(revisionInterval), s.Catalog.Name)
 }

@@ -53,8 +53,6 @@ type Overview struct {
 	Freezes   []Freeze   `json:"freezes,omitempty"`
 	// Checks are the checks of the policy.
 	Checks []fleetv1.PolicyCheck `json:"checks,omitempty"`
-	// WithoutWorkloadAccess names the management clusters in whose clusters the default check would read only the nodes.
-	WithoutWorkloadAccess []string `json:"-"`
 	// NotSuited are the ineligible clusters, which cannot be upgraded to the target.
 	NotSuited []Cluster `json:"notSuited,omitempty"`
 	// Skewed has a message for each planned cluster whose workers are newer than its control plane.
@@ -68,16 +66,19 @@ type Overview struct {
 	Reviews *Reviews `json:"reviews,omitempty"`
 	// Refreshes state which clusters are refreshed by snap revision, and why the others use the channel.
 	Refreshes []string `json:"refreshes,omitempty"`
-	// Optional lists the management clusters that allow the upgrades of the policy, but not all of its rollbacks.
-	Optional []Missing `json:"optional,omitempty"`
-	// Warnings name planned clusters whose upgrade may be reverted, may stall or may interrupt their API.
+	// Notes are about the assumptions of the forecast.
+	Notes []string `json:"notes,omitempty"`
+	// Verdict is set only in the output for a policy with one version.
+	Verdict `json:",inline"`
+}
+
+// Verdict is what a user has to know about all rollouts of a forecast.
+type Verdict struct {
+	Findings findings.List `json:"findings,omitempty"`
+	// Warnings has each message of Findings once.
 	Warnings []string `json:"warnings,omitempty"`
-	// Missing lists the unmet prerequisites of the rollout. The forecast assumes that they are met.
-	Missing []Missing `json:"missing,omitempty"`
 	// Register has the commands that grant a hub the access, if the inventory is not that of a hub.
 	Register []string `json:"register,omitempty"`
-	// Declarers name the other clients that declare versions, the clusters that are omitted for that, and the Roles that the hub lacks.
-	Declarers []findings.DeclarerNote `json:"declarers,omitempty"`
 }
 
 // Terms are the rules of a wave.
@@ -129,16 +130,15 @@ type Freeze struct {
 	Until           time.Time `json:"until,omitzero"`
 }
 
-// Overview summarizes the plan.
-func (r *Rollout) Overview() Overview {
+func (r *Rollout) overviewOf(t *Simulation) Overview {
 	target := r.Hub.Rollout.Spec.Target
 	h := Overview{
 		Policy: r.Policy.Name, Namespace: r.Policy.Namespace, Target: model.Text(target), Version: target.Version,
 		Members: r.members(), Selected: r.Plan.Total, Planned: r.Plan.Patch + r.Plan.Minor, Patch: r.Plan.Patch,
 		Minor: r.Plan.Minor, AtTarget: len(r.Plan.AtTarget), Ineligible: len(r.Plan.Ineligible), Skewed: r.Plan.Skewed,
-		Calendars: r.calendars(), Checks: r.Hub.CheckRules(), ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing, Warnings: r.warnings(),
+		Calendars: r.calendars(), Checks: r.Hub.CheckRules(), ReserveBudget: r.Fleet.ReserveBudget, Notes: r.recoveryNotes(),
 		Templates: r.templateChanges(), Values: target.Values, Variables: r.variableChanges(), Refreshes: r.refreshes(),
-		Repair: r.Hub.Rollout.Spec.Rollback.Summary(), WithoutWorkloadAccess: r.withoutWorkloadAccess(),
+		Repair: r.Hub.Rollout.Spec.Rollback.Summary(), Trials: r.trials(t), Reviews: r.reviews(t),
 	}
 	if r.continued {
 		h.Continues, h.AtTarget = r.Hub.Rollout.Name, int(r.Hub.Rollout.Status.Plan.AtTarget)
@@ -207,17 +207,4 @@ func (r *Rollout) calendars() []Calendar {
 		byName[used.Name] = c
 	}
 	return slices.SortedFunc(maps.Values(byName), func(a, b Calendar) int { return cmp.Compare(a.Name, b.Name) })
-}
-
-// partialUpgrades warns if an in-place upgrade may leave clusters between their first and their last node.
-func (r *Rollout) partialUpgrades() []string {
-	switch settings := r.Policy.Spec.Settings(); {
-	case !r.Fleet.Method.Traits().InstallsSnap, settings.Order == fleetv1.OrderWorkersOnly:
-	case settings.Order == fleetv1.OrderControlPlaneOnly:
-		return []string{"upgrade.order is ControlPlaneOnly, and " + policy.PartialUpgradeWarning}
-	case len(r.Fleet.Calendars) > 0 && settings.WorkersWithin == nil && !settings.FinishInWindow:
-		return []string{"a partially upgraded cluster may wait for its next window, and " + policy.PartialUpgradeWarning +
-			". upgrade.workersWithin limits that wait"}
-	}
-	return nil
 }

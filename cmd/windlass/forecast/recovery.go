@@ -45,7 +45,8 @@ func (s *seriesStep) activity(d policy.Decision) activity {
 	}
 }
 
-func (r *Rollout) recoveryWarnings() (all []string) {
+// recoveryNotes names the recoveries of the plan, and what the times of a rollback assume.
+func (r *Rollout) recoveryNotes() (all []string) {
 	status := fleetv1.RolloutStatus{Plan: r.Hub.Rollout.Status.Plan}
 	r.Hub.RecordRecoveries(&status, r.At)
 	for _, a := range status.Recoveries() {
@@ -58,10 +59,7 @@ func (r *Rollout) recoveryWarnings() (all []string) {
 	default:
 		all = append(all, "the times assume that the rollback replaces every machine; it ends earlier if some still have the previous image")
 	}
-	if absent := r.Hub.AbsentCanaries(); len(absent) > 0 {
-		all = append(all, "no selected cluster matches "+policy.JoinNames(absent)+" in spec.canaries, so another cluster may go first")
-	}
-	return append(all, r.nameWarnings...)
+	return all
 }
 
 // watchStandstills makes a simulation record them. Without events, blocked clusters and rare windows there are none, and it stays fast.

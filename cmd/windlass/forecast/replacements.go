@@ -9,12 +9,10 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
-	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // TemplateChange is the move of node groups to another machine template, or of clusters to another ClusterClass.
@@ -94,55 +92,4 @@ func (p *printer) templates(changes []TemplateChange) {
 	if more := len(changes) - maxListed; more > 0 {
 		p.line("  Use -o json to see %s.", term.Plural(more, "more template change"))
 	}
-}
-
-// replacementWarnings each name all the planned clusters that they apply to.
-var replacementWarnings = [...]struct {
-	applies func(*fleetv1.WorkloadCluster, plan.Target) bool
-	text    string
-}{
-	{
-		func(wc *fleetv1.WorkloadCluster, _ plan.Target) bool {
-			return !wc.Status.ControlPlane.Hosted && wc.Status.ControlPlane.Replicas < 3
-		},
-		"the control plane has fewer than 3 machines, so one failed machine can cost etcd its quorum during the replacement",
-	},
-	{
-		func(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
-			pool := func(o fleetv1.OwnerStatus) bool { return o.Kind == capi.MachinePoolKind }
-			return slices.ContainsFunc(wc.Status.Pools, pool) && (changesClass(wc, t) || wc.Status.ClusterClass == "" && t.WorkerTemplate != "")
-		},
-		"templates.workers does not apply to a MachinePool, and only its kubelet versions are verified, not its node image",
-	},
-	{
-		func(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
-			return capi.ProviderOf(wc.Status.ControlPlane.Kind).ChoosesPatch && !version.Fits(version.MinorOf(t.Version)+".0", t.Version)
-		},
-		"the provider chooses the patch version, so only the minor version is verified",
-	},
-}
-
-func (r *Rollout) warnings() []string {
-	clusters := r.replaced()
-	all := slices.Concat(r.recoveryWarnings(), r.checkWarnings(), r.partialUpgrades(), r.missingDrain(), r.snapWarnings(), unsetVariables(clusters))
-	var direct []*fleetv1.WorkloadCluster
-	for _, replaced := range r.writtenDirectly() {
-		direct = append(direct, replaced.cluster)
-		if warning := findings.UndoneByDeclarer(replaced.cluster); warning != "" {
-			all = append(all, warning)
-		}
-	}
-	all = append(all, model.TemplateMerges(r.Hub.Rollout.Spec.Target, direct)...)
-	for _, w := range replacementWarnings {
-		var paths []string
-		for _, replaced := range clusters {
-			if replaced.cluster.Status.ControlPlane != nil && w.applies(replaced.cluster, replaced.target) {
-				paths = append(paths, replaced.cluster.Path())
-			}
-		}
-		if len(paths) > 0 {
-			all = append(all, policy.JoinNames(paths)+": "+w.text)
-		}
-	}
-	return all
 }

@@ -6,7 +6,6 @@ package forecast
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -14,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/fleet/model/outcome"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -30,35 +29,19 @@ type Rollout struct {
 	Hub    model.Hub
 	// Fleet is the input of policy.Decide.
 	Fleet policy.Fleet
-	// Missing lists the management clusters that the hub is not yet allowed to upgrade. Fleet assumes that it is allowed.
-	Missing []Missing
 	// At is when it was planned.
 	At time.Time
 	// Progress, if set, receives the number of clusters that a simulation or preview has finished.
 	Progress func(done, total int)
-	// HubFlags select the hub in the commands of warnings. They may be empty.
-	HubFlags string
 
 	// continued means that Hub has the objects of a hub, and At is when the forecast continues them.
 	continued bool
 	// zone applies to event times without an offset; nil means UTC.
 	zone *time.Location
-	// repositories come from the inventory. They are not known if the rollout is continued.
-	repositories []*fleetv1.ClusterRepository
 	// catalogs are the VersionCatalogs that events may name.
 	catalogs []*fleetv1.VersionCatalog
 	// initial are the details of the clusters at the first simulation. A series changes their objects later.
 	initial map[string]simulate.Details
-	// nameWarnings are about the cluster names in the policy.
-	nameWarnings []string
-}
-
-// Missing is an unmet prerequisite for upgrading the clusters of a management cluster.
-type Missing struct {
-	ManagementCluster string `json:"managementCluster"`
-	Message           string `json:"message"`
-	// Command grants the access, if the registration lacks it.
-	Command string `json:"command,omitempty"`
 }
 
 // New plans a new rollout of a policy at a point in time. The name may be empty if there is only one policy. The Freezes
@@ -83,11 +66,7 @@ func withoutRollouts(objects *model.Snapshot) *model.Snapshot {
 // planned makes and commits the plan of the Rollout of a hub.
 func planned(hub model.Hub, at time.Time) (*Rollout, error) {
 	p := hub.Policy
-	in, err := hub.Input()
-	if err != nil {
-		return nil, fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
-	}
-	result, err := plan.Make(in)
+	hub, result, err := next.Plan(hub, at)
 	if err == nil {
 		err = result.CheckUseful()
 	}
@@ -95,16 +74,13 @@ func planned(hub model.Hub, at time.Time) (*Rollout, error) {
 		return nil, fmt.Errorf("RolloutPolicy %s cannot be planned: %s: %w", p.Name, problem.Reason, problem)
 	}
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
 	}
-	hub = model.Committed(hub, result, outcome.Committed(hub.Rollout.Status, result, at))
 	hub.ClusterUpgrades = model.OwnUpgrades(hub)
-	makeNamesUnique(hub.ClusterUpgrades)
 	r := newRollout(hub, at)
 	r.Plan = result
-	r.repositories = hub.Repositories
 	model.AddDeferrals(&r.Fleet, hub, at)
-	r.awaitObstacles(at)
+	r.awaitObstacles()
 	return r, nil
 }
 
@@ -123,41 +99,11 @@ func newRollout(hub model.Hub, at time.Time) *Rollout {
 			fleet.CheckRules[i].ReadOnly = false
 		}
 	}
-	return &Rollout{Policy: hub.Policy, Hub: hub, Missing: assumeUpgradeAccess(fleet.Members, hub), Fleet: fleet, At: at}
-}
-
-// makeNamesUnique renames ClusterUpgrades if two have the same name. The hub names them after the hash that ends the name of a
-// WorkloadCluster, which a handwritten one does not have.
-func makeNamesUnique(upgrades []*fleetv1.ClusterUpgrade) {
-	names := make(map[string]bool, len(upgrades))
-	for _, cu := range upgrades {
-		names[cu.Name] = true
-	}
-	if len(names) == len(upgrades) {
-		return
-	}
-	for _, cu := range upgrades {
-		cu.Name = cu.Spec.Rollout.Name + "-" + cu.Spec.WorkloadCluster.Name
-	}
-}
-
-// assumeUpgradeAccess marks every management cluster as upgradable, so that users can preview a policy before they grant access. It returns
-// the unmet prerequisites of those with planned clusters.
-func assumeUpgradeAccess(members map[string]policy.Member, hub model.Hub) []Missing {
-	planned := map[string]bool{}
-	for _, cu := range hub.ClusterUpgrades {
-		planned[cu.Spec.ManagementCluster] = planned[cu.Spec.ManagementCluster] || cu.Spec.Ineligible == nil
-	}
-	var missing []Missing
-	for _, name := range slices.Sorted(maps.Keys(members)) {
-		m := members[name]
-		if !m.Upgrade && planned[name] {
-			missing = append(missing, Missing{ManagementCluster: name, Message: hub.Members[name].WhyReadOnly(hub.Rollout.Spec.Target.ClusterAPI)})
-		}
+	for name, m := range fleet.Members { // Users can preview a policy before they grant access.
 		m.Upgrade = true
-		members[name] = m
+		fleet.Members[name] = m
 	}
-	return missing
+	return &Rollout{Policy: hub.Policy, Hub: hub, Fleet: fleet, At: at}
 }
 
 // policyIn returns the chosen policy in the namespace of the inventory. A policy without a namespace gets the one of the

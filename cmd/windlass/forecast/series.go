@@ -14,7 +14,6 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
@@ -22,13 +21,11 @@ import (
 // Series simulates the rollouts of a policy, and of the policies that it follows or that patch its clusters.
 // The hub's own code decides which rollout starts.
 type Series struct {
-	// HubFlags and Progress are passed on to each Rollout.
+	// HubFlags select the hub in commands. Progress is passed on to each Rollout.
 	HubFlags string
 	Progress func(done, total int)
 	// Zone is the time zone in which ReadEvents reads times without an offset; nil means UTC.
 	Zone *time.Location
-	// Siblings are the policies that are applied together with this one.
-	Siblings []*fleetv1.RolloutPolicy
 
 	// objects are the input, in the namespace of the policy.
 	objects *model.Snapshot
@@ -39,10 +36,10 @@ type Series struct {
 	members map[string]*fleetv1.ManagementCluster
 	ended   []model.Hub
 	steps   []*seriesStep
-	// notes are warnings about the input.
+	// notes are about the input and the assumptions.
 	notes []string
-	// nameWarnings are by policy. They come from the stored status, which the simulation replaces.
-	nameWarnings map[string][]string
+	// given are the policies of state before the simulation has replaced their status.
+	given []*fleetv1.RolloutPolicy
 	// overlapping are the steps since the last instant at which none was running. They are simulated together.
 	overlapping []*seriesStep
 	in          simulate.Input
@@ -95,11 +92,8 @@ func NewSeries(objects *model.Snapshot, name, hubNamespace string, at time.Time)
 		return nil, err
 	}
 	migrated := given.Migrated()
-	s.nameWarnings = map[string][]string{}
+	s.given = copies(s.state.Policies)
 	for _, p := range s.state.Policies {
-		withUpgrades := s.seriesOf(p)
-		withUpgrades.ClusterUpgrades = given.ClusterUpgrades
-		s.nameWarnings[p.Name] = advice.NameWarnings(withUpgrades)
 		if err := s.restore(p, storedOf(migrated.Series(p))); err != nil {
 			return nil, err
 		}
@@ -137,7 +131,7 @@ func (s *Series) firstStep(p *fleetv1.RolloutPolicy) *seriesStep {
 	return nil
 }
 
-// note adds a warning, unless the series has it.
+// note adds a note, unless the series has it.
 func (s *Series) note(text string) {
 	if !slices.Contains(s.notes, text) {
 		s.notes = append(s.notes, text)
@@ -277,7 +271,6 @@ func hasAfterTimeout(p *fleetv1.RolloutPolicy) bool {
 }
 
 func (s *Series) addStep(r *Rollout) {
-	r.nameWarnings = s.nameWarnings[r.Policy.Name]
 	s.state.Rollouts, s.state.ClusterUpgrades = append(s.state.Rollouts, r.Hub.Rollout), slices.Concat(s.state.ClusterUpgrades, r.Hub.ClusterUpgrades)
 	addEarlierPasses(s, r)
 	if !slices.ContainsFunc(s.overlapping, func(step *seriesStep) bool { return !step.finished }) {
@@ -296,7 +289,7 @@ func (s *Series) simulateOverlapping() {
 	var inputs []simulate.Input
 	for i, step := range s.overlapping {
 		in := s.in
-		step.HubFlags, step.Progress = s.HubFlags, s.Progress
+		step.Progress = s.Progress
 		if in.From, in.Events = step.At, nil; i == 0 {
 			in.Events = slices.DeleteFunc(slices.Clone(s.in.Events), func(e simulate.Event) bool { return !s.affectsOverlapping(e) })
 		}

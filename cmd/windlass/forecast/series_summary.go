@@ -33,20 +33,9 @@ type SeriesSummary struct {
 	Ineligible []string `json:"ineligible,omitempty"`
 	// Versions counts the clusters of the inventory at the end.
 	Versions map[string]int `json:"versions"`
-	// Warnings name the checks that cannot pass. The times assume that they do.
-	Warnings []string `json:"warnings,omitempty"`
-	// Upcoming describes what the next release would run into in the clusters that no step includes, and any unheld snaps.
-	Upcoming []string `json:"upcoming,omitempty"`
-	// DoubtfulNames is true if a warning is about the cluster names in the policy.
-	DoubtfulNames bool `json:"-"`
 	// Refreshes is as in Overview, for the next release of a policy without steps.
 	Refreshes []string `json:"refreshes,omitempty"`
-	// Missing, Optional and Register are as in Overview, for all steps and for later releases.
-	Missing  []Missing `json:"missing,omitempty"`
-	Optional []Missing `json:"optional,omitempty"`
-	Register []string  `json:"register,omitempty"`
-	// Declarers is as in Overview.
-	Declarers []findings.DeclarerNote `json:"declarers,omitempty"`
+	Verdict   `json:",inline"`
 
 	// blocked is why the policy does not start the rollout of its next version.
 	blocked string
@@ -80,11 +69,6 @@ type StepSummary struct {
 
 func (s *Series) summary() SeriesSummary {
 	o := SeriesSummary{Policy: s.chosen().Name, From: s.in.From, Steps: []StepSummary{}, Versions: map[string]int{}}
-	needed := s.registrations()
-	o.Missing = needed.missing
-	o.Optional = needed.optional
-	o.Register = needed.assumed
-	o.Declarers = needed.declarers
 	for _, step := range s.steps {
 		if !step.finished {
 			s.updateInventory(step)
@@ -107,19 +91,13 @@ func (s *Series) summary() SeriesSummary {
 		}
 		if s.in.Quiet {
 			item.Plan = new(step.previewOf(t))
-			item.Plan.Warnings = append(item.Plan.Warnings, s.paceWarnings(step)...)
 		} else {
 			item.Simulation = new(step.Summary(t))
 		}
-		o.Steps = append(o.Steps, item.with(needed))
-	}
-	o.Upcoming = s.upcoming()
-	o.DoubtfulNames = len(s.nameWarnings[o.Policy]) > 0
-	if !o.hasRollout(o.Policy) {
-		o.Upcoming = append(o.Upcoming, s.nameWarnings[o.Policy]...)
+		o.Steps = append(o.Steps, item)
 	}
 	o.Refreshes = s.nextRefreshes()
-	o.Warnings, o.patched = s.unusableChecks(), s.isPatched(s.chosen())
+	o.patched = s.isPatched(s.chosen())
 	for _, p := range s.state.Policies {
 		if !slices.Contains(s.chosen().Spec.PatchedBy, p.Name) {
 			o.addStatus(p)
@@ -129,24 +107,6 @@ func (s *Series) summary() SeriesSummary {
 		o.Versions[cmp.Or(model.OldestKubelet(wc), "unknown")]++
 	}
 	return o
-}
-
-// with returns a copy of the step that reports some registrations.
-func (s StepSummary) with(r registrations) StepSummary {
-	overview := &Overview{}
-	switch {
-	case s.Plan != nil:
-		s.Plan = new(*s.Plan)
-		overview = &s.Plan.Overview
-	case s.Simulation != nil:
-		s.Simulation = new(*s.Simulation)
-		overview = &s.Simulation.Overview
-	}
-	overview.Missing = r.missing
-	overview.Optional = r.optional
-	overview.Register = r.assumed
-	overview.Declarers = r.declarers
-	return s
 }
 
 // isPatched reports whether a policy is ready, has a version for its clusters, and none of them lacks a release that qualifies.
@@ -191,6 +151,7 @@ func (o SeriesSummary) Unsuccessful() (StepSummary, bool) {
 // Failure returns the phase in which the policy stops short of its target, and the cause. Both are empty if it succeeds.
 func (o SeriesSummary) Failure() (phase, message string) {
 	const unfinished = "unfinished"
+	unusable := o.Findings.Where(func(f findings.Finding) bool { return f.Rule == findings.UnusableCheck })
 	step, found := o.Unsuccessful()
 	if found && step.Rollout.Hub.Rollout.Spec.Step {
 		step.Message = step.release() + ": " + step.Message
@@ -200,8 +161,8 @@ func (o SeriesSummary) Failure() (phase, message string) {
 		return unfinished, step.Message
 	case found:
 		return step.Phase, step.Message
-	case len(o.Warnings) > 0:
-		return unfinished, o.Warnings[0]
+	case len(unusable) > 0: // The simulation has assumed that it passes.
+		return unfinished, unusable[0].Message
 	case !o.hasRollout(o.Policy) && (o.blocked != "" || !o.patched):
 		return unfinished, "no rollout starts: " + strings.Join(slices.Concat(o.Waiting, o.Ineligible), "; ")
 	case o.blocked != "":
@@ -241,11 +202,11 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 			continue
 		}
 		p.line("STEP %d: %s", i+1, s.release())
-		step := s.with(registrations{}) // They are printed once, below.
-		if step.Plan != nil && slices.ContainsFunc(o.Steps[:i], StepSummary.hasReviews) {
-			step.Plan.Reviews = nil
+		if s.Plan != nil && slices.ContainsFunc(o.Steps[:i], StepSummary.hasReviews) {
+			s.Plan = new(*s.Plan)
+			s.Plan.Reviews = nil
 		}
-		_ = step.Text(&p.b, zone) // A strings.Builder does not fail.
+		_ = s.Text(&p.b, zone) // A strings.Builder does not fail.
 		p.line("")
 	}
 	p.line("RolloutPolicy %s: %s from %s; all times are in %s.", o.Policy, term.Plural(len(o.Steps), "rollout"), p.formatTime(o.From), zone)
@@ -260,7 +221,6 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 		}
 	}
 	p.list("NEXT RELEASE", o.Refreshes)
-	p.list("WARNINGS", slices.Concat(o.Warnings, o.Upcoming))
 	p.list("NOT SUCCEEDED", failures)
 	p.list("WAITING AT THE END", o.Waiting)
 	p.list("INELIGIBLE", o.Ineligible)
@@ -269,7 +229,6 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	}
 	p.line("")
 	p.wrapped("", "  ", "Clusters by version at the end: "+strings.Join(versions, ", ")+".")
-	p.registrations(registrations{missing: o.Missing, optional: o.Optional, assumed: o.Register, declarers: o.Declarers})
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }

@@ -7,9 +7,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // inPlace iterates over the planned in-place upgrades with their clusters.
@@ -23,38 +24,13 @@ func (r *Rollout) inPlace(yield func(*fleetv1.ClusterUpgrade, *fleetv1.WorkloadC
 	}
 }
 
-// snapWarnings describes the machines that get another snap than the target. A Series warns of unheld snaps once for all of its steps.
-func (r *Rollout) snapWarnings() []string {
-	var found findings.WarningsByText
-	var planned []*fleetv1.WorkloadCluster
-	for cu, wc := range r.inPlace {
-		planned = append(planned, wc)
-		c := findings.SnapCluster{WorkloadCluster: wc, Registration: r.Hub.Members[wc.Spec.ManagementCluster]}
-		c.Declared = model.RepositoryOf(r.repositories, wc) != nil
-		found.Add(wc.Path(), c.RefusedMachine())
-		found.Add(wc.Path(), c.AfterUpgrade(cu)...)
-	}
-	if r.Policy.Spec.Target.HasSteps() {
-		return found.Lines()
-	}
-	return append(unheldSnaps(r.Policy, planned), found.Lines()...)
-}
-
-// unheldSnaps is empty for a local file, which snapd does not refresh.
-func unheldSnaps(p *fleetv1.RolloutPolicy, clusters []*fleetv1.WorkloadCluster) []string {
-	if t := p.Spec.Target; !model.Target(t).Traits().InstallsSnap || t.LocalPath != nil {
-		return nil
-	}
-	return findings.UnheldSnaps(clusters)
-}
-
 // refreshes states which clusters are refreshed by revision, and why the others are not. Only a followed channel has that choice.
 func (r *Rollout) refreshes() []string {
 	if !followsChannel(r.Policy.Spec.Target) {
 		return nil
 	}
 	v := r.Hub.Rollout.Spec.Target.Version
-	var found findings.WarningsByText
+	var found term.Groups
 	for cu, wc := range r.inPlace {
 		cause := ""
 		switch {
@@ -65,7 +41,7 @@ func (r *Rollout) refreshes() []string {
 		}
 		found.Add(wc.Path(), describeRefresh(cause))
 	}
-	return found.Lines()
+	return found.Lines(policy.JoinNames)
 }
 
 // nextRefreshes is refreshes for a policy that has no release to install.
@@ -74,13 +50,13 @@ func (s *Series) nextRefreshes() []string {
 	if !followsChannel(p.Spec.Target) || isMinorPolicy(p) || slices.ContainsFunc(s.steps, func(step *seriesStep) bool { return step.Policy == p }) {
 		return nil
 	}
-	var found findings.WarningsByText
+	var found term.Groups
 	for _, wc := range s.seriesOf(p).Selected() {
 		if model.SupportsInPlace(wc) {
 			found.Add(wc.Path(), describeRefresh(s.state.WhyByChannel(p, "", wc)))
 		}
 	}
-	return append(found.Lines(), findings.OtherChannels(s.seriesOf(p).Selected(), *p.Spec.Target.Channel)...)
+	return found.Lines(policy.JoinNames)
 }
 
 func followsChannel(t fleetv1.Target) bool { return t.Follow != nil && t.Channel != nil }

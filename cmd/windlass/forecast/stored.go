@@ -131,7 +131,7 @@ func (s *Series) continued(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, upgrad
 	r := newRollout(hub, s.now)
 	r.continued, r.Plan = true, r.committedPlan()
 	if !ro.IsRollback() { // An upgrade reports its obstacle only in its turn.
-		r.awaitObstacles(s.now)
+		r.awaitObstacles()
 	}
 	return r
 }

@@ -35,7 +35,6 @@ func (o Summary) Text(w io.Writer, zone *time.Location) error {
 	p.notUpgraded(o)
 	p.ineligible(o.Overview)
 	p.end(o)
-	p.registrations(registrations{missing: o.Missing, optional: o.Optional, assumed: o.Register, declarers: o.Declarers})
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }

@@ -8,12 +8,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// repository prints the commits to a repository. A problem of the whole repository is printed once.
+// repository prints the commits to a repository.
 func (p *printer) repository(r Repository) {
 	title := fmt.Sprintf("IN GIT (%d): ClusterRepository %s", len(r.Commits), r.Name)
 	if r.Head != "" {
@@ -25,35 +24,10 @@ func (p *printer) repository(r Repository) {
 		title += ", proposed below " + r.PushBranch + "/"
 	}
 	p.wrapped("", "  ", title)
-	var unread, refused []string
-	var refusal string
 	for _, c := range r.Commits {
-		switch {
-		case c.Reason == policy.ReasonRepositoryRefused:
-			refused, refusal = append(refused, c.Cluster), term.PlainCause(c.Reason, c.Message)
-		case r.Unread != "" && c.Reason == "" && !c.Started:
-			unread = append(unread, c.Cluster)
-		default:
+		if r.Unread == "" || c.Started { // A finding names the others.
 			p.commit(c)
 		}
-	}
-	if len(refused) > 0 {
-		p.wrapped("  ", "    ", policy.JoinNames(refused)+": "+refusal)
-	}
-	if len(unread) > 0 {
-		p.wrapped("  ", "    ", "The files of "+policy.JoinNames(unread)+" are not checked: "+r.Unread+".")
-		p.wrapped("  ", "    ", "To see the changes, clone branch "+r.Branch+" and add --checkout "+r.Name+"=DIR.")
-	}
-	var found, notes findings.WarningsByText
-	for _, c := range r.Commits {
-		found.Add(c.Cluster, c.Warnings...)
-		notes.Add(c.Cluster, c.Notes...)
-	}
-	for _, line := range found.Lines() {
-		p.wrapped("  ", "    ", "Warning: "+line)
-	}
-	for _, line := range notes.Lines() {
-		p.wrapped("  ", "    ", "Note: "+line)
 	}
 	p.line("")
 }
@@ -62,7 +36,7 @@ func (p *printer) commit(c Commit) {
 	line := c.Cluster
 	switch {
 	case c.Reason != "":
-		line += ": " + term.PlainCause(c.Reason, c.Message)
+		line += ": " + policy.Phrase(c.Reason) + "; see below. The times assume that you fix that first"
 	case c.Hash != "":
 		line += fmt.Sprintf(": already committed as %.12s", c.Hash)
 	case c.Branch != "":
@@ -87,18 +61,4 @@ func literal(text string) string {
 		return quoted
 	}
 	return text
-}
-
-func (p *printer) refusals(all []Repository) {
-	n := 0
-	for _, r := range all {
-		for _, c := range r.Commits {
-			if c.Reason != "" {
-				n++
-			}
-		}
-	}
-	if n > 0 {
-		p.line("The hub would refuse %s: see IN GIT. The times assume that you fix the causes first.", term.Plural(n, "cluster"))
-	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // overview prints the overview.
@@ -47,7 +48,6 @@ func (p *printer) overview(h Overview) {
 		p.freeze(f)
 	}
 	p.checks(h.Checks)
-	p.uncheckedWorkloads(h.WithoutWorkloadAccess)
 	if len(h.Values) > 0 {
 		p.wrapped("  ", "    ", "The release has "+strings.Join(findings.ImageValues(h.Values), ", ")+".")
 	}
@@ -56,8 +56,8 @@ func (p *printer) overview(h Overview) {
 	for _, text := range h.Refreshes {
 		p.wrapped("  ", "    ", text)
 	}
-	for _, text := range h.Warnings {
-		p.wrapped("  ", "    ", "Warning: "+text)
+	for _, text := range h.Notes {
+		p.wrapped("  ", "    ", "Note: "+text)
 	}
 	for _, text := range h.Skewed {
 		p.wrapped("  ", "    ", "Workers newer than their control plane: "+text)
@@ -144,4 +144,18 @@ func (p *printer) freeze(f Freeze) {
 		text += fmt.Sprintf(" (%s; %s)", f.Reason, f.By)
 	}
 	p.wrapped("  ", "    ", text+".")
+}
+
+func (p *printer) checks(rules []fleetv1.PolicyCheck) {
+	var all []string
+	for _, rule := range rules {
+		text := rule.Name + " at " + string(rule.At)
+		if len(rule.Waves) > 0 {
+			text += " (" + strings.Join(rule.Waves, ", ") + ")"
+		}
+		all = append(all, text)
+	}
+	if len(all) > 0 {
+		p.wrapped("  ", "    ", "Checks: "+strings.Join(all, "; ")+". The times assume that they pass at once.")
+	}
 }

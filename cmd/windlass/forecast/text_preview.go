@@ -42,7 +42,6 @@ func (v Preview) Text(w io.Writer, zone *time.Location) error {
 		p.endList(len(v.AtTarget))
 	}
 	p.previewEnd(v)
-	p.registrations(registrations{missing: v.Missing, optional: v.Optional, assumed: v.Register, declarers: v.Declarers})
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }
@@ -51,7 +50,6 @@ func (p *printer) previewEnd(v Preview) {
 	if !v.EndsAt.Before(v.From) {
 		p.line("Expected end: %s, after %s. Nothing was created.", p.formatTime(v.EndsAt), days(v.EndsAt.Sub(v.From)))
 	}
-	p.refusals(v.Repositories)
 	if v.Untold > 0 {
 		p.line("The time of %s is not known: WINDOW shows the reason.", term.Plural(v.Untold, "cluster"))
 	}

@@ -51,20 +51,6 @@ func (r *Rollout) distinctLookup(c *policy.Cluster) string {
 	return ""
 }
 
-// needTrials returns the artifacts that have not passed, and that no canary gets, as policy.WithLookup names them.
-func (r *Rollout) needTrials() map[string]bool {
-	all := map[string]bool{}
-	for _, a := range r.Fleet.Artifacts {
-		all[policy.WithLookup(a.Name, a.Lookup)] = r.Fleet.Trials.Enabled && a.Evidence != policy.EvidencePassed
-	}
-	for _, cu := range r.Hub.ClusterUpgrades {
-		if cu.Spec.Canary {
-			delete(all, policy.WithLookup(cu.Spec.Artifact, cu.Spec.Lookup))
-		}
-	}
-	return all
-}
-
 // trials prints who goes first. It omits canaries that only try the version, which the waves show.
 func (p *printer) trials(h Overview) {
 	for _, t := range h.Trials {

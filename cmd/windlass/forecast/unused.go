@@ -37,18 +37,15 @@ func checkInventory(s model.Snapshot) error {
 	return nil
 }
 
-// Notes returns the warnings about the input of a finished simulation, including the objects of the files that had no effect.
+// Notes describes the input and the limits of a finished simulation, including the objects of the files that had no effect.
 func (s *Series) Notes(fromFiles *model.Snapshot) []string {
 	notes := slices.Concat(s.notes, s.omissions(), unused(s.chosen(), s.steps, fromFiles, s.state.HubNamespace), s.unusedRepositories(fromFiles))
 	for _, c := range s.objects.Catalogs {
 		if s.chosen().Spec.Target.Follow != nil && c.Spec.Source != "" && len(c.Status.Versions) == 0 && len(s.in.Events) == 0 {
 			notes = append(notes, "VersionCatalog "+c.Name+": its source is not read here; use the catalog of the hub, or list releases in spec.versions")
 		}
-		if c.Name == s.chosen().Spec.Target.Catalog() {
-			notes = append(notes, findings.Unreached(c, s.objects)...)
-		}
 	}
-	return append(notes, findings.UnmatchedEntries(s.chosen(), s.objects)...)
+	return notes
 }
 
 func (s *Series) unusedRepositories(fromFiles *model.Snapshot) (notes []string) {

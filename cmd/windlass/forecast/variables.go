@@ -6,9 +6,6 @@ package forecast
 import (
 	"cmp"
 	"fmt"
-	"maps"
-	"slices"
-	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
@@ -58,47 +55,4 @@ func (p *printer) variables(changes []VariableChange) {
 	if more := len(changes) - maxListed; more > 0 {
 		p.line("  Use -o json to see %s.", term.Plural(more, "more change"))
 	}
-}
-
-// markerCanSet reports whether a commit can give a variable a new value although the policy does not name it.
-func (r replacement) markerCanSet(v fleetv1.ClusterVariable) bool {
-	repo := r.upgrade.Spec.Repository
-	return repo != nil && (len(repo.Values) > 0 || findings.HasVersion(r.cluster, v.Value))
-}
-
-// unsetVariables warns about each variable that may keep an old node image.
-func unsetVariables(clusters []replacement) (warnings []string) {
-	paths := map[string][]string{}
-	for _, replaced := range clusters {
-		seen := slices.Clone(replaced.upgrade.Spec.ClusterAPI.VariableList())
-		for _, v := range append(findings.ImageVariables(replaced.cluster), findings.HiddenVariables(replaced.cluster)...) {
-			if findings.HasImage(seen, v.Field()) || replaced.markerCanSet(v) || isStockImage(replaced.cluster, v) {
-				continue
-			}
-			finding := describeUnset(replaced.cluster, v)
-			seen, paths[finding] = append(seen, v), append(paths[finding], replaced.cluster.Path())
-		}
-	}
-	for _, finding := range slices.Sorted(maps.Keys(paths)) {
-		warnings = append(warnings, term.Line(policy.JoinNames(paths[finding])+": "+finding))
-	}
-	return warnings
-}
-
-// isStockImage reports whether a variable can keep its value, because all nodes download their kubelet.
-func isStockImage(wc *fleetv1.WorkloadCluster, v fleetv1.ClusterVariable) bool {
-	downloads := strings.EqualFold(wc.Labels[fleetv1.KubeletSourceLabel], string(fleetv1.KubeletDownload))
-	return downloads && !findings.HasVersion(wc, v.Value)
-}
-
-func describeUnset(wc *fleetv1.WorkloadCluster, v fleetv1.ClusterVariable) string {
-	finding, advice := "looks like a node image", "add it to target.clusterAPI.variables"
-	switch {
-	case v.Value == "":
-		finding = "contains the current version or looks like a node image"
-		advice += ", which can set a plain name or an integer up to six keys deep and outside lists, or let the ClusterClass derive it"
-	case findings.HasVersion(wc, v.Value):
-		finding = "contains the current version"
-	}
-	return fmt.Sprintf("variable %s %s, and the policy does not set it, so new machines may get the old image; %s", v.Field(), finding, advice)
 }

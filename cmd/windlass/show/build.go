@@ -54,9 +54,8 @@ func ReportFrom(fleet *status.Fleet, policyName string) (Report, error) {
 	proposals, unheld := x.openInGit(r.Rollouts, now)
 	r.Proposals = proposals
 	selected := x.selected()
-	r.Dangers = slices.Concat(advice.PossibleRollbacks(s, policyName), unheld)
-	r.Warnings = slices.Concat(r.Dangers, advice.DoubtfulNames(s, policyName), x.unmatchedAcceptances(),
-		advice.IgnoredChecks(s, selected), findings.RefreshedOutside(selected), advice.EndOfLifeWarnings(s, selected, now))
+	chosen := slices.DeleteFunc(slices.Clone(s.Policies), func(p *fleetv1.RolloutPolicy) bool { return !x.chosen(p.Name) })
+	r.addFindings(append(unheld, findings.Find(findings.Input{State: s, Now: now, Chosen: chosen, Clusters: selected}, findings.Status)...))
 	r.Suspected = advice.Suspected(s, selected)
 	r.Required = slices.DeleteFunc(required, func(item advice.Item) bool {
 		return policyName != "" && !x.concerns(item, members, clusters) && !isAboutAny(item, selected)
@@ -230,4 +229,9 @@ func condition(list []metav1.Condition, kind string) (string, *Why) {
 		return string(c.Status), nil
 	}
 	return string(c.Status), &Why{Reason: c.Reason, Message: c.Message, Since: &c.LastTransitionTime}
+}
+
+func (r *Report) addFindings(found findings.List) {
+	r.Findings = append(r.Findings, found...)
+	r.Warnings = r.Findings.Lines()
 }

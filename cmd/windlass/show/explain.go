@@ -56,6 +56,7 @@ type Explanation struct {
 	required []advice.Item
 	// suspected are its faults that the hub cannot confirm.
 	suspected []advice.Item
+	findings  findings.List
 	summary   ExplanationSummary
 	object    *fleetv1.WorkloadCluster
 	reachable bool
@@ -116,9 +117,10 @@ func explain(own *status.Cluster, s *hubstate.State, now time.Time) Explanation 
 			c.Behind = append(c.Behind, p.Name)
 		}
 	}
-	c.policies = slices.Concat(releasesOnTheirWay(own), minorUpgradeNotes(s, wc, now), asWarnings(advice.IgnoredChecks(s, []*fleetv1.WorkloadCluster{wc})))
+	c.policies = slices.Concat(releasesOnTheirWay(own), minorUpgradeNotes(s, wc))
+	c.findings = findings.Find(findings.Input{State: s, Now: now, Clusters: []*fleetv1.WorkloadCluster{wc}}, findings.Status)
 	c.summary = ExplanationSummary{
-		Cluster: c.Path, Namespace: c.Namespace, DeclaredBy: wc.Status.DeclaredBy, File: advice.FileEdits(s, wc), Required: actions, Next: own.Next(),
+		Cluster: c.Path, Namespace: c.Namespace, DeclaredBy: wc.Status.DeclaredBy, File: advice.FileEdits(s, wc), Required: actions, Next: NextUpgradeOf(s, own.Next(), now),
 		Status: own.Row(),
 	}
 	if wc.Status.Verified != nil {
@@ -128,13 +130,6 @@ func explain(own *status.Cluster, s *hubstate.State, now time.Time) Explanation 
 		return item.Kind == "Rollout" && slices.ContainsFunc(c.Rollouts, func(in InRollout) bool { return in.Rollout.Name == item.Name && len(in.steps) > 0 })
 	})
 	return c
-}
-
-func asWarnings(texts []string) (lines []string) {
-	for _, text := range texts {
-		lines = append(lines, "Warning: "+text+".")
-	}
-	return lines
 }
 
 // releasesOnTheirWay says why the policies of a cluster have not started its next releases.

@@ -14,17 +14,15 @@ import (
 // declaration is who else declares the version of a cluster.
 type declaration struct {
 	declarer string
-	// omittedBy names a policy that omits the cluster, if no other one selects it. omitted then has only this cluster.
-	omittedBy string
-	omitted   findings.DeclaredSelection
+	// omitted is set if a policy omits the cluster, and no other one selects it.
+	omitted findings.List
 }
 
 func declarationOf(s *hubstate.State, wc *fleetv1.WorkloadCluster, isSelected bool) declaration {
 	d := declaration{declarer: findings.DescribeDeclarer(wc)}
 	for _, p := range s.Policies {
 		if !isSelected && slices.Contains(s.Series(p).Omitted(), wc) {
-			d.omittedBy = p.Name
-			d.omitted = findings.DeclaredSelection{Inventory: s.In(wc.Namespace), Omitted: []*fleetv1.WorkloadCluster{wc}}
+			d.omitted = findings.OfOmitted(s, wc)
 			break
 		}
 	}
@@ -38,9 +36,5 @@ func (p *explanationPage) declarer() {
 	}
 	p.printf("")
 	p.printf("Its version is declared by %s.", d.declarer)
-	if d.omittedBy != "" {
-		p.printf("Policy %s omits it (clusters.continuouslyApplied), because that tool would undo an upgrade.", d.omittedBy)
-		p.printf("")
-		p.b.WriteString(findings.DeclarerText("", slices.Concat(d.omitted.Roles(), d.omitted.Repositories(p.Namespace, p.HubFlags))))
-	}
+	p.b.WriteString(d.omitted.Text(findings.Style{Program: p.program, HubFlags: p.HubFlags}))
 }

@@ -5,20 +5,18 @@ package show
 
 import (
 	"fmt"
-	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
-// minorUpgradeNotes explains why a cluster gets no patch, and which rollout takes it off a minor version near its end of life.
-func minorUpgradeNotes(s *hubstate.State, wc *fleetv1.WorkloadCluster, now time.Time) (lines []string) {
+// minorUpgradeNotes explains why a cluster gets no patch.
+func minorUpgradeNotes(s *hubstate.State, wc *fleetv1.WorkloadCluster) (lines []string) {
 	record, isUnfinished := s.UnfinishedMinorUpgrade(wc.Namespace, wc.Path())
 	for _, p := range s.Policies {
 		if isUnfinished && p.Name != record.Policy && p.Spec.Target.MinorUpgrade != fleetv1.MinorUpgradeAllow && s.Selects(p, wc) {
 			lines = append(lines, fmt.Sprintf("It gets no patch from policy %s, because policy %s has not finished its minor upgrade to %s.", p.Name, record.Policy, record.Version))
 		}
 	}
-	return append(lines, asWarnings(advice.EndOfLifeWarnings(s, []*fleetv1.WorkloadCluster{wc}, now))...)
+	return lines
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
-	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
@@ -109,7 +108,7 @@ type ExplanationSummary struct {
 	// Status is its row of windlass clusters.
 	Status status.Row `json:"status"`
 	// Next is absent if no policy has a release for the cluster.
-	Next *next.Upgrade `json:"next,omitempty"`
+	Next *NextUpgrade `json:"next,omitempty"`
 }
 
 // Summary returns who declares the cluster, what its file needs, and all its required actions.

@@ -12,10 +12,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
-	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -117,7 +117,7 @@ func (p *explanationPage) nextUpgrade() {
 			answer = append(answer, "That time is in its maintenance window.")
 		}
 		lines = slices.Concat(answer, lines)
-	case u != nil, len(lines) > 0, p.declaration.omittedBy != "":
+	case u != nil, len(lines) > 0, len(p.declaration.omitted) > 0:
 	case len(p.Behind) > 0:
 		lines = []string{"It lacks the target of policy " + strings.Join(p.Behind, " and ") + ", whose last rollout does not upgrade it."}
 	case len(p.status.Policies) == 0: // Its state says that.
@@ -130,10 +130,8 @@ func (p *explanationPage) nextUpgrade() {
 	for _, line := range lines {
 		p.printf("%s", line)
 	}
-	for _, w := range cmp.Or(u, &next.Upgrade{}).Warnings {
-		p.printf("")
-		p.printf("Warning: %s.", term.Line(w.Message))
-		p.b.WriteString(term.Steps("", p.program, w.Steps, p.HubFlags))
+	for _, paragraph := range slices.Concat(p.findings, cmp.Or(u, &NextUpgrade{}).Warnings).Paragraphs(findings.Style{Program: p.program, HubFlags: p.HubFlags}) {
+		p.b.WriteString("\n" + paragraph)
 	}
 }
 
@@ -147,7 +145,7 @@ func (p *explanationPage) isAtRest() bool {
 // details prints where the cluster is declared and what its file needs, or else the command that does.
 func (p *explanationPage) details() {
 	if !p.All {
-		if p.declaration.omittedBy != "" {
+		if len(p.declaration.omitted) > 0 {
 			p.declarer()
 		}
 		if p.isAtRest() && p.repository == "" { // The admission policy that refuses an outdated manifest sends its owner here.

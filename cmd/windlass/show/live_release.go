@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -182,20 +183,21 @@ func hasRelease(s *hubstate.State, series model.Series, wanted string) bool {
 }
 
 // pendingReleases warns of the releases for which a watch without WatchOptions.Release has not waited.
-func pendingReleases(s *hubstate.State, o WatchOptions) (warnings []string) {
+func pendingReleases(s *hubstate.State, o WatchOptions) (all findings.List) {
 	for _, p := range watched(s, o) {
+		name := "policy " + p.Name
 		series := s.Series(p)
 		for _, step := range releaseSteps(s, p) {
 			if step.Next == "" && step.Reason == policy.ReasonReleaseFailed {
-				warnings = append(warnings, "policy "+p.Name+" waits for a new release: "+step.Message)
+				all = append(all, findings.Of(findings.PendingRelease, name, name+" waits for a new release: "+step.Message)...)
 				continue
 			}
 			if pending := cmp.Or(step.Next, justPublished(series, s.Rollout(p.Namespace, step.Rollout))); pending != "" && !leavesToPatchPolicies(s, p, pending) {
-				warnings = append(warnings, "policy "+p.Name+" has not installed "+pending+" yet. To wait for it, add --release "+pending)
+				all = append(all, findings.Of(findings.PendingRelease, name, name+" has not installed "+pending+" yet. To wait for it, add --release "+pending)...)
 			}
 		}
 	}
-	return warnings
+	return all
 }
 
 // justPublished returns a release that the catalog lists after that of a rollout, which may be nil.

@@ -17,6 +17,7 @@ import (
 	"k8s.io/client-go/util/jsonpath"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/status"
@@ -80,7 +81,7 @@ func (f imageFleet) outlook() outlook {
 	eu := status.Of(s, f.Clock.Now()).Cluster("fleet", "mgmt/shop/eu")
 	got := outlook{
 		Watch: "waits", NextVersion: releaseSteps(s, s.Policy("fleet", "prod"))[0].Next, State: eu.State(),
-		OnSchedule: !status.FigureDelayed.Counts(eu) && !status.FigureOverdue.Counts(eu), HasPatch: eu.Progress.NextPatch() != nil, WarnsOfRestore: advice.PossibleRollbacks(s, "prod") != nil,
+		OnSchedule: !status.FigureDelayed.Counts(eu) && !status.FigureOverdue.Counts(eu), HasPatch: eu.Progress.NextPatch() != nil, WarnsOfRestore: advice.PossibleRollbacks(s, s.Series(model.ByName(s.Policies)["prod"])) != nil,
 	}
 	over, err := releaseResult(s, r, WatchOptions{Policy: "prod", Release: "v1.33.4"})
 	if ended, hasFailed := errors.AsType[*EndedError](err); hasFailed && over {

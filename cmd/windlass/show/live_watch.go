@@ -138,7 +138,7 @@ func follow(ctx context.Context, s *Source, o WatchOptions) (Report, error) {
 				return r, err
 			}
 		case done(r) && !slices.ContainsFunc(r.Policies, func(p Policy) bool { return awaitsRollout(r, p) }):
-			r.Warnings = append(r.Warnings, pendingReleases(state, o)...)
+			r.addFindings(pendingReleases(state, o))
 			return r, endError(r)
 		}
 	}

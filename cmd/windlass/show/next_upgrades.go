@@ -5,16 +5,33 @@ package show
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 )
+
+// NextUpgrade is the next upgrade of a cluster, with what a user may not expect of it.
+type NextUpgrade struct {
+	next.Upgrade
+
+	Warnings findings.List `json:"warnings,omitempty"`
+}
+
+// NextUpgradeOf returns nil for nil.
+func NextUpgradeOf(s *hubstate.State, u *next.Upgrade, now time.Time) *NextUpgrade {
+	if u == nil {
+		return nil
+	}
+	in := findings.Input{State: s, Now: now}
+	in.AddNext(u)
+	return &NextUpgrade{*u, findings.Find(in, findings.NextUpgrade)}
+}
 
 // AddNextUpgrades sets NextUpgrades. That can take a simulation for each policy, so a report that is redrawn on each change omits it.
 func (r *Report) AddNextUpgrades(s *hubstate.State) {
@@ -30,10 +47,10 @@ func (r *Report) AddNextUpgrades(s *hubstate.State) {
 		switch u := finder.Of(wc); {
 		case u == nil:
 		case selected[wc], u.Policy == r.Policy:
-			r.NextUpgrades = append(r.NextUpgrades, *u)
+			r.NextUpgrades = append(r.NextUpgrades, *NextUpgradeOf(s, u, r.Time.Time))
 		}
 	}
-	slices.SortFunc(r.NextUpgrades, func(a, b next.Upgrade) int {
+	slices.SortFunc(r.NextUpgrades, func(a, b NextUpgrade) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster))
 	})
 }
@@ -88,21 +105,4 @@ func (p *page) nextUpgrades() {
 		rows = append(rows, term.Row{Cells: []string{p.name(u.Namespace, u.Cluster), earliest, term.Line(what)}})
 	}
 	p.table("NEXT UPGRADES", "CLUSTER EARLIEST EXPECTED", rows)
-}
-
-// surprises returns the warnings of the next upgrades.
-func (p *page) surprises() (all []string) {
-	count := 0
-	for _, u := range p.NextUpgrades {
-		for _, w := range u.Warnings {
-			if count++; count <= shown {
-				warning := p.wrapped("", "  ", "Warning: "+p.name(u.Namespace, u.Cluster)+": "+term.Line(w.Message)+".")
-				all = append(all, warning+term.Steps("  ", "", w.Steps, p.HubFlags))
-			}
-		}
-	}
-	if count > shown {
-		all = append(all, wrap("", "", fmt.Sprintf("The next upgrades have %s; -o json lists all.", term.Plural(count-shown, "more warning"))))
-	}
-	return all
 }

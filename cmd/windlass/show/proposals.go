@@ -11,6 +11,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
@@ -37,7 +38,7 @@ type Proposal struct {
 }
 
 // openInGit returns the proposals of some rollouts, and a warning for each proposal or commit that a Freeze does not stop.
-func (x *index) openInGit(rollouts []Rollout, now time.Time) (proposals []Proposal, warnings []string) {
+func (x *index) openInGit(rollouts []Rollout, now time.Time) (proposals []Proposal, warnings findings.List) {
 	for _, shown := range rollouts {
 		ro := x.Rollout(shown.Namespace, shown.Name)
 		for _, cu := range x.UpgradesIn(ro) {
@@ -47,7 +48,7 @@ func (x *index) openInGit(rollouts []Rollout, now time.Time) (proposals []Propos
 			}
 			freeze := x.freezeOf(ro, cu, now)
 			if freeze != "" {
-				warnings = append(warnings, fmt.Sprintf("Freeze %s does not hold %s: %s", freeze, cu.Path(), open))
+				warnings = append(warnings, findings.Of(findings.FreezeDoesNotHold, "Freeze "+freeze, "Freeze "+freeze+" does not hold "+cu.Path()+": "+open)...)
 			}
 			if p := cu.Status.AwaitedProposal(); p != nil {
 				proposals = append(proposals, Proposal{

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -59,9 +60,7 @@ func (p *page) warnings() {
 
 // dangers returns a paragraph for each warning that a reader must not miss, with its steps.
 func (p *page) dangers() (all []string) {
-	for _, warning := range p.Dangers {
-		all = append(all, p.wrapped("", "  ", "Warning: "+term.Line(warning)+"."))
-	}
+	all = p.Findings.Where(isDanger).Paragraphs(p.style())
 	for _, item := range p.Suspected[:min(len(p.Suspected), shown)] {
 		all = append(all, p.wrapped("", "  ", "Warning: "+term.Line(item.What)+".")+term.Steps("  ", "", item.Steps, p.HubFlags))
 	}
@@ -73,12 +72,11 @@ func (p *page) dangers() (all []string) {
 
 // warningTexts returns a paragraph for each other warning.
 func (p *page) warningTexts() (all []string) {
-	for _, warning := range p.Warnings {
-		if !slices.Contains(p.Dangers, warning) {
-			all = append(all, p.wrapped("", "  ", "Warning: "+term.Line(warning)+"."))
-		}
+	found := p.Findings.Where(func(f findings.Finding) bool { return !isDanger(f) })
+	for _, u := range p.NextUpgrades {
+		found = append(found, u.Warnings...)
 	}
-	all = append(all, p.surprises()...)
+	all = found.Paragraphs(p.style())
 	for _, entry := range p.Policies {
 		if ineligible := entry.Ineligible; ineligible != nil {
 			count := term.Plural(int(ineligible.Count), "selected cluster")
@@ -107,3 +105,10 @@ func (p *page) stepOf(ro Rollout) string {
 	}
 	return ""
 }
+
+// isDanger reports whether an upgrade may do harm soon. A summary never omits such a finding.
+func isDanger(f findings.Finding) bool {
+	return f.Rule == findings.PossibleRollback || f.Rule == findings.FreezeDoesNotHold
+}
+
+func (p *page) style() findings.Style { return findings.Style{HubFlags: p.HubFlags} }

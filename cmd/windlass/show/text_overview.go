@@ -10,7 +10,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -90,7 +89,7 @@ func (p *page) unplannedRows(ro Rollout) []term.Row {
 	var rows []term.Row
 	for _, of := range ro.Behind {
 		until, why := none, ""
-		isUpgradedByAnother := func(u next.Upgrade) bool { return u.Cluster == of.Cluster && u.Policy != ro.Policy }
+		isUpgradedByAnother := func(u NextUpgrade) bool { return u.Cluster == of.Cluster && u.Policy != ro.Policy }
 		switch {
 		case slices.ContainsFunc(p.NextUpgrades, isUpgradedByAnother):
 			continue

@@ -8,9 +8,9 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
-	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
@@ -61,15 +61,14 @@ type Report struct {
 	// Proposals lists the upgrades that await a merge, in the order of Rollouts.
 	Proposals []Proposal `json:"proposals,omitempty"`
 	// NextUpgrades has the next upgrade of each cluster that has one, sorted by name. Only windlass status lists them.
-	NextUpgrades []next.Upgrade `json:"nextUpgrades,omitempty"`
+	NextUpgrades []NextUpgrade `json:"nextUpgrades,omitempty"`
 	// HubFlags select the hub in the commands of Text. They may be empty.
 	HubFlags string `json:"-"`
 	// Holds lists the holds that upgrades have deliberately left in place.
 	Holds []advice.Hold `json:"holds,omitempty"`
-	// Warnings may need no action.
-	Warnings []string `json:"warnings,omitempty"`
-	// Dangers are those of Warnings about an upgrade that may do harm soon. A summary never omits them.
-	Dangers []string `json:"-"`
+	// Findings may need no action. Warnings has each of their messages once.
+	Findings findings.List `json:"findings,omitempty"`
+	Warnings []string      `json:"warnings,omitempty"`
 	// OtherClusters lists the clusters that are in none of the rollouts. It is empty in the report of a policy.
 	OtherClusters []Cluster `json:"otherClusters,omitempty"`
 }

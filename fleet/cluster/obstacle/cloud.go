@@ -8,16 +8,10 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // A cloud can upgrade a managed cluster by itself, before any canary and outside any window. These facts find the settings for that.
 // The hub refuses a cluster if its owner can turn that off, and warns otherwise.
-
-// CloudWarnings returns the findings of Find about automatic upgrades that cannot be turned off.
-func (u Upgrade) CloudWarnings() []fleetv1.Finding {
-	return plain(u.evaluate(func(r *rule) bool { return r.name == "UpgradedByCloud" }))
-}
 
 // service returns the name of the control plane provider, such as GKE.
 func (s subject) service() string {

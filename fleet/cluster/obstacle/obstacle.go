@@ -102,22 +102,6 @@ func (u Upgrade) Refusals() []fleetv1.Finding {
 	return plain(u.evaluate(func(r *rule) bool { return r.refuses }))
 }
 
-// Check returns the Refusals, the other obstacles, and warnings about what Windlass has not examined. unread is the part of them that is
-// about missing facts.
-func (u Upgrade) Check() (all, unread []fleetv1.Finding) {
-	found := u.evaluate(func(r *rule) bool { return r.name != "AddOns" && r.name != "V1beta1Contract" })
-	all = plain(found)
-	return all, plain(slices.DeleteFunc(found, func(f Finding) bool { return !f.Unread || !f.Warning }))
-}
-
-// AddOns describes what a minor upgrade of the control plane leaves as it is. It is empty for any other upgrade.
-func (u Upgrade) AddOns() string {
-	for _, f := range u.evaluate(func(r *rule) bool { return r.name == "AddOns" }) {
-		return f.Object + " " + f.Problem
-	}
-	return ""
-}
-
 func plain(found []Finding) (all []fleetv1.Finding) {
 	for _, f := range found {
 		all = append(all, f.Finding)

@@ -103,27 +103,23 @@ func (c expiringCluster) support() string {
 	return fmt.Sprintf("support for %s ends on %s", c.minor, text.Date(c.end))
 }
 
-// EndOfLifeWarnings points to the minor upgrades that take some clusters off a minor version near its end of life. They require no action.
-func EndOfLifeWarnings(s *hubstate.State, clusters []*fleetv1.WorkloadCluster, now time.Time) (warnings []string) {
-	paths := map[string][]string{}
+// EndOfLifeUnderWay describes the clusters near their end of life that require no action, because their minor upgrade is under way.
+func EndOfLifeUnderWay(s *hubstate.State, now time.Time) map[*fleetv1.WorkloadCluster]string {
+	all := map[*fleetv1.WorkloadCluster]string{}
 	for _, c := range (advisor{s, now}).expiringClusters() {
-		if !c.isUnderWay() || !slices.Contains(clusters, c.WorkloadCluster) {
+		if !c.isUnderWay() {
 			continue
 		}
 		by := "policy " + c.upgrade.label()
 		if c.upgrade.isRunning() {
 			by = "rollout " + c.upgrade.rollout + " of " + by
 		}
-		warning := c.support() + "; " + by + " upgrades "
+		all[c.WorkloadCluster] = c.support() + "; " + by + " upgrades it"
 		if c.upgrade.to == c.minor {
-			warning = c.support() + "; after " + by + ", another minor upgrade is due for "
+			all[c.WorkloadCluster] = c.support() + "; after " + by + ", another minor upgrade is due"
 		}
-		paths[warning] = append(paths[warning], c.Path())
 	}
-	for _, warning := range slices.Sorted(maps.Keys(paths)) {
-		warnings = append(warnings, warning+policy.JoinNames(union(paths[warning])))
-	}
-	return warnings
+	return all
 }
 
 // endsOfLife returns one item for the patch policies of a catalog, since one draft upgrades them all, and one for each policy that climbs.

@@ -19,16 +19,11 @@ const (
 	sourcePatience = 24 * time.Hour
 )
 
-// BriefOutages describes the outages of management clusters and catalog sources that require no action yet.
-func BriefOutages(s *hubstate.State, now time.Time) (warnings []string) {
+// BriefOutages returns the outages of management clusters and catalog sources that require no action yet.
+func BriefOutages(s *hubstate.State, now time.Time) []Item {
 	a := advisor{s, now}
 	catalogs := each(s.Catalogs, func(c *fleetv1.VersionCatalog) []Item { return a.catalog(c, nil) })
-	for _, item := range append(each(s.ManagementClusters, a.managementCluster), catalogs...) {
-		if a.isBriefOutage(item) {
-			warnings = append(warnings, item.What+": "+item.Causes[0].Why.Message+". The hub keeps retrying")
-		}
-	}
-	return warnings
+	return slices.DeleteFunc(append(each(s.ManagementClusters, a.managementCluster), catalogs...), func(item Item) bool { return !a.isBriefOutage(item) })
 }
 
 // isBriefOutage reports whether an item is about a server that the hub has read before, and that may still recover by itself.

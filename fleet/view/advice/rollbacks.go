@@ -4,7 +4,6 @@
 package advice
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -17,27 +16,24 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// PossibleRollbacks warns of each policy that is about to change only the node image of clusters, although it has never installed
-// their version. Images have no order, so the hub cannot tell a newer image from that of a catalog which was restored from a backup.
-// A value that was published after the policy was created is none of those. policyName is empty for all policies.
-func PossibleRollbacks(s *hubstate.State, policyName string) (warnings []string) {
-	for _, p := range s.Policies {
-		if cmp.Or(policyName, p.Name) != p.Name || len(p.Spec.Target.ClusterAPI.ValueNames()) == 0 || hasPatchPolicies(p) {
+// PossibleRollbacks warns if a policy is about to change only the node image of clusters, although it has never installed their
+// version. Images have no order, so the hub cannot tell a newer image from that of a catalog which was restored from a backup.
+// A value that was published after the policy was created is none of those.
+func PossibleRollbacks(s *hubstate.State, series model.Series) (warnings []string) {
+	p := series.Policy
+	if len(p.Spec.Target.ClusterAPI.ValueNames()) == 0 || hasPatchPolicies(p) {
+		return nil
+	}
+	for _, v := range firstVersions(series, s.Steps(p)) {
+		if isPublishedSince(series.Catalog, v, p.CreationTimestamp.Time) {
 			continue
 		}
-		series := s.Series(p)
-		for _, v := range firstVersions(series, s.Steps(p)) {
-			if isPublishedSince(series.Catalog, v, p.CreationTimestamp.Time) {
-				continue
-			}
-			if clusters := withOtherImage(s, series, v); len(clusters) > 0 {
-				warnings = append(warnings, fmt.Sprintf("Policy %s is going to replace the node image of %s, which it has not installed, with the values "+
-					"of %s in VersionCatalog %s. If the hub was restored from a backup, that may be a rollback: "+
-					"add the images that were published since to the catalog, and cancel a rollout that has the old ones", s.Qualify(p.Namespace, p.Name), policy.JoinNames(clusters), v, p.Spec.Target.Catalog()))
-			}
+		if clusters := withOtherImage(s, series, v); len(clusters) > 0 {
+			warnings = append(warnings, fmt.Sprintf("policy %s is going to replace the node image of %s, which it has not installed, with the values "+
+				"of %s in VersionCatalog %s. If the hub was restored from a backup, that may be a rollback: add the images that were published since to "+
+				"the catalog, and cancel a rollout that has the old ones", s.Qualify(p.Namespace, p.Name), policy.JoinNames(clusters), v, p.Spec.Target.Catalog()))
 		}
 	}
-	slices.Sort(warnings)
 	return warnings
 }
 

@@ -93,8 +93,9 @@ func (f *Finder) first(wc *fleetv1.WorkloadCluster, counts func(*Upgrade) bool) 
 	}
 	first.NotBefore = notBefore // The promise also holds if another rollout gets there first.
 	first.ValidUntil = validUntil
-	if !first.Started && !first.Continues {
-		first.Warnings = append(first.Warnings, f.selectionWarnings(first, owner, wc)...)
+	first.Planned.Policy = owner.RolloutPolicy
+	if !first.Planned.Started {
+		f.addSelection(first, owner, wc)
 	}
 	return first
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -124,7 +123,7 @@ func whyStopped(ro *fleetv1.Rollout) string {
 
 // planned returns a rollout as the hub would plan it now, or none if it would not.
 func (f *Finder) planned(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec, from time.Time, delay string) []*rollout {
-	h, err := Plan(f.state.Hub(Unstored(p, spec)), f.now)
+	h, _, err := Plan(f.state.Hub(Unstored(p, spec)), f.now)
 	if err != nil { // The status of the policy reports that.
 		return nil
 	}
@@ -145,28 +144,4 @@ func (f *Finder) planned(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec, fro
 		r.proposals = f.proposalsAfterPredecessor(p, r)
 	}
 	return []*rollout{r}
-}
-
-// Unstored returns a Rollout of a policy for Plan.
-func Unstored(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) *fleetv1.Rollout {
-	spec.Policy = fleetv1.LocalRef{Name: p.Name, UID: p.UID}
-	spec.Defaults = spec.Defaults || spec.Rollback == nil // A rollback has inherited it.
-	return &fleetv1.Rollout{Namespace: p.Namespace, Name: p.Name + "-next", UID: "next", Spec: spec}
-}
-
-// Plan returns a hub as it would be once the plan of its Rollout is committed.
-func Plan(h model.Hub, now time.Time) (model.Hub, error) {
-	in, err := h.Input()
-	if err != nil {
-		return h, err
-	}
-	p, err := plan.Make(in)
-	if err != nil {
-		return h, err
-	}
-	h = model.Committed(h, p, outcome.Committed(h.Rollout.Status, p, now))
-	for _, cu := range model.OwnUpgrades(h) { // The name of a handwritten WorkloadCluster does not end in a hash.
-		cu.Name = h.Rollout.Name + "-" + cu.Spec.WorkloadCluster.Name
-	}
-	return h, nil
 }

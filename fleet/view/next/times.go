@@ -32,6 +32,7 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 		Namespace: wc.Namespace, Cluster: c.Path, Release: r.release(cu), Policy: r.Spec.Policy.Name, Expedited: r.expedited,
 		Started: c.Intent == policy.Run, Continues: c.Changed && c.Intent != policy.Run, ValidUntil: r.now.Truncate(day).Add(day),
 	}
+	u.Planned = Planned{Rollout: r.Rollout, Cluster: wc, Upgrade: cu, Started: u.Started || u.Continues}
 	u.Proposal = c.Review == policy.ReviewDue || c.Review == policy.ReviewOpen
 	u.minor = slices.ContainsFunc(cu.Spec.From, func(kubelet string) bool { return version.LaterMinor(r.Spec.Target.Version, kubelet) })
 	if len(cu.Spec.Owners) > 0 {
@@ -46,7 +47,7 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 			u.NotBefore = policy.Later(u.NotBefore, open.Start)
 		}
 		r.expect(u, c, u.NotBefore)
-		u.Warnings = r.poolWarnings(u, c)
+		u.Planned.PausedUntil = r.pausedUntil(u, c)
 		return u
 	}
 	u.NotBefore = r.timetable.NotBefore(c, policy.Later(r.from, r.deferralEnd(cu, wc)))
@@ -73,18 +74,12 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	for _, wave := range u.unapproved {
 		u.Delays = append(u.Delays, "the approval of wave "+wave)
 	}
-	r.addOverruling(u, cu, wc)
-	u.Warnings = append(u.Warnings, r.poolWarnings(u, c)...)
+	start := cmp.Or(u.Expected, u.NotBefore)
+	u.OverrulesDeferral = policy.LimitsDeferral(r.fleet.DeferralMax) && model.OwnerDefers(wc, start) && !model.Bypasses(cu, fleetv1.BypassDeferral, r.now)
+	u.Planned.Start = start
+	u.Planned.OverrulesDeferral = u.OverrulesDeferral
+	u.Planned.PausedUntil = r.pausedUntil(u, c)
 	return u
-}
-
-// addOverruling warns if an upgrade starts against the request of the cluster owner, because deferral.max has passed by then.
-func (r *rollout) addOverruling(u *Upgrade, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) {
-	start, limit := cmp.Or(u.Expected, u.NotBefore), r.fleet.DeferralMax
-	u.OverrulesDeferral = policy.LimitsDeferral(limit) && model.OwnerDefers(wc, start) && !model.Bypasses(cu, fleetv1.BypassDeferral, r.now)
-	if u.OverrulesDeferral {
-		u.Warnings = append(u.Warnings, OverruledDeferral(wc, u.Policy, limit, start))
-	}
 }
 
 // predictionOf returns the prediction for an upgrade that has not started, or the zero value if the end of a delay is unknown.
@@ -184,4 +179,23 @@ func (r *rollout) unapprovedWaves(c *policy.Cluster) (all []string) {
 		}
 	}
 	return all
+}
+
+// pausedUntil returns when the pools continue that are paused between two windows, or are expected to be; otherwise zero.
+func (r *rollout) pausedUntil(u *Upgrade, c *policy.Cluster) time.Time {
+	cu := r.upgrades[c.ID]
+	if !model.Traits(cu).WritesVersion || len(c.Work) == 0 || c.Work[len(c.Work)-1].Whole {
+		return time.Time{}
+	}
+	if why := r.timetable.Closed(c); u.Continues && why != nil && policy.ReasonIs(why.Reason, policy.ForWindow) && !why.Until.IsZero() {
+		return why.Until
+	}
+	p, closes := cu.Spec.Predicted, r.timetable.Window(c, policy.Later(u.Expected, r.now)).End
+	if p == nil || p.EarlierStartAt != nil || closes.IsZero() || u.Expected.IsZero() {
+		return time.Time{}
+	}
+	if opens := r.timetable.NotBefore(c, closes); !opens.IsZero() && fleetv1.Instant(p.EndAt).After(opens) {
+		return opens
+	}
+	return time.Time{}
 }

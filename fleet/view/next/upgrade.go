@@ -41,8 +41,10 @@ type Upgrade struct {
 	Delays []string `json:"delays,omitempty"`
 	// OverrulesDeferral means that deferral.max ends before the request of the cluster owner does.
 	OverrulesDeferral bool `json:"overrulesDeferral,omitempty"`
-	// Warnings are about what a user may not expect.
-	Warnings []Warning `json:"warnings,omitempty"`
+
+	// Planned is the same upgrade for the table of findings. Overlap is set if a policy with a higher priority selects the cluster too.
+	Planned Planned  `json:"-"`
+	Overlap *Overlap `json:"-"`
 
 	// Version is the target of its first node group.
 	Version string `json:"-"`

@@ -72,5 +72,5 @@ func (c *Cluster) isConcernedBy(item advice.Item) bool {
 }
 
 func (c *Cluster) isLeavingItsMinorVersion() bool {
-	return len(advice.EndOfLifeWarnings(c.fleet.State, []*fleetv1.WorkloadCluster{c.Object}, c.fleet.Time)) > 0
+	return advice.EndOfLifeUnderWay(c.fleet.State, c.fleet.Time)[c.Object] != ""
 }

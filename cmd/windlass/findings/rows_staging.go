@@ -21,7 +21,7 @@ import (
 const day = 24 * time.Hour
 
 // shortTimeout warns if a policy can overtake the one that it follows, although nothing is wrong there.
-func shortTimeout(s model.Series, calendars []*fleetv1.MaintenanceCalendar, now time.Time) []string {
+func shortTimeout(in *Input, s model.Series) []string {
 	follow := s.Policy.Spec.Target.Follow
 	if follow == nil || follow.AfterTimeout == nil {
 		return nil
@@ -30,7 +30,7 @@ func shortTimeout(s model.Series, calendars []*fleetv1.MaintenanceCalendar, now 
 	left := model.ByName(s.Policies) // The policies may form a cycle.
 	for p := left[follow.After]; p != nil && p.Spec.Target.Follow != nil; p = left[p.Spec.Target.Follow.After] {
 		delete(left, p.Name)
-		needed += TimeToVerify(p, s.Catalog, s.Snapshot, now)
+		needed += TimeToVerify(p, s.Catalog, s.Snapshot, in.Now)
 	}
 	if needed <= follow.AfterTimeout.Duration {
 		return nil
@@ -61,7 +61,7 @@ func TimeToVerify(p *fleetv1.RolloutPolicy, catalog *fleetv1.VersionCatalog, s m
 	var longest time.Duration
 	for minor := range minors {
 		ro := next.Unstored(p, fleetv1.RolloutSpec{Target: p.Spec.Target.ForVersion(minor + ".999"), Number: 1, Step: true})
-		if h, err := next.Plan(s.Hub(ro), now); err == nil {
+		if h, _, err := next.Plan(s.Hub(ro), now); err == nil {
 			longest = max(longest, longestRollout(unhindered(model.Fleet(h)), now))
 		}
 	}

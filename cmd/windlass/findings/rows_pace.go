@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package forecast
+package findings
 
 import (
 	"fmt"
@@ -10,7 +10,6 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -25,41 +24,31 @@ const (
 	recentGaps = 5
 )
 
-// paceWarnings warns if a rollout takes longer than the interval of its releases. A minor upgrade does not recur.
-func (s *Series) paceWarnings(step *seriesStep) []string {
-	series, ended := s.seriesOf(step.Policy), step.simulation.wavesComplete()
-	if series.Catalog == nil || ended.IsZero() || step.Plan.Minor > 0 || len(step.Hub.ClusterUpgrades) == 0 {
-		return nil
-	}
-	// The clusters of a rollout may get their images on different days, so one stands for all.
-	wc := findByName(s.state.WorkloadClusters, step.Hub.ClusterUpgrades[0].Spec.WorkloadCluster.Name)
-	if wc == nil {
-		return nil
-	}
-	target, now := step.Hub.Rollout.Spec.Target, s.in.From
-	history := cadence{catalog: series.Catalog.Name, releases: series.ReleaseTimes(wc, target.Version, now)}
-	endOfSupport := model.EndOfSupport(series.Catalog, wc, version.MinorOf(target.Version))
-	switch {
-	case step.Policy.Spec.Target.Follow == nil:
-	case len(target.ClusterAPI.ValueNames()) > 0:
-		history.assumed = imageInterval
-	case endOfSupport.IsZero(), endOfSupport.After(ended):
-		history.assumed = patchInterval
-	}
-	if warning := history.warning(ended.Sub(step.At), now); warning != "" {
-		return []string{warning}
-	}
-	return nil
-}
-
-// wavesComplete returns when the last regular wave is complete. Catch-up waits for single clusters, whatever the pace of the policy.
-func (t *Simulation) wavesComplete() (at time.Time) {
-	for _, w := range t.Waves {
-		if w.Name != fleetv1.WaveCatchUp {
-			at = policy.Later(at, w.Complete)
+// slowRollouts asks whether a rollout takes longer than the interval of its releases.
+func slowRollouts(in *Input) (all List) {
+	seen := map[*fleetv1.Rollout]bool{}
+	for _, u := range in.Upgrades {
+		takes := in.Durations[u.Rollout]
+		if takes == 0 || seen[u.Rollout] { // The clusters of a rollout may get their images on different days, so one stands for all.
+			continue
 		}
+		seen[u.Rollout] = true
+		series, target := in.Series(u.Policy), u.Rollout.Spec.Target
+		if series.Catalog == nil {
+			continue
+		}
+		history := cadence{catalog: series.Catalog.Name, releases: series.ReleaseTimes(u.Cluster, target.Version, in.Now)}
+		endOfSupport := model.EndOfSupport(series.Catalog, u.Cluster, version.MinorOf(target.Version))
+		switch {
+		case u.Policy.Spec.Target.Follow == nil:
+		case len(target.ClusterAPI.ValueNames()) > 0:
+			history.assumed = imageInterval
+		case endOfSupport.IsZero(), endOfSupport.After(in.Now.Add(takes)):
+			history.assumed = patchInterval
+		}
+		all = append(all, about(in.name("policy", u.Policy), history.warning(takes, in.Now))...)
 	}
-	return at
+	return all
 }
 
 // cadence is what is known about how often a catalog gets releases.
@@ -86,7 +75,7 @@ func (c cadence) warning(takes time.Duration, now time.Time) string {
 	default:
 		cause = fmt.Sprintf("such releases often come every %s (VersionCatalog %s has too little history to tell)", roughly(c.assumed), c.catalog)
 	}
-	return fmt.Sprintf("this rollout takes %s, and %s. At that pace, releases wait for it or are skipped. "+
+	return fmt.Sprintf("its rollout takes %s, and %s. At that pace, releases wait for it or are skipped. "+
 		"Raise maxConcurrency, for example to 10%%, shorten soaks, or add maintenance windows", roughly(takes), cause)
 }
 
