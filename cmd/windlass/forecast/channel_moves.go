@@ -17,6 +17,7 @@ func (s *Series) channelMoves(step *seriesStep) (moves []simulate.ChannelMove) {
 		return nil
 	}
 	h.Catalog = h.Catalog.DeepCopy()
+	h.Catalogs = model.With(h.Catalogs, h.Catalog)
 	for _, e := range slices.SortedStableFunc(slices.Values(s.in.Events), func(a, b simulate.Event) int { return a.At.Compare(b.At) }) {
 		if e.Kind != simulate.ReleasePublished || e.At.Before(s.now) {
 			continue
