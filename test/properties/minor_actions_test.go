@@ -309,6 +309,24 @@ func TestMinorActionAfterAFailedMachineIsOne(t *testing.T) {
 	})
 }
 
+func TestACorrectedImageRepairsTheCanaryOfAMinorUpgrade(t *testing.T) {
+	withOnCall(t, []route{withImages}, func(u onCall) {
+		u.start(func(s *fleetv1.RolloutPolicySpec) {
+			s.Recovery = fleetv1.RecoveryAutomatic
+			s.Rollback = fleetv1.RollbackPatches
+		})
+		u.publishImage(nextMinor, "ami-broken", virtual.Image{NeverBoots: true})
+		u.idle(6 * time.Hour)
+		u.publishImage(nextMinor, "ami-corrected", virtual.Image{})
+		u.Run(30 * time.Minute)
+		hasStarted := func(ro *fleetv1.Rollout) bool { return ro.IsRollback() && ro.Status.StartedAt != nil }
+		u.require(slices.ContainsFunc(virtual.List[*fleetv1.Rollout](u.Env), hasStarted), "no correction has started")
+		u.await(2*time.Hour, nextMinor, "s1")
+		u.approve(2 * time.Hour)
+		u.finish()
+	})
+}
+
 func TestMinorActionAsksForTheFixAndThenForANewApproval(t *testing.T) {
 	withOnCall(t, []route{withImages}, func(u onCall) {
 		u.start()
