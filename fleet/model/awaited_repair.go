@@ -19,7 +19,7 @@ func (b *builder) awaitsRepair(cu *fleetv1.ClusterUpgrade) bool {
 		}
 		// The status of this upgrade lags behind the end of the other one.
 		isWorking := other.Status.Claimed || fleetv1.Instant(other.Status.EndedAt).After(fleetv1.Instant(cu.Status.Since))
-		ro := named(b.hub.Rollouts, other.Spec.Rollout.Name)
+		ro := Named(b.hub.Rollouts, other.Spec.Rollout.Name)
 		return isWorking && ro != nil && ro.IsRollback()
 	})
 }

@@ -73,7 +73,7 @@ func (b *builder) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 		return is == policy.Unhealthy && since.Sub(fleetv1.Instant(cu.Status.EndedAt)) < release.ObservationPeriod
 	case cu.Status.Reason == policy.ReasonCheckFailed && !isObserved:
 		// Only a retry runs the check again, and after the end of its rollout nothing does.
-		if ro := named(b.hub.Rollouts, cu.Spec.Rollout.Name); ro != nil && ro.Status.EndedAt == nil {
+		if ro := Named(b.hub.Rollouts, cu.Spec.Rollout.Name); ro != nil && ro.Status.EndedAt == nil {
 			return true
 		}
 	}

@@ -60,7 +60,7 @@ func (n namedCalendars) whyUncovered(calendars []*fleetv1.MaintenanceCalendar) s
 func describeSelectors(names []string, calendars []*fleetv1.MaintenanceCalendar) string {
 	var problems, selectors []string
 	for _, name := range names {
-		switch cal := named(calendars, name); {
+		switch cal := Named(calendars, name); {
 		case cal == nil:
 			problems = append(problems, name+" does not exist")
 		case cal.Spec.ClusterSelector == nil:

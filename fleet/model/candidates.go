@@ -58,7 +58,7 @@ func (c *converter) planInput(target fleetv1.Target, clusters []*release.Workloa
 		next.CanaryMatch = match.canary(wc, w.Path)
 		next.WaveMatches = match.waves(wc, w.Path)
 		next.Manages = len(hosts.Manages(wc))
-		next.DrainNotPermitted = settings.Drain != nil && !canDrain(mc)
+		next.DrainNotPermitted = settings.Drain != nil && !CanDrain(mc)
 		next.AllowSingleControlPlane = settings.SingleControlPlane.Allows(wc.Status.SingleControlPlaneAllowed)
 		if !next.AllowSingleControlPlane {
 			next.Refusal = cmp.Or(next.Refusal, restartsInPlace(&wc.Status, own))
@@ -96,8 +96,8 @@ func valuesHash(t fleetv1.Target) string {
 	return plan.ContentHash(fleetv1.Target{ClusterAPI: t.ClusterAPI, Values: t.Values})
 }
 
-// canDrain reports whether nodes of a management cluster can be drained. An agent always has the permissions for that.
-func canDrain(mc *fleetv1.ManagementCluster) bool {
+// CanDrain reports whether nodes of a management cluster can be drained. An agent always has the permissions for that.
+func CanDrain(mc *fleetv1.ManagementCluster) bool {
 	return mc.Spec.Engine == fleetv1.EngineAgent || mc.Status.Engine != nil && mc.Status.Engine.Drain
 }
 

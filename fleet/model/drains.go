@@ -22,5 +22,5 @@ func IsDrained(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, polic
 
 // LacksDrainPermission reports whether an upgrade drains nodes, and the hub may not do so in its management cluster.
 func LacksDrainPermission(cu *fleetv1.ClusterUpgrade, mc *fleetv1.ManagementCluster) bool {
-	return cu.Spec.Upgrade.Drain != nil && mc != nil && !canDrain(mc)
+	return cu.Spec.Upgrade.Drain != nil && mc != nil && !CanDrain(mc)
 }

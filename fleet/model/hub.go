@@ -55,7 +55,7 @@ func (s Snapshot) Hub(ro *fleetv1.Rollout) Hub {
 	for _, p := range s.Policies {
 		if belongsTo(ro, p) && p.DeletionTimestamp.IsZero() {
 			h.Policy = p
-			h.Catalog = named(s.Catalogs, p.Spec.Target.Catalog())
+			h.Catalog = Named(s.Catalogs, p.Spec.Target.Catalog())
 		}
 	}
 	if why := ro.Status.Waiting; ro.Status.Plan == nil && why != nil {

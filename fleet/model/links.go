@@ -35,7 +35,7 @@ func areLinked(a, b *fleetv1.RolloutPolicy) bool {
 func patchPoliciesOf(spec *fleetv1.RolloutPolicySpec, policies []*fleetv1.RolloutPolicy) (all []patchPolicy, err error) {
 	for i, name := range spec.PatchedBy {
 		field := fmt.Sprintf("spec.patchedBy[%d]: RolloutPolicy %s", i, name)
-		p := patchPolicy{RolloutPolicy: named(policies, name)}
+		p := patchPolicy{RolloutPolicy: Named(policies, name)}
 		switch {
 		case p.RolloutPolicy == nil:
 			return nil, fmt.Errorf("%s does not exist; create it, or correct the name", field)
@@ -167,4 +167,9 @@ func fixesOf(p *fleetv1.RolloutPolicy) (all []release.Fix) {
 		all = append(all, release.Fix{Release: f.Release, At: f.At.Time})
 	}
 	return all
+}
+
+// PatchPolicies returns the policies named in patchedBy.
+func (s Series) PatchPolicies() []*fleetv1.RolloutPolicy {
+	return slices.DeleteFunc(slices.Clone(s.Policies), func(p *fleetv1.RolloutPolicy) bool { return !slices.Contains(s.Policy.Spec.PatchedBy, p.Name) })
 }

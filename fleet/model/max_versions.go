@@ -14,7 +14,7 @@ func MaxVersions(p *fleetv1.RolloutPolicy, policies []*fleetv1.RolloutPolicy) (l
 		limits = append(limits, release.MaxVersion{Version: v, Policy: p.Name})
 	}
 	for _, name := range p.Spec.PatchedBy {
-		if patches := named(policies, name); patches != nil {
+		if patches := Named(policies, name); patches != nil {
 			limits = append(limits, MaxVersions(patches, nil)...)
 		}
 	}

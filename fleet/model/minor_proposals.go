@@ -55,7 +55,7 @@ func (b *builder) proposalsOf(minor *fleetv1.Rollout) *minorProposals {
 	}
 	for _, ro := range h.Rollouts {
 		isEarlier := release.MinorNumber(ro.Spec.Target.Version) < release.MinorNumber(minor.Spec.Target.Version)
-		if p := named(h.Policies, ro.Spec.Policy.Name); len(m.upgrades) > 0 && isEarlier && p != nil && isUnstopped(ro) {
+		if p := Named(h.Policies, ro.Spec.Policy.Name); len(m.upgrades) > 0 && isEarlier && p != nil && isUnstopped(ro) {
 			m.patches = append(m.patches, patchRollout{ro, p, patchesLeft(ro, h.ClusterUpgrades)})
 		}
 	}
@@ -178,7 +178,7 @@ func (m *minorProposals) blocksPartner(cu *fleetv1.ClusterUpgrade, p patchRollou
 
 // timeoutOf returns when the open proposal of an upgrade reaches reviewTimeout.
 func (m *minorProposals) timeoutOf(cu *fleetv1.ClusterUpgrade) time.Time {
-	repo := value(named(m.builder.hub.Repositories, cu.Spec.Repository.Name))
+	repo := value(Named(m.builder.hub.Repositories, cu.Spec.Repository.Name))
 	return cu.Status.AwaitedProposal().Since.Add(repo.Spec.TimeoutOfReview())
 }
 

@@ -7,30 +7,12 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/obstacle"
 	"github.com/windlass-dev/windlass/policy"
 )
-
-// Obstacles are what is known to break an upgrade. Each is a warning unless the failure is certain.
-type Obstacles []fleetv1.Finding
-
-// FindObstacles evaluates the table, except for PlannedUpgrade.Refusals.
-func FindObstacles(u obstacle.Upgrade) Obstacles { return obstacle.Find(u) }
-
-// Certain describes the obstacles that make a cluster wait; empty if there is none.
-func (all Obstacles) Certain() string {
-	var texts []string
-	for _, f := range all {
-		if !f.Warning {
-			texts = append(texts, f.Object+" "+f.Problem+": "+f.Fix)
-		}
-	}
-	return strings.Join(texts, "; ")
-}
 
 // UpgradeOf describes the upgrade of a cluster. Without a ClusterUpgrade it has no target, and is in place if that is possible.
 func UpgradeOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, cu *fleetv1.ClusterUpgrade, now time.Time) obstacle.Upgrade {

@@ -104,7 +104,7 @@ func (o *otherPolicies) awaitClaim(c *policy.Cluster, own, other *fleetv1.Cluste
 	if c.Reason != policy.ReasonClaimedByOther || h.Policy == nil {
 		return
 	}
-	p := named(h.Policies, o.rollouts[other.Spec.Rollout.Name].Spec.Policy.Name)
+	p := Named(h.Policies, o.rollouts[other.Spec.Rollout.Name].Spec.Policy.Name)
 	// The status of this upgrade lags behind the end of the other one.
 	isWorking := !policy.ClusterPhase(other.Status.Phase).Ended() || fleetv1.Instant(other.Status.EndedAt).After(c.Since)
 	if p == nil || !areLinked(h.Policy, p) || !isWorking {
@@ -165,7 +165,7 @@ func (o *otherPolicies) leaveMinor(c *policy.Cluster, patch, minor *fleetv1.Clus
 // each soak of a patch, and a patch only for the trial of a minor upgrade. Within one policy, only the checks of a patch count.
 func (o *otherPolicies) awaitedSoak(own, other *fleetv1.ClusterUpgrade) time.Time {
 	h, ro := o.hub, o.rollouts[other.Spec.Rollout.Name]
-	p := named(h.Policies, ro.Spec.Policy.Name)
+	p := Named(h.Policies, ro.Spec.Policy.Name)
 	stopped, _, _ := stoppedPhase(ro)
 	if p == nil || other.Status.Phase != fleetv1.UpgradeSucceeded || ro.Status.EndedAt != nil || stopped != "" || ro.IsRollback() {
 		return time.Time{}

@@ -60,7 +60,7 @@ func (c *converter) rollback(r release.Rollback) fleetv1.RolloutSpec {
 	}
 	p := c.series.Policy
 	spec := fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Number: r.Of.Number, Rollback: undo}
-	spec.Defaults = value(named(c.series.OwnRollouts, r.Of.Name)).Spec.Defaults
+	spec.Defaults = value(Named(c.series.OwnRollouts, r.Of.Name)).Spec.Defaults
 	if undo.Correction {
 		spec.Target = objectOf(*r.Correction)
 		return spec

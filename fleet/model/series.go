@@ -46,7 +46,7 @@ func (s Snapshot) Series(p *fleetv1.RolloutPolicy) Series {
 func (s Snapshot) series(p *fleetv1.RolloutPolicy, members map[string]*fleetv1.ManagementCluster) Series {
 	series := Series{
 		Snapshot: s, Policy: p, Members: members,
-		Catalog: named(s.Catalogs, p.Spec.Target.Catalog()), After: named(s.Policies, value(p.Spec.Target.Follow).After),
+		Catalog: Named(s.Catalogs, p.Spec.Target.Catalog()), After: Named(s.Policies, value(p.Spec.Target.Follow).After),
 	}
 	if p.Name != "" {
 		series.Followers = Followers(p.Name, s.Policies)
@@ -67,8 +67,8 @@ func belongsTo(ro *fleetv1.Rollout, p *fleetv1.RolloutPolicy) bool {
 	return ro.Spec.Policy.UID == p.UID
 }
 
-// named returns the object with a name, or nil.
-func named[P metav1.Object](all []P, name string) (found P) {
+// Named returns the object with a name, or nil.
+func Named[P metav1.Object](all []P, name string) (found P) {
 	if i := slices.IndexFunc(all, func(o P) bool { return o.GetName() == name }); i >= 0 && name != "" {
 		return all[i]
 	}

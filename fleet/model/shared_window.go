@@ -16,7 +16,7 @@ import (
 
 // linkedPolicyOf returns the policy of a Rollout if patchedBy relates that to the policy of this one, and otherwise nil.
 func (b *builder) linkedPolicyOf(ro *fleetv1.Rollout) *fleetv1.RolloutPolicy {
-	p := named(b.hub.Policies, ro.Spec.Policy.Name)
+	p := Named(b.hub.Policies, ro.Spec.Policy.Name)
 	if p == nil || b.hub.Policy == nil || p.UID != ro.Spec.Policy.UID || !areLinked(b.hub.Policy, p) {
 		return nil
 	}

@@ -38,7 +38,7 @@ func (ec eligibilityChecker) check(c *Candidate) eligibility {
 	case c.ClusterClass != "" && !ec.AllowManagedTopology:
 		return ineligible(policy.ReasonManagedTopology, "it has ClusterClass %s, and after an in-place upgrade Cluster API 1.14 and "+
 			"newer reject every other version for it: upgrade it through spec.topology.version of its Cluster, or set "+
-			"upgrade.managedTopology: Allow", c.ClusterClass)
+			"upgrade.managedTopology: Allow (docs/platforms/canonical-kubernetes.md#clusterclasses)", c.ClusterClass)
 	case c.AtTarget:
 		return eligibility{}
 	case c.Refusal.Reason != "":

@@ -106,7 +106,7 @@ func TestCanonicalUnheldSnapsAreReported(t *testing.T) {
 	s.record("plan patches")
 	s.Run(8 * time.Hour)
 	s.record("status")
-	s.prints("status patches", "outside a rollout in mgmt-eu/shop/eu-2")
+	s.prints("status patches", "mgmt-eu/shop/eu-2: machines were refreshed outside a rollout")
 	s.prints("status -o json", `"refreshedOutside": [ "eu-2-md-1" ]`, `!"refreshedOutside": [ "eu-1`)
 	s.prints("doctor", "mgmt-eu/shop/eu-1: a replacement control plane machine would install v1.36.9", "were refreshed outside", "!changed their version")
 	golden.Equal(t, "testdata/canonical-unheld.txt", s.recorded.String())
@@ -171,7 +171,7 @@ func TestTheCanonicalGuideShowsRealOutput(t *testing.T) {
 }
 
 func TestCanonicalClustersWithAClusterClassAreLedToTheGuide(t *testing.T) {
-	const warning = "mgmt-eu/shop/eu-1: a cluster with a ClusterClass"
+	const warning = "(docs/platforms/canonical-kubernetes.md#clusterclasses)"
 	inClass := snapCluster("eu-1", 3, virtual.Snap{Held: true})
 	inClass.Class = true
 	snapSituation(t, inClass, snapCluster("eu-2", 3, virtual.Snap{Held: true})).prints("policy new --follow", warning, "kind: RolloutPolicy")
@@ -226,7 +226,7 @@ func TestCanonicalDraftLeadsThroughARefusedControlPlaneMachine(t *testing.T) {
 	s.RemoveObject("mgmt-eu", "Machine", "eu-2-cp-1")
 	s.Run(time.Hour)
 	s.applySnapDraft(s.saveDraft(withWaits(s.prints("policy new --follow"), "1h", "4h")))
-	s.prints("plan patches", "Warning: mgmt-eu/shop/eu-2: a control plane machine has no Node")
+	s.prints("plan patches", "Note: mgmt-eu/shop/eu-2: a control plane machine has no Node")
 	s.Run(8 * time.Hour)
 	s.prints("status", "1 action required", "annotate clusters.cluster.x-k8s.io/eu-2", "allow-single-control-plane=true", "!delete machines")
 	s.Annotate("mgmt-eu", "Cluster", "eu-2", map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"})

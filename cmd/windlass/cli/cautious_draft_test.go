@@ -91,7 +91,7 @@ func TestAnyCommandWithTheVersionStopsADraft(t *testing.T) {
 	rack := namedCluster("rack", clusterOn("RackMachineTemplate", "base-os", `{os: "${image}"}`, "ctr image mount example.com/node:v1.33.4 /mnt"))
 	q := newQuickStart(t, "--follow", rack)
 	q.draftAgain()
-	q.wantText(q.draft, "the Kubernetes version is fixed in spec.kubeadmConfigSpec.preKubeadmCommands[0]")
+	q.wantText(q.draft, "installs Kubernetes v1.33.4 in spec.kubeadmConfigSpec.preKubeadmCommands[0]")
 	q.apply()
 	q.env.Run(30 * time.Minute)
 	q.wantUnchanged(rack)

@@ -67,7 +67,7 @@ func TestNoClusterStartsWhoseChecksCannotRun(t *testing.T) {
 			s := rolloutWithCheck(t, c.check, c.rule)
 			s.setWorkloadAccess(c.granted)
 			before := s.env.Nodes()
-			if plan := s.windlass("plan prod"); !strings.Contains(plan, "Check apps cannot run") {
+			if plan := s.windlass("plan prod"); !strings.Contains(strings.Join(strings.Fields(plan), " "), "Check apps cannot run") {
 				t.Errorf("plan does not name the check:\n%s", plan)
 			}
 			steps := s.expect(3*time.Hour, c.want)

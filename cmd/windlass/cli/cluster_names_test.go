@@ -32,7 +32,7 @@ func TestTheCommandsNameAMisspelledCluster(t *testing.T) {
 	q.windlass("status")
 	golden.Equal(t, "testdata/misspelled-name.txt", q.transcript.String())
 	q.wantText(q.windlass("doctor"), "policy k8s has a cluster name that has never matched: spec.waves[0].names")
-	q.wantText(q.windlass("plan -f ./policy.yaml --fail-on warning"), "--fail-on: policy k8s has a name that matches no cluster")
+	q.wantText(q.windlass("plan -f ./policy.yaml --fail-on warning"), "--fail-on: policy k8s is refused")
 
 	stored := virtual.List[*fleetv1.RolloutPolicy](q.env)[0]
 	older := stored.DeepCopy()

@@ -141,9 +141,9 @@ func TestPlanAndExplainContinueWithoutTheFreezesOfTheHub(t *testing.T) {
 			return c.List(ctx, list, opts...)
 		},
 	})
-	const warning = "Warning: you may not list Freezes in namespace windlass-system"
-	s.expect("plan k8s-1-33", exitOK, warning, "mgmt-us/shop/us-3")
-	s.expect("explain us-3", exitOK, warning, "mgmt-us/shop/us-3")
+	const warning = "you may not list Freezes in namespace windlass-system"
+	s.expect("plan k8s-1-33", exitOK, "Note: "+warning, "mgmt-us/shop/us-3")
+	s.expect("explain us-3", exitOK, "Warning: "+warning, "mgmt-us/shop/us-3")
 }
 
 func TestDoctorPointsToTheSnapHoldWhenMachinesChangeByThemselves(t *testing.T) {
@@ -152,7 +152,7 @@ func TestDoctorPointsToTheSnapHoldWhenMachinesChangeByThemselves(t *testing.T) {
 	s.Run(time.Hour)
 	s.SetKubelet("eu-2-cp-1", "v1.33.5")
 	s.Run(time.Hour)
-	if out := strings.Join(strings.Fields(s.windlass("doctor")), " "); !regexp.MustCompile(`mgmt-eu/shop/eu-2 .* snap refresh k8s --hold`).MatchString(out) {
+	if out := strings.Join(strings.Fields(s.windlass("doctor")), " "); !regexp.MustCompile(`mgmt-eu/shop/eu-2: .* snap refresh k8s --hold`).MatchString(out) {
 		t.Error(out)
 	}
 }

@@ -73,7 +73,8 @@ func TestADraftNamesEachDeclarerAndOmitsAToolThatKeepsApplying(t *testing.T) {
 func TestPlanSaysWhetherTheGuardIsRegistered(t *testing.T) {
 	s := newDeclaredSession(t, "helm", "kubectl-client-side-apply")
 	s.write("policy.yaml", s.windlass("policy new --version "+guidePatch))
-	s.expect("plan -f ./policy.yaml --fail-on warning", "selects 2 clusters", "omits mgmt/shop/argo (Argo CD)", "by-helm (Helm) and",
+	s.expect("plan -f ./policy.yaml --fail-on warning", "selects 2 clusters", "mgmt/shop/argo: clusters.continuouslyApplied omits it, because Argo CD",
+		"by-helm: update its files for Helm",
 		"the guard is not registered in mgmt", "!--fail-on")
 	s.env.Register(mgmt, func(spec *fleetv1.ManagementClusterSpec) { spec.GuardVersions = true })
 	s.expect("plan -f ./policy.yaml", "The guard is registered")
@@ -89,7 +90,7 @@ func TestARepositoryInAFileSelectsAnOmittedClusterWithoutAHub(t *testing.T) {
   spec: {url: "https://git.example.com/a.git", branch: main, path: argo, secretRef: {name: git}, clusters: {matchLabels: {gitops: "true"}}}}`)
 	for _, command := range []string{"plan", "simulate"} {
 		command += " -f ./policy.yaml -f ./fleet.yaml"
-		s.expect(command, "selects 1 cluster", "omits mgmt/shop/argo", "unless you register with --guard-versions")
+		s.expect(command, "selects 1 cluster", "mgmt/shop/argo: clusters.continuouslyApplied omits it", "unless you register with --guard-versions")
 		s.expect(command+" -f ./repository.yaml", "selects 2 clusters", "!omits")
 	}
 }
@@ -104,7 +105,7 @@ func TestAClusterOfAnotherToolGetsAClusterRepositoryToComplete(t *testing.T) {
 
 func TestADraftForOnlyOmittedClustersHasACanary(t *testing.T) {
 	s := newDeclaredSession(t)
-	s.expect("policy new --follow", "names: [mgmt/shop/argo]", "omits mgmt/shop/argo", "windlass repository new")
+	s.expect("policy new --follow", "names: [mgmt/shop/argo]", "mgmt/shop/argo: clusters.continuouslyApplied omits it", "windlass repository new")
 	s.applyDraft()
 	s.expect("plan -f ./policy.yaml", "declare mgmt/shop/argo in a ClusterRepository")
 	s.env.AddRepository()
@@ -136,7 +137,7 @@ func TestAnApplicationThatIgnoresTheVersionIsSelectedAlsoWhileItCannotBeRead(t *
 		mc.Annotations = map[string]string{"fleet.windlass.dev/register-state": `{"account":"windlass-member-0a"}`}
 	})
 	for _, command := range []string{"doctor", "plan all", "policy new --follow"} {
-		s.expect(command, "forbidden to read the Application of mgmt/shop/argo", "-n shop", "--resource=applications.argoproj.io",
+		s.expect(command, "mgmt/shop/argo: the hub is forbidden to read its Application", "-n shop", "--resource=applications.argoproj.io",
 			"--serviceaccount=windlass-system:windlass-member-0a")
 	}
 	s.env.Deny(mgmt, virtual.Denial{})

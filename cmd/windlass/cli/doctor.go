@@ -4,12 +4,7 @@
 package cli
 
 import (
-	"net/http"
-	"time"
-
 	"github.com/spf13/cobra"
-	"k8s.io/client-go/rest"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/internal/program"
 	"github.com/windlass-dev/windlass/cmd/windlass/diagnose"
@@ -43,14 +38,6 @@ func doctorCommand(o *options) *cobra.Command {
 }
 
 func (o *options) diagnosis(c *cobra.Command) (diagnose.Diagnosis, error) {
-	var clock time.Time
-	connect := o.Connect
-	o.Connect = func(config *rest.Config) (client.WithWatch, error) {
-		config.Wrap(func(next http.RoundTripper) http.RoundTripper {
-			return diagnose.ServerClock{RoundTripper: next, Time: &clock}
-		})
-		return connect(config)
-	}
 	hub, namespace, err := o.hub()
 	if err != nil {
 		return diagnose.Diagnosis{}, err
@@ -62,7 +49,6 @@ func (o *options) diagnosis(c *cobra.Command) (diagnose.Diagnosis, error) {
 	progress := progressOn(c.ErrOrStderr())
 	progress("Fetching repositories")
 	now := o.Now() // A slow fetch must not look like clock skew.
-	seen.Clock = clock
 	seen.FetchRepositories(c.Context(), hub, o.openBranch)
 	progress("")
 	own := diagnose.CLIBuild{Version: program.Version, HubFlags: hubFlags(c)}

@@ -40,7 +40,7 @@ func (v *views) says(line string, phrases ...string) {
 	start := v.transcript.Len()
 	v.windlass(line)
 	_, out, _ := strings.Cut(v.transcript.String()[start:], "\n")
-	words := strings.Join(strings.Fields(strings.ReplaceAll(out, "\\\n", "")), " ")
+	words := strings.Join(strings.Fields(strings.NewReplacer("\\\n", "", "\n#   ", " ").Replace(out)), " ")
 	for _, phrase := range phrases {
 		if text, isAbsent := strings.CutPrefix(phrase, "!"); strings.Contains(words, text) == isAbsent {
 			v.t.Errorf("windlass %s does not match %q:\n%s", line, phrase, out)

@@ -87,7 +87,7 @@ func TestADraftFollowsTheReleasesOfEachDistribution(t *testing.T) {
 	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "ami", Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
 	s.Run(time.Minute)
 	s.prints("policy new --follow", "source: RKE2", "source: Snap", "channel: ${minor}-classic/stable", "catalog add k0s <version>", "!versions:",
-		"No policy for EKS", "# Warning: the draft has no policy for mgmt-eu/shop/"+strings.ToLower(virtual.EKS),
+		"No policy for EKS", "# Warning: mgmt-eu/shop/"+strings.ToLower(virtual.EKS)+": the draft has no policy",
 		`value: "${values.image}"`, "catalog add kubernetes-amiid <version>", "!minorUpgrade: Allow")
 }
 
@@ -96,7 +96,9 @@ func TestADraftNamesMissingWorkloadAccess(t *testing.T) {
 	for _, name := range []string{"eu-1", "eu-2", "eu-3"} {
 		s.SetWorkloads("mgmt-eu", name, virtual.WorkloadsAvailable)
 	}
-	s.prints("policy new --follow", "# Warning: the hub has no workload access in mgmt-us,", "!checkWorkloads")
+	s.prints("policy new --follow", "!no workload access") // The registration has accepted that with None.
+	s.Register("mgmt-us", func(spec *fleetv1.ManagementClusterSpec) { spec.WorkloadAccess = "" })
+	s.prints("policy new --follow", "# Note: management cluster mgmt-us: the hub has no workload access", "!checkWorkloads")
 	for _, name := range []string{"us-1", "us-2", "us-3"} {
 		s.SetWorkloads("mgmt-us", name, virtual.WorkloadsAvailable)
 	}

@@ -57,10 +57,10 @@ func TestPlanAndDoctorReportTheSameProblems(t *testing.T) {
 			s.serve()
 			s.applyPolicy()
 			if tc.change(s); tc.refused {
-				s.expect("plan production", tc.want, "The hub would refuse")
+				s.expect("plan production", tc.want, "Refused: mgmt/shop/")
 				s.expect("doctor", tc.want, "then check again: windlass doctor -n fleet", "!markers for 3 of 3")
 			} else {
-				s.expect("plan production", tc.want, "--checkout", "!would refuse", "!no commit is needed")
+				s.expect("plan production", tc.want, "--checkout", "!Refused:", "!no commit is needed")
 				s.expect("doctor", tc.want, "--checkout", "!then check again", "!can be fetched")
 			}
 			if s.fetches > 2 || s.server.Pushes() > 0 {
@@ -78,7 +78,7 @@ func TestPlanAndDoctorRefuseTheHelmValuesOfAClusterWithoutItsOwnPath(t *testing.
 	s.env.Run(time.Minute)
 	s.serve()
 	s.server.Commit("Edit", map[string]string{sampleValues: entries + sampleFiles(t)[sampleValues]})
-	s.expect(planSample, refusal, "The hub would refuse")
+	s.expect(planSample, refusal, "Refused: mgmt/shop/")
 	s.expect("doctor", refusal, "valid markers for 2 of 3")
 }
 
@@ -90,11 +90,11 @@ func TestPlanAndDoctorOnlyWarnOfTheNameOfAClusterThatAnotherPathDeclares(t *test
 	s.server.Commit("Add", map[string]string{
 		file: strings.ReplaceAll(sampleFiles(t)[sampleValues], "eu-3", "frozen"), "clusters/shop/eu-3/values-eu-3.yaml": "",
 	})
-	s.expect(planSample, file+":5"+warning, file+":5: 1.36.4 -> 1.36.7", "!would refuse")
+	s.expect(planSample, file+":5"+warning, file+":5: 1.36.4 -> 1.36.7", "!Refused:")
 	s.expect("doctor", file+":5"+warning, "valid markers for 3 of 3")
 
 	s.replace(sampleValues, "kubernetesVersion:", "eu-3:\n  v: v1.36.4 # windlass: ${version}\neu-1:\n  v: v1.36.4 # windlass: ${version}\nkubernetesVersion:")
-	s.expect("plan -f ./hub -f ./inventory.yaml --checkout ./", sampleValues+":8"+warning, "!would refuse")
+	s.expect("plan -f ./hub -f ./inventory.yaml --checkout ./", sampleValues+":8"+warning, "!Refused:")
 }
 
 func TestPlanAndDoctorOnlyWarnOfACommentThatResemblesAMarker(t *testing.T) {
@@ -102,7 +102,7 @@ func TestPlanAndDoctorOnlyWarnOfACommentThatResemblesAMarker(t *testing.T) {
 	s.serve()
 	s.server.Commit("Edit", map[string]string{sampleValues: "chart: 1.2.0 # must support ${version}\n" + sampleFiles(t)[sampleValues]})
 	const warning = sampleValues + ":1: a comment looks like a marker"
-	s.expect(planSample, warning, "!would refuse")
+	s.expect(planSample, warning, "!Refused:")
 	s.expect("doctor", warning, "valid markers for 3 of 3")
 }
 

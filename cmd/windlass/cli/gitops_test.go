@@ -74,7 +74,7 @@ func TestPlanReadsCheckouts(t *testing.T) {
 	s.expect(offline+"--checkout other=./", "no checkout is specified", "--checkout other=./ has no effect")
 	s.expect(offline+"--checkout ./none", `"./none" is not a directory`)
 	s.expect(offline+"--checkout ./ --checkout ./hub", "are for the same repository")
-	s.expect(offline+"--checkout ./hub", "would refuse 3 clusters")
+	s.expect(offline+"--checkout ./hub", "eu-1: "+policy.Phrase(policy.ReasonCommitRefused), "eu-2: "+policy.Phrase(policy.ReasonCommitRefused), "eu-3: "+policy.Phrase(policy.ReasonCommitRefused))
 	s.expect(planSample+" -f ./inventory.yaml --checkout ./", "has no effect", "!IN GIT")
 	s.expect(offline+"--member-context hub", "mutually exclusive")
 	s.expect("plan --member-context hub", "reads no policy")
@@ -124,7 +124,7 @@ func TestACommitThatWaitsForItsSyncIsNoProblem(t *testing.T) {
 	s.expect("doctor", "valid markers for 3 of 3")
 
 	s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.Clusters.MatchLabels = map[string]string{"gitops": "flux"} })
-	s.expect("plan production", "eu-2: "+policy.Phrase(policy.ReasonCommitRefused)+": it has joined or left")
+	s.expect("plan production", "eu-2: "+policy.Phrase(policy.ReasonCommitRefused), "eu-3: it has joined or left")
 	s.expect("doctor", "ClusterRepository clusters declares no cluster")
 }
 

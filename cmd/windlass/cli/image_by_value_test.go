@@ -132,7 +132,7 @@ func TestAPrivateImageThatTheVersionSelectsIsAwaited(t *testing.T) {
 func TestADraftSeparatesClustersThatHaveTheSameLabels(t *testing.T) {
 	byID := namedCluster("id", clusterOn("AzureMachineTemplate", "images/noble-7", `{image: {id: "${image}"}}`))
 	q := newQuickStart(t, "--follow", awsClusters("aws")[0], persistentKubeVirt("disk"), onCloudStack("stack"), pipedOnLinode("piped"), flatcarOnAzure("flatcar"), byID)
-	q.wantText(q.draft, "does not patch mgmt/shop/piped: the Kubernetes version is fixed in spec.kubeadmConfigSpec.preKubeadmCommands[0]")
+	q.wantText(q.draft, "KubeadmControlPlane/piped-cp installs Kubernetes v1.33.4 in spec.kubeadmConfigSpec.preKubeadmCommands[0]")
 	objects, err := input.Read(strings.NewReader(q.draft), input.Stdin)
 	if err != nil {
 		t.Fatal(err)

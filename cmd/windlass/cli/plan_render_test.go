@@ -109,7 +109,7 @@ func TestPlanJudgesACheckoutWithoutAHub(t *testing.T) {
 		},
 		"a script that stays": {
 			script: rackScript, imageCheck: "Wait", git: map[string]string{"edge/all.yaml": rackControlPlane + rackScript}, wantCode: 2,
-			want: []string{"edge/all.yaml:10: the commit would keep 1.33.4", "would refuse 1 cluster"},
+			want: []string{"edge/all.yaml:10: the commit would keep 1.33.4", "Refused: mgmt/lab/edge:"},
 		},
 		"a script that stays without the check": {
 			script: rackScript, git: map[string]string{"edge/all.yaml": rackControlPlane + rackScript}, wantCode: 2,

@@ -76,7 +76,7 @@ func providerDefaults() []providerDefault {
 		},
 		{
 			provider: "Hetzner", cluster: hetzner, wantStatus: "preKubeadmCommands",
-			wantMessage: "the Kubernetes version is fixed in spec.kubeadmConfigSpec.preKubeadmCommands",
+			wantMessage: "installs Kubernetes v1.33.4 in spec.kubeadmConfigSpec.preKubeadmCommands",
 		},
 		{
 			provider: "KubeVirt", newImage: "registry.example.com/node-disk:v1.33.9",
@@ -123,7 +123,7 @@ func (p providerDefault) inOwnClass() (providerDefault, bool) {
 		p.newImage = "noble-" + quickStartPatch
 	case "Proxmox":
 		in.Variables = `[{name: cloneSpec, value: {machineSpec: [{machineType: controlPlane, templateID: 9004}, {machineType: worker, templateID: 9004}]}}]`
-		p.wantMessage = "variable cloneSpec.machineSpec[0].templateID, and the hub cannot set a value inside a list"
+		p.wantMessage = "the hub cannot set a variable inside a list"
 		p.wantStatus = "inside a list"
 	}
 	return p, true

@@ -23,7 +23,7 @@ func TestDoctorChecksARepositoryWithPushBranch(t *testing.T) {
 
 	s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.PushBranch = "windlass" })
 	s.expect("doctor", conflict, "then check again", "!markers for 3 of 3")
-	s.expect("plan production", conflict, "The hub would refuse")
+	s.expect("plan production", conflict, "Refused: mgmt/shop/")
 
 	s.server.Git("branch", "--move", "windlass", "windlass-old")
 	s.expect("doctor", "markers for 3 of 3", "whether your CI opens their pull requests", "!branch protection", "!onSyncTimeout")

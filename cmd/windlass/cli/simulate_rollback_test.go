@@ -78,7 +78,7 @@ func TestASimulationShowsARollback(t *testing.T) {
 		},
 		"an unhealthy cluster": {
 			events: badImage + "- {at: 2026-09-03T03:00:00Z, kind: ClusterSick, cluster: mgmt/shop/test-eu}",
-			want:   []string{"Warning: the forecast omits that the hub may roll back mgmt/shop/test-eu"},
+			want:   []string{"Note: the forecast omits that the hub may roll back mgmt/shop/test-eu"},
 		},
 		"the canary breaks after its soak": {
 			policy: strings.Replace(stagingPolicy, "rollback: Images", "rollback: Patches", 1), events: badImage + lateFault,

@@ -113,7 +113,7 @@ func TestTheNextReleaseIsPredictedBeforeItIsPublished(t *testing.T) {
 		fixedScript = "installs Kubernetes v1.33.4"
 		flag        = "--copy-templates=" + vSphere
 		merge       = "their templates differ in network"
-		refusal     = "the upgrade is refused"
+		refusal     = "the plan omits it"
 	)
 	templates := func(name string) string {
 		return strings.Replace(followsVersions, "{}", "{templates: {controlPlane: '"+name+"', workers: '${pool}-${version}'}}", 1)

@@ -101,7 +101,7 @@ func TestADraftWithAWindowGivesStagingEnoughTime(t *testing.T) {
 	s.saveInventory()
 	const draft = "policy new --follow -f ./fleet.yaml --window Sat22:00-04:00 --zone "
 	s.wantText(s.quietly(draft+"Berlin"), `--zone "Berlin" is not a time zone`)
-	s.wantText(s.quietly(draft+"cluster"), "timeZoneFrom: Cluster", "the calendar is closed for")
+	s.wantText(s.quietly(draft+"cluster"), "timeZoneFrom: Cluster", "calendar is closed for it")
 	drafted := s.quietly(draft + "Europe/Berlin")
 	s.wantText(drafted, "calendars: [maintenance]", `{schedule: "0 22 * * 6", duration: 6h}`, "afterTimeout: 216h")
 	const warning = "Set target.follow.afterTimeout: 216h"

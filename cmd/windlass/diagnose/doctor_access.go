@@ -15,19 +15,15 @@ const readOnlyMessage = "the hub has read-only access to management cluster "
 // missingAccess has the command for each management cluster whose registration lacks something that a policy needs.
 type missingAccess map[*fleetv1.ManagementCluster]advice.Step
 
-func policiesByNamespace(s *hubstate.State) map[string][]*fleetv1.RolloutPolicy {
-	byNamespace := map[string][]*fleetv1.RolloutPolicy{}
-	for _, p := range s.Policies {
-		byNamespace[p.Namespace] = append(byNamespace[p.Namespace], p)
-	}
-	return byNamespace
-}
-
 func findMissingAccess(s *hubstate.State) missingAccess {
-	missing := missingAccess{}
-	for namespace := range policiesByNamespace(s) {
-		for _, step := range advice.MissingAccess(s.In(namespace)) {
-			missing[s.ManagementCluster(namespace, step.Args[0])] = step
+	missing, seen := missingAccess{}, map[string]bool{}
+	for _, p := range s.Policies {
+		if seen[p.Namespace] {
+			continue
+		}
+		seen[p.Namespace] = true
+		for _, step := range advice.MissingAccess(s.In(p.Namespace)) {
+			missing[s.ManagementCluster(p.Namespace, step.Args[0])] = step
 		}
 	}
 	return missing

@@ -5,7 +5,6 @@ package diagnose
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
@@ -38,7 +37,7 @@ type Seen struct {
 	Pods        *corev1.PodList
 	// Unseen names the lists that could not be read, each with its error.
 	Unseen []string
-	// Clock is the time of the API server's last response, or zero if it had no Date header.
+	// Clock is the time of the API server when the Lease was read, or zero if that is not known.
 	Clock time.Time
 
 	// fetched is the result of FetchRepositories.
@@ -52,7 +51,9 @@ func Collect(ctx context.Context, hub client.Reader, namespace string) (Seen, er
 	scope := hubstate.Scope{Namespace: namespace, HubNamespace: config.Namespace, With: hubstate.Rollouts | hubstate.CheckRuns | hubstate.History | hubstate.Lease}
 	switch fleet, err := hubstate.Read(ctx, hub, scope); {
 	case err == nil:
-		s.Fleet, s.Unseen = fleet, fleet.Warnings()
+		s.Fleet = fleet
+		s.Unseen = fleet.Warnings()
+		s.Clock = fleet.Leader.ServerTime
 	case !meta.IsNoMatchError(err):
 		return s, err
 	}
@@ -77,19 +78,4 @@ func list[L client.ObjectList](ctx context.Context, hub client.Reader, s *Seen, 
 	s.Unseen = append(s.Unseen, what+": "+why)
 	var none L
 	return none
-}
-
-// ServerClock is an http.RoundTripper that records the Date header of the API server's responses.
-type ServerClock struct {
-	http.RoundTripper
-	*time.Time
-}
-
-// RoundTrip implements http.RoundTripper.
-func (c ServerClock) RoundTrip(r *http.Request) (*http.Response, error) {
-	answer, err := c.RoundTripper.RoundTrip(r)
-	if err == nil {
-		*c.Time, _ = http.ParseTime(answer.Header.Get("Date")) // zero if there is none
-	}
-	return answer, err
 }

@@ -79,10 +79,10 @@ func Diagnose(s Seen, own CLIBuild, now time.Time) Diagnosis {
 		ToDo: []Finding{}, NotUpgraded: []Clusters{}, Fine: []string{}, NotLookedAt: append([]string{}, s.Unseen...), hubFlags: own.HubFlags,
 	}
 	install := term.ForHub(program.InstallCommand, own.HubFlags)
-	d.clock(s.Clock, now)
 	if !d.installed(s, own.CRDs, install) {
 		return *d
 	}
+	d.clock(s.Clock, now)
 	readable := d.manifests(s, install)
 	state := cmp.Or(s.Fleet, hubstate.New(model.NewSnapshot("", "")))
 	required := advice.Required(state, cmp.Or(s.Clock, now))

@@ -58,14 +58,14 @@ func (d *Diagnosis) clusters(in *hubstate.State, hubFlags string) {
 	missing := findMissingAccess(in)
 	omitted := map[*fleetv1.WorkloadCluster]bool{}
 	for _, p := range in.Policies {
-		for _, wc := range in.Series(p).Omitted() {
+		for _, wc := range advice.OmittedByAll(in, p) {
 			omitted[wc] = true
 		}
 	}
 	for _, wc := range in.WorkloadClusters {
 		policies := slices.DeleteFunc(slices.Clone(in.Policies), func(p *fleetv1.RolloutPolicy) bool { return !in.Selects(p, wc) })
 		why := missing.reason(in, wc, policies, hubFlags)
-		if omitted[wc] && len(policies) == 0 {
+		if omitted[wc] {
 			why = Clusters{Reason: "Omitted", Message: "a tool keeps applying their version, so they need a ClusterRepository (docs/platforms/gitops.md)"}
 		}
 		if why.Reason == "" {

@@ -129,7 +129,7 @@ func (d *Diagnosis) clock(hubs, now time.Time) {
 	apart := now.Sub(hubs).Round(time.Second)
 	switch {
 	case hubs.IsZero():
-		d.NotLookedAt = append(d.NotLookedAt, "the clock of the hub's API server: its responses have no Date header")
+		d.NotLookedAt = append(d.NotLookedAt, "the clock of the hub's API server: no response to a read of the Lease has a Date header")
 	case apart.Abs() > maxClockSkew:
 		which := "ahead of"
 		if apart < 0 {

@@ -49,10 +49,10 @@ func (s *Seen) FetchRepositories(ctx context.Context, hub client.Reader, open fu
 func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hubFlags string) {
 	declared, scanners := map[string]map[string]model.Declaration{}, map[string]commit.Scanner{}
 	for _, r := range all {
-		clusters, name := findings.InNamespace(in.WorkloadClusters, r.Namespace), "ClusterRepository "+in.Qualify(r.Namespace, r.Name)
+		clusters, name := in.In(r.Namespace).WorkloadClusters, "ClusterRepository "+in.Qualify(r.Namespace, r.Name)
 		if declared[r.Namespace] == nil {
-			declared[r.Namespace] = model.Declarations(findings.InNamespace(in.Repositories, r.Namespace), clusters)
-			scanners[r.Namespace] = commit.NewScanner(clusters, findings.InNamespace(in.Catalogs, r.Namespace)).WithDeclarations(declared[r.Namespace])
+			declared[r.Namespace] = model.Declarations(in.In(r.Namespace).Repositories, clusters)
+			scanners[r.Namespace] = commit.NewScanner(clusters, in.In(r.Namespace).Catalogs).WithDeclarations(declared[r.Namespace])
 		}
 		r.scanner = scanners[r.Namespace]
 		found, total := r.findings(in, clusters, declared[r.Namespace])

@@ -91,7 +91,7 @@ func (f Fleet) Upgrades(clusters []*fleetv1.WorkloadCluster) (all []next.Planned
 	}
 	inPlace, replacing := anyPolicy(fleetv1.Target{Channel: new("${minor}-classic/stable")}), anyPolicy(fleetv1.Target{ClusterAPI: &fleetv1.ClusterAPITarget{}})
 	byPolicy := map[*fleetv1.RolloutPolicy][]*fleetv1.WorkloadCluster{}
-	for _, wc := range clusters {
+	for _, wc := range f.WorkloadClusters { // A node image is compared with those of the other clusters.
 		switch p := best[wc]; {
 		case f.targetOf(wc) == "":
 			all = append(all, next.Planned{Cluster: wc})
@@ -106,7 +106,8 @@ func (f Fleet) Upgrades(clusters []*fleetv1.WorkloadCluster) (all []next.Planned
 	for _, p := range append(slices.Clip(f.Policies), inPlace, replacing) {
 		all = append(all, f.assume(p, byPolicy[p])...)
 	}
-	return all
+	asked := model.ByName(clusters)
+	return slices.DeleteFunc(all, func(u next.Planned) bool { return asked[u.Cluster.Name] == nil })
 }
 
 // suitability ranks the policies whose settings an upgrade to a version may have. It is zero for nil, and for one with another version.

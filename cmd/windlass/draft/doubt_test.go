@@ -47,15 +47,15 @@ func TestDoubtAboutOneClusterRelaxesNothingForTheOthers(t *testing.T) {
 		"no doubt": {clusters: clusters{inPlace("a", eu), inPlace("b", eu)}, want: []string{"patches: a b, canary a"}},
 		"a mistyped region": {
 			clusters: clusters{replaced("a", typo), replaced("b", eu)}, want: []string{"patches: a b, canary b"},
-			note: "shop/a: the hub will not upgrade it, because none of calendarsByCluster selects it: eu selects region=eu, us selects region=us",
+			note: "shop/a: the upgrade waits (has no maintenance calendar), because none of calendarsByCluster selects it: eu selects region=eu, us selects region=us",
 		},
 		"a mistyped region, with a fixed version": {
 			clusters: clusters{replaced("a", typo), replaced("b", eu)}, version: "v1.34.2", want: []string{"k8s-1-34: a b, canary b"},
-			note: "shop/a: the hub will not upgrade it",
+			note: "shop/a: the upgrade waits (has no maintenance calendar)",
 		},
 		"a mistyped region in all of staging": {
 			clusters: clusters{replaced("a", typo, inStaging), replaced("b", eu)},
-			want:     []string{"staging: a, canary a", "production: b, canary b, after staging, timeout true"}, note: "shop/a: the hub will not upgrade it",
+			want:     []string{"staging: a, canary a", "production: b, canary b, after staging, timeout true"}, note: "shop/a: the upgrade waits (has no maintenance calendar)",
 		},
 		"a single control plane machine": {
 			clusters: clusters{inPlace("a", eu, singleControlPlane), inPlace("b", eu)}, want: []string{"patches: a b, canary b"}, note: mark,

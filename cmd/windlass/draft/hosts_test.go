@@ -115,11 +115,11 @@ func TestADraftGuessesNothingInFavourOfAnUpgrade(t *testing.T) {
 		},
 		"OnDelete": {
 			clusters: clusters{replaced("a", onDelete), replaced("b")}, want: []string{"patches: a b, canary b"},
-			warning: "shop/a: the hub will not upgrade it, because KubeadmControlPlane/a has the rollout strategy OnDelete",
+			warning: "shop/a: with the next release of policy patches, the upgrade waits (cannot be upgraded to this version), because KubeadmControlPlane/a has the rollout strategy OnDelete",
 		},
 		"OnDelete, with a fixed version": {
 			clusters: clusters{replaced("a", onDelete, inStaging), replaced("b")}, version: "v1.34.2", want: []string{"k8s-1-34: a b, canary b"},
-			warning: "shop/a: the hub will not upgrade it",
+			warning: "shop/a: the upgrade waits (cannot be upgraded to this version)",
 		},
 		"an unknown source": {
 			clusters: clusters{replaced("a", unknown), replaced("b")}, want: []string{"patches: a b, canary b"}, warning: "state where they get it",

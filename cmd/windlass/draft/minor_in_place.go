@@ -4,15 +4,11 @@
 package draft
 
 import (
-	"maps"
 	"slices"
-	"strings"
 
-	"k8s.io/utils/ptr"
-
-	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -22,36 +18,19 @@ func (f *fleet) isInPlace() bool {
 
 // addDrainSteps names the registrations for which clusters would wait, since Kubernetes requires a drain before a minor upgrade of a kubelet.
 func (d *drafter) addDrainSteps(spec *fleetv1.RolloutPolicySpec, f *fleet) {
-	var clusters []*fleetv1.WorkloadCluster
+	drains := map[string]bool{}
 	for _, s := range f.active() {
-		clusters = append(clusters, s.clusters...)
+		for _, wc := range s.clusters {
+			drains[wc.Spec.ManagementCluster] = drains[wc.Spec.ManagementCluster] || spec.DrainOf(wc, true) != nil
+		}
 	}
-	needsNoDrain := func(wc *fleetv1.WorkloadCluster) bool { return spec.DrainOf(wc, true) == nil }
-	for _, args := range d.drainAccess(slices.DeleteFunc(clusters, needsNoDrain)) {
-		d.addStep("Kubernetes requires a drain before a minor upgrade of a kubelet, so clusters wait until the hub may drain their nodes",
-			term.ForHub("windlass register", d.HubFlags)+" "+args+" -n "+d.Namespace)
-	}
-}
-
-// drainAccess returns the arguments of windlass register for each management cluster in which the hub may not drain one of some clusters.
-func (d *drafter) drainAccess(clusters []*fleetv1.WorkloadCluster) (all []string) {
 	for _, mc := range d.objects.ManagementClusters {
-		isElsewhere := func(wc *fleetv1.WorkloadCluster) bool { return wc.Spec.ManagementCluster != mc.Name }
-		canDrain := mc.Spec.Engine == fleetv1.EngineAgent || ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).Drain
-		if canDrain || len(slices.DeleteFunc(slices.Clone(clusters), isElsewhere)) == 0 {
-			continue
+		if drains[mc.Name] && !model.CanDrain(mc) {
+			flags := append([]string{"--member-context=…", "--drain"}, advice.NamespacesFlag(mc, d.objects.WorkloadClusters)...)
+			step := advice.Step{Verb: "register", Args: []string{mc.Name}, Namespace: d.Namespace, Flags: flags}
+			d.addStep("Kubernetes requires a drain before a minor upgrade of a kubelet, so clusters wait until the hub may drain their nodes", step.Command("", d.HubFlags))
 		}
-		args := mc.Name + " --member-context=… --drain"
-		if len(mc.Spec.Namespaces) == 0 { // register grants access to Secrets only with this flag.
-			namespaces := map[string]bool{}
-			for _, wc := range slices.DeleteFunc(slices.Clone(d.objects.WorkloadClusters), isElsewhere) {
-				namespaces[wc.Spec.Cluster.Namespace] = true
-			}
-			args += " --namespaces=" + strings.Join(slices.Sorted(maps.Keys(namespaces)), ",")
-		}
-		all = append(all, args)
 	}
-	return all
 }
 
 // setSingleControlPlane keeps a value of upgrade.singleControlPlane only if all stages have it, so that one of them relaxes nothing for

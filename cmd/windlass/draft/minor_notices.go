@@ -69,11 +69,6 @@ func lastFixes(policies []*fleetv1.RolloutPolicy, to string) (last fixes) {
 	return last
 }
 
-// patchPolicies returns the policies named in patchedBy.
-func patchPolicies(s model.Series) []*fleetv1.RolloutPolicy {
-	return slices.DeleteFunc(slices.Clone(s.Policies), func(p *fleetv1.RolloutPolicy) bool { return !slices.Contains(s.Policy.Spec.PatchedBy, p.Name) })
-}
-
 func nameFix(minor, namespace string) advice.Step {
 	return advice.Step{When: "Name the release that has the fix, which may be the present one:", Verb: "expedite", Args: []string{minor + ".…"}, Namespace: namespace}
 }
@@ -86,7 +81,7 @@ func AfterExpedite(all *model.Snapshot, versions []string) (notices []Notice) {
 			continue
 		}
 		minor := p.Spec.Target.Follow.UpTo
-		switch last := lastFixes(patchPolicies(series), minor); {
+		switch last := lastFixes(series.PatchPolicies(), minor); {
 		case last.isUnnamed():
 			message := fmt.Sprintf("The minor upgrade %s pauses until you name a release of %s, because it could remove the fix of %s", p.Name, minor, versionOf(last.patch))
 			notices = append(notices, Notice{message, []advice.Step{nameFix(minor, p.Namespace)}})

@@ -14,9 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/policy"
 )
 
 // writeFunc completes a draft for the clusters of the objects, and returns its YAML.
@@ -183,12 +181,4 @@ func (g group) only(objects *model.Snapshot) *model.Snapshot {
 	some := *objects
 	some.WorkloadClusters = g.clusters
 	return &some
-}
-
-func paths(clusters []*fleetv1.WorkloadCluster) string {
-	all := make([]string, len(clusters))
-	for i, wc := range clusters {
-		all[i] = wc.Path()
-	}
-	return policy.JoinNames(all)
 }

@@ -44,7 +44,7 @@ func generate(t *testing.T, r draft.Request, clusters ...*fleetv1.WorkloadCluste
 	if err != nil {
 		t.Fatal(err)
 	}
-	return objects.Policies, result.Findings.Where(func(f findings.Finding) bool { return f.Rule == findings.DraftGap }).Lines()
+	return objects.Policies, result.Findings.Where(func(f findings.Finding) bool { return f.Rule == findings.DraftGap || strings.Contains(f.Message, "different images") }).Lines()
 }
 
 func TestAMixedFleetKeepsItsNameAndOmitsNoClusterInSilence(t *testing.T) {
@@ -94,9 +94,9 @@ func TestAMixedFleetKeepsItsNameAndOmitsNoClusterInSilence(t *testing.T) {
 			counts{"p-staging": 1, "p-production": 3, "p-kubeadm-image": 1},
 			"",
 		},
-		"no machines yet":      {follow, fleet{withID, provisioning}, counts{"p": 1}, "no policy for mgmt-eu/shop/new: no machine reports"},
+		"no machines yet":      {follow, fleet{withID, provisioning}, counts{"p": 1}, "mgmt-eu/shop/new: the draft has no policy for it: no machine reports"},
 		"one is provisioning":  {follow, fleet{withID, plain, provisioning}, counts{"p": 3, "p-kubeadm-image": 1}, ""},
-		"no control plane yet": {named, fleet{withID, snap, unread}, counts{"p-canonical": 1, "p-kubeadm": 3}, "may not cover mgmt-eu/shop/unread"},
+		"no control plane yet": {named, fleet{withID, snap, unread}, counts{"p-canonical": 1, "p-kubeadm": 3}, "mgmt-eu/shop/unread: the draft may not cover it"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			policies, warnings := generate(t, tc.request, tc.clusters...)

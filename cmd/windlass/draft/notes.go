@@ -87,13 +87,13 @@ func (r *Result) addNotes(d *draft, g group) {
 	manual := d.Follow && sourceOf(g.provider, false) == ""
 	switch {
 	case len(d.Images.Values) > 0:
-		r.Steps = append(r.Steps, Step{"After kubectl apply, publish each node image for " + paths(g.clusters), d.catalogAdd()})
+		r.Steps = append(r.Steps, Step{"After kubectl apply, publish each node image for " + policy.JoinNames(pathsOf(g.clusters)), d.catalogAdd()})
 		r.addDoubtsAboutImages(g.clusters)
 	case d.Follow && d.OwnImages:
-		r.Steps = append(r.Steps, Step{"After kubectl apply, add each version once its node image exists for " + paths(g.clusters), d.catalogAdd()})
+		r.Steps = append(r.Steps, Step{"After kubectl apply, add each version once its node image exists for " + policy.JoinNames(pathsOf(g.clusters)), d.catalogAdd()})
 	case manual:
 		r.Steps = append(r.Steps, Step{
-			"The hub cannot read the releases of " + g.provider.Name + ". To patch " + paths(g.clusters) + ", add each one", d.catalogAdd(),
+			"The hub cannot read the releases of " + g.provider.Name + ". To patch " + policy.JoinNames(pathsOf(g.clusters)) + ", add each one", d.catalogAdd(),
 		})
 	}
 	for _, v := range d.Images.Values {

@@ -82,20 +82,16 @@ func (l List) groups() (all []*group) {
 		rule           Rule
 		message, steps string
 	}
-	byKey, seen := map[key]*group{}, map[*group]map[string]bool{}
-	for _, f := range l {
+	byKey := map[key]*group{}
+	for _, f := range l.Distinct() {
 		k := key{f.Rule, f.Message, fmt.Sprint(f.Steps)}
 		g := byKey[k]
 		if g == nil {
 			g = &group{Finding: f}
 			byKey[k] = g
-			seen[g] = map[string]bool{}
 			all = append(all, g)
 		}
-		if !seen[g][f.Object] {
-			seen[g][f.Object] = true
-			g.objects = append(g.objects, f.Object)
-		}
+		g.objects = append(g.objects, f.Object)
 	}
 	slices.SortStableFunc(all, func(a, b *group) int {
 		return cmp.Compare(slices.Index(severities, a.Severity), slices.Index(severities, b.Severity))
@@ -110,10 +106,14 @@ func (g *group) line() string {
 	return term.Line(policy.JoinNames(g.objects) + ": " + g.Message)
 }
 
-// Lines returns each message once, after the names of its first objects. Programs read them in the lists named warnings.
+// Lines returns each message once, between the names of its first objects and its steps. Programs read them in the lists named warnings.
 func (l List) Lines() (lines []string) {
 	for _, g := range l.groups() {
-		lines = append(lines, g.line())
+		line := g.line()
+		for _, step := range g.Steps {
+			line += ". " + step.When + " " + step.Command("", "")
+		}
+		lines = append(lines, line)
 	}
 	return lines
 }

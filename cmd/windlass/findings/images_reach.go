@@ -146,32 +146,30 @@ func unreachedValues(in *Input) (all List) {
 		}
 		u := ImageUsageOf(c, &in.Snapshot)
 		for _, v := range withValues {
-			messages := append(u.unmatchedBlocks(v, in.In(c.Namespace).Rollouts), u.unreached(v.Version)...)
-			all = append(all, about("VersionCatalog "+c.Name+", "+v.Version, messages...)...)
+			name := "VersionCatalog " + c.Name + ", " + v.Version
+			all = slices.Concat(all, about(name, u.unmatchedBlocks(v, in.In(c.Namespace).Rollouts)...), u.unreached(name, v.Version))
 		}
 	}
 	return all
 }
 
-func (u ImageUsage) unreached(release string) []string {
+func (u ImageUsage) unreached(name, release string) List {
 	values := u.catalog.ValuesOf(release)
-	findings := fleetv1.ShadowedValues(values)
+	all := about(name, fleetv1.ShadowedValues(values)...)
 	if _, getsRelease := u.recipients(u.policies, release); len(getsRelease) == 0 {
-		return findings
+		return all
 	}
-	reported := []cause{unused, unmatched}
-	if len(findings) == 0 { // Otherwise it would repeat them.
-		reported = append(reported, shadowed)
-	}
+	namesShadows := len(all) > 0
 	for i := range values {
-		if r := u.Reach(release, i); slices.Contains(reported, r.cause) {
-			findings = append(findings, r.String())
+		switch r := u.Reach(release, i); {
+		case r.cause == shadowed && !namesShadows:
+			all = append(all, about(name, r.String())...)
+		case r.cause == unused, r.cause == unmatched: // It may be for a policy or for clusters that the input lacks.
+			all = append(all, Finding{Severity: Note, Object: name, Message: r.String()})
 		}
-		if unstaged := u.Unstaged(release, i); unstaged != "" {
-			findings = append(findings, unstaged)
-		}
+		all = append(all, about(name, u.Unstaged(release, i))...)
 	}
-	return findings
+	return all
 }
 
 // Refusal describes the first cluster with a variable or an image field that cannot take its value of a release. It is empty if there is none.

@@ -5,10 +5,7 @@ package findings
 
 import (
 	"fmt"
-	"slices"
 	"strings"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -17,7 +14,7 @@ import (
 
 // Locate returns the name of the repository that declares a cluster, with the place of its files. It is empty if there is none.
 func Locate(s *hubstate.State, wc *fleetv1.WorkloadCluster) string {
-	switch d := model.Declarations(InNamespace(s.Repositories, wc.Namespace), []*fleetv1.WorkloadCluster{wc})[wc.Name]; {
+	switch d := model.Declarations(s.In(wc.Namespace).Repositories, []*fleetv1.WorkloadCluster{wc})[wc.Name]; {
 	case d.Repository == nil:
 		return ""
 	case d.Problem != "":
@@ -25,11 +22,6 @@ func Locate(s *hubstate.State, wc *fleetv1.WorkloadCluster) string {
 	default:
 		return fmt.Sprintf("%s: %s on branch %s of %s", d.Repository.Name, d.Path, d.Repository.Spec.Branch, d.Repository.Spec.URL)
 	}
-}
-
-// InNamespace returns the objects of one namespace, since a repository declares no cluster of another.
-func InNamespace[T metav1.Object](all []T, namespace string) []T {
-	return slices.DeleteFunc(slices.Clone(all), func(o T) bool { return o.GetNamespace() != namespace })
 }
 
 // commitHash returns the hash of the commit of an upgrade. It is empty until the push is confirmed.

@@ -6,6 +6,7 @@ package findings
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
@@ -40,25 +41,6 @@ func DescribeDeclarer(wc *fleetv1.WorkloadCluster) string {
 	return term.Line(name)
 }
 
-// omittedByAll returns the clusters that one of the policies of a namespace omits, and that none selects.
-func (in *Input) omittedByAll(policies []*fleetv1.RolloutPolicy) (all []*fleetv1.WorkloadCluster) {
-	listed := map[*fleetv1.WorkloadCluster]bool{}
-	for _, p := range policies {
-		for _, wc := range in.selectedBy(p) {
-			listed[wc] = true
-		}
-	}
-	for _, p := range policies {
-		for _, wc := range in.Series(p).Omitted() {
-			if !listed[wc] {
-				listed[wc] = true
-				all = append(all, wc)
-			}
-		}
-	}
-	return all
-}
-
 // manifest is for the clusters whose tool windlass repository new does not know. The API server rejects it until it is complete.
 const manifest = `apiVersion: fleet.windlass.dev/v1alpha1
 kind: ClusterRepository
@@ -72,15 +54,18 @@ spec:
   clusterNames: [%s]
 `
 
-func omitted(in *Input, policies []*fleetv1.RolloutPolicy) List {
-	return omissions(in.omittedByAll(policies))
+func omitted(in *Input, p *fleetv1.RolloutPolicy) List {
+	return omissions(advice.OmittedByAll(in.State, p))
 }
 
-// OfOmitted returns what a cluster that its policy omits needs.
-func OfOmitted(s *hubstate.State, wc *fleetv1.WorkloadCluster) (all List) {
-	for _, f := range append(omissions([]*fleetv1.WorkloadCluster{wc}), missingRole(&Input{State: s}, wc)...) {
-		f.Severity = Note
-		all = append(all, f)
+// OfOmitted returns what a cluster needs if a policy omits it, and no other one selects it.
+func OfOmitted(s *hubstate.State, wc *fleetv1.WorkloadCluster) List {
+	if !slices.ContainsFunc(s.Policies, func(p *fleetv1.RolloutPolicy) bool { return slices.Contains(advice.OmittedByAll(s, p), wc) }) {
+		return nil
+	}
+	all := append(omissions([]*fleetv1.WorkloadCluster{wc}), missingRole(&Input{State: s}, wc)...)
+	for i := range all {
+		all[i].Severity = Note
 	}
 	return all
 }
@@ -180,13 +165,11 @@ var roles = map[string]struct{ name, resources string }{
 	"GitRepository": {"gitrepositories", "gitrepositories.source.toolkit.fluxcd.io"},
 }
 
-func missingRoles(in *Input, policies []*fleetv1.RolloutPolicy) (all List) {
-	replacing := filter(policies, func(p *fleetv1.RolloutPolicy) bool { return model.Target(p.Spec.Target).Traits().WritesVersion })
-	clusters := in.omittedByAll(replacing)
-	for _, p := range replacing {
-		clusters = append(clusters, in.selectedBy(p)...)
+func missingRoles(in *Input, p *fleetv1.RolloutPolicy) (all List) {
+	if !model.Target(p.Spec.Target).Traits().WritesVersion {
+		return nil
 	}
-	for _, wc := range clusters {
+	for _, wc := range slices.Concat(in.selectedBy(p), in.Series(p).Omitted()) {
 		all = append(all, missingRole(in, wc)...)
 	}
 	return all

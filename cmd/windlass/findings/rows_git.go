@@ -63,13 +63,13 @@ func whyUnread(wc *fleetv1.WorkloadCluster, s fleetv1.GitOpsStatus, withoutHub b
 
 // Committed is what the files of a cluster show about its commits.
 type Committed struct {
-	Edits    []commit.Edit
-	Rendered bool
+	Edits             []commit.Edit
+	Rendered, Refused bool
 }
 
-// replacesKubelets reports whether the commits settle the doubt about a fixed image or script. The rendering has a warning of its own for
+// settlesKubelets reports whether the commits settle the doubt about a fixed image or script. The rendering has a warning of its own for
 // a script that keeps its version.
-func (c Committed) replacesKubelets(wc *fleetv1.WorkloadCluster) bool {
+func (c Committed) settlesKubelets(wc *fleetv1.WorkloadCluster) bool {
 	stays := func(group fleetv1.OwnerStatus) bool {
 		switch source := group.KubeletSource; {
 		case !nodeimage.IsFixed(source):
@@ -79,6 +79,9 @@ func (c Committed) replacesKubelets(wc *fleetv1.WorkloadCluster) bool {
 		default:
 			return !slices.ContainsFunc(c.Edits, func(e commit.Edit) bool { return source.Image() != "" && strings.Contains(e.Value, source.Image()) })
 		}
+	}
+	if c.Refused {
+		return true
 	}
 	return len(c.Edits) > 0 && !slices.ContainsFunc(model.NodeGroupsOf(wc, policy.ControlPlaneFirst), stays)
 }
@@ -109,7 +112,7 @@ func revertOfMerge(_ *Input, repo *fleetv1.ClusterRepository) string {
 }
 
 func unusedRepository(in *Input, repo *fleetv1.ClusterRepository) string {
-	if MatchesAny(repo, InNamespace(in.WorkloadClusters, repo.Namespace)) {
+	if MatchesAny(repo, in.In(repo.Namespace).WorkloadClusters) {
 		return ""
 	}
 	return "declares no cluster: spec.clusters matches the labels of no WorkloadCluster in its namespace"

@@ -38,10 +38,8 @@ type stage struct {
 func newRoute(s model.Series, waiting []*fleetv1.WorkloadCluster) route {
 	r, left := route{minor: s.Policy, catalog: s.Catalog, stages: map[string]stage{}}, s.Snapshot
 	left.WorkloadClusters = waiting
-	for _, p := range s.Policies {
-		if slices.Contains(s.Policy.Spec.PatchedBy, p.Name) {
-			r.stages[p.Name] = stage{p, windowsOf(p, s.Snapshot, nil), windowsOf(p, left, model.CommonCalendars(s.Policy, s.Calendars))}
-		}
+	for _, p := range s.PatchPolicies() {
+		r.stages[p.Name] = stage{p, windowsOf(p, s.Snapshot, nil), windowsOf(p, left, model.CommonCalendars(s.Policy, s.Calendars))}
 	}
 	return r
 }

@@ -14,8 +14,8 @@ import (
 func TestARolloutIsComparedWithTheIntervalOfItsReleases(t *testing.T) {
 	const (
 		day     = 24 * time.Hour
-		weekly  = "this rollout takes 13d, and VersionCatalog c has had a release about every 7d"
-		assumed = "this rollout takes 13d, and such releases often come every 7d (VersionCatalog c has too little history to tell)"
+		weekly  = "its rollout takes 13d, and VersionCatalog c has had a release about every 7d"
+		assumed = "its rollout takes 13d, and such releases often come every 7d (VersionCatalog c has too little history to tell)"
 	)
 	now := time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)
 	for name, tc := range map[string]struct {

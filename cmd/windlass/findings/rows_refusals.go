@@ -92,19 +92,14 @@ func obstaclesOf(p next.Planned, mc *fleetv1.ManagementCluster, c Committed, now
 	}
 	bypassed := p.Upgrade != nil && model.Bypasses(p.Upgrade, fleetv1.BypassObstacles, now)
 	return slices.DeleteFunc(u.Findings(), func(f obstacle.Finding) bool {
-		isSettled := Rule(f.Rule) == fixedKubelet && c.replacesKubelets(p.Cluster)
+		isSettled := Rule(f.Rule) == fixedKubelet && c.settlesKubelets(p.Cluster)
 		isBypassed := bypassed && f.Reason == policy.ReasonKnownObstacle
 		return isSettled || isBypassed
 	})
 }
 
 func ofObstacle(wc *fleetv1.WorkloadCluster, o obstacle.Finding) Finding {
-	return Finding{Rule: Rule(o.Rule), Severity: Severity(o.Severity.String()), Object: wc.Path(), Message: describe(o), Obstacle: o}
-}
-
-// describe returns an obstacle as the hub words it.
-func describe(f obstacle.Finding) string {
-	return strings.TrimSuffix(strings.TrimSpace(f.Object+" "+f.Problem+": "+f.Fix), ":")
+	return Finding{Rule: Rule(o.Rule), Severity: Severity(o.Severity.String()), Object: wc.Path(), Message: o.String(), Obstacle: o}
 }
 
 // waits returns the message of a refusal, with the reason that the hub is going to report.
@@ -147,7 +142,7 @@ func IsRefused(cu *fleetv1.ClusterUpgrade) bool {
 func Wait(u next.Planned, mc *fleetv1.ManagementCluster, c Committed, now time.Time) policy.Waiting {
 	causes := map[string][]string{}
 	for _, f := range obstaclesOf(u, mc, c, now) {
-		causes[f.Reason] = append(causes[f.Reason], describe(f))
+		causes[f.Reason] = append(causes[f.Reason], f.String())
 	}
 	if err := checkVariableTypes(u); err != nil {
 		causes[policy.ReasonVersionRefused] = append(causes[policy.ReasonVersionRefused], err.Error())
@@ -225,16 +220,15 @@ func checkProblems(c *fleetv1.Check) (all List) {
 	return all
 }
 
-// checkNotPermitted is about the checks of single waves, whose clusters only a plan knows. missingAccess covers the others.
+// checkNotPermitted also covers the checks of single waves, whose clusters only a plan knows.
 func checkNotPermitted(in *Input, u next.Planned) (all List) {
 	for _, rule := range u.Policy.Spec.Checks {
 		mc, c := in.registrationOf(u.Cluster), model.ByName(in.Checks)[rule.Name]
-		applies := rule.Gates(u.Upgrade) || u.Upgrade.Spec.Trial && rule.AppliesTo(fleetv1.WaveCanaries)
-		if len(rule.Waves) == 0 || c == nil || !applies || input.IsOffline(mc) || mc.Spec.WorkloadAccess.Allows(c.Spec.NeedsAccess()) {
+		if c == nil || !rule.Gates(u.Upgrade) || input.IsOffline(mc) || mc.Spec.WorkloadAccess.Allows(c.Spec.NeedsAccess()) {
 			continue
 		}
 		flags := append([]string{"--workload-access=" + string(c.Spec.NeedsAccess())}, advice.NamespacesFlag(mc, in.WorkloadClusters)...)
-		message := "the upgrade waits, because the hub may not run Check " + rule.Name + " there"
+		message := "the upgrade waits, because Check " + rule.Name + " cannot run there without workload access"
 		all = append(all, withSteps(u.Cluster.Path(), message, register(mc, "To allow that:", flags...))...)
 	}
 	return all
@@ -242,7 +236,7 @@ func checkNotPermitted(in *Input, u next.Planned) (all List) {
 
 // missingAccess also covers releases that are not published yet. Its command includes the needs of all policies of the namespace,
 // because its flags replace those of an earlier one.
-func missingAccess(in *Input, policies []*fleetv1.RolloutPolicy) List {
+func missingAccess(in *Input, policies []*fleetv1.RolloutPolicy) (all List) {
 	lacking, steps := map[string]string{}, map[string][]advice.Step{}
 	for _, step := range advice.MissingAccess(in.withOnly(policies)) {
 		lacking[step.Args[0]] = step.When
@@ -252,14 +246,16 @@ func missingAccess(in *Input, policies []*fleetv1.RolloutPolicy) List {
 			steps[step.Args[0]] = []advice.Step{step}
 		}
 	}
-	return eachUpgrade(func(_ *Input, u next.Planned) List {
-		mc := in.registrationOf(u.Cluster)
-		why := cmp.Or(lacking[mc.Name], mc.WhyReadOnly(u.Upgrade.Spec.ClusterAPI))
-		if why == "" || input.IsOffline(mc) {
-			return nil
+	for _, u := range in.Upgrades {
+		if u.Upgrade == nil || u.Upgrade.Spec.Ineligible != nil && u.Assumed == "" {
+			continue
 		}
-		return withSteps("management cluster "+mc.Name, "the hub is not yet allowed to upgrade its clusters: "+why, steps[mc.Name]...)
-	})(in)
+		mc := in.registrationOf(u.Cluster)
+		if why := cmp.Or(lacking[mc.Name], mc.WhyReadOnly(u.Upgrade.Spec.ClusterAPI)); why != "" && !input.IsOffline(mc) {
+			all = append(all, withSteps("management cluster "+mc.Name, "the hub is not yet allowed to upgrade its clusters: "+why, steps[mc.Name]...)...)
+		}
+	}
+	return all
 }
 
 // withOnly returns the namespace of some policies without the others.

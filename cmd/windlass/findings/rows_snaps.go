@@ -4,6 +4,7 @@
 package findings
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -105,6 +106,26 @@ func staleAfterUpgrade(in *Input, u next.Planned) List {
 	return aboutCluster(u.Cluster, in.snapCluster(u.Cluster).afterUpgrade(u.Upgrade)...)
 }
 
+// refreshMethod applies only to a followed channel, since no other target has that choice.
+func refreshMethod(in *Input, u next.Planned) string {
+	if t := u.Policy.Spec.Target; t.Follow == nil || t.Channel == nil {
+		return ""
+	}
+	var cause string
+	switch snap := u.Upgrade.Spec.Snap; {
+	case u.Assumed != "":
+		cause = in.WhyByChannel(u.Policy, "", u.Cluster)
+	case snap == nil:
+		cause = cmp.Or(in.WhyByChannel(u.Policy, u.Version(), u.Cluster), "the revisions of this release have not been read from the snap store")
+	case !snap.ByRevision:
+		cause = cmp.Or(in.WhyByChannel(u.Policy, u.Version(), u.Cluster), "the running rollout was planned that way")
+	}
+	if cause == "" {
+		return "refreshed by revision, because the snap is held. The release stays installable if its channel moves on"
+	}
+	return "refreshed by channel, because " + cause + ". A cluster starts only while the channel offers the release"
+}
+
 // unjoinedMachine warns that a forecast may be too pessimistic. Only the upgrade finds out why a machine has no Node.
 func unjoinedMachine(_ *Input, u next.Planned) string {
 	if u.Assumed != "" || !u.Traits().InstallsSnap || !model.HasUnjoinedControlPlane(u.Cluster) {
@@ -135,7 +156,7 @@ func channelAhead(in *Input, wc *fleetv1.WorkloadCluster) string {
 	isNewer := func(v fleetv1.SeenVersion) bool {
 		return v.Offered && version.Fits(v.Version, runs) && version.Newer(v.Version, runs)
 	}
-	for _, catalog := range InNamespace(in.Catalogs, wc.Namespace) {
+	for _, catalog := range in.In(wc.Namespace).Catalogs {
 		if i := slices.IndexFunc(catalog.Status.Versions, isNewer); i >= 0 && catalog.Spec.Source == fleetv1.SourceSnap {
 			return "a replacement control plane machine would install " + catalog.Status.Versions[i].Version + " from its channel, and k8sd refuses " +
 				"it until the cluster has that patch. Upgrade the cluster before you replace or add one" + guide

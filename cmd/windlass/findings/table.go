@@ -73,7 +73,7 @@ var rows = []Row{
 	{"DrainNotPermitted", Refusal, Plan | Preflight | Doctor, eachUpgrade(drainNotPermitted), "The upgrade drains nodes, and the hub may not do that"},
 	{"NoCalendar", Refusal, Plan | Draft, eachPolicy(withoutCalendar), "The policy has calendars with selectors, and none selects the cluster"},
 	{UnusableCheck, Refusal, Plan, eachPolicy(unusableChecks), "The policy names a Check that does not exist or is invalid"},
-	{"CheckNotPermitted", Refusal, Plan, eachUpgrade(checkNotPermitted), "A check of one wave needs workload access that the hub lacks"},
+	{"CheckNotPermitted", Refusal, Plan, eachUpgrade(checkNotPermitted), "A check needs workload access that the hub lacks"},
 	{"MissingAccess", Refusal, Plan, eachNamespace(missingAccess), "A registration does not allow what the policy needs"},
 	{"UnknownClusterName", Refusal, Plan, eachPolicy(unknownNames), "A cluster name in the policy has never matched. It is a warning if the hub still plans"},
 
@@ -115,6 +115,7 @@ var rows = []Row{
 	{"SnapFile", Note, Draft, eachPolicy(snapFiles), "Machines install the snap from a file, and the draft uses the store"},
 	{"OtherChannel", Note, Plan | Draft, eachPolicy(otherChannels), "New machines install from another channel than the policy"},
 	{"StaleTemplateAfterUpgrade", Note, Plan, eachUpgrade(staleAfterUpgrade), "After the upgrade, new machines would install another release"},
+	{"RefreshMethod", Note, Plan, ofUpgrade(refreshMethod), "The snap is refreshed by revision, or why it is refreshed by channel"},
 	{"UnjoinedMachine", Note, Plan, ofUpgrade(unjoinedMachine), "A control plane machine has no Node, perhaps because k8sd has refused it"},
 	{"StaleTemplate", Warning, Doctor, eachCluster(staleTemplates), "New machines would install another release than the cluster runs"},
 	{"ChannelAhead", Warning, Doctor, ofCluster(channelAhead), "k8sd would refuse a new control plane machine, whose channel has a newer patch"},
@@ -124,9 +125,9 @@ var rows = []Row{
 	{"UnreadLeases", Warning, Doctor, eachCluster(unreadLeases), "The hub may not read the Leases that show a dead control plane node"},
 
 	// Other clients, and Git.
-	{"Omitted", Note, Plan | Draft, eachNamespace(omitted), "The policies omit a cluster whose version a tool keeps applying"},
+	{"Omitted", Note, Plan | Draft, eachPolicy(omitted), "The policies omit a cluster whose version a tool keeps applying"},
 	{"OriginalFiles", Note, Plan | Draft, eachPolicy(originalFiles), "The files of the cluster are outdated after each upgrade"},
-	{"MissingRole", Note, Plan | Draft | Doctor, eachNamespace(missingRoles), "The hub may not read the object of a GitOps tool"},
+	{"MissingRole", Note, Plan | Draft | Doctor, eachPolicy(missingRoles), "The hub may not read the object of a GitOps tool"},
 	{ToolRefused, Refusal, Plan | Connect | Doctor, nil, "A setting of the GitOps tool rules out a commit"},
 	{CommitRefused, Refusal, Plan | Doctor, nil, "The files of the cluster have no valid path or markers"},
 	{RepositoryRefused, Refusal, Plan | Doctor, nil, "The hub cannot use the Secret or the server of a ClusterRepository"},

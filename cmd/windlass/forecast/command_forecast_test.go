@@ -222,7 +222,7 @@ func TestPlanWarnsIfTheDefaultCheckCannotReadWorkloads(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			objects := strings.Replace(twoClusters(), "access: Upgrade", tc.access, 1) + rolloutPolicy("p", oneVersion, noCanaries, tc.setting)
 			out := planned(t, forecast.PlanCommand{CommonOptions: common(file(t, "fleet.yaml", objects))})
-			if got := strings.Contains(out, "no workload access in m,"); got != tc.wantWarning {
+			if got := strings.Contains(out, "management cluster m: the hub has no workload access"); got != tc.wantWarning {
 				t.Errorf("warning: %t, want %t:\n%s", got, tc.wantWarning, out)
 			}
 		})

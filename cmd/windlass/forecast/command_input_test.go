@@ -209,11 +209,12 @@ func TestPlanShowsTheFullScheduleWithReadOnlyAccess(t *testing.T) {
 	upgrades := changed(t, "{name: mgmt-a}, engine", "{name: mgmt-a}, workloadAccess: None, engine")
 	readOnly := edited(t, upgrades, "access: Upgrade", "access: ReadOnly")
 	path := edited(t, readOnly, b+"Available", b+"UpgradeNotPermitted, message: may not patch machines")
-	const missing = "\n" +
-		"The hub is not yet allowed to upgrade 2 management clusters of this plan:\n" +
-		"  mgmt-a: its registration lacks --access=Upgrade\n" +
+	const missing = "Refused: management cluster mgmt-a: the hub is not yet allowed to upgrade its\n" +
+		"  clusters: its registration lacks --access=Upgrade.\n" +
+		"  To allow these upgrades:\n" +
 		"    windlass register mgmt-a -n fleet --member-context=… --access=Upgrade\n" +
-		"  mgmt-b: may not patch machines\n"
+		"Refused: management cluster mgmt-b: the hub is not yet allowed to upgrade its\n" +
+		"  clusters: may not patch machines.\n"
 	for command, run := range map[string]func(path string) string{
 		"plan": func(path string) string { return planned(t, forecast.PlanCommand{CommonOptions: common(path)}) },
 		"simulate": func(path string) string {
@@ -221,7 +222,7 @@ func TestPlanShowsTheFullScheduleWithReadOnlyAccess(t *testing.T) {
 		},
 	} {
 		allowed := run(upgrades)
-		schedule, _, _ := strings.Cut(allowed, "\nSettings in force")
+		schedule, _, _ := strings.Cut(allowed, "Note: management cluster mgmt-b")
 		if diff := cmp.Diff(schedule+missing+allowed[len(schedule):], run(path)); diff != "" {
 			t.Errorf("%s (-with all rights +without):\n%s", command, diff)
 		}
@@ -233,18 +234,18 @@ func TestUnusedInputIsReported(t *testing.T) {
 		"nothing": {"fireworks", "holiday", ""},
 		"a Freeze in another namespace": {
 			"new-year, namespace: fleet", "new-year, namespace: default",
-			"Warning: Freeze new-year does not apply: it is in namespace default, and the policy is in fleet\n",
+			"Note: Freeze new-year does not apply: it is in namespace default, and the policy is in fleet\n",
 		},
 		"a Freeze of another policy": {
 			"scope: {all: true}", "scope: {policies: [smal]}",
-			"Warning: Freeze new-year does not apply: spec.scope.policies has smal, and the policy is named small\n",
+			"Note: Freeze new-year does not apply: spec.scope.policies has smal, and the policy is named small\n",
 		},
 		"a Freeze of another cluster": {
-			"scope: {all: true}", "scope: {clusters: [mgmt-a/shop/a1]}", "Warning: Freeze new-year does not apply: spec.scope matches no cluster of the plan\n",
+			"scope: {all: true}", "scope: {clusters: [mgmt-a/shop/a1]}", "Note: Freeze new-year does not apply: spec.scope matches no cluster of the plan\n",
 		},
 		"a calendar in another namespace": {
 			"nights, namespace: fleet", "nights, namespace: default",
-			"Warning: MaintenanceCalendar nights does not apply: it is in namespace default, and the policy is in fleet\n",
+			"Note: MaintenanceCalendar nights does not apply: it is in namespace default, and the policy is in fleet\n",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -217,7 +217,7 @@ func (c committer) addEdits(predicted *Commit, files findings.RepositoryContent,
 		}
 	}
 	c.markers[wc.Name] = current
-	c.committed[wc.Name] = findings.Committed{Edits: edits, Rendered: predicted.Rendered != ""}
+	c.committed[wc.Name] = findings.Committed{Edits: edits, Rendered: predicted.Rendered != "", Refused: current.err != nil}
 	if current.err != nil {
 		return append(found, findings.Of(findings.CommitRefused, wc.Path(), current.err.Error())...)
 	}

@@ -76,8 +76,8 @@ func nextCatchUp(p *fleetv1.RolloutPolicy, simulated, stored []*fleetv1.Rollout,
 		return next
 	}
 	for _, name := range p.Status.CurrentRollouts() {
-		ro := findByName(simulated, name)
-		if ro == nil || ro.Status.EndedAt == nil || findByName(stored, name) == nil {
+		ro := model.Named(simulated, name)
+		if ro == nil || ro.Status.EndedAt == nil || model.Named(stored, name) == nil {
 			continue
 		}
 		if at := ro.Status.EndedAt.Add(release.BehindPause); at.After(now) {

@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -221,7 +222,7 @@ func (r *Rollout) checkRelease(h eventFields) error {
 		return fmt.Errorf("version: %q must be a full version, for example v1.34.2", h.Version)
 	case ofCatalog && len(r.catalogs) == 0, r.Hub.Rollout != nil:
 		return fmt.Errorf("%s with a version needs a policy with target.follow, and its VersionCatalog", h.Kind)
-	case h.Name != "" && findByName(r.catalogs, h.Name) == nil:
+	case h.Name != "" && model.Named(r.catalogs, h.Name) == nil:
 		return fmt.Errorf("name: VersionCatalog %q is not in the files", h.Name)
 	}
 	return nil

@@ -12,15 +12,10 @@ import (
 
 func isMinorPolicy(p *fleetv1.RolloutPolicy) bool { return len(p.Spec.PatchedBy) > 0 }
 
-// patchPolicies returns the policies that p names in patchedBy.
-func patchPolicies(p *fleetv1.RolloutPolicy, all []*fleetv1.RolloutPolicy) []*fleetv1.RolloutPolicy {
-	return slices.DeleteFunc(slices.Clone(all), func(other *fleetv1.RolloutPolicy) bool { return !slices.Contains(p.Spec.PatchedBy, other.Name) })
-}
-
 // namedCalendars returns the calendars that apply because a policy names them, and not through their selectors.
 func (r *Rollout) namedCalendars() []string {
 	names, _ := r.Policy.Spec.CalendarsOf(r.Hub.Rollout, r.Hub.Calendars)
-	for _, p := range patchPolicies(r.Policy, r.Hub.Policies) {
+	for _, p := range r.Hub.OwnSeries().PatchPolicies() {
 		common, _ := p.Spec.CalendarsOf(r.Hub.Rollout, r.Hub.Calendars)
 		names = slices.Concat(names, common)
 	}

@@ -64,8 +64,6 @@ type Overview struct {
 	Variables []VariableChange       `json:"variables,omitempty"`
 	// Reviews is set if upgrades are proposed.
 	Reviews *Reviews `json:"reviews,omitempty"`
-	// Refreshes state which clusters are refreshed by snap revision, and why the others use the channel.
-	Refreshes []string `json:"refreshes,omitempty"`
 	// Notes are about the assumptions of the forecast.
 	Notes []string `json:"notes,omitempty"`
 	// Verdict is set only in the output for a policy with one version.
@@ -137,7 +135,7 @@ func (r *Rollout) overviewOf(t *Simulation) Overview {
 		Members: r.members(), Selected: r.Plan.Total, Planned: r.Plan.Patch + r.Plan.Minor, Patch: r.Plan.Patch,
 		Minor: r.Plan.Minor, AtTarget: len(r.Plan.AtTarget), Ineligible: len(r.Plan.Ineligible), Skewed: r.Plan.Skewed,
 		Calendars: r.calendars(), Checks: r.Hub.CheckRules(), ReserveBudget: r.Fleet.ReserveBudget, Notes: r.recoveryNotes(),
-		Templates: r.templateChanges(), Values: target.Values, Variables: r.variableChanges(), Refreshes: r.refreshes(),
+		Templates: r.templateChanges(), Values: target.Values, Variables: r.variableChanges(),
 		Repair: r.Hub.Rollout.Spec.Rollback.Summary(), Trials: r.trials(t), Reviews: r.reviews(t),
 	}
 	if r.continued {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -21,7 +22,7 @@ func (r *Rollout) addReview(d *simulate.Details, cu *fleetv1.ClusterUpgrade, c *
 	if c.Review != policy.ReviewDue && c.Review != policy.ReviewOpen || cluster.Final(c.Phase) {
 		return
 	}
-	repo := cmp.Or(findByName(r.Hub.Repositories, cu.Spec.Repository.Name), &fleetv1.ClusterRepository{}).Spec
+	repo := cmp.Or(model.Named(r.Hub.Repositories, cu.Spec.Repository.Name), &fleetv1.ClusterRepository{}).Spec
 	proposal := cluster.Proposal{
 		Branch: repo.PushBranch + "/" + cu.Path() + "/…", Into: repo.Branch, ReviewTimeout: repo.TimeoutOfReview(),
 		Repair: cu.Spec.Repair || r.Hub.Rollout.IsRollback(),

@@ -23,7 +23,7 @@ func rollsBack(p *fleetv1.RolloutPolicy) bool {
 
 // startRollback marks the upgrade that a Rollout undoes, and starts that. The series continues if it cannot be planned.
 func (s *Series) startRollback(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) {
-	if undone := findByName(s.state.ClusterUpgrades, ro.Spec.Rollback.Upgrade); undone != nil {
+	if undone := model.Named(s.state.ClusterUpgrades, ro.Spec.Rollback.Upgrade); undone != nil {
 		undone.Spec.RolledBackBy = ro.Name
 	}
 	if err := s.start(p, ro); err != nil {

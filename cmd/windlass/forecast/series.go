@@ -157,15 +157,8 @@ func Rollouts(objects *model.Snapshot, name, hubNamespace string, at time.Time) 
 	return all, err
 }
 
-func findByName[T metav1.Object](all []T, name string) (found T) {
-	if i := slices.IndexFunc(all, func(o T) bool { return o.GetName() == name }); i >= 0 {
-		return all[i]
-	}
-	return found
-}
-
 func (s *Series) policy(name string) *fleetv1.RolloutPolicy {
-	return findByName(s.state.Policies, name)
+	return model.Named(s.state.Policies, name)
 }
 
 func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) model.Series {

@@ -33,9 +33,7 @@ type SeriesSummary struct {
 	Ineligible []string `json:"ineligible,omitempty"`
 	// Versions counts the clusters of the inventory at the end.
 	Versions map[string]int `json:"versions"`
-	// Refreshes is as in Overview, for the next release of a policy without steps.
-	Refreshes []string `json:"refreshes,omitempty"`
-	Verdict   `json:",inline"`
+	Verdict  `json:",inline"`
 
 	// blocked is why the policy does not start the rollout of its next version.
 	blocked string
@@ -96,7 +94,6 @@ func (s *Series) summary() SeriesSummary {
 		}
 		o.Steps = append(o.Steps, item)
 	}
-	o.Refreshes = s.nextRefreshes()
 	o.patched = s.isPatched(s.chosen())
 	for _, p := range s.state.Policies {
 		if !slices.Contains(s.chosen().Spec.PatchedBy, p.Name) {
@@ -220,7 +217,6 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 			failures = append(failures, fmt.Sprintf("step %d: %s", i+1, s.Message))
 		}
 	}
-	p.list("NEXT RELEASE", o.Refreshes)
 	p.list("NOT SUCCEEDED", failures)
 	p.list("WAITING AT THE END", o.Waiting)
 	p.list("INELIGIBLE", o.Ineligible)

@@ -29,7 +29,7 @@ func storedOf(s model.Series) stored {
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Spec.Number, b.Spec.Number))
 	})
 	for _, cu := range s.ClusterUpgrades {
-		if ro := findByName(own.rollouts, cu.Spec.Rollout.Name); ro != nil && ro.UID == cu.Spec.Rollout.UID {
+		if ro := model.Named(own.rollouts, cu.Spec.Rollout.Name); ro != nil && ro.UID == cu.Spec.Rollout.UID {
 			own.upgrades[ro.Name] = append(own.upgrades[ro.Name], cu.DeepCopy())
 		}
 	}

@@ -53,9 +53,6 @@ func (p *printer) overview(h Overview) {
 	}
 	p.templates(h.Templates)
 	p.variables(h.Variables)
-	for _, text := range h.Refreshes {
-		p.wrapped("  ", "    ", text)
-	}
 	for _, text := range h.Notes {
 		p.wrapped("  ", "    ", "Note: "+text)
 	}

@@ -46,8 +46,8 @@ type Explanation struct {
 	status *status.Cluster
 	// repository locates the cluster in Git. It is empty unless a ClusterRepository declares it.
 	repository string
-	// declaration names the client that declares its version.
-	declaration declaration
+	// omitted is set if a policy omits the cluster, and no other one selects it.
+	omitted findings.List
 	// sources is the table of its node groups.
 	sources string
 	// policies describes the next steps of the policies that select the cluster.
@@ -106,7 +106,7 @@ func explain(own *status.Cluster, s *hubstate.State, now time.Time) Explanation 
 	c := Explanation{
 		Path: own.Name, Namespace: own.Namespace, Rollouts: rollouts(own, s, now), Unread: strings.Join(s.Warnings(), "; "),
 		Kubelets: hubstate.Kubelets(wc, policy.ControlPlaneFirst), repository: findings.Locate(s, wc), sources: findings.ImageSources(wc), now: now,
-		status: own, object: wc, reachable: s.IsReachable(wc), declaration: declarationOf(s, wc, len(own.Policies) > 0),
+		status: own, object: wc, reachable: s.IsReachable(wc), omitted: findings.OfOmitted(s, wc),
 		suspected: advice.Suspected(s, []*fleetv1.WorkloadCluster{wc}),
 	}
 	for _, p := range s.Policies {

@@ -117,7 +117,7 @@ func (p *explanationPage) nextUpgrade() {
 			answer = append(answer, "That time is in its maintenance window.")
 		}
 		lines = slices.Concat(answer, lines)
-	case u != nil, len(lines) > 0, len(p.declaration.omitted) > 0:
+	case u != nil, len(lines) > 0, len(p.omitted) > 0:
 	case len(p.Behind) > 0:
 		lines = []string{"It lacks the target of policy " + strings.Join(p.Behind, " and ") + ", whose last rollout does not upgrade it."}
 	case len(p.status.Policies) == 0: // Its state says that.
@@ -145,7 +145,7 @@ func (p *explanationPage) isAtRest() bool {
 // details prints where the cluster is declared and what its file needs, or else the command that does.
 func (p *explanationPage) details() {
 	if !p.All {
-		if len(p.declaration.omitted) > 0 {
+		if len(p.omitted) > 0 {
 			p.declarer()
 		}
 		if p.isAtRest() && p.repository == "" { // The admission policy that refuses an outdated manifest sends its owner here.
@@ -163,6 +163,14 @@ func (p *explanationPage) details() {
 	p.b.WriteString(p.sources)
 	if p.repository == "" {
 		p.originalFile(p.Explanation, p.program)
+	}
+}
+
+func (p *explanationPage) declarer() {
+	if declarer := findings.DescribeDeclarer(p.object); declarer != "" {
+		p.printf("")
+		p.printf("Its version is declared by %s.", declarer)
+		p.b.WriteString(p.omitted.Text(findings.Style{Program: p.program, HubFlags: p.HubFlags}))
 	}
 }
 

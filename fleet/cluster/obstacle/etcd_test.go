@@ -74,7 +74,7 @@ func TestTheObstaclesOfEtcdAndTheirFixes(t *testing.T) {
 			}
 			release("v1.14.2")(&u)
 			var got []string
-			for _, f := range Find(u) {
+			for _, f := range bypassable(u) {
 				result := "waits: "
 				if f.Warning {
 					result = "warns: "

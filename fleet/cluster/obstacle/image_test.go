@@ -44,7 +44,7 @@ func TestTheImageCheckCoversCommitsButNoRollback(t *testing.T) {
 			edit(&u)
 		}
 		waits := false
-		for _, f := range Find(u) {
+		for _, f := range bypassable(u) {
 			waits = waits || !f.Warning
 		}
 		if diff := cmp.Diff(c.waits, waits); diff != "" {

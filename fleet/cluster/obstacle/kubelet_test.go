@@ -113,7 +113,7 @@ func TestAFixedKubeletStopsOnlyWhatCannotWork(t *testing.T) {
 				edit(&u)
 			}
 			var got []string
-			for _, f := range Find(u) {
+			for _, f := range bypassable(u) {
 				if f.Warning {
 					got = append(got, "warning")
 				} else {

@@ -92,21 +92,28 @@ type Finding struct {
 // Findings applies all rules.
 func (u Upgrade) Findings() []Finding { return u.evaluate(func(*rule) bool { return true }) }
 
-// Find returns the obstacles of an upgrade, except for its Refusals. Each is a warning unless the failure is certain.
-func Find(u Upgrade) []fleetv1.Finding {
-	return plain(u.evaluate(func(r *rule) bool { return !r.refuses && !r.pauses && !r.ofCluster && r.name != "UncheckedFlags" }))
-}
-
-// Refusals returns the obstacles that a user cannot bypass.
-func (u Upgrade) Refusals() []fleetv1.Finding {
-	return plain(u.evaluate(func(r *rule) bool { return r.refuses }))
-}
-
-func plain(found []Finding) (all []fleetv1.Finding) {
-	for _, f := range found {
-		all = append(all, f.Finding)
+// Causes describes the obstacles for which the hub waits with a reason. It is empty if there is none.
+func (u Upgrade) Causes(reason string) string {
+	var texts []string
+	for _, f := range u.evaluate(func(r *rule) bool { return r.severity == Refusal && r.reason() == reason }) {
+		if f.Severity == Refusal {
+			texts = append(texts, f.String())
+		}
 	}
-	return all
+	return strings.Join(texts, "; ")
+}
+
+func (f Finding) String() string { return strings.TrimSuffix(f.Object+" "+f.Problem+": "+f.Fix, ": ") }
+
+// reason is that with which the hub waits if a finding of the rule is a Refusal.
+func (r *rule) reason() string {
+	switch {
+	case r.refuses:
+		return policy.ReasonVersionRefused
+	case r.pauses:
+		return policy.ReasonOwnerPaused
+	}
+	return policy.ReasonKnownObstacle
 }
 
 // evaluate applies the selected rules. A finding that several node groups or rules have is listed once.
@@ -181,14 +188,8 @@ func has(v string, first []string) bool {
 func (s subject) finding(m match) Finding {
 	f := Finding{Finding: s.describe(m), Rule: s.rule.name, Severity: s.severity(m), Unread: m.unknown != ""}
 	f.Warning = f.Severity != Refusal
-	switch {
-	case f.Severity != Refusal:
-	case s.rule.refuses:
-		f.Reason = policy.ReasonVersionRefused
-	case s.rule.pauses:
-		f.Reason = policy.ReasonOwnerPaused
-	default:
-		f.Reason = policy.ReasonKnownObstacle
+	if f.Severity == Refusal {
+		f.Reason = s.rule.reason()
 	}
 	return f
 }

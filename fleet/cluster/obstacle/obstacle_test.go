@@ -204,6 +204,11 @@ var upgrades = map[string]struct {
 	"a distant expiry":           {"v1.33.4", "", edits{expiresIn(31)}, ""},
 }
 
+// bypassable returns the findings about node groups, except those that a user cannot bypass, and the note on flags that are never read.
+func bypassable(u Upgrade) []Finding {
+	return u.evaluate(func(r *rule) bool { return !r.refuses && !r.pauses && !r.ofCluster && r.name != "UncheckedFlags" })
+}
+
 func TestFind(t *testing.T) {
 	for name, c := range upgrades {
 		t.Run(name, func(t *testing.T) {
@@ -216,7 +221,7 @@ func TestFind(t *testing.T) {
 				edit(&u)
 			}
 			var got []string
-			for _, f := range Find(u) {
+			for _, f := range bypassable(u) {
 				switch {
 				case !f.Warning:
 					got = append(got, "certain")
@@ -227,7 +232,7 @@ func TestFind(t *testing.T) {
 				}
 			}
 			if diff := cmp.Diff(c.want, strings.Join(got, " ")); diff != "" {
-				t.Errorf("(-want +got):\n%s%+v", diff, Find(u))
+				t.Errorf("(-want +got):\n%s%+v", diff, bypassable(u))
 			}
 		})
 	}

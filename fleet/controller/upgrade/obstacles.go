@@ -49,10 +49,10 @@ func (s *clusterSnapshot) findObstacle(ctx context.Context, hub client.Reader, n
 	u := model.UpgradeOf(current, mc, cu, now)
 	u.Groups = slices.DeleteFunc(u.Groups, func(g fleetv1.OwnerStatus) bool { return !slices.Contains(ids, g.Kind+"/"+g.Name) })
 	if !bypassed {
-		s.Observation.Obstacle = model.FindObstacles(u).Certain()
+		s.Observation.Obstacle = u.Causes(policy.ReasonKnownObstacle)
 	}
 	u.Groups = awaitingWrite(u.Groups, s.Observation.Groups)
-	s.Observation.Refused = cmp.Or(s.Observation.Refused, model.Obstacles(u.Refusals()).Certain())
+	s.Observation.Refused = cmp.Or(s.Observation.Refused, u.Causes(policy.ReasonVersionRefused))
 	return err
 }
 

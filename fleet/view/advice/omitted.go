@@ -29,7 +29,7 @@ func omittedClusters(state *hubstate.State, listed []Item) (items []Item) {
 		s := advisor{State: state}.subjectOf(p)
 		s.policyName = p.Name
 		var all []Cause
-		for _, wc := range omittedByAll(state, p) {
+		for _, wc := range OmittedByAll(state, p) {
 			if !slices.ContainsFunc(items, func(item Item) bool { return item.concerns(wc) }) {
 				s.clusters = append(s.clusters, unplanned(wc))
 				all = append(all, Cause{wc.Path(), action(clusterOmitted, wc.Status.DeclaredBy.Name+" keeps applying its version, and would undo an upgrade", nil)})
@@ -42,8 +42,8 @@ func omittedClusters(state *hubstate.State, listed []Item) (items []Item) {
 	return items
 }
 
-// omittedByAll returns the clusters that a policy omits, and that no other one includes.
-func omittedByAll(state *hubstate.State, p *fleetv1.RolloutPolicy) []*fleetv1.WorkloadCluster {
+// OmittedByAll returns the clusters that a policy omits, and that no other one includes.
+func OmittedByAll(state *hubstate.State, p *fleetv1.RolloutPolicy) []*fleetv1.WorkloadCluster {
 	omitted := state.Series(p).Omitted()
 	for _, other := range state.Policies {
 		if len(omitted) > 0 && other != p && other.Namespace == p.Namespace {

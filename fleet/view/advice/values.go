@@ -81,9 +81,9 @@ func (a advisor) awaitsOtherImage(cu *fleetv1.ClusterUpgrade) bool {
 		return false
 	}
 	u := model.UpgradeOf(wc, a.ManagementCluster(cu.Namespace, cu.Spec.ManagementCluster), cu, a.now)
-	checked := model.FindObstacles(u).Certain()
+	checked := u.Causes(policy.ReasonKnownObstacle)
 	u.SkipsImageNames = true
-	return model.FindObstacles(u).Certain() != checked
+	return u.Causes(policy.ReasonKnownObstacle) != checked
 }
 
 // setImage opens the policy if a cluster waits because its node image would stay.
@@ -100,13 +100,13 @@ func (a advisor) keepsImage(cu *fleetv1.ClusterUpgrade) bool {
 	}
 	u := model.UpgradeOf(wc.DeepCopy(), a.ManagementCluster(cu.Namespace, cu.Spec.ManagementCluster), cu, a.now)
 	u.SkipsImageNames = true // The names of new images are the concern of replaceValues.
-	withImages := model.FindObstacles(u).Certain()
+	withImages := u.Causes(policy.ReasonKnownObstacle)
 	for i, group := range u.Groups {
 		if source := group.KubeletSource; source != nil && source.Type != fleetv1.KubeletScript && group.MachineTemplate != "" {
 			u.Groups[i].KubeletSource = nil
 		}
 	}
-	return model.FindObstacles(u).Certain() != withImages
+	return u.Causes(policy.ReasonKnownObstacle) != withImages
 }
 
 // awaitCurrentValues leads to the rollout that follows one whose values the catalog has replaced or lost.

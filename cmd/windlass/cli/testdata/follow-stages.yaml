@@ -1,8 +1,5 @@
 # Warning: mgmt-us/shop/us-1: the choice as a canary is a guess, since no label
 #   or name marks it as less important; review canaries.names.
-# Warning: the hub has no workload access in mgmt-eu, mgmt-us, so it checks only
-# nodes there, and does not stop a release that breaks workloads. Register with
-# --workload-access Read and --namespaces (docs/tasks/checks.md).
 # Allow rollbacks to the previous patch in mgmt-eu:
 #   windlass register mgmt-eu -n fleet --member-context=… --rollback-patches
 # Allow rollbacks to the previous patch in mgmt-us:

@@ -8,8 +8,8 @@ import (
 
 	"github.com/windlass-dev/windlass/fleet/cluster/obstacle"
 	"github.com/windlass-dev/windlass/fleet/controller/upgrade/method"
-	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/commit"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
@@ -32,7 +32,7 @@ func unheldReach(u method.Upgrade, groups []cluster.NodeGroup) string {
 		edits, _ := (Method{}).PlannedEdits(u) // A commit is due only without an error.
 		write.Edits = commit.Reach(edits)
 	}
-	return model.Obstacles(write.Refusals()).Certain()
+	return write.Causes(policy.ReasonVersionRefused)
 }
 
 func writeIsDue(u method.Upgrade, groups []cluster.NodeGroup) bool {
