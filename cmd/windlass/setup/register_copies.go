@@ -5,7 +5,6 @@ package setup
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -36,22 +35,6 @@ func isMachineTemplate(kind string) bool {
 
 func (r Registration) copiesTemplates() bool {
 	return r.replacesMachines() && len(r.Spec.CopyTemplates) > 0
-}
-
-func (s Settings) checkCopyTemplates(r Registration) error {
-	for _, kind := range r.Spec.CopyTemplates {
-		if !isMachineTemplate(kind) {
-			return fmt.Errorf("--copy-templates %q must be the kind of a machine template, as Kind or Kind.group, for example "+
-				"VSphereMachineTemplate", kind)
-		}
-	}
-	switch {
-	case len(r.Spec.CopyTemplates) > maxCopiedKinds:
-		return fmt.Errorf("--copy-templates has %d kinds; specify at most %d", len(r.Spec.CopyTemplates), maxCopiedKinds)
-	case len(s.CopyTemplates) > 0 && !r.replacesMachines():
-		return errors.New("--copy-templates requires --cluster-api and --access Upgrade")
-	}
-	return nil
 }
 
 // allowCopies writes the kinds into the role and the admission policy. It runs after personalize, which could rename their groups.

@@ -99,7 +99,7 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	if s.ClusterAPI != nil && r.Spec.ClusterAPI && r.Spec.Access != fleetv1.AccessUpgrade {
 		return r, errors.New("--cluster-api requires --access Upgrade")
 	}
-	return r, cmp.Or(s.checkCompatible(r), s.checkAgent(r), s.checkVariables(r), s.checkWebhookFields(r), s.checkCopyTemplates(r),
+	return r, cmp.Or(s.checkCompatible(r), s.checkAgent(r), s.checkWritable(r),
 		checkRollbackPatches(r), checkGuardVersions(r), s.checkGitOpsNamespaces(r), checkSnapWrites(r.Spec), s.checkScope(r, old.Spec, drains))
 }
 

@@ -35,7 +35,7 @@ func providerKinds() (kinds []string) {
 	return kinds
 }
 
-// resolveKinds converts the values of --copy-templates to the form of spec.copyTemplates. It leaves invalid ones to checkCopyTemplates.
+// resolveKinds converts the values of --copy-templates to the form of spec.copyTemplates. It leaves invalid ones to checkWritable.
 func (p *Registrar) resolveKinds(given, registered []string) ([]string, error) {
 	kinds := slices.Clone(given)
 	for i, name := range given {

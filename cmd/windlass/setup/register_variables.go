@@ -44,34 +44,39 @@ func givenOr(given, current []string) []string {
 
 var webhookField = regexp.MustCompile(`^(label|annotation|variable):[-A-Za-z0-9_./]+$`)
 
-func (s Settings) checkWebhookFields(r Registration) error {
-	for _, field := range r.Spec.WebhookFields {
-		if !webhookField.MatchString(field) || len(field) > maxVariableLength {
-			return fmt.Errorf("--webhook-fields %q must be label:KEY, annotation:KEY or variable:NAME in at most %d characters, for example "+
-				"label:example.com/release", field, maxVariableLength)
+// checkWritable validates the lists of what the hub may change besides versions.
+func (s Settings) checkWritable(r Registration) error {
+	matches := func(form *regexp.Regexp) func(string) bool {
+		return func(field string) bool { return form.MatchString(field) && len(field) <= maxVariableLength }
+	}
+	length := fmt.Sprintf("in at most %d characters, for example ", maxVariableLength)
+	for _, list := range []struct {
+		flag, noun, form string
+		given, all       []string
+		limit            int
+		isValid          func(string) bool
+	}{
+		{
+			"--variables", "names", "the name of a variable, followed by up to six keys inside it, " + length + "amiID or node.image.name",
+			s.Variables, r.Spec.Variables, maxVariables, matches(variableField),
+		},
+		{
+			"--webhook-fields", "fields", "label:KEY, annotation:KEY or variable:NAME " + length + "label:example.com/release",
+			s.WebhookFields, r.Spec.WebhookFields, maxVariables, matches(webhookField),
+		},
+		{
+			"--copy-templates", "kinds", "the kind of a machine template, as Kind or Kind.group, for example VSphereMachineTemplate",
+			s.CopyTemplates, r.Spec.CopyTemplates, maxCopiedKinds, isMachineTemplate,
+		},
+	} {
+		switch i := slices.IndexFunc(list.all, func(entry string) bool { return !list.isValid(entry) }); {
+		case i >= 0:
+			return fmt.Errorf("%s %q must be %s", list.flag, list.all[i], list.form)
+		case len(list.all) > list.limit:
+			return fmt.Errorf("%s has %d %s; specify at most %d", list.flag, len(list.all), list.noun, list.limit)
+		case len(list.given) > 0 && !r.replacesMachines():
+			return errors.New(list.flag + " requires --cluster-api and --access Upgrade")
 		}
-	}
-	switch {
-	case len(r.Spec.WebhookFields) > maxVariables:
-		return fmt.Errorf("--webhook-fields has %d fields; specify at most %d", len(r.Spec.WebhookFields), maxVariables)
-	case len(s.WebhookFields) > 0 && !r.replacesMachines():
-		return errors.New("--webhook-fields requires --cluster-api and --access Upgrade")
-	}
-	return nil
-}
-
-func (s Settings) checkVariables(r Registration) error {
-	for _, field := range r.Spec.Variables {
-		if !variableField.MatchString(field) || len(field) > maxVariableLength {
-			return fmt.Errorf("--variables %q must be the name of a variable, followed by up to six keys inside it, in at most %d "+
-				"characters, for example amiID or node.image.name", field, maxVariableLength)
-		}
-	}
-	switch {
-	case len(r.Spec.Variables) > maxVariables:
-		return fmt.Errorf("--variables has %d names; specify at most %d", len(r.Spec.Variables), maxVariables)
-	case len(s.Variables) > 0 && !r.replacesMachines():
-		return errors.New("--variables requires --cluster-api and --access Upgrade")
 	}
 	return nil
 }
