@@ -64,7 +64,7 @@ func newCalendarFinder(h *Hub) *calendarFinder {
 		x.ofStages[p.Name] = namedBy(p.RolloutPolicy, h.Rollout, h.Calendars)
 	}
 	x.own = namedBy(h.Policy, h.Rollout, h.Calendars)
-	if len(h.Policy.Spec.Calendars)+len(x.own.byCluster) == 0 && !value(h.Policy.Spec.AnyTime) && !hasPatchPolicies(h.Policy) {
+	if len(h.Policy.Spec.Calendars)+len(x.own.byCluster) == 0 && !value(h.Policy.Spec.AnyTime) && !h.Policy.HasPatchPolicies() {
 		// The API server rejects a policy with neither. If one exists, it never opens
 		// (invariant "No implicit widening").
 		x.own.common = []string{""}

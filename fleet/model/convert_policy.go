@@ -20,7 +20,7 @@ func policyOf(object *fleetv1.RolloutPolicy, catalog *fleetv1.VersionCatalog) re
 		Catalog:          spec.Target.Catalog(),
 		OneVersion:       !spec.Target.HasSteps(),
 		Sequential:       spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow,
-		OnlyMinorUpgrade: hasPatchPolicies(object),
+		OnlyMinorUpgrade: object.HasPatchPolicies(),
 		Paused:           spec.Paused,
 		Recovers:         object.RecoversAutomatically(nil),
 		UpgradesBehind:   spec.UpgradesBehind(),

@@ -58,7 +58,7 @@ func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
 		u.Policy = ro.Spec.Policy.Name
 		u.AllowsMinor = allowsMinor(ro)
 		u.RaisesMinor = RaisesMinor(ro, cu)
-		u.OwesSoak = hasPatchPolicies(own) && belongsTo(ro, own) && u.Phase == policy.Succeeded && clusterSoak{&own.Spec, ro, cu}.isOwed()
+		u.OwesSoak = own.HasPatchPolicies() && belongsTo(ro, own) && u.Phase == policy.Succeeded && clusterSoak{&own.Spec, ro, cu}.isOwed()
 	}
 	if HasRetryLeft(c.series.Policy, c.rollouts()[spec.Rollout.Name], cu) {
 		u.RetryUntil = u.EndedAt.Add(min(spec.Upgrade.Machine.Timeout.Duration, policy.RetryPatience))

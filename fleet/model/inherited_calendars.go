@@ -39,7 +39,7 @@ func (h approvalInputs) keepsApproval() bool {
 // of the patch policies that were edited since.
 func (h approvalInputs) inheritedCalendars() (next *fleetv1.InheritedCalendars, editors []string) {
 	stored := h.Rollout.Status.InheritedCalendars
-	if !hasPatchPolicies(h.Policy) || h.Rollout.Status.Plan == nil {
+	if !h.Policy.HasPatchPolicies() || h.Rollout.Status.Plan == nil {
 		return stored.DeepCopy(), nil
 	}
 	patchPolicies, err := patchPoliciesOf(&h.Policy.Spec, h.Policies)

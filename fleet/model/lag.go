@@ -50,7 +50,7 @@ func (s Series) RecordLags(status *fleetv1.RolloutPolicyStatus, now time.Time) {
 	for _, l := range lags {
 		outdated.Insert(l.Cluster.Name)
 	}
-	if hasPatchPolicies(s.Policy) {
+	if s.Policy.HasPatchPolicies() {
 		status.Outdated = new(int32(len(AwaitingMinorUpgrade(s))))
 		return
 	}

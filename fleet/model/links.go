@@ -24,8 +24,6 @@ type patchPolicy struct {
 	match *matcher
 }
 
-func hasPatchPolicies(p *fleetv1.RolloutPolicy) bool { return p != nil && len(p.Spec.PatchedBy) > 0 }
-
 // areLinked reports whether either policy names the other in patchedBy.
 func areLinked(a, b *fleetv1.RolloutPolicy) bool {
 	return slices.Contains(a.Spec.PatchedBy, b.Name) || slices.Contains(b.Spec.PatchedBy, a.Name)
@@ -39,7 +37,7 @@ func patchPoliciesOf(spec *fleetv1.RolloutPolicySpec, policies []*fleetv1.Rollou
 		switch {
 		case p.RolloutPolicy == nil:
 			return nil, fmt.Errorf("%s does not exist; create it, or correct the name", field)
-		case hasPatchPolicies(p.RolloutPolicy):
+		case p.HasPatchPolicies():
 			return nil, fmt.Errorf("%s has patchedBy itself; name a policy that follows patches, for example production", field)
 		case p.Spec.WhyUnknown() != "":
 			return nil, fmt.Errorf("%s is invalid: %s", field, p.Spec.WhyUnknown())
@@ -71,7 +69,7 @@ func (m *matcher) stageOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementClu
 // stageFinder returns a function that finds the patch policy of a cluster. That returns nil unless p has a valid patchedBy.
 func (h Hub) stageFinder(p *fleetv1.RolloutPolicy) func(*fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy {
 	var match *matcher
-	if hasPatchPolicies(p) {
+	if p.HasPatchPolicies() {
 		match, _ = newMatcher(&p.Spec, h.Policies) // The rollout is paused, and reports the error.
 	}
 	return func(wc *fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy {
@@ -85,7 +83,7 @@ func (h Hub) stageFinder(p *fleetv1.RolloutPolicy) func(*fleetv1.WorkloadCluster
 // links returns release.State.Links.
 func (c *converter) links() (all []release.Link) {
 	own := c.series.Policy
-	if !hasPatchPolicies(own) {
+	if !own.HasPatchPolicies() {
 		for _, p := range c.series.Policies {
 			if areLinked(own, p) {
 				all = append(all, release.Link{Status: statusOf(p)})
@@ -115,7 +113,7 @@ func (c *converter) links() (all []release.Link) {
 
 // AwaitingMinorUpgrade returns the clusters that a policy with patchedBy has yet to upgrade or to soak.
 func AwaitingMinorUpgrade(s Series) (all []*fleetv1.WorkloadCluster) {
-	if !hasPatchPolicies(s.Policy) {
+	if !s.Policy.HasPatchPolicies() {
 		return nil
 	}
 	c := s.convert()
@@ -128,7 +126,7 @@ func AwaitingMinorUpgrade(s Series) (all []*fleetv1.WorkloadCluster) {
 // RestartTargetAt is Series.RestartTarget, except that a minor upgrade continues with the newest release that has qualified. No
 // publication starts that while it is cancelled.
 func RestartTargetAt(s Series, last fleetv1.Target, now time.Time) (target fleetv1.Target, whyNot string) {
-	if hasPatchPolicies(s.Policy) && s.Policy.Spec.Target.Follow != nil {
+	if s.Policy.HasPatchPolicies() && s.Policy.Spec.Target.Follow != nil {
 		state := s.state()
 		if newer, found := (release.MinorPolicy{State: state}).NewerRelease(now); found {
 			return objectOf(newer), ""
@@ -169,7 +167,7 @@ func fixesOf(p *fleetv1.RolloutPolicy) (all []release.Fix) {
 	return all
 }
 
-// PatchPolicies returns the policies named in patchedBy.
-func (s Series) PatchPolicies() []*fleetv1.RolloutPolicy {
-	return slices.DeleteFunc(slices.Clone(s.Policies), func(p *fleetv1.RolloutPolicy) bool { return !slices.Contains(s.Policy.Spec.PatchedBy, p.Name) })
+// PatchPolicies returns the policies that one names in patchedBy.
+func (s Snapshot) PatchPolicies(of *fleetv1.RolloutPolicy) []*fleetv1.RolloutPolicy {
+	return slices.DeleteFunc(slices.Clone(s.Policies), func(p *fleetv1.RolloutPolicy) bool { return !slices.Contains(of.Spec.PatchedBy, p.Name) })
 }

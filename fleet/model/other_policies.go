@@ -45,7 +45,7 @@ func newOtherPolicies(h *Hub, state *release.State, target release.Target) *othe
 		hub: h, rollouts: ByName(h.Rollouts), started: map[fleetv1.LocalRef][]*fleetv1.ClusterUpgrade{}, stageOf: h.stageFinder(h.Policy), unpassed: map[string]bool{},
 	}
 	o.checks = map[string]Checks{}
-	o.yieldsToFix = hasPatchPolicies(h.Policy) && release.MinorPolicy{State: state}.LacksFix(target).Reason == policy.ReasonYieldsToExpedited
+	o.yieldsToFix = h.Policy.HasPatchPolicies() && release.MinorPolicy{State: state}.LacksFix(target).Reason == policy.ReasonYieldsToExpedited
 	if h.Policy != nil && !state.Policy.Sequential {
 		o.unfinished = release.LeftToMinorUpgrade(state)
 	}
@@ -111,7 +111,7 @@ func (o *otherPolicies) awaitClaim(c *policy.Cluster, own, other *fleetv1.Cluste
 		return
 	}
 	c.Others.Busy = true
-	if hasPatchPolicies(h.Policy) && c.Phase == policy.Deferred && (clusterSoak{&h.Policy.Spec, h.Rollout, own}).isLong() {
+	if h.Policy.HasPatchPolicies() && c.Phase == policy.Deferred && (clusterSoak{&h.Policy.Spec, h.Rollout, own}).isLong() {
 		c.Phase = policy.Pending
 	}
 }
@@ -126,7 +126,7 @@ func (o *otherPolicies) restartSoak(c *policy.Cluster, minor, patch *fleetv1.Clu
 		return
 	}
 	c.HealthSince = policy.Later(c.HealthSince, changedAt)
-	if hasPatchPolicies(h.Policy) && o.isTrying(minor) && patch.Spec.Artifact != c.Artifact && !wasExpedited(&ro.Status) {
+	if h.Policy.HasPatchPolicies() && o.isTrying(minor) && patch.Spec.Artifact != c.Artifact && !wasExpedited(&ro.Status) {
 		loseArtifact(c)
 	}
 }
@@ -193,7 +193,7 @@ func (o *otherPolicies) checksOf(ro *fleetv1.Rollout, p *fleetv1.RolloutPolicy) 
 
 // applyLinks stops the rollout of a policy with patchedBy while one of those is missing, or has expedited a fix that the release may lack.
 func applyLinks(f *policy.Fleet, h *Hub, state *release.State, target release.Target) {
-	if !hasPatchPolicies(h.Policy) {
+	if !h.Policy.HasPatchPolicies() {
 		return
 	}
 	if _, err := newMatcher(&h.Policy.Spec, h.Policies); err != nil {

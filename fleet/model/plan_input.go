@@ -45,7 +45,7 @@ func Behind(h Hub) ([]string, error) {
 // policyWaves returns the waves that the policy gives the clusters which run in another one, by the name of their WorkloadCluster.
 // Those are all clusters of a rollout for those that are behind, and a staging cluster that a minor upgrade has made a canary.
 func (h Hub) policyWaves() map[string]string {
-	isMinorUpgrade := hasPatchPolicies(h.Policy) && !h.Rollout.IsRollback()
+	isMinorUpgrade := h.Policy.HasPatchPolicies() && !h.Rollout.IsRollback()
 	if !h.Rollout.Spec.Behind && !isMinorUpgrade {
 		return nil
 	}

@@ -59,7 +59,7 @@ func (s Series) RestartTarget(last fleetv1.Target) (target fleetv1.Target, whyNo
 
 // ValuesReplaced returns the message that refuses the restart of a Rollout with outdated values.
 func ValuesReplaced(p *fleetv1.RolloutPolicy, v string) string {
-	if hasPatchPolicies(p) {
+	if p.HasPatchPolicies() {
 		return fmt.Sprintf("VersionCatalog %s no longer has these values of %s: restart once the current ones have reached minAge, and staging has tried them where it can",
 			p.Spec.Target.Catalog(), v)
 	}

@@ -35,7 +35,7 @@ func (b *builder) goesFirst(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool 
 	return cmp.Or(
 		policy.CompareBools(isUrgent(p, ro), isUrgent(own, b.hub.Rollout)),
 		cmp.Compare(value(p.Spec.Priority), value(own.Spec.Priority)),
-		policy.CompareBools(hasPatchPolicies(p), hasPatchPolicies(own)),
+		policy.CompareBools(p.HasPatchPolicies(), own.HasPatchPolicies()),
 	) > 0
 }
 
@@ -74,7 +74,7 @@ func (b *builder) linkedActive() (count int) {
 			continue
 		}
 		stageOf := h.stageFinder(p)
-		sharesWave := hasPatchPolicies(h.Policy) && b.isAtStage(p)
+		sharesWave := h.Policy.HasPatchPolicies() && b.isAtStage(p)
 		for _, cu := range b.elsewhere {
 			isOwn := sharesWave || value(stageOf(b.recorded(cu))).UID == h.Policy.UID
 			if cu.Spec.Rollout.UID == ro.UID && isOwn && changesMachines(cu) {

@@ -54,6 +54,7 @@ var messageReaders = map[string]string{
 	"policy/cluster.Fault":             "omits the warning that follows the fault in a stored message",
 	"policy/text.Unrepeated":           "omits a repeated detail",
 	"policy/text.WithoutSubject":       "omits a repeated name",
+	"cmd/windlass/findings.line":       "omits a repeated name",
 	"cmd/windlass/show.withoutRepeats": "omits a cluster that the message above it names",
 	"cmd/windlass/board.phrases":       "shows timestamps as relative times; a stored message has them only as text",
 	"cmd/windlass/term.shellWords":     "breaks a long command outside its quotes",

@@ -145,7 +145,7 @@ func (p *Commands) preview(ctx context.Context, a *fleetv1.RolloutAction) error 
 	return nil
 }
 
-func (p *Commands) readState(ctx context.Context, with hubstate.Kinds) (*hubstate.State, error) {
+func (p *Commands) readState(ctx context.Context, with model.Kinds) (*hubstate.State, error) {
 	return hubstate.Read(ctx, p.Hub, hubstate.Scope{Namespace: p.Namespace, HubNamespace: config.Namespace, With: with})
 }
 

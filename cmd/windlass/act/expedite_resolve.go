@@ -53,7 +53,7 @@ func resolveExpedite(r ExpediteRequest, all *model.Snapshot, now time.Time) (*Ex
 		switch known := model.ByName(all.Policies); {
 		case known[name] == nil:
 			return nil, fmt.Errorf("--policy: there is no RolloutPolicy %q; available: %s", name, policy.JoinNames(slices.Sorted(maps.Keys(known))))
-		case len(known[name].Spec.PatchedBy) > 0:
+		case known[name].HasPatchPolicies():
 			return nil, fmt.Errorf("--policy: %s is a minor upgrade, which is never expedited; use --policy %s", name, strings.Join(known[name].Spec.PatchedBy, ","))
 		}
 	}
@@ -68,7 +68,7 @@ func resolveExpedite(r ExpediteRequest, all *model.Snapshot, now time.Time) (*Ex
 
 // addScopes returns the releases for the action of a policy.
 func (p *ExpeditePlan) addScopes(of *fleetv1.RolloutPolicy) (releases []string) {
-	if len(of.Spec.PatchedBy) > 0 {
+	if of.HasPatchPolicies() {
 		return nil
 	}
 	for _, v := range p.request.Versions {

@@ -20,6 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -105,9 +106,9 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 		page.Commit = findings.DescribeCommit(current)
 		b.addStart(s, &page, current, runs)
 	}
-	b.addNextUpgrade(s, &page)
+	known := b.addNextUpgrade(s, &page)
 	page.Checks = s.checksOf(c, current, runs)
-	page.Findings = first(findingsOf(c, page.Checks, page.Repository != ""), pageSize)
+	page.Findings = first(b.findingsOf(c, page.Checks, known, page.Repository != ""), pageSize)
 	page.addHistory(ctx, b.Options, s, runs)
 	page.Page, page.Pager, err = paged(r, sortedMachines(c.Report), 2*pageSize)
 	return path, page, err
@@ -196,21 +197,23 @@ func (s *hubView) rollbackSteps(c *cluster) []advice.Step {
 	return []advice.Step{{Verb: "rollback", Clusters: []string{c.Path}, Namespace: c.Namespace}}
 }
 
-// addNextUpgrade replaces the stored prediction of a cluster that has not started.
-func (b *board) addNextUpgrade(s *hubView, page *clusterView) {
+// addNextUpgrade replaces the stored prediction of a cluster that has not started. It returns what preflight would find for it.
+func (b *board) addNextUpgrade(s *hubView, page *clusterView) findings.List {
 	if s.simulated != nil || page.Status == nil {
-		return
+		return nil
 	}
-	u := show.NextUpgradeOf(s.State, page.Status.Next(), b.Now())
+	planned := page.Status.Next()
+	u := show.NextUpgradeOf(s.State, planned, b.Now())
 	page.NextUpgrade = u
 	if u == nil || u.Started {
-		return
+		return nil
 	}
 	page.Outlook = u.Describe(b.Now())
 	page.Predicted = nil
 	if !u.Expected.IsZero() {
 		page.Predicted = &fleetv1.Prediction{StartAt: fleetv1.WholeSeconds(u.Expected)}
 	}
+	return findings.Find(findings.Input{State: s.State, Now: b.Now(), Upgrades: []next.Planned{planned.Planned}}, findings.Preflight)
 }
 
 // addStart adds when an upgrade is expected, and its start conditions.
@@ -248,7 +251,7 @@ func (s *hubView) checksOf(c *cluster, cu *fleetv1.ClusterUpgrade, runs []*fleet
 func checkName(run *fleetv1.CheckRun) string { return cmp.Or(run.Spec.Check, string(run.Spec.Builtin)) }
 
 // findingsOf returns the obstacles to an upgrade, with blocking findings first.
-func findingsOf(c *cluster, checks []*fleetv1.CheckRun, inGit bool) (all []finding) {
+func (b *board) findingsOf(c *cluster, checks []*fleetv1.CheckRun, known findings.List, inGit bool) (all []finding) {
 	for _, run := range checks {
 		for _, f := range run.Status.Findings {
 			all = append(all, finding{f, checkName(run)})
@@ -264,13 +267,11 @@ func findingsOf(c *cluster, checks []*fleetv1.CheckRun, inGit bool) (all []findi
 		add(s.Unsupported != "", fleetv1.Finding{Problem: "it cannot be upgraded: " + s.Unsupported})
 		add(c.Report.Paused, fleetv1.Finding{Problem: "it is paused", Fix: "set spec.paused to false"})
 		add(s.Hold != "", fleetv1.Finding{Problem: "its owner holds upgrades: " + s.Hold, Fix: "remove the annotation " + fleetv1.HoldAnnotation})
-		add(findings.UndoneByDeclarer(c.Object) != "" && !inGit, fleetv1.Finding{
-			Problem: "a tool keeps applying its version, and may revert an upgrade",
-			Fix:     "create a ClusterRepository for it (docs/platforms/gitops.md)", Warning: true,
-		})
-		for _, o := range model.NodeGroupsOf(c.Object, policy.ControlPlaneFirst) {
-			add(o.Pinned != "", fleetv1.Finding{Object: o.Kind + " " + o.Name, Problem: "new machines ignore the version because of " + o.Pinned, Warning: true})
-		}
+		undone := findings.UndoneByDeclarer(c.Object)
+		add(undone != "" && !inGit, fleetv1.Finding{Problem: undone, Warning: true})
+	}
+	for _, f := range known {
+		add(f.Severity != findings.Note, f.AsResult(b.HubFlags))
 	}
 	slices.SortStableFunc(all, func(a, b finding) int { return policy.CompareBools(a.Warning, b.Warning) })
 	return all

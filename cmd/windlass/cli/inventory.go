@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/input"
@@ -22,8 +23,9 @@ import (
 
 // inventoryCommand lists the clusters of management clusters without a hub.
 func inventoryCommand(o *options) *cobra.Command {
-	var contexts, dumps, namespaces []string
-	var kubeconfig, output string
+	var members contextFlags
+	var dumps []string
+	var output string
 	command := &cobra.Command{
 		Use:   "inventory (--member-context <context> | -f dump.yaml)...",
 		Short: "List the clusters of management clusters, without a hub",
@@ -34,7 +36,7 @@ func inventoryCommand(o *options) *cobra.Command {
 			"  windlass inventory --member-context mgmt-eu -o yaml > fleet.yaml\n  windlass inventory -f mgmt-eu.yaml",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
-			sources := o.contextSources(contexts, kubeconfig, namespaces)
+			sources := o.contextSources(members)
 			for _, path := range dumps {
 				sources = append(sources, input.DumpSource(path, c.InOrStdin()))
 			}
@@ -54,20 +56,37 @@ func inventoryCommand(o *options) *cobra.Command {
 		},
 	}
 	flags := command.Flags()
-	flags.StringArrayVar(&contexts, "member-context", nil, "Context of your kubeconfig for a management cluster; can be repeated")
-	flags.StringVar(&kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: as for kubectl")
-	flags.StringSliceVar(&namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
+	members.addTo(flags)
 	flags.StringSliceVarP(&dumps, "filename", "f", nil, "File or directory with the Cluster API objects of one management cluster, or - for "+
 		"standard input; can be repeated")
 	outputFlag(command, &output, "table")
 	return command
 }
 
+// contextFlags name the management clusters that a command reads without a hub.
+type contextFlags struct {
+	contexts, namespaces []string
+	kubeconfig           string
+}
+
+func (f *contextFlags) addTo(flags *pflag.FlagSet) {
+	flags.StringArrayVar(&f.contexts, "member-context", nil, "Context of your kubeconfig for a management cluster to read without a hub; can be repeated")
+	flags.StringVar(&f.kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: as for kubectl")
+	flags.StringSliceVar(&f.namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
+}
+
+func (f contextFlags) validateContexts() error {
+	if len(f.contexts) == 0 && (len(f.namespaces) > 0 || f.kubeconfig != "") {
+		return errors.New("--namespaces and --member-kubeconfig require --member-context")
+	}
+	return nil
+}
+
 // contextSources returns a source for each distinct context.
-func (o *options) contextSources(contexts []string, kubeconfig string, namespaces []string) (sources []input.Source) {
-	for i, name := range contexts {
-		if !slices.Contains(contexts[:i], name) {
-			sources = append(sources, input.ContextSource(name, namespaces, o.connectTo(memberFlags{context: name, kubeconfig: kubeconfig})))
+func (o *options) contextSources(f contextFlags) (sources []input.Source) {
+	for i, name := range f.contexts {
+		if !slices.Contains(f.contexts[:i], name) {
+			sources = append(sources, input.ContextSource(name, f.namespaces, o.connectTo(memberFlags{context: name, kubeconfig: f.kubeconfig})))
 		}
 	}
 	return sources

@@ -6,7 +6,6 @@ package cli
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -29,12 +28,12 @@ import (
 // planOptions holds the options of the plan command.
 type planOptions struct {
 	*options
-	plan                            forecast.PlanCommand
-	checkouts, contexts, namespaces []string
-	failOn                          string
-	findings                        []string
-	kubeconfig                      string
-	servers                         findings.RepositoryReader
+	contextFlags
+
+	plan                forecast.PlanCommand
+	checkouts, findings []string
+	failOn              string
+	servers             findings.RepositoryReader
 }
 
 // planCommand plans a policy for the clusters of the hub.
@@ -64,19 +63,15 @@ func planCommand(o *options) *cobra.Command {
 	commonFlags(flags, &p.plan.CommonOptions)
 	flags.StringArrayVar(&p.checkouts, "checkout", nil, "Local clone to read instead of the Git server: DIR, or NAME=DIR for one ClusterRepository; can be repeated")
 	flags.StringVar(&p.failOn, "fail-on", "", "Exit with code 2 if the hub would refuse a cluster or its files were not read (refused), or also if there is a warning (warning)")
-	flags.StringArrayVar(&p.contexts, "member-context", nil, "Context of your kubeconfig for a management cluster to read instead of the hub; can be repeated")
-	flags.StringVar(&p.kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: as for kubectl")
-	flags.StringSliceVar(&p.namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
+	p.addTo(flags)
 	return command
 }
 
 func (p *planOptions) print(c *cobra.Command) error {
 	checkouts, err := findings.ParseCheckouts(p.checkouts)
-	switch {
+	switch err = cmp.Or(err, p.validateContexts()); {
 	case err != nil:
 		return err
-	case len(p.contexts) == 0 && (len(p.namespaces) > 0 || p.kubeconfig != ""):
-		return errors.New("--namespaces and --member-kubeconfig require --member-context")
 	case p.failOn == "refused", p.failOn == "warning":
 		p.plan.Inspect = p.addFindings
 	case p.failOn != "":
@@ -129,8 +124,7 @@ func (p *planOptions) throughHub(c *cobra.Command, namespace string) (*model.Sna
 }
 
 func (p *planOptions) direct(c *cobra.Command, namespace string) (*model.Snapshot, error) {
-	sources := p.contextSources(p.contexts, p.kubeconfig, p.namespaces)
-	objects, err := input.CollectInventory(c.Context(), sources, cmp.Or(namespace, *p.flags.Namespace, config.FleetNamespace), p.Now())
+	objects, err := input.CollectInventory(c.Context(), p.contextSources(p.contextFlags), cmp.Or(namespace, *p.flags.Namespace, config.FleetNamespace), p.Now())
 	note(c.ErrOrStderr(), objects.Notes)
 	return objects, err
 }
@@ -141,7 +135,7 @@ func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, 
 }
 
 // inventoryWith also reads optional kinds, if the user may list them.
-func (o *options) inventoryWith(ctx context.Context, warnings io.Writer, namespace, hubNamespace string, with hubstate.Kinds) (*model.Snapshot, error) {
+func (o *options) inventoryWith(ctx context.Context, warnings io.Writer, namespace, hubNamespace string, with model.Kinds) (*model.Snapshot, error) {
 	hub, given, err := o.hub()
 	if err != nil {
 		return nil, err

@@ -48,7 +48,7 @@ func (r *checkoutRenderer) read(ctx context.Context, checkouts *findings.Checkou
 // chain reads the objects of the GitOps tool through --member-context. It returns nothing without that flag.
 func (r *checkoutRenderer) chain(ctx context.Context, wc *fleetv1.WorkloadCluster) ([]checkout.Applier, error) {
 	p, name := r.plan, wc.Spec.ManagementCluster
-	sources := p.contextSources(p.contexts, p.kubeconfig, p.namespaces)
+	sources := p.contextSources(p.contextFlags)
 	i := slices.Index(input.SourceNames(sources), name)
 	if i < 0 {
 		return nil, nil

@@ -20,7 +20,6 @@ import (
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	k8sversion "github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -107,7 +106,7 @@ func checkDraftFlags(r draft.Request) error {
 }
 
 // draftInput reads an inventory and its namespace from files, or else from the hub.
-func (o *options) draftInput(c *cobra.Command, paths []string, with hubstate.Kinds) (*model.Snapshot, string, error) {
+func (o *options) draftInput(c *cobra.Command, paths []string, with model.Kinds) (*model.Snapshot, string, error) {
 	if len(paths) == 0 {
 		_, namespace, err := o.oneNamespace(c)
 		if err != nil {

@@ -26,10 +26,11 @@ import (
 type preflightOptions struct {
 	*options
 	checkFlags
+	contextFlags
 
-	contexts, namespaces, paths []string
-	kubeconfig, hubFlags        string
-	all                         bool
+	paths    []string
+	hubFlags string
+	all      bool
 }
 
 func preflightCommand(o *options) *cobra.Command {
@@ -48,11 +49,9 @@ func preflightCommand(o *options) *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			p.hubFlags = textFlags(c)
 			p.summarizes = !p.all
-			switch err := p.validate(); {
+			switch err := cmp.Or(p.validate(), p.validateContexts()); {
 			case err != nil:
 				return err
-			case len(p.contexts) == 0 && (len(p.namespaces) > 0 || p.kubeconfig != ""):
-				return errors.New("--namespaces and --member-kubeconfig require --member-context")
 			case len(p.paths) > 0:
 				return p.offline(c, args)
 			case len(p.contexts) == 0:
@@ -68,9 +67,7 @@ func preflightCommand(o *options) *cobra.Command {
 	flags.BoolVar(&p.all, "all", false, "List each check of each cluster, instead of each finding once")
 	flags.StringVar(&p.to, "to", "", "The target version. Default: that of the policy, or the next minor version of each cluster")
 	flags.StringSliceVarP(&p.paths, "filename", "f", nil, "File or directory with an inventory and optionally a policy, or - for standard input; can be repeated")
-	flags.StringArrayVar(&p.contexts, "member-context", nil, "Context of your kubeconfig for a management cluster; can be repeated")
-	flags.StringVar(&p.kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: as for kubectl")
-	flags.StringSliceVar(&p.namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
+	p.addTo(flags)
 	return command
 }
 

@@ -6,6 +6,7 @@ package cli
 import (
 	"context"
 	"errors"
+	"reflect"
 	"testing"
 	"time"
 
@@ -18,11 +19,11 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-func (s *session) forbidCatalogs() {
+func (s *session) forbid(kind client.ObjectList) {
 	s.hub = interceptor.NewClient(s.env.Operator(), interceptor.Funcs{
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
-			if _, is := list.(*fleetv1.VersionCatalogList); is {
-				return apierrors.NewForbidden(schema.GroupResource{Resource: "versioncatalogs"}, "", errors.New("no role"))
+			if reflect.TypeOf(list) == reflect.TypeOf(kind) {
+				return apierrors.NewForbidden(schema.GroupResource{Group: fleetv1.GroupVersion.Group}, "", errors.New("no role"))
 			}
 			return c.List(ctx, list, opts...)
 		},
@@ -32,7 +33,7 @@ func (s *session) forbidCatalogs() {
 func TestPlanDoesNotCallAnUnreadCatalogMissing(t *testing.T) {
 	v := newViews(t, "a", "b")
 	v.addPolicy("prod", followsReleases, canaryAndRest, "anyTime: true")
-	v.forbidCatalogs()
+	v.forbid(&fleetv1.VersionCatalogList{})
 	v.says("plan prod", "VersionCatalog k8s could not be read", "!does not exist", "[exit code 1]")
 }
 
@@ -44,6 +45,14 @@ func TestADryRunRefusesNothingBecauseOfAnUnreadCatalog(t *testing.T) {
 	v.await("staging", "staging", fleetv1.UpgradePending)
 	v.silently("cancel staging --reason=later")
 	v.env.Run(5 * time.Minute)
-	v.forbidCatalogs()
+	v.forbid(&fleetv1.VersionCatalogList{})
 	v.says("restart staging --reason=fixed --dry-run=server", "Nothing was changed", "[exit code 0]")
+}
+
+func TestPlanDoesNotCallAnUnreadCheckMissing(t *testing.T) {
+	v := newViews(t, "a", "b")
+	v.addPolicy("prod", inPlaceTarget, canaryAndRest, "anyTime: true", "checks: [{name: smoke, at: AfterCluster}]")
+	v.says("plan prod --fail-on refused", "Check smoke does not exist", "[exit code 2]")
+	v.forbid(&fleetv1.CheckList{})
+	v.says("plan prod --fail-on refused", "no role", "!does not exist", "[exit code 0]")
 }

@@ -30,10 +30,10 @@ import (
 // versionsOptions holds the options of the versions command.
 type versionsOptions struct {
 	*options
+	contextFlags
 
-	output, catalog, kubeconfig string
-	paths, contexts, namespaces []string
-	below                       []string
+	output, catalog string
+	paths, below    []string
 }
 
 func versionsCommand(o *options) *cobra.Command {
@@ -54,20 +54,15 @@ func versionsCommand(o *options) *cobra.Command {
 	flags := command.Flags()
 	flags.StringVar(&v.catalog, "catalog", "", "Compare with this VersionCatalog only")
 	flags.StringSliceVarP(&v.paths, "filename", "f", nil, "File or directory with VersionCatalogs or an inventory, or - for standard input; can be repeated")
-	flags.StringArrayVar(&v.contexts, "member-context", nil, "Context of your kubeconfig for a management cluster; can be repeated")
-	flags.StringVar(&v.kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: as for kubectl")
-	flags.StringSliceVar(&v.namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
+	v.addTo(flags)
 	flags.StringSliceVar(&v.below, "below", nil, "List the clusters below this version by name. With several, the highest of each minor version applies to it")
 	outputFlag(command, &v.output, "table", "csv")
 	return command
 }
 
 func (v *versionsOptions) run(c *cobra.Command) error {
-	if len(v.contexts) == 0 && (len(v.namespaces) > 0 || v.kubeconfig != "") {
-		return errors.New("--namespaces and --member-kubeconfig require --member-context")
-	}
 	below, err := term.ParseVersions("--below", v.below...)
-	if err != nil {
+	if err = cmp.Or(v.validateContexts(), err); err != nil {
 		return err
 	}
 	v.below = below
@@ -108,7 +103,7 @@ func (v *versionsOptions) throughHub(c *cobra.Command, objects *model.Snapshot, 
 }
 
 func (v *versionsOptions) direct(c *cobra.Command, fromFiles *model.Snapshot, namespace string) error {
-	sources := v.contextSources(v.contexts, v.kubeconfig, v.namespaces)
+	sources := v.contextSources(v.contextFlags)
 	progress := progressOn(c.ErrOrStderr())
 	progress("Reading management clusters")
 	objects, unread := input.CollectInventory(c.Context(), sources, namespace, v.Now())

@@ -4,7 +4,6 @@
 package diagnose
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -89,11 +88,7 @@ func (f Fleet) Obstacles(upgrades []next.Planned) (runs []*CheckRun, addOns stri
 }
 
 func (r *CheckRun) add(found findings.Finding, hubFlags string) {
-	f := cmp.Or(found.Obstacle.Finding, fleetv1.Finding{Problem: found.Message})
-	f.Warning = found.Severity != findings.Refusal
-	for _, step := range found.Steps {
-		f.Fix = step.Command("", hubFlags)
-	}
+	f := found.AsResult(hubFlags)
 	r.Findings = append(r.Findings, f)
 	switch {
 	case !f.Warning:

@@ -45,7 +45,7 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (all []next.Planned, err er
 	for _, r := range rollouts {
 		for _, u := range r.Upgrades(nil) {
 			_, hasEarlier := planned[u.Cluster.Name]
-			onlySoaks := u.Upgrade.Spec.Recheck && len(p.Spec.PatchedBy) > 0
+			onlySoaks := u.Upgrade.Spec.Recheck && p.HasPatchPolicies()
 			// Hiding a refused cluster would hide the very problem that a preflight is to find.
 			isShown := u.Upgrade.Spec.Ineligible == nil || findings.IsRefused(u.Upgrade) && !hasEarlier
 			if isShown && !onlySoaks {
@@ -72,7 +72,7 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (all []next.Planned, err er
 }
 
 func (f Fleet) clustersOf(p *fleetv1.RolloutPolicy) []*fleetv1.WorkloadCluster {
-	if len(p.Spec.PatchedBy) > 0 {
+	if p.HasPatchPolicies() {
 		return model.AwaitingMinorUpgrade(f.Series(p))
 	}
 	return f.Series(p).Selected()
@@ -115,7 +115,7 @@ func suitability(p *fleetv1.RolloutPolicy, to string) int {
 	switch {
 	case p == nil:
 		return 0
-	case p.Spec.Target.Follow != nil && len(p.Spec.PatchedBy) > 0 && version.Fits(to, p.Spec.Target.Follow.UpTo):
+	case p.Spec.Target.Follow != nil && p.HasPatchPolicies() && version.Fits(to, p.Spec.Target.Follow.UpTo):
 		return 2
 	case p.Spec.Target.Follow != nil:
 		return 1

@@ -251,7 +251,7 @@ func (d draft) plan(objects *model.Snapshot, now time.Time) ([]*fleetv1.Workload
 	includeWaiting(p)
 	alone := *objects
 	alone.Policies = []*fleetv1.RolloutPolicy{p}
-	r, err := forecast.New(&alone, p.Name, d.Namespace, now)
+	rollouts, err := forecast.Rollouts(&alone, p.Name, d.Namespace, now)
 	if err != nil {
 		return nil, err
 	}
@@ -260,7 +260,7 @@ func (d draft) plan(objects *model.Snapshot, now time.Time) ([]*fleetv1.Workload
 		byID[wc.Name] = wc
 	}
 	var planned []*fleetv1.WorkloadCluster
-	for _, w := range r.Plan.Waves {
+	for _, w := range rollouts[0].Plan.Waves {
 		for _, c := range w.Clusters {
 			planned = append(planned, byID[c.ID])
 		}

@@ -85,11 +85,11 @@ func TestDraftCanBePlannedWithoutEdits(t *testing.T) {
 				t.Fatal(err)
 			}
 			objects.Merge(tc.hub)
-			r, err := forecast.New(objects, "", "windlass-system", now)
+			r, err := forecast.Rollouts(objects, "", "windlass-system", now)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if w := r.Plan.Waves[0]; !w.Canary || len(w.Clusters) != 1 || w.Clusters[0].Path != tc.first {
+			if w := r[0].Plan.Waves[0]; !w.Canary || len(w.Clusters) != 1 || w.Clusters[0].Path != tc.first {
 				t.Errorf("first comes %+v", w)
 			}
 		})

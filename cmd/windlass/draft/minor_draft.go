@@ -207,7 +207,7 @@ func (d *drafter) addSteps(p *fleetv1.RolloutPolicy, f *fleet, waves []*wave) {
 		d.addStep("Publish its node images",
 			term.ForHub("windlass catalog add", d.HubFlags)+" "+p.Spec.Target.Catalog()+" "+v+" --value "+strings.Join(names, "=… --value ")+"=…"+" -n "+d.Namespace)
 	}
-	if fix := lastFixes(series.PatchPolicies(), d.Version); !d.isFixed() && model.AsksForFix(series, cmp.Or(v, d.Version)) {
+	if fix := lastFixes(series.PatchPolicies(series.Policy), d.Version); !d.isFixed() && model.AsksForFix(series, cmp.Or(v, d.Version)) {
 		d.addStep(versionOf(fix.patch)+" was expedited, so no cluster starts until you name a release of "+d.Version+" that has its fix",
 			term.ForHub("windlass expedite", d.HubFlags)+" "+cmp.Or(v, d.Version+".…")+` --reason="…"`+" -n "+d.Namespace)
 	}

@@ -81,7 +81,7 @@ func AfterExpedite(all *model.Snapshot, versions []string) (notices []Notice) {
 			continue
 		}
 		minor := p.Spec.Target.Follow.UpTo
-		switch last := lastFixes(series.PatchPolicies(), minor); {
+		switch last := lastFixes(series.PatchPolicies(series.Policy), minor); {
 		case last.isUnnamed():
 			message := fmt.Sprintf("The minor upgrade %s pauses until you name a release of %s, because it could remove the fix of %s", p.Name, minor, versionOf(last.patch))
 			notices = append(notices, Notice{message, []advice.Step{nameFix(minor, p.Namespace)}})

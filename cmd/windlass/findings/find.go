@@ -81,7 +81,7 @@ func (in *Input) AddNext(u *next.Upgrade) {
 
 // AssumeNext adds the next patch for each cluster of a following policy that has no upgrade of that policy yet.
 func (in *Input) AssumeNext(p *fleetv1.RolloutPolicy) {
-	if p.Spec.Target.Follow == nil || isMinorUpgrade(p) {
+	if p.Spec.Target.Follow == nil || p.HasPatchPolicies() {
 		return
 	}
 	planned := map[string]bool{}
@@ -93,8 +93,6 @@ func (in *Input) AssumeNext(p *fleetv1.RolloutPolicy) {
 	others := filter(in.selectedBy(p), func(wc *fleetv1.WorkloadCluster) bool { return !planned[wc.Name] })
 	in.Upgrades = append(in.Upgrades, next.AssumeNext(in.In(p.Namespace), p, others, in.Now)...)
 }
-
-func isMinorUpgrade(p *fleetv1.RolloutPolicy) bool { return len(p.Spec.PatchedBy) > 0 }
 
 func (in *Input) selectedBy(p *fleetv1.RolloutPolicy) []*fleetv1.WorkloadCluster {
 	if in.selected == nil {

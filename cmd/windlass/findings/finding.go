@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/obstacle"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
@@ -44,6 +45,16 @@ type Finding struct {
 
 	// Obstacle has the parts of Message, for a finding of the hub's own table.
 	Obstacle obstacle.Finding `json:"-"`
+}
+
+// AsResult returns the finding in the form that checks report.
+func (f Finding) AsResult(hubFlags string) fleetv1.Finding {
+	result := cmp.Or(f.Obstacle.Finding, fleetv1.Finding{Problem: f.Message})
+	result.Warning = f.Severity != Refusal
+	for _, step := range f.Steps {
+		result.Fix = step.Command("", hubFlags)
+	}
+	return result
 }
 
 // List has the findings of one command.

@@ -57,7 +57,7 @@ func (u ImageUsage) unmatchedBlocks(listed fleetv1.ListedVersion, rollouts []*fl
 // unmatchedEntries describes the images and variables of a policy whose pool or kind no cluster of its namespace has. Clusters that it
 // does not select count too, because staging and production often have the same entries.
 func unmatchedEntries(_ *Input, s model.Series) (warnings []string) {
-	if isMinorUpgrade(s.Policy) { // It has the entries of its patch policies.
+	if s.Policy.HasPatchPolicies() { // It has the entries of its patch policies.
 		return nil
 	}
 	t := s.Policy.Spec.Target.ClusterAPI

@@ -96,7 +96,7 @@ func toolOf(wc *fleetv1.WorkloadCluster) string {
 
 // eachWritten asks about the clusters whose version a policy writes itself, and not through Git.
 func (in *Input) eachWritten(p *fleetv1.RolloutPolicy, find func(*fleetv1.WorkloadCluster) string) (all List) {
-	if !model.Target(p.Spec.Target).Traits().WritesVersion {
+	if !model.Target(p.Spec.Target).Traits().WritesVersion || in.Lacks(model.KindRepository) {
 		return nil
 	}
 	declared := model.Declarations(in.In(p.Namespace).Repositories, in.selectedBy(p))

@@ -38,7 +38,7 @@ type stage struct {
 func newRoute(s model.Series, waiting []*fleetv1.WorkloadCluster) route {
 	r, left := route{minor: s.Policy, catalog: s.Catalog, stages: map[string]stage{}}, s.Snapshot
 	left.WorkloadClusters = waiting
-	for _, p := range s.PatchPolicies() {
+	for _, p := range s.PatchPolicies(s.Policy) {
 		r.stages[p.Name] = stage{p, windowsOf(p, s.Snapshot, nil), windowsOf(p, left, model.CommonCalendars(s.Policy, s.Calendars))}
 	}
 	return r

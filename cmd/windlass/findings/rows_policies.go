@@ -42,7 +42,7 @@ func OfNames(s *hubstate.State, p *fleetv1.RolloutPolicy) []string {
 
 func absentCanaries(in *Input) (all List) {
 	for _, p := range in.Chosen {
-		if absent := in.Hub(next.Unstored(p, fleetv1.RolloutSpec{})).AbsentCanaries(); len(absent) > 0 && !isMinorUpgrade(p) {
+		if absent := in.Hub(next.Unstored(p, fleetv1.RolloutSpec{})).AbsentCanaries(); len(absent) > 0 && !p.HasPatchPolicies() {
 			all = append(all, about(in.name("policy", p), "no selected cluster matches "+policy.JoinNames(absent)+" in spec.canaries, so another cluster may go first")...)
 		}
 	}
@@ -78,7 +78,7 @@ func meantBy(entry string, s model.Series) (releases []string) {
 
 // sharedTemplates skips the clusters that Git declares, whose markers decide which fields change.
 func sharedTemplates(in *Input, s model.Series) []string {
-	if isMinorUpgrade(s.Policy) { // Its patch policies have the same templates.
+	if s.Policy.HasPatchPolicies() { // Its patch policies have the same templates.
 		return nil
 	}
 	declared := model.Declarations(s.Repositories, in.selectedBy(s.Policy))

@@ -138,21 +138,18 @@ func IsRefused(cu *fleetv1.ClusterUpgrade) bool {
 	return reason == string(version.SkewTooWide) || policy.LookupReason(reason).Ends == policy.ByAction
 }
 
-// Wait returns why the hub would not start a planned upgrade. The reason is empty if it would.
+// Wait returns why the hub would not start a planned upgrade: the first reason, and all causes. The reason is empty if it would.
 func Wait(u next.Planned, mc *fleetv1.ManagementCluster, c Committed, now time.Time) policy.Waiting {
-	causes := map[string][]string{}
+	var reasons, causes []string
 	for _, f := range obstaclesOf(u, mc, c, now) {
-		causes[f.Reason] = append(causes[f.Reason], f.String())
-	}
-	if err := checkVariableTypes(u); err != nil {
-		causes[policy.ReasonVersionRefused] = append(causes[policy.ReasonVersionRefused], err.Error())
-	}
-	for _, reason := range []string{policy.ReasonOwnerPaused, policy.ReasonKnownObstacle, policy.ReasonVersionRefused} {
-		if len(causes[reason]) > 0 {
-			return policy.Waiting{Reason: reason, Message: strings.Join(causes[reason], "; ")}
+		if f.Severity == obstacle.Refusal {
+			reasons, causes = append(reasons, f.Reason), append(causes, f.String())
 		}
 	}
-	return policy.Waiting{}
+	if err := checkVariableTypes(u); err != nil {
+		reasons, causes = append(reasons, policy.ReasonVersionRefused), append(causes, err.Error())
+	}
+	return policy.Waiting{Reason: cmp.Or(reasons...), Message: strings.Join(causes, "; ")}
 }
 
 func checkVariableTypes(u next.Planned) error {
@@ -194,7 +191,7 @@ func unusableChecks(in *Input, p *fleetv1.RolloutPolicy) (all List) {
 	for _, rule := range p.Spec.Checks {
 		if c := checks[rule.Name]; c != nil {
 			all = append(all, checkProblems(c)...)
-		} else {
+		} else if !in.Lacks(model.KindCheck) {
 			all = append(all, about("Check "+rule.Name, "Check "+rule.Name+" does not exist, so the rollout would wait for it")...)
 		}
 	}

@@ -91,11 +91,11 @@ func digestWith(t *testing.T, edit string) string {
 	patches.Spec.Clusters = spec.Clusters
 	objects.Policies = append(objects.Policies, patches)
 	objects.Policies[0].Spec = fleetv1.RolloutPolicySpec(spec)
-	r, err := forecast.New(objects, objects.Policies[0].Name, "", time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC))
+	r, err := forecast.Rollouts(objects, objects.Policies[0].Name, "", time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC))
 	if err != nil {
 		t.Fatalf("%s: %v", edit, err)
 	}
-	return r.Fleet.Digest
+	return r[0].Fleet.Digest
 }
 
 // fieldsOf returns the paths of the fields of a type of the API, without those inside the exempt ones.

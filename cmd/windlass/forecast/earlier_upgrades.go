@@ -24,7 +24,7 @@ func (s *Series) noteEarlierUpgrades(selected map[string]*fleetv1.WorkloadCluste
 	own, all := s.chosen(), s.objects
 	hasStartedBeside := func(p *fleetv1.RolloutPolicy) bool {
 		concernsOwn := p.Name == own.Name || slices.Contains(p.Spec.PatchedBy, own.Name)
-		return isMinorPolicy(p) && concernsOwn && p.Status.Rollout != ""
+		return p.HasPatchPolicies() && concernsOwn && p.Status.Rollout != ""
 	}
 	if !slices.ContainsFunc(all.Policies, hasStartedBeside) {
 		return

@@ -139,10 +139,10 @@ func (s *Series) overlaps(other string, shared []*fleetv1.WorkloadCluster) (all 
 	if err != nil { // It upgrades nothing.
 		return nil
 	}
-	own, ownStarts, theirStarts := s.chosen().Name, starts(s), starts(theirs)
+	own, ownStarts, theirStarts := s.chosen().Name, firstStarts(s.ownSteps(), s.in.From), firstStarts(theirs.ownSteps(), s.in.From)
 	winsTie := ptr.Deref(s.chosen().Spec.Priority, 0) >= ptr.Deref(theirs.chosen().Spec.Priority, 0)
 	for _, wc := range shared {
-		mine, their := ownStarts[wc.Path()], theirStarts[wc.Path()]
+		mine, their := ownStarts[wc.Path()].at, theirStarts[wc.Path()].at
 		switch first := policy.Earlier(mine, their); {
 		case first.IsZero(), !first.Equal(their), first.Equal(mine) && winsTie:
 			all = append(all, next.Overlap{Cluster: wc, First: own, Other: other, Undecided: first.IsZero()})
@@ -153,17 +153,8 @@ func (s *Series) overlaps(other string, shared []*fleetv1.WorkloadCluster) (all 
 	return all
 }
 
-// starts returns when the chosen policy next starts each cluster, by path.
-func starts(s *Series) map[string]time.Time {
-	all := map[string]time.Time{}
-	for _, step := range s.steps {
-		for _, c := range step.simulation.Clusters {
-			if step.Policy == s.chosen() && !c.Began.Before(s.in.From) {
-				all[c.Path] = policy.Earlier(all[c.Path], c.Began)
-			}
-		}
-	}
-	return all
+func (s *Series) ownSteps() []*seriesStep {
+	return slices.DeleteFunc(slices.Clone(s.steps), func(step *seriesStep) bool { return step.Policy != s.chosen() })
 }
 
 // findingsText prints the findings of some forecasts, and the registrations that they assume.

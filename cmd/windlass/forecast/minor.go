@@ -6,16 +6,13 @@ package forecast
 import (
 	"slices"
 
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 )
-
-func isMinorPolicy(p *fleetv1.RolloutPolicy) bool { return len(p.Spec.PatchedBy) > 0 }
 
 // namedCalendars returns the calendars that apply because a policy names them, and not through their selectors.
 func (r *Rollout) namedCalendars() []string {
 	names, _ := r.Policy.Spec.CalendarsOf(r.Hub.Rollout, r.Hub.Calendars)
-	for _, p := range r.Hub.OwnSeries().PatchPolicies() {
+	for _, p := range r.Hub.PatchPolicies(r.Hub.Policy) {
 		common, _ := p.Spec.CalendarsOf(r.Hub.Rollout, r.Hub.Calendars)
 		names = slices.Concat(names, common)
 	}
@@ -24,7 +21,7 @@ func (r *Rollout) namedCalendars() []string {
 
 // addEarlierPasses shows a minor upgrade that its release has passed staging in an earlier rollout, whose upgrades its Hub lacks.
 func addEarlierPasses(s *Series, r *Rollout) {
-	if !isMinorPolicy(r.Policy) {
+	if !r.Policy.HasPatchPolicies() {
 		return
 	}
 	hub := r.Hub

@@ -50,7 +50,7 @@ func (s *Series) finishSteps() {
 		}
 		step.recordSoakFailures(s.now)
 		s.recordChecks(step)
-		if step.finished || rollsBack(step.Policy) || isMinorPolicy(s.chosen()) { // A rollback or another policy does not wait for the other clusters.
+		if step.finished || rollsBack(step.Policy) || s.chosen().HasPatchPolicies() { // A rollback or another policy does not wait for the other clusters.
 			s.recordProgress(step)
 		}
 	}

@@ -74,10 +74,11 @@ type outcome struct {
 func TestAReplayMatchesASimulationThatStopsAtTheSameTime(t *testing.T) {
 	objects := read(t, "fleet-500", func(i int) bool { return i%14 == 0 || i == 164 || i == 12 })
 	rapid.Check(t, func(t *rapid.T) {
-		r, err := forecast.New(objects, "", "", from)
+		rollouts, err := forecast.Rollouts(objects, "", "", from)
 		if err != nil {
 			t.Fatal(err)
 		}
+		r := rollouts[0]
 		instant := func(name string) time.Time {
 			return from.Add(time.Duration(rapid.IntRange(1, 12*24*60).Draw(t, name)) * time.Minute)
 		}

@@ -44,25 +44,6 @@ type Rollout struct {
 	initial map[string]simulate.Details
 }
 
-// New plans a new rollout of a policy at a point in time. The name may be empty if there is only one policy. The Freezes
-// of hubNamespace apply to all namespaces. The errors are those that the hub would show on the policy.
-func New(objects *model.Snapshot, name, hubNamespace string, at time.Time) (*Rollout, error) {
-	s, err := NewSeries(withoutRollouts(objects), name, hubNamespace, at)
-	if err != nil {
-		return nil, err
-	}
-	if p := s.chosen(); p.Spec.Target.HasSteps() {
-		return nil, fmt.Errorf("RolloutPolicy %s has several versions, and so several rollouts", p.Name)
-	}
-	return s.steps[0].Rollout, nil
-}
-
-func withoutRollouts(objects *model.Snapshot) *model.Snapshot {
-	others := *objects
-	others.Rollouts, others.ClusterUpgrades = nil, nil
-	return &others
-}
-
 // planned makes and commits the plan of the Rollout of a hub.
 func planned(hub model.Hub, at time.Time) (*Rollout, error) {
 	p := hub.Policy

@@ -138,15 +138,17 @@ func (s *Series) note(text string) {
 	}
 }
 
-// Rollouts returns the rollouts of a policy, which has one unless it has several versions. Like New, it ignores running rollouts.
+// Rollouts plans the rollouts of a policy at a point in time, without regard to running ones. It has one unless it has several versions.
+// The name may be empty if there is only one policy. The errors are those that the hub would show on the policy.
 func Rollouts(objects *model.Snapshot, name, hubNamespace string, at time.Time) (all []*Rollout, err error) {
-	if !hasSteps(objects, name) {
-		r, err := New(objects, name, hubNamespace, at)
-		return []*Rollout{r}, err
-	}
-	s, err := NewSeries(withoutRollouts(objects), name, hubNamespace, at)
+	idle := *objects
+	idle.Rollouts, idle.ClusterUpgrades = nil, nil
+	s, err := NewSeries(&idle, name, hubNamespace, at)
 	if err != nil {
 		return nil, err
+	}
+	if !s.chosen().Spec.Target.HasSteps() {
+		return []*Rollout{s.steps[0].Rollout}, nil
 	}
 	o, err := s.Simulate(simulate.Input{Approved: true, Quiet: true}, time.UTC)
 	for _, step := range o.Steps {
@@ -292,7 +294,7 @@ func (s *Series) simulateOverlapping() {
 			s.shortenAfterCorrections(step)
 		}
 		in.ChannelMoves = step.channelMoves
-		if isMinorPolicy(s.chosen()) {
+		if s.chosen().HasPatchPolicies() {
 			in.PatchedBy = step.Policy.Spec.PatchedBy
 			in.Priority = int(ptr.Deref(step.Policy.Spec.Priority, 0))
 		}

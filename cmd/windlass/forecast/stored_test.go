@@ -21,11 +21,11 @@ func TestAForecastKnowsWhoRequestedAnEarlierRollout(t *testing.T) {
 		t.Fatal(err)
 	}
 	name := objects.Policies[0].Name
-	first, err := forecast.New(objects, name, "", now)
+	first, err := forecast.Rollouts(objects, name, "", now)
 	if err != nil {
 		t.Fatal(err)
 	}
-	earlier := first.Hub.Rollout
+	earlier := first[0].Hub.Rollout
 	earlier.Status.Phase = fleetv1.RolloutCancelled
 	earlier.Status.EndedAt = fleetv1.WholeSeconds(now)
 	earlier.Status.RequestedBy = []string{"jane"}

@@ -21,7 +21,7 @@ import (
 )
 
 // Read reads the objects that Build needs, and some more.
-func Read(ctx context.Context, hub client.Reader, namespace, hubNamespace string, more hubstate.Kinds) (*hubstate.State, error) {
+func Read(ctx context.Context, hub client.Reader, namespace, hubNamespace string, more model.Kinds) (*hubstate.State, error) {
 	scope := hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace, With: hubstate.Rollouts | hubstate.History | hubstate.Lease | more}
 	s, err := hubstate.Read(ctx, &recentReader{Reader: hub}, scope)
 	return s, cmp.Or(err, s.Err(model.KindRecord), s.Err(model.KindCatalog))

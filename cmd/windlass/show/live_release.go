@@ -60,7 +60,7 @@ func policiesFor(s *hubstate.State, o WatchOptions) []*fleetv1.RolloutPolicy {
 func leavesToPatchPolicies(s *hubstate.State, p *fleetv1.RolloutPolicy, wanted string) bool {
 	last := s.Latest(p.Namespace, p.Name)
 	hasInstalled := last != nil && reaches(last.Spec.Target.Version, wanted)
-	if len(p.Spec.PatchedBy) == 0 || hasInstalled {
+	if !p.HasPatchPolicies() || hasInstalled {
 		return false
 	}
 	return !release.SameMinor(p.Spec.Target.Follow.UpTo, wanted) || len(model.AwaitingMinorUpgrade(s.Series(p))) == 0

@@ -50,6 +50,9 @@ func (p *RolloutPolicy) RecoversAutomatically(ro *Rollout) bool {
 	return p != nil && p.Name != "" && p.Spec.RecoversAutomatically(ro)
 }
 
+// HasPatchPolicies reports whether a policy only does a minor upgrade, and leaves patches to those of patchedBy. It is false for nil.
+func (p *RolloutPolicy) HasPatchPolicies() bool { return p != nil && len(p.Spec.PatchedBy) > 0 }
+
 // RollbackOf returns what the hub undoes by itself in the clusters that a Rollout has broken.
 func (s *RolloutPolicySpec) RollbackOf(ro *Rollout) Rollback {
 	switch {

@@ -254,7 +254,7 @@ func restartRefusal(h model.Hub, a *fleetv1.RolloutAction) string {
 	if !model.Wants(p, h.Rollout.Spec) {
 		return fmt.Sprintf("RolloutPolicy %s has a new target: its rollout starts automatically", p.Name)
 	}
-	if c := h.Catalog; model.ReleasesOf(c).Block(h.Rollout.Spec.Target.Version) != "" && len(p.Spec.PatchedBy) == 0 {
+	if c := h.Catalog; model.ReleasesOf(c).Block(h.Rollout.Spec.Target.Version) != "" && !p.HasPatchPolicies() {
 		next := "the policy continues with the next release"
 		if p.Spec.Target.Follow == nil {
 			next = "unblock it, or change the version in the policy"

@@ -118,7 +118,7 @@ func expediteRefusal(s model.Series, a *fleetv1.RolloutAction, now time.Time) st
 	switch {
 	case len(a.Expedites()) == 0:
 		return "spec.releases, spec.soak and spec.until: are required with Expedite"
-	case len(s.Policy.Spec.PatchedBy) > 0:
+	case s.Policy.HasPatchPolicies():
 		return fmt.Sprintf("spec.policy: %s is a minor upgrade, which is never expedited; name one of its patch policies, for example %s", s.Policy.Name, s.Policy.Spec.PatchedBy[0])
 	case a.Spec.Until.After(latest.Add(clockSkew)):
 		return fmt.Sprintf("spec.until: must be at most %s after the action was created, for example %s", text.Setting(fleetv1.MaxExpedite), latest.UTC().Format(time.RFC3339))

@@ -96,7 +96,7 @@ func (r actionRunner) restartDeleted(ctx context.Context, series model.Series, a
 	if i := slices.IndexFunc(p.Status.Steps, func(s fleetv1.PolicyStep) bool { return s.Rollout == a.Spec.Rollout }); i >= 0 && p.Spec.Target.HasSteps() {
 		target := series.Target(p.Status.Steps[i].Version)
 		// Nothing but a restart continues a minor upgrade, and its rollout still waits for staging.
-		if model.Fingerprint(target) != p.Status.Steps[i].Values && len(p.Spec.PatchedBy) == 0 {
+		if model.Fingerprint(target) != p.Status.Steps[i].Values && !p.HasPatchPolicies() {
 			return fleetv1.ActionRefused, model.ValuesReplaced(p, target.Version), nil
 		}
 		return r.restartStep(ctx, series, target, a)

@@ -155,7 +155,7 @@ func (o observer) stops() (all []fleetv1.Episode) {
 	stopped.WorkloadClusters = slices.DeleteFunc(slices.Clone(o.WorkloadClusters), func(wc *fleetv1.WorkloadCluster) bool {
 		return !model.OwnerDefers(wc, o.now) && !isPaused(wc)
 	})
-	if len(stopped.WorkloadClusters) == 0 || len(o.Policy.Spec.PatchedBy) > 0 { // Its patch policies have the same clusters.
+	if len(stopped.WorkloadClusters) == 0 || o.Policy.HasPatchPolicies() { // Its patch policies have the same clusters.
 		return all
 	}
 	for _, wc := range stopped.Selected() {

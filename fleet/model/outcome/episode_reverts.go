@@ -22,7 +22,7 @@ func (o observer) reverts() (all []fleetv1.Episode) {
 			reverted.WorkloadClusters = append(reverted.WorkloadClusters, wc)
 		}
 	}
-	if len(reverted.WorkloadClusters) == 0 || len(o.Policy.Spec.PatchedBy) > 0 { // Its patch policies have the same clusters.
+	if len(reverted.WorkloadClusters) == 0 || o.Policy.HasPatchPolicies() { // Its patch policies have the same clusters.
 		return nil
 	}
 	for _, wc := range reverted.Selected() {

@@ -76,7 +76,7 @@ func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClust
 // awaitNextRelease applies to a cluster that a failed refresh has left unhealthy. The next patch of its policy starts there despite that.
 func awaitNextRelease(s subject) []Step {
 	ro := s.ownRollout()
-	if s.follow().Catalog == "" || ro.Status.Phase != fleetv1.RolloutCancelled || hasPatchPolicies(s.ownPolicy()) {
+	if s.follow().Catalog == "" || ro.Status.Phase != fleetv1.RolloutCancelled || s.ownPolicy().HasPatchPolicies() {
 		return nil
 	}
 	isRepairable := func(cu *fleetv1.ClusterUpgrade) bool {

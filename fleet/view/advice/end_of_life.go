@@ -51,7 +51,7 @@ func (a advisor) expiringClusters() (all []expiringCluster) {
 		s := a.subjectOf(p)
 		s.policyName = p.Name
 		catalog := s.Catalog(s.namespace, s.follow().Catalog)
-		if catalog == nil || len(catalog.Spec.Minors)+len(catalog.Status.Minors) == 0 || hasPatchPolicies(p) {
+		if catalog == nil || len(catalog.Spec.Minors)+len(catalog.Status.Minors) == 0 || p.HasPatchPolicies() {
 			continue
 		}
 		upgrades := a.minorPolicies(p.Namespace)

@@ -23,7 +23,7 @@ type forgotten struct{ advisor }
 // items returns an item for the clusters that still lack the target of a policy a week after its last rollout has ended,
 // unless a user has stopped that or they are listed.
 func (a forgotten) items(p *fleetv1.RolloutPolicy, listed []Item) (items []Item) {
-	if p.Spec.Paused || p.Spec.Target.Follow != nil && !hasPatchPolicies(p) || len(a.hub()) > 0 {
+	if p.Spec.Paused || p.Spec.Target.Follow != nil && !p.HasPatchPolicies() || len(a.hub()) > 0 {
 		return nil
 	}
 	for _, name := range p.Status.CurrentRollouts() {
@@ -53,7 +53,7 @@ func (a forgotten) lackingTarget(ro *fleetv1.Rollout, listed []Item) (left []Cau
 		case isListed(wc, listed), cu != nil && a.isStoppedByUser(cu):
 		case cu != nil && isObstacle(cu.Spec.Ineligible) && !model.Completed(ro.Spec.Target, cu, wc):
 			left = append(left, Cause{wc.Path(), action(cu.Spec.Ineligible.Reason, cu.Spec.Ineligible.Message, ro.Status.EndedAt)})
-		case lagging[wc.Name] && !hasPatchPolicies(s.ownPolicy()):
+		case lagging[wc.Name] && !s.ownPolicy().HasPatchPolicies():
 			left = append(left, Cause{Cluster: wc.Path()})
 		}
 	}

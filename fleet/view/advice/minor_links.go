@@ -29,7 +29,7 @@ func (a advisor) withoutRepeats(items []Item) (distinct []Item) {
 	repeated := map[int]bool{}
 	for i, item := range items {
 		p := a.Policy(item.Namespace, item.Policy)
-		if p == nil || !hasPatchPolicies(p) {
+		if !p.HasPatchPolicies() {
 			continue
 		}
 		for j, other := range items {

@@ -30,11 +30,9 @@ type minorPolicy struct {
 	selected func() map[string]*fleetv1.WorkloadCluster
 }
 
-func hasPatchPolicies(p *fleetv1.RolloutPolicy) bool { return len(p.Spec.PatchedBy) > 0 }
-
 // climbs reports whether a policy installs both patches and minor upgrades.
 func climbs(p *fleetv1.RolloutPolicy) bool {
-	return p.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow && p.Spec.Target.HasSteps() && !hasPatchPolicies(p)
+	return p.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow && p.Spec.Target.HasSteps() && !p.HasPatchPolicies()
 }
 
 // asMinorPolicy returns nil for any other policy, and for nil.
@@ -166,7 +164,7 @@ func (m *minorPolicy) continuation() []Step {
 		return act("cancel the rollout, and then repeat the command with restart in place of cancel", "cancel")(m.subject)
 	case m.restartable(m.namespace, m.rollout):
 		return act("continue the minor upgrade in a new rollout", "restart")(m.subject)
-	case !hasPatchPolicies(m.object):
+	case !m.object.HasPatchPolicies():
 		return kubectl("set another release of "+m.to.String()+" as the target", "edit", []string{"rolloutpolicy", m.name})
 	}
 	return []Step{{When: "it can continue once a release of " + m.to.String() + " has qualified. See the releases", Verb: "versions", ReadOnly: true}}
@@ -192,7 +190,7 @@ func approvesAllWaves(s subject) bool {
 	if ro.IsRollback() || waitOf(ro).Reason == policy.ReasonApprovalRejected || s.asMinorPolicy(s.ownPolicy()) == nil {
 		return false
 	}
-	return hasPatchPolicies(s.ownPolicy()) || cmp.Or(ro.Status.Plan, &fleetv1.RolloutPlan{}).Minor > 0
+	return s.ownPolicy().HasPatchPolicies() || cmp.Or(ro.Status.Plan, &fleetv1.RolloutPlan{}).Minor > 0
 }
 
 // whyApproveAgain continues the sentence that a rollout of a minor upgrade waits. It is empty for the first rollout.
@@ -214,7 +212,7 @@ func whyApproveAgain(s subject) string {
 // restartsWithNewerRelease reports whether a minor upgrade has ended, and its restart would install another release.
 func (a advisor) restartsWithNewerRelease(ro *fleetv1.Rollout) bool {
 	m := a.asMinorPolicy(a.Policy(ro.Namespace, ro.Spec.Policy.Name))
-	if m == nil || !hasPatchPolicies(m.object) || m.last != ro || m.isRunning() {
+	if m == nil || !m.object.HasPatchPolicies() || m.last != ro || m.isRunning() {
 		return false
 	}
 	target, whyNot := model.RestartTargetAt(a.Series(m.object), ro.Spec.Target, a.now)
@@ -223,5 +221,5 @@ func (a advisor) restartsWithNewerRelease(ro *fleetv1.Rollout) bool {
 
 // inheritsCancellation reports whether a minor upgrade waits for the restart of a rollout that an earlier policy of its name has left.
 func inheritsCancellation(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {
-	return hasPatchPolicies(p) && p.UID != ro.Spec.Policy.UID && slices.Contains(p.Status.CurrentRollouts(), ro.Name)
+	return p.HasPatchPolicies() && p.UID != ro.Spec.Policy.UID && slices.Contains(p.Status.CurrentRollouts(), ro.Name)
 }

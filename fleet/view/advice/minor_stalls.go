@@ -26,7 +26,7 @@ const maxIdleSuccessors = 2
 // stalledMinorUpgrade returns the item of a policy with patchedBy whose successors make no progress, unless a listed one explains that.
 func (a advisor) stalledMinorUpgrade(p *fleetv1.RolloutPolicy, listed []Item) []Item {
 	m := a.asMinorPolicy(p)
-	if m == nil || !hasPatchPolicies(p) || m.isStopped(listed) {
+	if m == nil || !p.HasPatchPolicies() || m.isStopped(listed) {
 		return nil
 	}
 	waiting := slices.DeleteFunc(m.remaining(), m.hasOwnObstacle)

@@ -188,7 +188,7 @@ func (u *abandonedUpgrade) addTo(item *Item) {
 		return
 	}
 	for _, p := range u.Policies {
-		if p.Name != item.Policy && slices.ContainsFunc(u.clusters, func(wc *fleetv1.WorkloadCluster) bool { return u.Selects(p, wc) }) && !hasPatchPolicies(p) {
+		if p.Name != item.Policy && slices.ContainsFunc(u.clusters, func(wc *fleetv1.WorkloadCluster) bool { return u.Selects(p, wc) }) && !p.HasPatchPolicies() {
 			item.OtherPolicies = append(item.OtherPolicies, p.Name)
 		}
 	}

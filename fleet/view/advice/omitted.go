@@ -23,7 +23,7 @@ func omittedClusters(state *hubstate.State, listed []Item) (items []Item) {
 		namesAll := func(item Item) bool {
 			return item.Reason == policy.ReasonNoClusters && item.Namespace == p.Namespace && item.Policy == p.Name
 		}
-		if p.Spec.Clusters.ContinuouslyApplied != "" || hasPatchPolicies(p) || slices.ContainsFunc(listed, namesAll) {
+		if p.Spec.Clusters.ContinuouslyApplied != "" || p.HasPatchPolicies() || slices.ContainsFunc(listed, namesAll) {
 			continue
 		}
 		s := advisor{State: state}.subjectOf(p)
@@ -44,6 +44,9 @@ func omittedClusters(state *hubstate.State, listed []Item) (items []Item) {
 
 // OmittedByAll returns the clusters that a policy omits, and that no other one includes.
 func OmittedByAll(state *hubstate.State, p *fleetv1.RolloutPolicy) []*fleetv1.WorkloadCluster {
+	if state.Lacks(model.KindRepository) { // One of them may declare the clusters.
+		return nil
+	}
 	omitted := state.Series(p).Omitted()
 	for _, other := range state.Policies {
 		if len(omitted) > 0 && other != p && other.Namespace == p.Namespace {

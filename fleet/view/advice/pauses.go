@@ -30,7 +30,7 @@ func isPaused(wc *fleetv1.WorkloadCluster) bool {
 
 // reportsPausesByLag reports whether the subject's policy recovers automatically, and has a patch lag. A minor upgrade has none.
 func (s subject) reportsPausesByLag() bool {
-	return recovers(s) && s.follow().Catalog != "" && !hasPatchPolicies(s.ownPolicy())
+	return recovers(s) && s.follow().Catalog != "" && !s.ownPolicy().HasPatchPolicies()
 }
 
 // awaitsOwner reports whether the owner has stopped an upgrade, and that requires no action yet.

@@ -196,7 +196,7 @@ func unpausePolicy(when, name string) []Step {
 
 // cancelForNext gives up a release. With patchedBy, a cancellation would stop the minor upgrade until its restart.
 func cancelForNext(s subject) []Step {
-	if p := s.ownPolicy(); hasPatchPolicies(p) {
+	if p := s.ownPolicy(); p.HasPatchPolicies() {
 		if recovers(s) {
 			return []Step{{When: "wait for the next release, with which it continues by itself. See the releases", Verb: "versions", ReadOnly: true}}
 		}
@@ -209,7 +209,7 @@ func cancelForNext(s subject) []Step {
 func cancelForSuccessor(s subject) []Step {
 	switch ro, step := s.ownRollout(), s.ownStep(); {
 	case ro.Status.Phase != fleetv1.RolloutHalted, s.Catalog(s.namespace, s.catalogName()) == nil:
-	case hasPatchPolicies(s.ownPolicy()): // No release continues a cancelled minor upgrade.
+	case s.ownPolicy().HasPatchPolicies(): // No release continues a cancelled minor upgrade.
 	case step.Reason == policy.ReasonWaitingForStep && step.Next != step.Version:
 		return act("release "+step.Next+" is waiting. Cancel this rollout, so that the policy continues with it", "cancel")(s)
 	case step.Reason == policy.ReasonWaitingForStep, s.valuesReplaced(ro) && len(addValues(s.rolloutSubject(ro))) == 0:

@@ -21,7 +21,7 @@ import (
 // A value that was published after the policy was created is none of those.
 func PossibleRollbacks(s *hubstate.State, series model.Series) (warnings []string) {
 	p := series.Policy
-	if len(p.Spec.Target.ClusterAPI.ValueNames()) == 0 || hasPatchPolicies(p) {
+	if len(p.Spec.Target.ClusterAPI.ValueNames()) == 0 || p.HasPatchPolicies() {
 		return nil
 	}
 	for _, v := range firstVersions(series, s.Steps(p)) {

@@ -22,7 +22,7 @@ func (a advisor) staleCatalog(c *fleetv1.VersionCatalog) []Item {
 	}
 	var followers []string
 	for _, p := range a.Policies {
-		if f := p.Spec.Target.Follow; f != nil && !p.Spec.Paused && !hasPatchPolicies(p) && a.Catalog(p.Namespace, f.Catalog) == c {
+		if f := p.Spec.Target.Follow; f != nil && !p.Spec.Paused && !p.HasPatchPolicies() && a.Catalog(p.Namespace, f.Catalog) == c {
 			followers = append(followers, p.Name)
 		}
 	}

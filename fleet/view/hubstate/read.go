@@ -18,27 +18,24 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// Kinds are the kinds that only some readers need.
-type Kinds uint
-
-// The optional kinds, which can be combined with |.
+// The kinds that only some readers need, which can be combined with |.
 const (
 	// Rollouts includes their ClusterUpgrades and Approvals.
-	Rollouts Kinds = 1 << iota
+	Rollouts = model.KindRollout | model.KindClusterUpgrade | model.KindApproval
 	// CheckRuns can be numerous. Without this flag, they are read only if a cluster waits for a check, if a check requires action, or if a
 	// policy has no room for further incidents.
-	CheckRuns
+	CheckRuns = model.KindCheckRun
 	// History is RolloutActions and RolloutRecords.
-	History
+	History = model.KindAction | model.KindRecord
 	// Lease shows which replica of the hub leads.
-	Lease
+	Lease = model.AllKinds + 1
 )
 
 // Scope selects the objects to read.
 type Scope struct {
 	// Namespace is empty for all. HubNamespace has the Lease, and the Freezes that apply to all namespaces.
 	Namespace, HubNamespace string
-	With                    Kinds
+	With                    model.Kinds
 }
 
 // Read reads a hub through a client, a cache or objects in memory. Clusters, policies and rollouts are required. If the user may not list
@@ -47,13 +44,7 @@ func Read(ctx context.Context, hub client.Reader, scope Scope) (*State, error) {
 	s := &State{Snapshot: model.NewSnapshot(scope.Namespace, scope.HubNamespace), listErrors: map[model.Kinds]error{}}
 	kinds := model.KindManagementCluster | model.KindWorkloadCluster | model.KindPolicy | model.KindCatalog | model.KindRepository |
 		model.KindCheck | model.KindCalendar | model.KindFreeze | model.KindHubFreeze
-	if scope.With&Rollouts != 0 {
-		kinds |= model.KindRollout | model.KindClusterUpgrade | model.KindApproval
-	}
-	if scope.With&History != 0 {
-		kinds |= model.KindAction | model.KindRecord
-	}
-	err := s.list(ctx, hub, kinds)
+	err := s.list(ctx, hub, kinds|scope.With&(Rollouts|History))
 	if err == nil && (scope.With&CheckRuns != 0 || s.showsChecks()) {
 		err = s.list(ctx, hub, model.KindCheckRun)
 	}

@@ -113,7 +113,7 @@ func AssumeNext(s model.Snapshot, p *fleetv1.RolloutPolicy, clusters []*fleetv1.
 		switch _, build, _ := strings.Cut(current, "+"); {
 		case wc.Status.Unsupported != "":
 			return ""
-		case len(p.Spec.PatchedBy) > 0:
+		case p.HasPatchPolicies():
 			return strings.TrimSuffix(p.Spec.Target.Follow.UpTo+".0+"+build, "+")
 		}
 		return Patch(current)

@@ -48,7 +48,7 @@ func IsIntendedOverlap(a, b *fleetv1.RolloutPolicy) bool {
 // areComplementary reports whether another policy patches the clusters of a minor upgrade, or takes them to another minor version.
 func areComplementary(minor, other *fleetv1.RolloutPolicy) bool {
 	own, theirs := minor.Spec.Target.Follow, other.Spec.Target.Follow
-	if len(minor.Spec.PatchedBy) > 0 && len(other.Spec.PatchedBy) > 0 && own != nil && theirs != nil {
+	if minor.HasPatchPolicies() && other.HasPatchPolicies() && own != nil && theirs != nil {
 		return own.UpTo != theirs.UpTo
 	}
 	return slices.Contains(minor.Spec.PatchedBy, other.Name)

@@ -134,7 +134,7 @@ func (f *Fleet) hubRuns() bool {
 func (f *Fleet) addPolicies() {
 	for _, p := range f.State.Policies {
 		var selected []*fleetv1.WorkloadCluster
-		if series := f.State.Series(p); len(p.Spec.PatchedBy) > 0 {
+		if series := f.State.Series(p); p.HasPatchPolicies() {
 			selected = model.AwaitingMinorUpgrade(series)
 		} else {
 			selected = series.Selected()

@@ -58,7 +58,7 @@ func (c *Cluster) waitsForItsTurn() bool {
 func (c *Cluster) awaitsPatchBesideMinorUpgrade() bool {
 	current := c.Progress.Current()
 	p := c.fleet.State.Policy(c.Namespace, c.rolloutOf(current).Spec.Policy.Name)
-	isMinor := p != nil && len(p.Spec.PatchedBy) > 0
+	isMinor := p.HasPatchPolicies()
 	return isMinor && current.Status.StartedAt == nil && c.Progress.NextPatch() != nil && c.awaitedPolicyAdvances()
 }
 

@@ -74,7 +74,7 @@ func (p Progress) NextPatch() *PendingRelease {
 		if r.Reason == policy.ReasonVersionSuspended { // Its time is that of the verdict.
 			starts = false
 		}
-		if starts && !r.Policy.Spec.Paused && r.gain != release.GainsMinor && len(r.Policy.Spec.PatchedBy) == 0 {
+		if starts && !r.Policy.Spec.Paused && r.gain != release.GainsMinor && !r.Policy.HasPatchPolicies() {
 			return &p.Pending[i]
 		}
 	}
