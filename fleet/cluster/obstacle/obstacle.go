@@ -186,7 +186,7 @@ func has(v string, first []string) bool {
 }
 
 func (s subject) finding(m match) Finding {
-	f := Finding{Finding: s.describe(m), Rule: s.rule.name, Severity: s.severity(m), Unread: m.unknown != ""}
+	f := Finding{Finding: s.describe(m), Rule: s.rule.name, Severity: s.severity(m), Unread: m.unknown != "" && !m.mistake}
 	f.Warning = f.Severity != Refusal
 	if f.Severity == Refusal {
 		f.Reason = s.rule.reason()
