@@ -36,6 +36,7 @@ const (
 var obstacleCommands = map[Rule]Command{
 	"UpgradedByCloud":     Plan | Preflight | Draft,
 	AddOns:                Plan | Preflight,
+	"K0sRestartsInPlace":  Plan | Preflight | Doctor,
 	"UncheckedFlags":      Preflight,
 	"NotFullyChecked":     Preflight,
 	"V1beta1Contract":     Doctor,
@@ -189,10 +190,17 @@ func withoutCalendar(in *Input, p *fleetv1.RolloutPolicy) (all List) {
 func unusableChecks(in *Input, p *fleetv1.RolloutPolicy) (all List) {
 	checks := model.ByName(in.In(p.Namespace).Checks)
 	for _, rule := range p.Spec.Checks {
+		found := about("Check "+rule.Name, "Check "+rule.Name+" does not exist, so the rollout would wait for it")
 		if c := checks[rule.Name]; c != nil {
-			all = append(all, checkProblems(c)...)
-		} else if !in.Lacks(model.KindCheck) {
-			all = append(all, about("Check "+rule.Name, "Check "+rule.Name+" does not exist, so the rollout would wait for it")...)
+			found = checkProblems(c)
+		} else if in.Lacks(model.KindCheck) {
+			continue
+		}
+		for _, f := range found {
+			if rule.At != fleetv1.BeforeWave && rule.At != fleetv1.BeforeCluster { // The hub starts a cluster, and waits then.
+				f.Severity = Warning
+			}
+			all = append(all, f)
 		}
 	}
 	return all
