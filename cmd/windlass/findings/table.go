@@ -64,15 +64,15 @@ var table = sync.OnceValue(func() []Row { return append(obstacleRows(), rows...)
 // beforehand are the commands that check an upgrade before it starts.
 const beforehand = Plan | Preflight | Draft | Doctor
 
-// rows are printed in this order within a severity. Each needs a case in test/findings. What can be true of a correct policy is a Note
+// rows are printed in this order within a severity. Each needs a case in ../cli/findings_*_test.go. What can be true of a correct policy is a Note
 // if plan shows it, since pipelines would fail otherwise.
 var rows = []Row{
 	// The hub does not start a cluster.
 	{Ineligible, Refusal, beforehand, ineligible, "The plan omits the cluster until you change it or the policy"},
 	{"VariableType", Refusal, beforehand, ofUpgrade(wrongVariableType), "A value does not have the type of its ClusterClass variable"},
-	{"DrainNotPermitted", Refusal, Plan | Preflight | Doctor, eachUpgrade(drainNotPermitted), "The upgrade drains nodes, and the hub may not do that"},
+	{"DrainNotPermitted", Refusal, Plan | Doctor, eachUpgrade(drainNotPermitted), "A running rollout drains nodes, and the hub may no longer do that"},
 	{"NoCalendar", Refusal, Plan | Draft, eachPolicy(withoutCalendar), "The policy has calendars with selectors, and none selects the cluster"},
-	{UnusableCheck, Refusal, Plan, eachPolicy(unusableChecks), "The policy names a Check that does not exist or is invalid"},
+	{UnusableCheck, Refusal, Plan, eachPolicy(unusableChecks), "A Check of the policy is missing or invalid. It is a warning if it runs after an upgrade"},
 	{"CheckNotPermitted", Refusal, Plan, eachUpgrade(checkNotPermitted), "A check needs workload access that the hub lacks"},
 	{"MissingAccess", Refusal, Plan, eachNamespace(missingAccess), "A registration does not allow what the policy needs"},
 	{"UnknownClusterName", Refusal, Plan, eachPolicy(unknownNames), "A cluster name in the policy has never matched. It is a warning if the hub still plans"},
@@ -80,7 +80,7 @@ var rows = []Row{
 	// The policy and its catalog.
 	{"DoubtfulSelection", Warning, Plan | Doctor | Status, ofPolicy(doubtfulSelection), "A name or an excepted label in the policy matches no cluster"},
 	{"UnmatchedEntry", Warning, Plan | Doctor, ofPolicy(unmatchedEntries), "An image or a variable of the policy names a pool or a kind that no cluster has"},
-	{"UnreachedValue", Warning, Plan | Doctor, unreachedValues, "A value of a catalog applies to no cluster, omits staging, or blocks nothing"},
+	{"UnreachedValue", Warning, Plan | Doctor, unreachedValues, "A value of a catalog is shadowed, omits staging, or blocks nothing. It is a note if no cluster uses it"},
 	{"UnmatchedAcceptance", Warning, Status, ofPolicy(unmatchedAcceptances), "An entry of `accept-unverified` matches no release"},
 	{"SharedTemplate", Warning, Plan | Doctor, ofPolicy(sharedTemplates), "Clusters with different machine templates would get the same one"},
 	{"CalendarForAll", Warning, Plan | Doctor, ofPolicy(calendarForAll), "A calendar with a selector applies to all clusters of the policy"},
@@ -115,7 +115,7 @@ var rows = []Row{
 	{"SnapFile", Note, Draft, eachPolicy(snapFiles), "Machines install the snap from a file, and the draft uses the store"},
 	{"OtherChannel", Note, Plan | Draft, eachPolicy(otherChannels), "New machines install from another channel than the policy"},
 	{"StaleTemplateAfterUpgrade", Note, Plan, eachUpgrade(staleAfterUpgrade), "After the upgrade, new machines would install another release"},
-	{"RefreshMethod", Note, Plan, ofUpgrade(refreshMethod), "The snap is refreshed by revision, or why it is refreshed by channel"},
+	{"RefreshMethod", Note, Plan, ofUpgrade(refreshMethod), "The snap is refreshed by revision, or for some reason by channel"},
 	{"UnjoinedMachine", Note, Plan, ofUpgrade(unjoinedMachine), "A control plane machine has no Node, perhaps because k8sd has refused it"},
 	{"StaleTemplate", Warning, Doctor, eachCluster(staleTemplates), "New machines would install another release than the cluster runs"},
 	{"ChannelAhead", Warning, Doctor, ofCluster(channelAhead), "k8sd would refuse a new control plane machine, whose channel has a newer patch"},
