@@ -115,6 +115,14 @@ func (e *Env) AllowDrains(name string) {
 	e.probe(name)
 }
 
+// SetClusterAPI installs another release of Cluster API.
+func (e *Env) SetClusterAPI(name, release string) {
+	mc := e.members[name]
+	mc.ClusterAPI = release
+	e.members[name] = mc
+	e.probe(name)
+}
+
 // SetOldAgent replaces the agent of a management cluster with one that is too old for the hub, or with a current one.
 func (e *Env) SetOldAgent(name string, old bool) {
 	mc := e.members[name]
