@@ -115,6 +115,14 @@ func (e *Env) AllowDrains(name string) {
 	e.probe(name)
 }
 
+// DenyDrains reverses AllowDrains.
+func (e *Env) DenyDrains(name string) {
+	mc := e.members[name]
+	mc.DeniesDrains = true
+	e.members[name] = mc
+	e.probe(name)
+}
+
 // SetClusterAPI installs another release of Cluster API.
 func (e *Env) SetClusterAPI(name, release string) {
 	mc := e.members[name]

@@ -54,7 +54,7 @@ var policyCases = map[string]findingCase{
 	"DrainNotPermitted": inPlaceCase(findingCase{
 		upgrade: "drain: {}",
 		then: inOrder(planRollouts, func(f *findingsFleet) { // Without the permission, a new plan would omit the cluster.
-			virtual.Edit(f.env, mgmt, func(mc *fleetv1.ManagementCluster) { mc.Status.Engine.Drain = false })
+			f.env.DenyDrains(mgmt)
 		}),
 		want: "its nodes must be drained", waits: policy.ReasonDrainNotPermitted,
 	}),
