@@ -100,7 +100,7 @@ func Diagnose(s Seen, own CLIBuild, now time.Time) Diagnosis {
 	case s.Fleet != nil:
 		d.members(state, required, own.HubFlags)
 		d.clusters(state, own.HubFlags)
-		d.Findings = append(d.Findings, fleetFindings(state, cmp.Or(s.Clock, now))...)
+		d.Findings = append(d.Findings, fleetFindings(state, required, cmp.Or(s.Clock, now))...)
 		d.repositories(state, s.fetched, own.HubFlags)
 	}
 	d.Warnings = d.Findings.Lines()
@@ -133,7 +133,7 @@ func (d *Diagnosis) fine(text string, args ...any) {
 }
 
 // fleetFindings checks the next upgrade of each cluster, or else its next patch.
-func fleetFindings(s *hubstate.State, now time.Time) findings.List {
+func fleetFindings(s *hubstate.State, required []advice.Item, now time.Time) findings.List {
 	in := findings.Input{State: s, Now: now, Chosen: s.Policies, Clusters: s.WorkloadClusters}
 	finder := next.NewFinder(s, now)
 	for _, wc := range s.WorkloadClusters {
@@ -142,8 +142,10 @@ func fleetFindings(s *hubstate.State, now time.Time) findings.List {
 			in.Upgrades = append(in.Upgrades, next.Planned{Cluster: wc})
 			continue
 		}
-		// The hub has found those of this upgrade already, and requires action for them.
-		u.Planned.Started = u.Planned.Started || policy.LookupReason(u.Planned.Upgrade.Status.Reason).Ends == policy.ByAction
+		isRefused := policy.LookupReason(u.Planned.Upgrade.Status.Reason).Ends == policy.ByAction
+		if isRefused && slices.ContainsFunc(required, func(item advice.Item) bool { return item.Affects(u.Planned.Policy) }) {
+			u.Planned.Started = true // A required action has its obstacles already.
+		}
 		in.AddNext(u)
 	}
 	for _, p := range s.Policies {
