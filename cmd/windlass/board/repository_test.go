@@ -29,7 +29,7 @@ func TestTheClusterPageShowsTheRepositoryAndTheCommit(t *testing.T) {
 		for text, want := range map[string]bool{
 			"Repository clusters: <b>/done on branch main of https://git.example.com/a.git": declared,
 			"Commit " + hash + " by another author, applied":                                declared,
-			"create a ClusterRepository":                                                    !declared,
+			"declare the cluster in a ClusterRepository":                                    !declared,
 		} {
 			if strings.Contains(got, text) != want {
 				t.Errorf("declared is %t, and the page has %q: %t:\n%s", declared, text, !want, got)

@@ -138,6 +138,13 @@ func TestStatusOnlyReadsAndReadsOnlyTheHub(t *testing.T) {
 
 func TestDoctorOnlyReadsAndKnowsTheClockOfTheHub(t *testing.T) {
 	h := newHub(t)
+	const leases = "coordination.k8s.io/v1"
+	groups, _ := h.lists["/apis"].(metav1.APIGroupList)
+	groups.Groups = append(groups.Groups, metav1.APIGroup{
+		Name: "coordination.k8s.io", Versions: []metav1.GroupVersionForDiscovery{{GroupVersion: leases, Version: "v1"}},
+	})
+	h.lists["/apis"] = groups
+	h.lists["/apis/"+leases] = metav1.APIResourceList{GroupVersion: leases, APIResources: []metav1.APIResource{{Name: "leases", Kind: "Lease", Namespaced: true}}}
 	if _, out, errs := windlass(t, "doctor"); !strings.Contains(out, "the clocks of the hub's API server and of this machine agree") {
 		t.Errorf("%s%s", errs, out)
 	}

@@ -51,7 +51,7 @@ func TestADryRunRefusesNothingBecauseOfAnUnreadCatalog(t *testing.T) {
 
 func TestPlanDoesNotCallAnUnreadCheckMissing(t *testing.T) {
 	v := newViews(t, "a", "b")
-	v.addPolicy("prod", inPlaceTarget, canaryAndRest, "anyTime: true", "checks: [{name: smoke, at: AfterCluster}]")
+	v.addPolicy("prod", replaceTarget, canaryAndRest, "anyTime: true", "checks: [{name: smoke, at: BeforeCluster}]")
 	v.says("plan prod --fail-on refused", "Check smoke does not exist", "[exit code 2]")
 	v.forbid(&fleetv1.CheckList{})
 	v.says("plan prod --fail-on refused", "no role", "!does not exist", "[exit code 0]")

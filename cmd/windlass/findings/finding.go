@@ -120,11 +120,11 @@ func (g *group) line() string {
 // Lines returns each message once, between the names of its first objects and its steps. Programs read them in the lists named warnings.
 func (l List) Lines() (lines []string) {
 	for _, g := range l.groups() {
-		line := g.line()
+		sentences := []string{g.line()}
 		for _, step := range g.Steps {
-			line += ". " + step.When + " " + step.Command("", "")
+			sentences = append(sentences, step.When+" "+step.Command("", ""))
 		}
-		lines = append(lines, line)
+		lines = append(lines, strings.Join(sentences, ". "))
 	}
 	return lines
 }

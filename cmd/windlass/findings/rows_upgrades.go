@@ -4,10 +4,13 @@
 package findings
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -30,8 +33,9 @@ func overruledDeferral(_ *Input, u next.Planned) List {
 		request = "defers it until " + text.Time(wc.Status.DeferUntil.UTC())
 		until = wc.Status.DeferUntil.UTC().Format(time.RFC3339)
 	}
+	limit := cmp.Or(u.Upgrade.Spec.Upgrade.DeferralMax, &metav1.Duration{Duration: fleetv1.DefaultDeferralMax})
 	message := fmt.Sprintf("its owner %s, but policy %s upgrades it from %s on, because deferral.max is %s",
-		request, u.Policy.Name, text.Date(u.Start.UTC()), text.Setting(u.Upgrade.Spec.Upgrade.DeferralMax.Duration))
+		request, u.Policy.Name, text.Date(u.Start.UTC()), text.Setting(limit.Duration))
 	return withSteps(wc.Path(), message, advice.Step{
 		When: "To prevent that:", Verb: "freeze", Flags: []string{"--cluster=" + wc.Path(), "--until=" + until}, Namespace: wc.Namespace,
 	})
