@@ -140,7 +140,7 @@ var machineCheckScenarios = map[string]func(*storageFleet){
 		f.breakOn("4000", "4003") // It passes after the third machine, and fails after the fourth.
 		f.rollOut()
 		f.await(time.Hour, "a", "is being upgraded")
-		f.wantStatus("^No action required", "check gate is ignored between the machines of mgmt/shop/a,")
+		f.wantStatus("^No action required", "mgmt/shop/a: check gate is ignored between its machines,")
 		f.wantRevisions(time.Hour, 1, "4002 4002 4002 4003 4001 4000 4001")
 		f.wantStatus("!is ignored")
 	},
