@@ -69,6 +69,25 @@ func TestCommandsNameAnImageThatDoesNotFit(t *testing.T) {
 	golden.Equal(t, "testdata/image-check.txt", s.transcript.String())
 }
 
+func TestWithManualRecoveryTheRightImageNeedsACancellation(t *testing.T) {
+	s := sessionWithClusters(t, withTemplate("eu-1", vSphere, `{template: "${image}"}`, "jammy-k8s-v1.33.4"))
+	s.env.RegisterTemplates(mgmt, vSphere)
+	s.addPolicy("prod", strings.Replace(followsImages, ", minAge: 72h", "", 1), "clusters: {all: true}", "upgrade: {imageCheck: Wait}", "recovery: Manual", oneWave)
+	s.windlass("catalog add images v1.33.9 --value image=jammy-k8s-v1.32.9")
+	steps := s.expect(3*time.Hour, "NoSuccessYet: catalog add describe skip upgrade-now cancel")
+	if when := steps["catalog add"].When; !strings.Contains(when, "and then cancel the rollout") {
+		t.Errorf("the step is %q", when)
+	}
+
+	s.env.PublishImage("jammy-k8s-v1.33.9", virtual.Image{Kubelet: "v1.33.9"})
+	s.windlass("catalog add images v1.33.9 --value image=jammy-k8s-v1.33.9")
+	s.windlass("cancel prod --reason=wrong")
+	s.expect(3 * time.Hour)
+	if out := s.windlass("status"); !mentions(out, "1 up to date") {
+		t.Error(out)
+	}
+}
+
 func TestTheCorrectionOfAnImageOfAnEarlierMinorVersionAppliesToItsCluster(t *testing.T) {
 	s := sessionWithClusters(t, onVSphere("eu-1"))
 	s.env.RegisterTemplates(mgmt, vSphere)

@@ -69,6 +69,9 @@ func replaceValues(s subject) []Step {
 		return nil
 	}
 	step := Step{When: "publish the right image, with -l if it is only for some clusters", Verb: "catalog add", Args: []string{s.catalogName(), ro.Spec.Target.Version}}
+	if !recovers(s) { // The hub supersedes no rollout then.
+		step.When += ", and then cancel the rollout as shown below"
+	}
 	for _, name := range ro.Spec.Target.ClusterAPI.ValueNames() {
 		step.Flags = append(step.Flags, "--value", name+"=…")
 	}
