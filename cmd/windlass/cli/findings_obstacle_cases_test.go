@@ -96,9 +96,7 @@ var obstacleCases = map[string]findingCase{
 		want: "machine eu-cp-1 of CK8sControlPlane/eu-cp is paused", waits: policy.ReasonOwnerPaused,
 		fix: func(f *findingsFleet) { f.env.Annotate(mgmt, "Machine", "eu-cp-1", nil, capi.PausedAnnotation) },
 	}),
-	"AddOns": {
-		want: "a minor upgrade changes none of your add-ons", lines: map[findings.Command]string{findings.Preflight: "preflight prod --timeout 1ms"},
-	},
+	"AddOns": {want: "a minor upgrade changes none of your add-ons"},
 	"OnDeleteStrategy": {
 		spec: "rollout: {strategy: {type: OnDelete}}", want: "has the rollout strategy OnDelete", waits: refused,
 		fix: editControlPlane("rollout: {strategy: {type: RollingUpdate}}"),

@@ -66,6 +66,9 @@ func (r PreflightReport) Text(out io.Writer) error {
 			line("    ", fmt.Sprintf("Only the first %d findings are listed.", fleetv1.MaxFindings))
 		}
 	}
+	if r.AddOns != "" {
+		line("", "Note: "+r.AddOns+".")
+	}
 	if len(r.Runs) > 1 {
 		fmt.Fprintf(&b, "\n%d passed, %d failed, %d unknown.\n", r.Passed, r.Failed, r.Unknown)
 	}
