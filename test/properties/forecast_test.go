@@ -181,8 +181,8 @@ func clustersOf(plan *forecast.Preview) (all []clusterOutcome) {
 	return all
 }
 
-// statedOmissions are the only warnings that a forecast may have.
-var statedOmissions = regexp.MustCompile(`(?m)^Warning: the forecast omits the automatic retry .*$`)
+// statedOmissions are the only notes that a forecast may have.
+var statedOmissions = regexp.MustCompile(`(?m)^Note: the forecast omits the automatic retry .*$`)
 
 func (c *forecastCase) steps(command, file string, flags ...string) []forecast.StepSummary {
 	out, code := c.windlass(append([]string{command, "-f", file, "--from", c.Clock.Now().Format(time.RFC3339), "-o", "json"}, flags...)...)

@@ -120,7 +120,7 @@ func TestAFixedDraftWidensNeitherClustersNorWindows(t *testing.T) {
 		f.drafted("1.34.2", "version: v1.34.2", "calendars: - production", "get the windows of policy production", "!anyTime")
 		f.weekly("staging", f.Clock.Now(), 12*time.Hour)
 		f.startDraft(nextMinor, "has the fixed version", "!patchedBy|follow:|anyTime|all: true")
-		f.want("approve minor-1-34 --all --reason=ok", "Approved", "!Warning")
+		f.want("approve minor-1-34 --all --reason=ok", "Approved", "!Warning|Refused:")
 		f.wantOnly(2*time.Hour, nextMinor, "s1")
 		f.wantOnly(3*time.Hour, nextMinor, "s1", "s2", "p1", "p2", "p3")
 	})
@@ -178,11 +178,11 @@ func TestCommandsNameAFixedMinorUpgradeThatIgnoresAFixOrABlock(t *testing.T) {
 		f.startDraft(nextMinor)
 		f.Run(time.Hour)
 		f.offer("v1.34.3")
-		f.want("catalog block upstream v1.34.2", "!Warning")
+		f.want("catalog block upstream v1.34.2", "!Warning|Refused:")
 		f.want("catalog block upstream v1.34.3", "will install v1.34.3, although VersionCatalog upstream blocks"+cancel)
 		f.want("approve minor-1-34 --dry-run=server --reason=ok", "blocks v1.34.3"+cancel)
 		f.want("cancel minor-1-34 --reason=blocked")
-		f.want("catalog block upstream v1.34.3", "!Warning")
+		f.want("catalog block upstream v1.34.3", "!Warning|Refused:")
 	})
 }
 

@@ -37,7 +37,7 @@ func (f *stagedFleet) approveMinor() {
 func TestPatchesContinueBesideADraftedMinorUpgrade(t *testing.T) {
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.editBoth(atOnce)
-		f.applyMinor("", "windlass preflight --to v1.34.2", "!Warning")
+		f.applyMinor("", "windlass preflight --to v1.34.2", "!Warning|Refused:")
 		f.wantOnly(time.Hour, nextMinor, "s1")
 		f.want("plan minor-1-34", "!both select", "!selects it too")
 		f.publish(urgentPatch)
@@ -45,12 +45,12 @@ func TestPatchesContinueBesideADraftedMinorUpgrade(t *testing.T) {
 		f.Run(time.Minute)
 		f.want("status", "^1 action required", "2 of 8 upgrades done", "!ClaimedByOther")
 		f.wantOnly(2*time.Hour, urgentPatch, "s2", "p1", "p2", "p3")
-		f.want("status", "^1 action required", "approve", "!Warning")
+		f.want("status", "^1 action required", "approve", "!Warning|Refused:")
 		f.approveMinor()
 		f.await(time.Hour, nextMinor, "p3")
 		f.wantOnly(0, urgentPatch, "s2")
 		f.wantOnly(time.Hour, nextMinor, f.clusters...)
-		f.want("status", "^No action required", "!Warning")
+		f.want("status", "^No action required", "!Warning|Refused:")
 	})
 }
 
@@ -85,7 +85,7 @@ func TestATeamThatStaysBehindKeepsItsPatchesAndAllKeepTheirWindows(t *testing.T)
 		f.wantOnly(90*time.Minute, nextMinor, "s1", "p2", "p3")
 		f.publish(urgentPatch)
 		f.wantOnly(2*time.Hour, urgentPatch, "s2", "p1")
-		f.want("status", "^No action required", "!Warning")
+		f.want("status", "^No action required", "!Warning|Refused:")
 	})
 }
 
