@@ -108,7 +108,7 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	known := b.addNextUpgrade(s, &page)
 	page.Checks = s.checksOf(c, current, runs)
-	page.Findings = first(b.findingsOf(c, page.Checks, known, page.Repository != ""), pageSize)
+	page.Findings = first(page.findings(known, b.HubFlags), pageSize)
 	page.addHistory(ctx, b.Options, s, runs)
 	page.Page, page.Pager, err = paged(r, sortedMachines(c.Report), 2*pageSize)
 	return path, page, err
@@ -250,9 +250,10 @@ func (s *hubView) checksOf(c *cluster, cu *fleetv1.ClusterUpgrade, runs []*fleet
 
 func checkName(run *fleetv1.CheckRun) string { return cmp.Or(run.Spec.Check, string(run.Spec.Builtin)) }
 
-// findingsOf returns the obstacles to an upgrade, with blocking findings first.
-func (b *board) findingsOf(c *cluster, checks []*fleetv1.CheckRun, known findings.List, inGit bool) (all []finding) {
-	for _, run := range checks {
+// findings returns the obstacles to an upgrade, with blocking findings first.
+func (page *clusterView) findings(known findings.List, hubFlags string) (all []finding) {
+	c := page.cluster
+	for _, run := range page.Checks {
 		for _, f := range run.Status.Findings {
 			all = append(all, finding{f, checkName(run)})
 		}
@@ -268,10 +269,10 @@ func (b *board) findingsOf(c *cluster, checks []*fleetv1.CheckRun, known finding
 		add(c.Report.Paused, fleetv1.Finding{Problem: "it is paused", Fix: "set spec.paused to false"})
 		add(s.Hold != "", fleetv1.Finding{Problem: "its owner holds upgrades: " + s.Hold, Fix: "remove the annotation " + fleetv1.HoldAnnotation})
 		undone := findings.UndoneByDeclarer(c.Object)
-		add(undone != "" && !inGit, fleetv1.Finding{Problem: undone, Warning: true})
+		add(undone != "" && page.Repository == "", fleetv1.Finding{Problem: undone, Warning: true})
 	}
 	for _, f := range known {
-		add(f.Severity != findings.Note, f.AsResult(b.HubFlags))
+		add(f.Severity != findings.Note, f.AsResult(hubFlags))
 	}
 	slices.SortStableFunc(all, func(a, b finding) int { return policy.CompareBools(a.Warning, b.Warning) })
 	return all
