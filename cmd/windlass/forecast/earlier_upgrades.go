@@ -20,13 +20,13 @@ import (
 // granted. Either may thus show another upgrade of a cluster than its next one, which windlass status and explain name.
 
 // noteEarlierUpgrades names the next upgrade of each cluster that the forecast starts with another policy.
-func (s *Series) noteEarlierUpgrades(selected map[string]*fleetv1.WorkloadCluster) {
+func (s *Series) noteEarlierUpgrades(o *SeriesSummary, selected map[string]*fleetv1.WorkloadCluster) {
 	own, all := s.chosen(), s.objects
 	hasStartedBeside := func(p *fleetv1.RolloutPolicy) bool {
 		concernsOwn := p.Name == own.Name || slices.Contains(p.Spec.PatchedBy, own.Name)
 		return p.HasPatchPolicies() && concernsOwn && p.Status.Rollout != ""
 	}
-	if !slices.ContainsFunc(all.Policies, hasStartedBeside) {
+	if len(o.Steps) == 0 || !slices.ContainsFunc(all.Policies, hasStartedBeside) {
 		return
 	}
 	finder := next.NewFinder(hubstate.New(*all), s.in.From)
@@ -39,7 +39,11 @@ func (s *Series) noteEarlierUpgrades(selected map[string]*fleetv1.WorkloadCluste
 			later.Add(wc.Path(), "the times here may not hold, because its next upgrade is "+strings.TrimSuffix(u.Describe(s.in.From), "."))
 		}
 	}
-	s.notes = append(s.notes, later.Lines(policy.JoinNames)...)
+	if last := o.Steps[len(o.Steps)-1]; last.Plan != nil {
+		last.Plan.Notes = append(last.Plan.Notes, later.Lines(policy.JoinNames)...)
+	} else {
+		last.Simulation.Notes = append(last.Simulation.Notes, later.Lines(policy.JoinNames)...)
+	}
 }
 
 // start is when a policy starts a cluster in the forecast.

@@ -53,7 +53,7 @@ func (s *Series) addFindings(o *SeriesSummary, committed map[string]findings.Com
 			in.Overlaps = append(in.Overlaps, s.overlaps(other.Name, shared)...)
 		}
 	}
-	s.noteEarlierUpgrades(selected)
+	s.noteEarlierUpgrades(o, selected)
 	o.Findings = append(findings.Find(in, findings.Plan), o.Findings...).Distinct()
 	o.Warnings = o.Findings.Lines()
 	for _, step := range advice.MissingAccess(input.Unregistered(objects)) {
