@@ -422,7 +422,7 @@ func TestMinorActionAtTheEndOfLife(t *testing.T) {
 		u.applyDraft(draft, "--except=team=p3")
 		u.expect(time.Minute, "EndOfLife: edit edit") //nolint:dupword // the policy and the catalog
 		for _, command := range []string{"status", "doctor", "explain p1"} {
-			u.want(command, `rollout minor-1-34-\w+ of policy minor-1-34 upgrades mgmt/shop/p1`)
+			u.want(command, `Warning: mgmt/shop/p1[^:]*: v1.33 has been unsupported [^;]*; rollout minor-1-34-\w+ of policy minor-1-34 upgrades it`)
 		}
 		u.want("explain p1", "!Action required")
 		u.want("explain p3", "Action required: .* end of life")

@@ -306,9 +306,9 @@ func TestADraftWithExceptionsFor600Clusters(t *testing.T) {
 
 func TestTheDraftNamesTheRegistrationThatMayNotDrain(t *testing.T) {
 	onRoute(t, inPlace, func(f *stagedFleet) {
-		f.want("plan -f "+saved(t, f.want("policy new --minor v1.34", "!drain")), "5 of 5", "!may not finish")
+		f.want("plan -f "+saved(t, f.want("policy new --minor v1.34", "!drain")), "5 of 5", "!may not finish", "refreshed by channel", "!refreshed by revision")
 		fleet := f.exported(t, func(s *hubstate.State) { s.ManagementClusters[0].Status.Engine.Drain = false })
-		f.want("policy new --minor v1.34"+fleet, "windlass register mgmt --member-context=… --drain --namespaces=shop", "!drain: ")
+		f.want("policy new --minor v1.34"+fleet, "windlass register mgmt -n fleet --member-context=… --drain --namespaces=shop", "!drain: ")
 	})
 }
 

@@ -106,9 +106,10 @@ func staleAfterUpgrade(in *Input, u next.Planned) List {
 	return aboutCluster(u.Cluster, in.snapCluster(u.Cluster).afterUpgrade(u.Upgrade)...)
 }
 
-// refreshMethod applies only to a followed channel, since no other target has that choice.
+// refreshMethod applies only to a followed channel, since no other target has that choice. The plan of a minor upgrade omits its patches.
 func refreshMethod(in *Input, u next.Planned) string {
-	if t := u.Policy.Spec.Target; t.Follow == nil || t.Channel == nil {
+	isLaterPatch := u.Assumed != "" && slices.ContainsFunc(in.Chosen, (*fleetv1.RolloutPolicy).HasPatchPolicies)
+	if t := u.Policy.Spec.Target; t.Follow == nil || t.Channel == nil || isLaterPatch {
 		return ""
 	}
 	var cause string
