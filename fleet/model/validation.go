@@ -30,12 +30,13 @@ func (c *converter) selection() release.Selection {
 }
 
 func (s Series) problem(in plan.Input, invalid error) policy.Waiting {
-	switch f := cmp.Or(s.Policy.Spec.Target.Follow, &fleetv1.Follow{}); {
+	f := cmp.Or(s.Policy.Spec.Target.Follow, &fleetv1.Follow{})
+	switch lacksCatalog := f.Catalog != "" && s.Catalog == nil; {
 	case invalid != nil:
 		return refusal(policy.ReasonInvalid, "%v", invalid)
-	case f.Catalog != "" && s.Catalog == nil && s.Lacks(KindCatalog):
+	case lacksCatalog && s.Lacks(KindCatalog):
 		return refusal(policy.ReasonCatalogNotReady, "VersionCatalog %s could not be read; that needs list on versioncatalogs", f.Catalog)
-	case f.Catalog != "" && s.Catalog == nil:
+	case lacksCatalog:
 		return refusal(policy.ReasonInvalid, "spec.target.follow.catalog: VersionCatalog %s does not exist; create it, or correct the name", f.Catalog)
 	case f.Catalog != "" && s.Catalog.Spec.WhyUnknown() != "":
 		return refusal(policy.ReasonUnknownField, "VersionCatalog %s: %s", f.Catalog, s.Catalog.Spec.WhyUnknown())

@@ -55,7 +55,7 @@ func expediteCommand(o *options) *cobra.Command {
 		}
 		r.Until = cmp.Or(until, p.Now.Add(defaultDuration))
 		return p.Expedite(ctx, r, func() (*model.Snapshot, error) {
-			return o.inventoryWith(ctx, command.ErrOrStderr(), p.Namespace, r.HubNamespace, hubstate.Rollouts)
+			return o.inventory(ctx, command.ErrOrStderr(), p.Namespace, r.HubNamespace, hubstate.Rollouts)
 		})
 	})
 }

@@ -114,7 +114,7 @@ func (p *planOptions) addFindings(o forecast.SeriesSummary) {
 }
 
 func (p *planOptions) throughHub(c *cobra.Command, namespace string) (*model.Snapshot, error) {
-	objects, err := p.inventoryWith(c.Context(), c.ErrOrStderr(), namespace, p.plan.HubNamespace, hubstate.Rollouts)
+	objects, err := p.inventory(c.Context(), c.ErrOrStderr(), namespace, p.plan.HubNamespace, hubstate.Rollouts)
 	if err != nil {
 		return nil, err
 	}
@@ -129,13 +129,8 @@ func (p *planOptions) direct(c *cobra.Command, namespace string) (*model.Snapsho
 	return objects, err
 }
 
-// inventory reads the objects of a namespace, and the Freezes of the hub's own namespace.
-func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, hubNamespace string) (*model.Snapshot, error) {
-	return o.inventoryWith(ctx, warnings, namespace, hubNamespace, 0)
-}
-
-// inventoryWith also reads optional kinds, if the user may list them.
-func (o *options) inventoryWith(ctx context.Context, warnings io.Writer, namespace, hubNamespace string, with model.Kinds) (*model.Snapshot, error) {
+// inventory reads the objects of a namespace, and the Freezes of the hub's own. It also reads optional kinds, if the user may list them.
+func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, hubNamespace string, with model.Kinds) (*model.Snapshot, error) {
 	hub, given, err := o.hub()
 	if err != nil {
 		return nil, err

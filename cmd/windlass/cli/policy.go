@@ -112,7 +112,7 @@ func (o *options) draftInput(c *cobra.Command, paths []string, with model.Kinds)
 		if err != nil {
 			return nil, "", err
 		}
-		objects, err := o.inventoryWith(c.Context(), c.ErrOrStderr(), namespace, namespace, with)
+		objects, err := o.inventory(c.Context(), c.ErrOrStderr(), namespace, namespace, with)
 		return objects, namespace, err
 	}
 	objects, err := input.Read(c.InOrStdin(), paths...)

@@ -125,7 +125,7 @@ func (p *preflightOptions) throughHub(c *cobra.Command, policy []string) error {
 	if err != nil {
 		return err
 	}
-	objects, err := p.inventory(c.Context(), c.ErrOrStderr(), namespace, namespace)
+	objects, err := p.inventory(c.Context(), c.ErrOrStderr(), namespace, namespace, 0)
 	if err != nil {
 		return err
 	}

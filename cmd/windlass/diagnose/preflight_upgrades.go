@@ -41,18 +41,8 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (all []next.Planned, err er
 	if err != nil {
 		return nil, err
 	}
-	p, planned := model.ByName(f.Policies)[name], map[string]next.Planned{}
-	for _, r := range rollouts {
-		for _, u := range r.Upgrades(nil) {
-			_, hasEarlier := planned[u.Cluster.Name]
-			onlySoaks := u.Upgrade.Spec.Recheck && p.HasPatchPolicies()
-			// Hiding a refused cluster would hide the very problem that a preflight is to find.
-			isShown := u.Upgrade.Spec.Ineligible == nil || findings.IsRefused(u.Upgrade) && !hasEarlier
-			if isShown && !onlySoaks {
-				planned[u.Cluster.Name] = u
-			}
-		}
-	}
+	p := model.ByName(f.Policies)[name]
+	planned := lastUpgrades(p, rollouts)
 	var assumed []*fleetv1.WorkloadCluster
 	for _, wc := range f.clustersOf(p) {
 		u, isPlanned := planned[wc.Name]
@@ -69,6 +59,23 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (all []next.Planned, err er
 		return append(all, next.AssumeNext(f.Snapshot, p, assumed, f.Now)...), nil
 	}
 	return append(all, f.assume(p, assumed)...), nil
+}
+
+// lastUpgrades returns them by the name of their cluster.
+func lastUpgrades(p *fleetv1.RolloutPolicy, rollouts []*forecast.Rollout) map[string]next.Planned {
+	planned := map[string]next.Planned{}
+	for _, r := range rollouts {
+		for _, u := range r.Upgrades(nil) {
+			_, hasEarlier := planned[u.Cluster.Name]
+			onlySoaks := u.Upgrade.Spec.Recheck && p.HasPatchPolicies()
+			// Hiding a refused cluster would hide the very problem that a preflight is to find.
+			isShown := u.Upgrade.Spec.Ineligible == nil || findings.IsRefused(u.Upgrade) && !hasEarlier
+			if isShown && !onlySoaks {
+				planned[u.Cluster.Name] = u
+			}
+		}
+	}
+	return planned
 }
 
 func (f Fleet) clustersOf(p *fleetv1.RolloutPolicy) []*fleetv1.WorkloadCluster {

@@ -44,7 +44,9 @@ func generate(t *testing.T, r draft.Request, clusters ...*fleetv1.WorkloadCluste
 	if err != nil {
 		t.Fatal(err)
 	}
-	return objects.Policies, result.Findings.Where(func(f findings.Finding) bool { return f.Rule == findings.DraftGap || strings.Contains(f.Message, "different images") }).Lines()
+	return objects.Policies, result.Findings.Where(func(f findings.Finding) bool {
+		return f.Rule == findings.DraftGap || strings.Contains(f.Message, "different images")
+	}).Lines()
 }
 
 func TestAMixedFleetKeepsItsNameAndOmitsNoClusterInSilence(t *testing.T) {

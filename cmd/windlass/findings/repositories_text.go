@@ -4,6 +4,7 @@
 package findings
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -24,17 +25,9 @@ func Locate(s *hubstate.State, wc *fleetv1.WorkloadCluster) string {
 	}
 }
 
-// commitHash returns the hash of the commit of an upgrade. It is empty until the push is confirmed.
-func commitHash(cu *fleetv1.ClusterUpgrade) string {
-	if cu.Status.Commit == nil {
-		return ""
-	}
-	return cu.Status.Commit.Hash
-}
-
-// DescribeCommit returns Hash with the state and the warnings of the commit.
+// DescribeCommit returns the hash, the state and the warnings of the commit of an upgrade. It is empty until the push is confirmed.
 func DescribeCommit(cu *fleetv1.ClusterUpgrade) string {
-	text := commitHash(cu)
+	text := cmp.Or(cu.Status.Commit, &fleetv1.CommitStatus{}).Hash
 	if text == "" {
 		return ""
 	}

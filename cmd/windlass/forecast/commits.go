@@ -166,23 +166,27 @@ func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Wo
 	default:
 		found = append(found, content.Findings(d.Repository, wc)...)
 	}
-	for _, f := range found.With(findings.Refusal) {
-		predicted.Reason = policy.ReasonCommitRefused
-		predicted.Message = f.Message
-		if f.Rule == findings.RepositoryRefused {
-			predicted.Reason = policy.ReasonRepositoryRefused
-		}
-	}
 	// The table reports this obstacle, which only the edits make certain.
 	wait := findings.Wait(next.Planned{Cluster: wc, Upgrade: cu}, c.members[wc.Spec.ManagementCluster], c.committed[wc.Name], time.Time{})
-	if wait.Reason == policy.ReasonVersionRefused && predicted.Reason == "" && !predicted.Started {
-		predicted.Reason = wait.Reason
-		predicted.Message = wait.Message
-	}
-	predicted.Warnings = found.With(findings.Warning).Messages()
-	predicted.Notes = found.Where(func(f findings.Finding) bool { return f.Severity == findings.Note && f.Rule != findings.FilesNotRead }).Messages()
+	predicted.record(found, wait)
 	repo.Commits = append(repo.Commits, predicted)
 	return found, nil
+}
+
+func (c *Commit) record(found findings.List, wait policy.Waiting) {
+	for _, f := range found.With(findings.Refusal) {
+		c.Reason = policy.ReasonCommitRefused
+		c.Message = f.Message
+		if f.Rule == findings.RepositoryRefused {
+			c.Reason = policy.ReasonRepositoryRefused
+		}
+	}
+	if wait.Reason == policy.ReasonVersionRefused && c.Reason == "" && !c.Started {
+		c.Reason = wait.Reason
+		c.Message = wait.Message
+	}
+	c.Warnings = found.With(findings.Warning).Messages()
+	c.Notes = found.Where(func(f findings.Finding) bool { return f.Severity == findings.Note && f.Rule != findings.FilesNotRead }).Messages()
 }
 
 // addEdits returns the findings about the commit.

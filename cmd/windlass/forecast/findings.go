@@ -48,7 +48,7 @@ func (s *Series) addFindings(o *SeriesSummary, committed map[string]findings.Com
 		in.AssumeNext(p)
 	}
 	for _, other := range objects.Policies {
-		if other.Name != s.chosen().Name && !next.IsIntendedOverlap(s.chosen(), other) {
+		if !next.IsIntendedOverlap(s.chosen(), other) {
 			shared := slices.DeleteFunc(objects.Series(other).Selected(), func(wc *fleetv1.WorkloadCluster) bool { return selected[wc.Name] == nil })
 			in.Overlaps = append(in.Overlaps, s.overlaps(other.Name, shared)...)
 		}
@@ -129,7 +129,7 @@ func (r *Rollout) awaitObstacles() {
 
 // overlaps finds out which of two policies upgrades the clusters that both select. It simulates each without the other.
 func (s *Series) overlaps(other string, shared []*fleetv1.WorkloadCluster) (all []next.Overlap) {
-	if len(shared) == 0 {
+	if len(shared) == 0 || other == s.chosen().Name {
 		return nil
 	}
 	theirs, err := NewSeries(s.objects, other, s.objects.HubNamespace, s.in.From)

@@ -178,7 +178,7 @@ func (s *State) Qualify(namespace, name string) string {
 func (s *State) Warnings() []string {
 	all := s.ReadErrors()
 	if s.Err(model.KindHubFreeze) != nil {
-		all = append(all, freezesUnread(s.HubNamespace))
+		all = append(all, "you may not list Freezes in namespace "+s.HubNamespace+". They apply to all namespaces, and are not taken into account here.")
 	}
 	return all
 }
@@ -192,9 +192,4 @@ func (s *State) ReadErrors() (all []string) {
 	}
 	slices.Sort(all)
 	return slices.Compact(all)
-}
-
-// freezesUnread returns the warning that the Freezes of the hub's own namespace are not taken into account.
-func freezesUnread(namespace string) string {
-	return "you may not list Freezes in namespace " + namespace + ". They apply to all namespaces, and are not taken into account here."
 }

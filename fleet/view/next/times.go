@@ -74,12 +74,15 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	for _, wave := range u.unapproved {
 		u.Delays = append(u.Delays, "the approval of wave "+wave)
 	}
-	start := cmp.Or(u.Expected, u.NotBefore)
-	u.OverrulesDeferral = policy.LimitsDeferral(r.fleet.DeferralMax) && model.OwnerDefers(wc, start) && !model.Bypasses(cu, fleetv1.BypassDeferral, r.now)
-	u.Planned.Start = start
+	u.Planned.Start = cmp.Or(u.Expected, u.NotBefore)
+	u.OverrulesDeferral = r.overrulesDeferral(u.Planned)
 	u.Planned.OverrulesDeferral = u.OverrulesDeferral
 	u.Planned.PausedUntil = r.pausedUntil(u, c)
 	return u
+}
+
+func (r *rollout) overrulesDeferral(u Planned) bool {
+	return policy.LimitsDeferral(r.fleet.DeferralMax) && model.OwnerDefers(u.Cluster, u.Start) && !model.Bypasses(u.Upgrade, fleetv1.BypassDeferral, r.now)
 }
 
 // predictionOf returns the prediction for an upgrade that has not started, or the zero value if the end of a delay is unknown.
