@@ -111,6 +111,20 @@ func (o Owner) SetToolWait(wait bool) {
 	})
 }
 
+// SetChartStrategy makes the HelmRelease of the cluster take its chart from Git, with the cluster's file in valuesFiles. Only its spec changes.
+func (o Owner) SetChartStrategy(strategy string) {
+	const source = "charts"
+	if o.env.Object(o.cluster.server, sourceKind.Kind, source) == nil {
+		o.env.create(o.cluster.server, object(sourceKind, source, nil, fields{"url": RepositoryURL}))
+	}
+	o.editTool(func(u *unstructured.Unstructured) error {
+		return unstructured.SetNestedField(u.Object, fields{
+			"chart": "chart", "sourceRef": fields{"kind": sourceKind.Kind, "name": source},
+			"valuesFiles": []any{FileOf(o.cluster.name)}, "reconcileStrategy": strategy,
+		}, "spec", "chart", "spec")
+	})
+}
+
 // reportSync updates the object of the tool after it has tried to apply an artifact.
 func (o Owner) reportSync(artifact GitCommit) {
 	o.editTool(func(u *unstructured.Unstructured) error {

@@ -30,6 +30,16 @@ func TestAHelmReleaseThatWouldRollBackIsRefused(t *testing.T) {
 	f.wantDone(1)
 }
 
+func TestACommitThatFluxWouldNotPackageIsRefused(t *testing.T) {
+	f := withTool(t, virtual.HelmRelease, false)
+	f.eu().SetChartStrategy("ChartVersion")
+	f.wantAfter(time.Hour, "CommitRefused .*HelmRelease shop/eu ignores a commit to .*reconcileStrategy to Revision")
+	f.wantCommits(0)
+	f.wantUntouched()
+	f.eu().SetChartStrategy("Revision")
+	f.wantDone(1)
+}
+
 func TestNothingIsPushedWhileTheToolIsSuspended(t *testing.T) {
 	f := withTool(t, virtual.Kustomization, true)
 	f.SuspendSync(true)

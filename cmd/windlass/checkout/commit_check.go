@@ -72,6 +72,13 @@ func (c *CommitChecker) compare(own *appliedBuild, predicted findings.CommitPred
 	if err != nil {
 		return notRendered(fmt.Errorf("without the commit, %w", err))
 	}
+	var edited []string
+	for _, e := range predicted.Edits {
+		edited = append(edited, e.Path)
+	}
+	if _, cause := before.ignoring(edited); cause != "" {
+		return findings.Rendering{Refusal: cause}
+	}
 	result := findings.Rendering{}
 	after, err := c.render(own.sources, newFiles)
 	diff := compare(before, after)

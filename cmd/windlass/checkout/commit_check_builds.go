@@ -5,9 +5,11 @@ package checkout
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 )
 
 // appliedBuild is how the files of one cluster are rendered.
@@ -69,13 +71,14 @@ func (c *CommitChecker) filesOf(b *appliedBuild) []string {
 }
 
 func (c *CommitChecker) render(sources []Source, replaced map[string][]byte) (Rendering, error) {
-	var all Rendering
+	all := Rendering{charts: map[string]workload.ChartSpec{}}
 	for _, source := range sources {
 		result, err := c.checkout.Render(source, replaced)
 		if err != nil {
 			return Rendering{}, err
 		}
 		all.Objects = append(all.Objects, result.Objects...)
+		maps.Copy(all.charts, result.charts)
 		all.Files = append(all.Files, result.Files...)
 		all.Failures = append(all.Failures, result.Failures...)
 		all.Missing = append(all.Missing, result.Missing...)

@@ -217,6 +217,23 @@ func TestARenderedCommitIsJudged(t *testing.T) {
 	}
 }
 
+func TestACommitThatFluxWouldNotPackageIsRefused(t *testing.T) {
+	for strategy, want := range map[string]findings.Rendering{
+		"Revision": {Source: "HelmRelease eu"},
+		"ChartVersion": {Refusal: "HelmRelease eu ignores a commit to eu/values.yaml until the version of its chart changes; set its " +
+			"spec.chart.spec.reconcileStrategy to Revision"},
+	} {
+		all := withChart(pool("eu", "{{ .Values.version }}", "os"))
+		all["eu/values.yaml"] = "version: " + markVersion
+		all["eu/release.yaml"] = "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: eu}, spec: {chart: {spec: {chart: chart, " +
+			"sourceRef: {kind: GitRepository, name: fleet}, valuesFiles: [eu/values.yaml], reconcileStrategy: " + strategy + "}}}}"
+		c, predicted := open(t, all, "")
+		if diff := cmp.Diff(want, c.Check(predicted)); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", strategy, diff)
+		}
+	}
+}
+
 func TestTheObjectInTheManagementClusterDecides(t *testing.T) {
 	c, predicted := open(t, files{"eu/all.yaml": pool("eu", markVersion, markName) + template(markName)}, byFlux)
 	object := &unstructured.Unstructured{}

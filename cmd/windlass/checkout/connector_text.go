@@ -38,6 +38,10 @@ func (r *Connection) Text() string {
 		for _, template := range c.Kept {
 			b.WriteString(wrappedLine("  ", "Annotated "+template+", so that it is not deleted while machines use it."))
 		}
+		for _, release := range c.Repackaged {
+			b.WriteString(wrappedLine("  ", "Set "+strategyEntry+" in "+release+", because Flux would otherwise ignore commits to its marked files. "+
+				"That also applies any change since the last version of its chart."))
+		}
 		for _, value := range c.Values {
 			b.WriteString(wrappedLine("  ", neededValue(value)))
 		}

@@ -54,6 +54,8 @@ type markOutcome struct {
 	Markers, Added int
 	// Kept are the templates that get the annotation against pruning, each as its kind and name.
 	Kept []string
+	// Repackaged are the HelmReleases that get reconcileStrategy: Revision.
+	Repackaged []string
 	// Problem is why the cluster is not marked. Nothing is edited for it then.
 	Problem string
 	// Unsure are the lines that may belong to a release, and get no marker.

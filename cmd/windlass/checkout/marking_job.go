@@ -59,6 +59,9 @@ func (j *job) run() error {
 	if err := j.renameTemplates(); err != nil {
 		return err
 	}
+	if err := j.repackageCharts(); err != nil {
+		return err
+	}
 	if err := j.keepTemplates(); err != nil {
 		return err
 	}

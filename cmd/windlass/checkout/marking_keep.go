@@ -100,14 +100,8 @@ func (j *job) keepInChart(template Object) {
 
 // warnOfChartVersion is needed because Flux by default ignores the changes of a chart whose version stays.
 func (j *job) warnOfChartVersion(template Object) {
-	all := slices.Clone(j.objects)
-	for _, known := range j.clusters[j.index].Source.Known {
-		all = append(all, Object{Unstructured: known})
-	}
-	for _, o := range all {
-		if o.ID().String() == template.Source && specOf(o)["spec.chart.spec.reconcileStrategy"] != "Revision" {
-			j.outcome.warn(fmt.Sprintf("%s ignores the new annotation in %s until you raise the version in Chart.yaml", template.Source, template.File))
-		}
+	if j.baseline().charts[template.Source].Ignores([]string{template.File}) != "" && !slices.Contains(j.outcome.Repackaged, template.Source) {
+		j.outcome.warn(fmt.Sprintf("%s ignores the new annotation in %s until you raise the version in Chart.yaml", template.Source, template.File))
 	}
 }
 

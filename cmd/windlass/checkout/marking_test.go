@@ -62,7 +62,7 @@ func run(t *testing.T, scenarios map[string]scenario) {
 				t.Fatalf("files (-want +got):\n%s", diff)
 			}
 			second := mark(t, s.files, marked, s.clusters)
-			ignored := []cmp.Option{cmpopts.IgnoreFields(markOutcome{}, "Cluster", "Added", "Kept", "Warnings", "Patch"), cmpopts.IgnoreFields(markedLine{}, "Number")}
+			ignored := []cmp.Option{cmpopts.IgnoreFields(markOutcome{}, "Cluster", "Added", "Kept", "Repackaged", "Warnings", "Patch"), cmpopts.IgnoreFields(markedLine{}, "Number")}
 			if diff := cmp.Diff(marking{Clusters: first.Clusters}, second, ignored...); diff != "" {
 				t.Errorf("second run (-want +got):\n%s", diff)
 			}
@@ -248,7 +248,23 @@ metadata: {name: web, namespace: shop}
 data:
   values.yaml: |
     ` + strings.TrimRight(with(chartValues, "\n", "\n    ", "${", "$${"), " ")
+	packaged := func(chart string) tree {
+		all := files(checksum, kept, chartValues)
+		all["flux/web.yaml"] = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: web, namespace: shop}\nspec:\n  chart:\n    spec:" + chart
+		return all
+	}
+	withoutEdits := func(all tree) tree { all["values/web.yaml"] = unmarked(chartValues); return all }
+	const inFlow = "chart: chart, sourceRef: {kind: GitRepository, name: clusters}, valuesFiles: [./values/web.yaml]}\n"
+	byRelease := []clusterToMark{testCluster("web", "flux")}
 	run(t, map[string]scenario{
+		"a values file that Flux packages": {
+			packaged("«\n      " + strategyEntry + "»\n      " + with(strings.TrimSuffix(inFlow, "}\n"), "chart, ", "chart\n      ", "}, ", "}\n      ")), byRelease, marks,
+		},
+		"the same in flow style": {packaged(" {«" + strategyEntry + ", »" + inFlow), byRelease, marks},
+		"a strategy that is given": {withoutEdits(packaged(" {reconcileStrategy: ChartVersion, " + inFlow)), byRelease, []string{
+			"web: HelmRelease shop/web ignores a commit to values/web.yaml until the version of its chart changes; set its " +
+				"spec.chart.spec.reconcileStrategy to Revision, and run the command again",
+		}},
 		"renames and keeps":       {files(checksum, kept, chartValues), web, marks},
 		"has no annotations":      {bare, web, marks},
 		"a byte order mark, CRLF": {files(checksum, kept, "\ufeff"+with(chartValues, "\n", "\r\n")), web, marks},

@@ -15,6 +15,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 )
 
 const (
@@ -28,6 +30,7 @@ const (
 // Render returns the objects of a source, with the files in replaced instead of those of the checkout. The error is an *Error.
 func (c *Checkout) Render(source Source, replaced map[string][]byte) (Rendering, error) {
 	r := &rendering{view: c.view(replaced), objects: map[ObjectID]*unstructured.Unstructured{}, started: map[string]bool{}}
+	r.result.charts = map[string]workload.ChartSpec{}
 	for _, known := range source.Known {
 		r.objects[idOf(known)] = known
 	}
@@ -96,6 +99,9 @@ func (r *rendering) render(n nested) *RenderError {
 	// A bootstrapped directory has the Kustomization that applies it, which knows better how.
 	if i := slices.IndexFunc(sources, func(s Source) bool { return s.Path == n.Path && s.Tool != "" }); i >= 0 && n.Tool == "" {
 		return r.render(nested{Source: sources[i], parents: n.parents})
+	}
+	if n.chart.Chart != "" {
+		r.result.charts[n.Name] = n.chart
 	}
 	r.result.Objects = append(r.result.Objects, b.objects...)
 	r.result.Failures = append(r.result.Failures, failures...)

@@ -6,10 +6,14 @@ package checkout
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"path"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/kustomize/api/types"
+
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 )
 
 // The code in render*.go turns the files of a checkout into the objects that Flux or Argo CD would apply. A marked line can be in a
@@ -54,6 +58,8 @@ type Source struct {
 
 	// repository is the GitRepository that a source of Flux names.
 	repository ObjectID
+	// chart is that of a HelmRelease.
+	chart workload.ChartSpec
 }
 
 // Overlay is what the tool adds to a kustomization, or applies to the output of a chart.
@@ -119,6 +125,18 @@ type Rendering struct {
 	// Missing lists the inputs that only the management cluster has, such as "Secret flux-system/settings". The objects were
 	// rendered without them.
 	Missing []string
+	// charts are those of the HelmReleases, by the Name of their Source.
+	charts map[string]workload.ChartSpec
+}
+
+// ignoring returns the first HelmRelease that would not apply a commit to some files, and why. Both are empty if there is none.
+func (r Rendering) ignoring(files []string) (release, cause string) {
+	for _, name := range slices.Sorted(maps.Keys(r.charts)) {
+		if cause := r.charts[name].Ignores(files); cause != "" {
+			return name, name + " " + cause
+		}
+	}
+	return "", ""
 }
 
 // Object is a rendered object with its origin.

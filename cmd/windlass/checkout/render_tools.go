@@ -14,6 +14,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/kustomize/api/types"
+
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 )
 
 // SourcesOf returns the sources of a Flux Kustomization, a HelmRelease or an Argo CD Application, and none for another kind.
@@ -52,7 +54,7 @@ func decodeSpec[T any](o *unstructured.Unstructured) (spec T, err error) {
 	return spec, nil
 }
 
-func gitRepository(ref Reference, namespace string) (ObjectID, error) {
+func gitRepository(ref workload.ToolRef, namespace string) (ObjectID, error) {
 	if ref.Kind != "GitRepository" {
 		return ObjectID{}, unsupported("its files do not come from a GitRepository")
 	}
@@ -71,7 +73,7 @@ func ofKustomization(o *unstructured.Unstructured) ([]Source, error) {
 		Overlay
 		Path, TargetNamespace string
 		Prune                 bool
-		SourceRef             Reference
+		SourceRef             workload.ToolRef
 		PostBuild             *PostBuild
 	}](o)
 	if err != nil {
@@ -92,9 +94,7 @@ func ofHelmRelease(o *unstructured.Unstructured) ([]Source, error) {
 		ReleaseName, TargetNamespace string
 		Chart                        struct {
 			Spec struct {
-				Chart                    string
-				SourceRef                Reference
-				ValuesFiles              []string
+				workload.ChartSpec
 				IgnoreMissingValuesFiles bool
 			}
 		}
@@ -112,6 +112,7 @@ func ofHelmRelease(o *unstructured.Unstructured) ([]Source, error) {
 		ValuesFiles: chart.ValuesFiles, SkipMissingFiles: chart.IgnoreMissingValuesFiles,
 		From: inNamespace(spec.ValuesFrom, o.GetNamespace()), Values: string(spec.Values),
 	}
+	source.chart = chart.ChartSpec
 	for _, renderer := range spec.PostRenderers {
 		source.Overlay.Patches = append(source.Overlay.Patches, renderer.Kustomize.Patches...)
 		source.Overlay.Images = append(source.Overlay.Images, renderer.Kustomize.Images...)

@@ -28,6 +28,8 @@ type CommitPrediction struct {
 type Rendering struct {
 	// Source is what was rendered, such as a Kustomization or a directory. It is empty if no rendered object shows the commit.
 	Source string
+	// Refusal names a setting with which the GitOps tool would not apply the commit.
+	Refusal string
 	// Warnings describe harm. Notes describe what is uncertain or was not checked.
 	Warnings, Notes []string
 }

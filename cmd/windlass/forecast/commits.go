@@ -211,7 +211,8 @@ func (c committer) addEdits(predicted *Commit, files findings.RepositoryContent,
 			Cluster: wc, Path: d.Path, Earlier: current.committed, Edits: edits, Others: c.branches[branchOf(d.Repository)],
 		})
 		predicted.Rendered = r.Source
-		found = slices.Concat(found, findings.Of(findings.HarmfulCommit, wc.Path(), r.Warnings...), findings.Of(findings.UncertainCommit, wc.Path(), r.Notes...))
+		found = slices.Concat(found, findings.Of(findings.ToolRefused, wc.Path(), r.Refusal),
+			findings.Of(findings.HarmfulCommit, wc.Path(), r.Warnings...), findings.Of(findings.UncertainCommit, wc.Path(), r.Notes...))
 	}
 	for _, e := range edits {
 		predicted.Edits = append(predicted.Edits, Edit{File: e.Path, Line: e.Line, From: e.Value, To: e.To})

@@ -98,9 +98,14 @@ type object struct {
 
 	// values are the ConfigMaps of a HelmRelease that have markers, or were not read.
 	values []valuesSource
+	// keepsOwnChart is the result of Tool.keepsOwnChart.
+	keepsOwnChart bool
 }
 
 type helmReleaseSpec struct {
+	Chart struct {
+		Spec ChartSpec `json:"spec"`
+	} `json:"chart"`
 	ValuesFrom   []ToolRef `json:"valuesFrom"`
 	WaitStrategy named     `json:"waitStrategy"`
 	Upgrade      struct {

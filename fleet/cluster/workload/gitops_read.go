@@ -83,6 +83,9 @@ func (t *Tool) follow(ctx context.Context, get Getter, ref ToolRef) error {
 		if err == nil {
 			o.values, err = readValues(ctx, get, o)
 		}
+		if err == nil {
+			o.keepsOwnChart, err = t.keepsOwnChart(ctx, get, o)
+		}
 		if err != nil {
 			return fmt.Errorf("reading %s: %w", ref, err)
 		}

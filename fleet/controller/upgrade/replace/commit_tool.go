@@ -4,6 +4,7 @@
 package replace
 
 import (
+	"cmp"
 	"context"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -65,9 +66,13 @@ func toolProblem(u method.Upgrade, tool workload.Tool) policy.Waiting {
 	if len(revertedVersions(u.Repository.Markers, u.Object, commit.DeclaredVersions(declaredStatus(u)))) > 0 {
 		blocker = tool.Suspension() // It may fail on the revert that this commit overwrites.
 	}
-	switch {
-	case tool.Refusal() != "":
-		return policy.Waiting{Reason: policy.ReasonCommitRefused, Message: tool.Refusal()}
+	var files []string
+	for _, m := range u.Repository.Markers {
+		files = append(files, m.Path)
+	}
+	switch refusal := cmp.Or(tool.Refusal(), tool.Ignores(files)); {
+	case refusal != "":
+		return policy.Waiting{Reason: policy.ReasonCommitRefused, Message: refusal}
 	case blocker != "":
 		return policy.Waiting{Reason: policy.ReasonSyncBlocked, Message: blocker + "; nothing is pushed until it applies commits again"}
 	}
