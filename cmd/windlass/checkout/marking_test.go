@@ -360,3 +360,22 @@ func TestUnsureLines(t *testing.T) {
 		}},
 	})
 }
+
+func TestAnotherWriterOfAMarkedLineIsNamed(t *testing.T) {
+	web := []clusterToMark{testCluster("web", "chart", fromChart)}
+	const version, warning = "kubernetesVersion: 1.34.3", ", past canaries and maintenance windows; remove its comment"
+	files := func(above, behind string) tree {
+		return tree{
+			"chart/Chart.yaml": chartManifest, "values/web.yaml": with(chartValues, version, above+version+behind),
+			"chart/templates/all.yaml": chartTemplate("web-{{ .Values.image }}", "\n  annotations: {"+helmEntry+"}"),
+		}
+	}
+	const marks = "web: 2 markers in values/web.yaml [{image ami-0a4}]"
+	run(t, map[string]scenario{
+		"Renovate": {files("# renovate: depName=kubernetes\n", ""), web, []string{marks, "Renovate also updates values/web.yaml:2" + warning}},
+		"Flux": {
+			files("", ` # {"$imagepolicy": "flux-system:kubernetes:tag"}`), web, []string{marks, "Flux's image automation also updates values/web.yaml:1" + warning},
+		},
+		"Renovate on another line": {files("cni: v1 # renovate: depName=cni\n", ""), web, []string{marks}},
+	})
+}

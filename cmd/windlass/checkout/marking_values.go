@@ -171,6 +171,9 @@ func markerComment(template string, escape bool) string {
 }
 
 func (j *job) record(l line, e effect) {
+	if other := otherWriter(l, j.linesOf(l.path)); other != "" {
+		j.outcome.warn(fmt.Sprintf("%s also updates %s:%d, past canaries and maintenance windows; remove its comment", other, l.path, l.number))
+	}
 	j.marked[l] = true
 	j.markedFiles = append(j.markedFiles, l.path)
 	for _, c := range e.changes {
@@ -206,4 +209,18 @@ func (j *job) unsureLines() (all []markedLine) {
 	}
 	slices.SortFunc(all, func(a, b markedLine) int { return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Number, b.Number)) })
 	return all
+}
+
+var renovateComment = regexp.MustCompile(`#\s*renovate:`)
+
+// otherWriter names the tool whose comment is on a line, or for Renovate on the one above. It is empty if there is none.
+func otherWriter(l line, all []line) string {
+	above := all[max(l.number-2, 0)]
+	switch {
+	case strings.Contains(l.text, `"$imagepolicy"`):
+		return "Flux's image automation"
+	case renovateComment.MatchString(l.text), above.isBlank() && renovateComment.MatchString(above.text):
+		return "Renovate"
+	}
+	return ""
 }
