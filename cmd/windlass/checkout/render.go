@@ -215,9 +215,12 @@ func (v *view) fill(b *build, in inputs) (err error) {
 			err = unsupported("its files crash the renderer: %v", cause)
 		}
 	}()
+	for _, name := range []string{".argocd-source.yaml", ".argocd-source-" + in.application + ".yaml"} {
+		if name = path.Join(in.Path, name); in.Tool == ArgoCD && v.isFile(name) {
+			return unsupported("%s overrides its settings; move them to the Application", name)
+		}
+	}
 	switch {
-	case in.Tool == ArgoCD && v.isFile(path.Join(in.Path, ".argocd-source.yaml")):
-		return unsupported(".argocd-source.yaml overrides its settings")
 	case in.Helm != nil, in.Tool != Flux && v.isChart(in.Path):
 		err = v.chart(b, in)
 	case v.isFile(in.Path):
@@ -225,7 +228,7 @@ func (v *view) fill(b *build, in inputs) (err error) {
 	case v.kustomizationIn(in.Path) != "":
 		b.objects, err = v.kustomize(in.Source, nil)
 	case in.Tool == Flux:
-		b.objects, err = v.fluxDirectory(in.Source)
+		b.objects, err = v.fluxDirectory(in.Source, in.Ignore)
 	case in.Tool == ArgoCD:
 		b.objects, err = v.argoDirectory(in.Source)
 	default:

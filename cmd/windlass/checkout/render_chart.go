@@ -26,6 +26,8 @@ import (
 	"helm.sh/helm/v4/pkg/ignore"
 	"helm.sh/helm/v4/pkg/strvals"
 	"sigs.k8s.io/kustomize/api/types"
+
+	"github.com/windlass-dev/windlass/engine/capi"
 )
 
 // chart renders the chart at a source's path, as for a first installation.
@@ -74,7 +76,7 @@ func (b *build) template(c *chart.Chart, values map[string]any, release common.R
 		return nil, err
 	}
 	// The values are not validated, because a schema can refer to URLs and to files outside the checkout.
-	all, err := util.ToRenderValuesWithSchemaValidation(c, values, release, common.DefaultCapabilities, true)
+	all, err := util.ToRenderValuesWithSchemaValidation(c, values, release, capabilities(), true)
 	if err != nil {
 		return nil, err
 	}
@@ -92,6 +94,21 @@ func (b *build) template(c *chart.Chart, values map[string]any, release common.R
 		},
 	}
 	return engine.Engine{CustomTemplateFuncs: functions}.RenderWithContext(context.Background(), c, all) // Only lookup would use it.
+}
+
+// capabilities are those of a management cluster. A chart may render nothing, or fail, without Cluster API.
+func capabilities() *common.Capabilities {
+	all := common.DefaultCapabilities.Copy()
+	all.APIVersions = slices.Clone(all.APIVersions)
+	for _, version := range []string{capi.Group + "/v1beta1", capi.Group + "/v1beta2"} {
+		for _, group := range []string{"", "controlplane.", "bootstrap.", "infrastructure.", "addons."} {
+			all.APIVersions = append(all.APIVersions, group+version)
+		}
+		for _, kind := range []string{clusterKind, "ClusterClass", "MachineDeployment", "MachineHealthCheck"} {
+			all.APIVersions = append(all.APIVersions, version+"/"+kind)
+		}
+	}
+	return all
 }
 
 // loadChart reads a chart with those of its dependencies that are in the checkout.

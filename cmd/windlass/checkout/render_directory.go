@@ -108,12 +108,12 @@ func isYAML(name string) bool { return path.Ext(name) == ".yaml" || path.Ext(nam
 
 // fluxDirectory builds the kustomization that Flux generates for a directory without one: all YAML files below it, and each
 // directory with a kustomization as a whole.
-func (v *view) fluxDirectory(s Source) ([]Object, error) {
+func (v *view) fluxDirectory(s Source, rules string) ([]Object, error) {
 	resources := []string{}
 	plain := s.Namespace == "" && s.Overlay.empty()
 	v.walk(s.Path, func(name string, isDir bool) bool {
 		switch {
-		case v.ignored(name, isDir):
+		case v.ignored(name, isDir, rules):
 		case isDir && v.kustomizationIn(name) == "":
 			return true
 		case isDir || isYAML(name):
@@ -137,21 +137,26 @@ func (v *view) fluxDirectory(s Source) ([]Object, error) {
 	return objects, err
 }
 
-// ignored reports whether Flux omits a path by default, or because of a .sourceignore above it.
-func (v *view) ignored(name string, isDir bool) bool {
+// ignored reports whether Flux omits a path by default, or because of a .sourceignore above it. rules are spec.ignore of the
+// GitRepository, which replaces that default.
+func (v *view) ignored(name string, isDir bool, rules string) bool {
 	var patterns []gitignore.Pattern
-	for pattern := range strings.FieldsSeq(fluxIgnores) {
-		patterns = append(patterns, gitignore.ParsePattern(pattern, nil))
+	add := func(lines string, dir []string) {
+		for line := range strings.Lines(lines) {
+			if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
+				patterns = append(patterns, gitignore.ParsePattern(line, dir))
+			}
+		}
+	}
+	if rules == "" {
+		add(strings.ReplaceAll(fluxIgnores, " ", "\n"), nil)
 	}
 	parts := strings.Split(name, "/")
 	for depth := range parts {
 		data, _ := v.read(path.Join(path.Join(parts[:depth]...), ".sourceignore")) // most directories have none
-		for line := range strings.Lines(string(data)) {
-			if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
-				patterns = append(patterns, gitignore.ParsePattern(line, parts[:depth]))
-			}
-		}
+		add(string(data), parts[:depth])
 	}
+	add(rules, nil)
 	return gitignore.NewMatcher(patterns).Match(parts, isDir)
 }
 
@@ -187,7 +192,7 @@ func (v *view) anyDirectory(dir string) (objects []Object, below []Source, err e
 	var files []string
 	v.walk(dir, func(name string, isDir bool) bool {
 		switch {
-		case v.ignored(name, isDir):
+		case v.ignored(name, isDir, ""):
 		case isDir && v.isBuilt(name):
 			below = append(below, Source{Name: name, Path: name})
 		case isDir:

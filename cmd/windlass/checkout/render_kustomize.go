@@ -61,6 +61,9 @@ func (v *view) kustomize(s Source, resources []string) ([]Object, error) {
 	if s.Tool == Flux {
 		top.Namespace = cmp.Or(s.Namespace, top.Namespace)
 	}
+	s.Overlay.Components = slices.DeleteFunc(slices.Clone(s.Overlay.Components), func(dir string) bool {
+		return s.Overlay.IgnoreMissingComponents && !remoteBase.MatchString(dir) && v.kustomizationIn(path.Join(s.Path, dir)) == ""
+	})
 	return v.run(name, s.Overlay.addTo(top), map[string][]byte{})
 }
 

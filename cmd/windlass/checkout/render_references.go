@@ -20,6 +20,8 @@ type inputs struct {
 	Documents []string
 	Targeted  []Parameter
 	Missing   []string
+	// Ignore is spec.ignore of its GitRepository.
+	Ignore string
 }
 
 func (s Source) references() []Reference {
@@ -38,6 +40,9 @@ func (r *rendering) hasInputs(s Source) bool {
 
 func (r *rendering) inputsOf(s Source) inputs {
 	in := inputs{Source: s, Variables: map[string]string{}}
+	if repository := r.objects[s.repository]; repository != nil {
+		in.Ignore = text(repository, "spec", "ignore")
+	}
 	for _, ref := range s.references() {
 		data, readable := dataOf(r.objects[ref.id()])
 		value := data[cmp.Or(ref.ValuesKey, "values.yaml")]

@@ -58,6 +58,8 @@ type Source struct {
 
 	// repository is the GitRepository that a source of Flux names.
 	repository ObjectID
+	// application is the name of an Application.
+	application string
 	// chart is that of a HelmRelease.
 	chart workload.ChartSpec
 }
@@ -70,6 +72,8 @@ type Overlay struct {
 	Patches    []types.Patch `json:"patches,omitempty"`
 	Components []string      `json:"components,omitempty"`
 	Images     []types.Image `json:"images,omitempty"`
+
+	IgnoreMissingComponents bool `json:"ignoreMissingComponents,omitempty"`
 }
 
 func (o Overlay) empty() bool {

@@ -168,11 +168,10 @@ func (c *Checkout) ofApplication(o *unstructured.Unstructured) ([]Source, error)
 		case entry.Ref != "" && entry.Path == "":
 			continue // it only provides values files
 		}
-		source, err := entry.source(o.GetName())
+		source, err := entry.source(o.GetName(), spec.Destination.Namespace)
 		if err != nil {
 			return nil, err
 		}
-		source.Namespace = spec.Destination.Namespace
 		source.Prune = spec.SyncPolicy.Automated.Prune
 		if source.Helm == nil && c.view(nil).isChart(source.Path) {
 			source.Helm = &Helm{Release: o.GetName()}
@@ -185,9 +184,9 @@ func (c *Checkout) ofApplication(o *unstructured.Unstructured) ([]Source, error)
 // imageOverride is an image as for "kustomize edit set image": [old=]name[:tag][@digest].
 var imageOverride = regexp.MustCompile(`^(?:([^=]+)=)?(.*?)(?::([^:/@]+))?(?:@(.+))?$`)
 
-func (a applicationSource) source(application string) (Source, error) {
+func (a applicationSource) source(application, namespace string) (Source, error) {
 	source := Source{
-		Tool: ArgoCD, Path: clean(a.Path), Overlay: a.Kustomize.Overlay,
+		Tool: ArgoCD, Path: clean(a.Path), Namespace: namespace, Overlay: a.Kustomize.Overlay, application: application,
 		Recurse: a.Directory.Recurse, Include: a.Directory.Include, Exclude: a.Directory.Exclude,
 	}
 	for _, image := range a.Kustomize.Images {
@@ -206,8 +205,12 @@ func (a applicationSource) source(application string) (Source, error) {
 		Release: cmp.Or(a.Helm.ReleaseName, application), SkipMissingFiles: a.Helm.IgnoreMissingValueFiles,
 		Values: cmp.Or(string(a.Helm.ValuesObject), a.Helm.Values), Parameters: a.Helm.Parameters,
 	}
+	variables := strings.NewReplacer("$ARGOCD_APP_NAMESPACE", namespace, "${ARGOCD_APP_NAMESPACE}", namespace,
+		"$ARGOCD_APP_NAME", application, "${ARGOCD_APP_NAME}", application)
 	for _, file := range a.Helm.ValueFiles {
-		switch {
+		switch file = variables.Replace(file); {
+		case strings.Contains(file, "ARGOCD_"), strings.ContainsAny(file, "*?[{"):
+			return Source{}, unsupported("its valueFiles has the pattern or variable %s; list the files by name", file)
 		case strings.Contains(file, "://"):
 			return Source{}, unsupported("it downloads a values file")
 		case strings.HasPrefix(file, "$"), path.IsAbs(file):

@@ -34,6 +34,11 @@ func TestEachToolReadsItsFiles(t *testing.T) {
 		"a .sourceignore": {
 			kustomization(""), files{"app/a.yaml": pool("a", "v1"), "app/b.yaml": pool("b", "v1"), ".sourceignore": "b.yaml"}, []string{"Pool a v1 from app/a.yaml"},
 		},
+		"spec.ignore of the GitRepository": {
+			kustomization("") + "---\n{apiVersion: source.toolkit.fluxcd.io/v1, kind: GitRepository, metadata: {name: git, namespace: flux}, spec: {ignore: values.yaml}}\n",
+			files{"app/a.yaml": pool("a", "v1"), "app/values.yaml": "v: v1"},
+			[]string{"Pool a v1 from app/a.yaml"},
+		},
 		"an annotation for Flux": {
 			kustomization("prune: true"), files{"app/a.yaml": kept("kustomize.toolkit.fluxcd.io/prune: disabled")}, []string{"Pool a v1 from app/a.yaml"},
 		},
@@ -73,6 +78,30 @@ func TestEachToolReadsItsFiles(t *testing.T) {
 			application("path: app, kustomize: {namePrefix: eu-}"),
 			files{"app/a.yaml": pool("a", "v1"), "app/kustomization.yaml": "resources: [a.yaml]"},
 			[]string{"Pool eu-a v1 from app/a.yaml"},
+		},
+		"a missing component that Flux ignores": {
+			kustomization("components: [../extra], ignoreMissingComponents: true"),
+			files{"app/a.yaml": pool("a", "v1"), "app/kustomization.yaml": "resources: [a.yaml]"},
+			[]string{"Pool a v1 from app/a.yaml"},
+		},
+		"a chart that asks for Cluster API": {
+			release("values: {v: v2}"),
+			files{"chart/templates/a.yaml": `{{ if .Capabilities.APIVersions.Has "cluster.x-k8s.io/v1beta2" }}` + "\n" + pool("a", "v1") + "\n{{ end }}"},
+			[]string{"Pool flux/a v1 from chart/templates/a.yaml, pruned"},
+		},
+		"the name of the Application in a values file": {
+			application("path: chart, helm: {valueFiles: [$ARGOCD_APP_NAME.yaml]}"), files{"chart/web.yaml": "v: v2"}, []string{"Pool web v2 from chart/templates/a.yaml"},
+		},
+		"a pattern of values files": {
+			application("path: chart, helm: {valueFiles: ['sites/*.yaml'], ignoreMissingValueFiles: true}"), files{"chart/sites/a.yaml": "v: v2"},
+			[]string{"could not render Application web, because its valueFiles has the pattern or variable sites/*.yaml; list the files by name"},
+		},
+		"a file that overrides one Application": {
+			application("path: chart"), files{"chart/.argocd-source-web.yaml": "helm: {parameters: [{name: v, value: v3}]}"},
+			[]string{"could not render Application web, because chart/.argocd-source-web.yaml overrides its settings; move them to the Application"},
+		},
+		"a file that overrides another Application": {
+			application("path: chart, helm: {values: 'v: v2'}"), files{"chart/.argocd-source-api.yaml": "{}"}, []string{"Pool web v2 from chart/templates/a.yaml"},
 		},
 		"a parameter of Argo CD": {
 			application("path: chart, helm: {values: 'v: v2', parameters: [{name: v, value: v3}]}"), nil, []string{"Pool web v3 from chart/templates/a.yaml"},
