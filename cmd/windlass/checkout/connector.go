@@ -84,7 +84,7 @@ func (r ConnectRequest) Draft(ctx context.Context) (*Connection, error) {
 			result.files = marked.Files
 			result.connected = connected
 			result.omitted = append(result.omitted, slices.DeleteFunc(marked.Clusters, func(o markOutcome) bool { return !hasProblem(o) })...)
-			break
+			return result, r.checkTools(ctx, repositories, connected)
 		}
 		result.omitted = append(result.omitted, refused...)
 		found = slices.DeleteFunc(found, func(l located) bool {

@@ -211,3 +211,16 @@ func TestAPasswordLosesOnlyItsLineEnding(t *testing.T) {
 		}
 	}
 }
+
+func TestTheChecksOfTheHubApplyToTheObjectsOfTheTool(t *testing.T) {
+	for name, tc := range map[string]struct{ objects, file, want string }{
+		"a correct Kustomization": {byFlux, "shop/web/all.yaml", ""},
+		"a wait":                  {strings.Replace(byFlux, "path:", "wait: true, path:", 1), "shop/web/all.yaml", "Warning: Kustomization flux-system/web has wait: true"},
+		"no automated sync":       {appliedByArgoCD, "teams/front/all.yaml", "has no spec.syncPolicy.automated"},
+	} {
+		got := strings.Join(strings.Fields(draft(t, request(t, tc.objects, map[string]string{tc.file: manifest})).Text()), " ")
+		if !strings.Contains(got, tc.want) || strings.Contains(got, "Warning") != (tc.want != "") {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}

@@ -41,19 +41,14 @@ func (get Getter) object(ctx context.Context, ref ToolRef) (u *unstructured.Unst
 // ReadTool follows the way of a commit backward, from a Cluster to the branch of a ClusterRepository. It ends early at an object that is
 // missing, or that the hub may not read.
 func ReadTool(ctx context.Context, get Getter, cluster capi.Cluster, hub client.Reader, repository client.ObjectKey) (Tool, error) {
-	start := ToolRefOf(cluster.Labels, cluster.Annotations)
-	if !start.isReadable() {
+	if !ToolRefOf(cluster.Labels, cluster.Annotations).isReadable() {
 		return Tool{}, nil
 	}
 	repo := &fleetv1.ClusterRepository{}
 	if err := hub.Get(ctx, repository, repo); client.IgnoreNotFound(err) != nil {
 		return Tool{}, err
 	}
-	t := Tool{repository: repo.Spec}
-	err := t.follow(ctx, get, start)
-	if err == nil {
-		t.clientSide, err = t.readClientSide(ctx, get, cluster)
-	}
+	t, err := PreviewTool(ctx, get, cluster, repo.Spec)
 	if err == nil && slices.ContainsFunc(t.chain, object.verifiesCommits) {
 		t.unsigned, err = lacksSigningKey(ctx, hub, repo)
 	}
@@ -61,6 +56,16 @@ func ReadTool(ctx context.Context, get Getter, cluster capi.Cluster, hub client.
 		return Tool{}, err
 	}
 	return t, nil
+}
+
+// PreviewTool is ReadTool for a ClusterRepository that no hub has yet, and so no Secret.
+func PreviewTool(ctx context.Context, get Getter, cluster capi.Cluster, repository fleetv1.ClusterRepositorySpec) (Tool, error) {
+	t := Tool{repository: repository}
+	err := t.follow(ctx, get, ToolRefOf(cluster.Labels, cluster.Annotations))
+	if err == nil {
+		t.clientSide, err = t.readClientSide(ctx, get, cluster)
+	}
+	return t, err
 }
 
 // follow adds the objects from ref to the first source. If that is not the branch, the marked values may be in the manifest of its
