@@ -8,8 +8,11 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
+
+	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -109,8 +112,10 @@ func (j *job) findTargets() error {
 
 func (j *job) addVersion(group fleetv1.OwnerStatus) error {
 	o, found := j.find(group.Kind, j.wc.Spec.Cluster.Namespace, group.Name)
-	if !found && len(j.baseline().Failures) > 0 {
-		return fmt.Errorf("%s %s is not among the rendered objects: %w", group.Kind, group.Name, j.baseline().Failures[0])
+	if failures := j.baseline().Failures; !found && len(failures) > 0 {
+		tool := ptr.Deref(j.wc.Status.GitOps, fleetv1.GitOpsStatus{}).Object
+		own := failures[max(0, slices.IndexFunc(failures, func(f *RenderError) bool { return f.Source == tool }))]
+		return fmt.Errorf("%s %s is not among the rendered objects: %w. Fix that, or add its markers by hand (%s)", group.Kind, group.Name, own, referencePage)
 	}
 	if !found {
 		source := j.clusters[j.index].Source
@@ -129,7 +134,7 @@ func (j *job) addVersion(group fleetv1.OwnerStatus) error {
 
 // addImages uses the values of a drafted policy, because the hub refuses a marker whose value the policy lacks.
 func (j *job) addImages() error {
-	names := findings.ValueNames(j.wc)
+	names, drafted := findings.ValueNames(j.wc), findings.ImageTargetFor([]*fleetv1.WorkloadCluster{j.wc})
 	for _, o := range j.objects {
 		if !j.owns(o.ID()) {
 			continue
@@ -138,6 +143,7 @@ func (j *job) addImages() error {
 		for _, path := range slices.Sorted(maps.Keys(spec)) {
 			holdsImages := j.isMachineTemplate(o.ID()) || variablePath.MatchString(path)
 			if name := names[spec[path]]; name != "" && holdsImages && j.mayBeImage(o.ID(), path) {
+				name = cmp.Or(drafted.OfVariable[variableAt(spec, path)], name) // Two variables may have the same image only for now.
 				j.targets = append(j.targets, target{field{o.ID(), path}, o, spec[path], name})
 			}
 		}
@@ -148,6 +154,22 @@ func (j *job) addImages() error {
 		}
 	}
 	return nil
+}
+
+// variableParts captures the entry of a variable, the node group that overrides it, and the keys inside its value.
+var variableParts = regexp.MustCompile(`^(spec\.topology\.(?:variables|(.+)\.variables\.overrides)\[\d+\])\.value\.?(.*)$`)
+
+// variableAt returns the variable of a topology or of one of its node groups at a path of a Cluster. It is zero for any other path.
+func variableAt(spec map[string]string, path string) fleetv1.VariableRef {
+	parts := variableParts.FindStringSubmatch(path)
+	if parts == nil {
+		return fleetv1.VariableRef{}
+	}
+	pool := spec["spec.topology."+parts[2]+".name"]
+	if parts[2] == "controlPlane" {
+		pool = fleetv1.ControlPlanePool
+	}
+	return fleetv1.VariableRef{Name: spec[parts[1]+".name"], Pool: pool, Path: parts[3]}
 }
 
 func (g graph) isMachineTemplate(id ObjectID) bool {

@@ -135,14 +135,12 @@ func (p jsonPatch) item(value string) []string {
 	}
 	item := []string{fmt.Sprintf("- target: {kind: %s, name: %s}", p.id.Kind, selector), "  patch: |-"}
 	// A variable is addressed by its position, so the build must fail if the base reorders them.
-	if found := variableAt.FindStringSubmatch(p.path); found != nil {
+	if found := variableParts.FindStringSubmatch(p.path); found != nil {
 		name := found[1] + ".name"
 		item = append(item, "    - op: test", "      path: "+pointer(name), "      value: "+specOf(p.object)[name])
 	}
 	return append(item, "    - op: replace", "      path: "+pointer(p.path), "      value: "+value)
 }
-
-var variableAt = regexp.MustCompile(`^(.*\.(?:variables|overrides)\[\d+\])\.value`)
 
 func pointer(path string) string {
 	return "/" + strings.NewReplacer(".", "/", "[", "/", "]", "").Replace(path)

@@ -379,3 +379,33 @@ func TestAnotherWriterOfAMarkedLineIsNamed(t *testing.T) {
 		"Renovate on another line": {files("cni: v1 # renovate: depName=cni\n", ""), web, []string{marks}},
 	})
 }
+
+func TestVariablesWithTheSameImageGetTheNamesOfTheDraft(t *testing.T) {
+	const pool = "    workers:\n      machineDeployments:\n      - name: md\n        variables:\n          overrides:\n          - name: workerImage\n" +
+		"            value: ami-0a4« # windlass: ${values.image2}»\n"
+	overrides := func(c *clusterToMark) {
+		s := &c.Inventory.Status
+		s.Variables = append(s.Variables, fleetv1.ClusterVariable{Name: "workerImage", Pool: "md", Value: "ami-0a4"})
+	}
+	run(t, map[string]scenario{"an override": {
+		tree{"web/all.yaml": topology + pool},
+		[]clusterToMark{testCluster("web", "web", withClass, overrides)},
+		[]string{"web: 3 markers in web [{image ami-0a4} {image2 ami-0a4}]"},
+	}})
+}
+
+func TestAClusterThatIsNotRenderedGetsItsOwnCause(t *testing.T) {
+	release := func(name string) string {
+		return "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: " + name + ", namespace: shop}, " +
+			"spec: {chart: {spec: {chart: " + name + ", sourceRef: {kind: GitRepository, name: git}}}}}"
+	}
+	byRelease := func(c *clusterToMark) {
+		c.Inventory.Status.GitOps = &fleetv1.GitOpsStatus{Object: "HelmRelease shop/web"}
+	}
+	run(t, map[string]scenario{"two missing charts": {
+		tree{"flux/api.yaml": release("api"), "flux/web.yaml": release("web")},
+		[]clusterToMark{testCluster("web", "flux", withClass, byRelease)},
+		[]string{"web: Cluster web is not among the rendered objects: could not render HelmRelease shop/web, because web is not in the checkout. " +
+			"Fix that, or add its markers by hand (docs/reference/markers.md)"},
+	}})
+}

@@ -105,16 +105,16 @@ func (j *job) isPartOfImage(o occurrence) bool {
 // examine marks a line if it sets a target like t and nothing else. Otherwise it notes why not, unless the line does not concern the cluster.
 func (j *job) examine(o occurrence, t target) {
 	e := j.probe(o.replace(successor(o.word)))
-	setsTarget := slices.ContainsFunc(j.targets, func(other target) bool { return other.word() == t.word() && e.has(other.field) })
+	set := slices.IndexFunc(j.targets, func(other target) bool { return other.word() == t.word() && e.has(other.field) })
 	concerns := slices.ContainsFunc(e.changes, func(c change) bool { return j.owns(c.object.ID()) })
 	var why string
 	switch {
 	case e.err != nil && j.isNear(o.line):
 		why = fmt.Sprintf("the build fails when %s changes here: %v", o.word, e.err)
-	case setsTarget:
+	case set >= 0:
 		if why = j.objection(o, e); why == "" {
-			j.mark(o.line, t.template(o.value()), e)
-			j.noteValue(t)
+			j.mark(o.line, j.targets[set].template(o.value()), e)
+			j.noteValue(j.targets[set])
 		}
 	case len(e.changes) == 0:
 	case concerns, e.other == "" && j.isNear(o.line):

@@ -47,6 +47,8 @@ type ImageTarget struct {
 	Variables, Images []string
 	// Values lists what each release has to provide.
 	Values []ImageValue
+	// OfVariable has the name of the value of each variable that takes one.
+	OfVariable map[fleetv1.VariableRef]string
 }
 
 // ImageValue is the name of a value in a catalog, with the different images that it replaces.

@@ -108,14 +108,15 @@ func (n *ImageTarget) addVariables(clusters []*fleetv1.WorkloadCluster) {
 		return cmp.Or(cmp.Compare(companions[a], companions[b]), cmp.Compare(a.Label(), b.Label()))
 	})
 	refs = slices.Compact(refs)
+	n.OfVariable = map[fleetv1.VariableRef]string{}
 	for _, ref := range refs[:min(len(refs), maxEntries)] {
 		value := versionPlaceholder(ref, current[ref])
-		switch {
-		case value != "":
-		case companions[ref] != "":
-			value = n.addValue(companions[ref], nil)
-		default:
-			value = n.addValue(defaultValue, current[ref])
+		if value == "" {
+			if companions[ref] != "" {
+				current[ref] = nil // A checksum is not an image.
+			}
+			value = n.addValue(cmp.Or(companions[ref], defaultValue), current[ref])
+			n.OfVariable[ref] = n.Values[len(n.Values)-1].Name
 		}
 		n.Variables = append(n.Variables, entry([][2]string{{"name", ref.Name}, {"path", ref.Path}, {"pool", ref.Pool}, {"value", value}}))
 	}
