@@ -18,6 +18,9 @@ import (
 // checkTools gives the clusters what the hub is going to find in the objects of their tools, once it has the repositories.
 func (r ConnectRequest) checkTools(ctx context.Context, repositories []*fleetv1.ClusterRepository, connected []markOutcome) error {
 	for i, c := range connected {
+		if c.Cluster.Status.GitOps.Read { // Only the hub knows whether its Secret has a signing key.
+			continue
+		}
 		repo := cmp.Or(model.RepositoryOf(repositories, c.Cluster), model.RepositoryOf(r.Repositories, c.Cluster))
 		for _, reader := range r.Readers(c.Cluster.Spec.ManagementCluster) {
 			if _, err := reader.Chain(ctx, c.Cluster); err != nil { // It is that of another management cluster.
