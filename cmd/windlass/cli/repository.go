@@ -21,8 +21,8 @@ import (
 // repositoryOptions holds the options of repository new.
 type repositoryOptions struct {
 	*options
-	checkout, kubeconfig  string
-	contexts, credentials []string
+	checkout, kubeconfig         string
+	contexts, credentials, paths []string
 	// readers has an entry for each context that was tried. It is nil if the kubeconfig lacks that.
 	readers map[string]*checkout.ApplierReader
 }
@@ -37,12 +37,14 @@ func (r *repositoryOptions) command() *cobra.Command {
 			"Standard error has the marked lines, those of which it is unsure, the clusters that it omits, and the next steps.\n" +
 			"It reads the objects of the tools with your kubeconfig. With --secret-from-file it creates the Secret on the hub.",
 		Example: "  windlass repository new --checkout . > repository.yaml\n" +
+			"  windlass repository new --checkout . -f fleet.yaml --member-context mgmt-eu > repository.yaml\n" +
 			"  windlass repository new --checkout . --secret-from-file identity=deploy-key,known_hosts=known_hosts > repository.yaml",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error { return r.run(c) },
 	}
 	flags := generate.Flags()
 	flags.StringVar(&r.checkout, "checkout", "", "Root of a local clone of the repository")
+	flags.StringSliceVarP(&r.paths, "filename", "f", nil, "File or directory with an inventory to read instead of the hub, or - for standard input; can be repeated")
 	flags.StringArrayVar(&r.contexts, "member-context", nil,
 		"Context of your kubeconfig for a management cluster; can be repeated. Default: the one with its name, or else the current one")
 	flags.StringVar(&r.kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: the same as for the hub")
@@ -66,7 +68,7 @@ func (r *repositoryOptions) run(c *cobra.Command) error {
 			return err
 		}
 	}
-	objects, namespace, err := r.draftInput(c, nil, 0)
+	objects, namespace, err := r.draftInput(c, r.paths, 0)
 	if err != nil {
 		return err
 	}

@@ -257,6 +257,15 @@ func TestASecondRunOfRepositoryNewChangesNothing(t *testing.T) {
 	}
 }
 
+func TestRepositoryNewReadsAnInventoryInsteadOfTheHub(t *testing.T) {
+	s := newCloneSession(t, layouts["plain manifests"])
+	writeInventory(t, s.env, "../fleet.yaml")
+	got := s.follow("windlass repository new --checkout . -f ../fleet.yaml --context=none", "")
+	if !strings.Contains(got, "has 6 markers in clusters/eu-1 (6 new)") || !strings.Contains(got, "kind: ClusterRepository") {
+		t.Error(got)
+	}
+}
+
 func TestRepositoryNewRefusesAWrongCheckout(t *testing.T) {
 	s := newCloneSession(t, layouts["plain manifests"])
 	refuses := func(want string, args ...string) {
