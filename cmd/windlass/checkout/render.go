@@ -215,12 +215,9 @@ func (v *view) fill(b *build, in inputs) (err error) {
 			err = unsupported("its files crash the renderer: %v", cause)
 		}
 	}()
-	for _, name := range []string{".argocd-source.yaml", ".argocd-source-" + in.application + ".yaml"} {
-		if name = path.Join(in.Path, name); in.Tool == ArgoCD && v.isFile(name) {
-			return unsupported("%s overrides its settings; move them to the Application", name)
-		}
-	}
-	switch {
+	switch override := v.overrideOf(in.Source); {
+	case override != "":
+		return unsupported("%s overrides its settings; move them to the Application", override)
 	case in.Helm != nil, in.Tool != Flux && v.isChart(in.Path):
 		err = v.chart(b, in)
 	case v.isFile(in.Path):
@@ -243,6 +240,16 @@ func (v *view) fill(b *build, in inputs) (err error) {
 		}
 	}
 	return nil
+}
+
+// overrideOf returns a file that Argo CD merges into the source of an Application, or "".
+func (v *view) overrideOf(s Source) string {
+	for _, name := range []string{".argocd-source.yaml", ".argocd-source-" + s.application + ".yaml"} {
+		if name = path.Join(s.Path, name); s.Tool == ArgoCD && v.isFile(name) {
+			return name
+		}
+	}
+	return ""
 }
 
 // adopt adds what the source says about one of its objects.

@@ -93,11 +93,13 @@ func TestEachToolReadsItsFiles(t *testing.T) {
 			application("path: chart, helm: {valueFiles: [$ARGOCD_APP_NAME.yaml]}"), files{"chart/web.yaml": "v: v2"}, []string{"Pool web v2 from chart/templates/a.yaml"},
 		},
 		"a pattern of values files": {
-			application("path: chart, helm: {valueFiles: ['sites/*.yaml'], ignoreMissingValueFiles: true}"), files{"chart/sites/a.yaml": "v: v2"},
+			application("path: chart, helm: {valueFiles: ['sites/*.yaml'], ignoreMissingValueFiles: true}"),
+			files{"chart/sites/a.yaml": "v: v2"},
 			[]string{"could not render Application web, because its valueFiles has the pattern or variable sites/*.yaml; list the files by name"},
 		},
 		"a file that overrides one Application": {
-			application("path: chart"), files{"chart/.argocd-source-web.yaml": "helm: {parameters: [{name: v, value: v3}]}"},
+			application("path: chart"),
+			files{"chart/.argocd-source-web.yaml": "helm: {parameters: [{name: v, value: v3}]}"},
 			[]string{"could not render Application web, because chart/.argocd-source-web.yaml overrides its settings; move them to the Application"},
 		},
 		"a file that overrides another Application": {
