@@ -23,31 +23,30 @@ func (j *job) repackageCharts() error {
 		if release == "" {
 			return nil
 		}
-		var found bool
-		if current, found = j.setStrategy(release); !found {
+		if j.edits, current = j.withStrategy(j.index, release, j.edits); j.edits == nil {
 			return errors.New(cause + ", and run the command again")
 		}
 		j.outcome.Repackaged = append(j.outcome.Repackaged, release)
 	}
 }
 
-// setStrategy tries each HelmRelease in the files, since the one that is rendered may come from a base and a patch.
-func (j *job) setStrategy(release string) (Rendering, bool) {
-	for _, file := range j.baseline().Files {
-		for _, root := range j.documents(file) {
-			add, found := strategyEdit(root, j.linesOf(file))
+// withStrategy adds the edit for a HelmRelease to the earlier ones, and renders them. They are nil if there is no such edit. It tries
+// each HelmRelease in the files of a cluster, since the one that is rendered may come from a base and a patch.
+func (w *workspace) withStrategy(cluster int, release string, earlier []edit) ([]edit, Rendering) {
+	for _, file := range w.baselines[cluster].Files {
+		for _, root := range w.documents(file) {
+			add, found := strategyEdit(root, w.linesOf(file))
 			if !found {
 				continue
 			}
-			edits := append(slices.Clip(j.edits), add)
-			after, err := j.checkout.Render(j.clusters[j.index].Source, j.apply(edits))
+			edits := append(slices.Clip(earlier), add)
+			after, err := w.checkout.Render(w.clusters[cluster].Source, w.apply(edits))
 			if err == nil && after.charts[release].ReconcileStrategy == "Revision" {
-				j.edits = edits
-				return after, true
+				return edits, after
 			}
 		}
 	}
-	return Rendering{}, false
+	return nil, Rendering{}
 }
 
 // strategyEdit adds the strategy to the chart of a HelmRelease that has none, in the style of that mapping.
