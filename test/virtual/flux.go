@@ -111,8 +111,8 @@ func (o Owner) SetToolWait(wait bool) {
 	})
 }
 
-// SetChartStrategy makes the HelmRelease of the cluster take its chart from Git, with the cluster's file in valuesFiles. Only its spec changes.
-func (o Owner) SetChartStrategy(strategy string) {
+// SetChartStrategy makes the HelmRelease of the cluster take its chart from Git, with one file in valuesFiles. Only its spec changes.
+func (o Owner) SetChartStrategy(strategy, valuesFile string) {
 	const source = "charts"
 	if o.env.Object(o.cluster.server, sourceKind.Kind, source) == nil {
 		o.env.create(o.cluster.server, object(sourceKind, source, nil, fields{"url": RepositoryURL}))
@@ -120,7 +120,7 @@ func (o Owner) SetChartStrategy(strategy string) {
 	o.editTool(func(u *unstructured.Unstructured) error {
 		return unstructured.SetNestedField(u.Object, fields{
 			"chart": "chart", "sourceRef": fields{"kind": sourceKind.Kind, "name": source},
-			"valuesFiles": []any{FileOf(o.cluster.name)}, "reconcileStrategy": strategy,
+			"valuesFiles": []any{valuesFile}, "reconcileStrategy": strategy,
 		}, "spec", "chart", "spec")
 	})
 }

@@ -32,11 +32,20 @@ func TestAHelmReleaseThatWouldRollBackIsRefused(t *testing.T) {
 
 func TestACommitThatFluxWouldNotPackageIsRefused(t *testing.T) {
 	f := withTool(t, virtual.HelmRelease, false)
-	f.eu().SetChartStrategy("ChartVersion")
+	f.eu().SetChartStrategy("ChartVersion", virtual.FileOf("eu"))
 	f.wantAfter(time.Hour, "CommitRefused .*HelmRelease shop/eu ignores a commit to .*reconcileStrategy to Revision")
 	f.wantCommits(0)
 	f.wantUntouched()
-	f.eu().SetChartStrategy("Revision")
+	f.eu().SetChartStrategy("Revision", virtual.FileOf("eu"))
+	f.wantDone(1)
+}
+
+func TestAPackagedFileThatTheCommitDoesNotEditRefusesNothing(t *testing.T) {
+	f := withTool(t, virtual.HelmRelease, false)
+	packaged := strings.Replace(virtual.FileOf("eu"), "values.yaml", "minor.yaml", 1)
+	minor := virtual.InitialVersion[1:strings.LastIndex(virtual.InitialVersion, ".")]
+	f.CommitFile(packaged, "track: "+minor+"-classic # windlass: ${minor}-classic\n")
+	f.eu().SetChartStrategy("ChartVersion", packaged)
 	f.wantDone(1)
 }
 

@@ -67,8 +67,9 @@ func toolProblem(u method.Upgrade, tool workload.Tool) policy.Waiting {
 		blocker = tool.Suspension() // It may fail on the revert that this commit overwrites.
 	}
 	var files []string
-	for _, m := range u.Repository.Markers {
-		files = append(files, m.Path)
+	edits, _ := (Method{}).PlannedEdits(u) // A commit is due only without an error.
+	for _, e := range edits {
+		files = append(files, e.Path)
 	}
 	switch refusal := cmp.Or(tool.Refusal(), tool.Ignores(files)); {
 	case refusal != "":
