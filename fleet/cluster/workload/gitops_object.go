@@ -161,6 +161,7 @@ type applicationSource struct {
 	TargetRevision string   `json:"targetRevision"`
 	Path           string   `json:"path"`
 	Chart          string   `json:"chart"`
+	Ref            string   `json:"ref"`
 	Helm           *present `json:"helm"`
 	Kustomize      *present `json:"kustomize"`
 	Plugin         *present `json:"plugin"`

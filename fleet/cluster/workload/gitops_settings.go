@@ -5,6 +5,7 @@ package workload
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -18,6 +19,8 @@ import (
 type difference struct {
 	// text continues the name of the object.
 	text string
+	// advice is how to change the setting, if text does not end with that. patch does it, as a JSON merge patch of the object.
+	advice, patch string
 	// certain means that a commit would fail or be unsafe.
 	certain bool
 	// delays means that a commit may arrive only after syncTimeout.
@@ -34,7 +37,26 @@ func (t Tool) differences(selects func(difference) bool) (all []string) {
 	for _, rule := range rules {
 		for _, o := range t.chain {
 			if d := rule(t, o); d.text != "" && selects(d) {
-				all = append(all, o.ref.String()+" "+d.text)
+				all = append(all, o.ref.String()+" "+strings.TrimSuffix(d.text+"; "+d.advice, "; "))
+			}
+		}
+	}
+	return all
+}
+
+// Fix is a change of one object of a tool that needs no decision of the user.
+type Fix struct {
+	Object ToolRef
+	// Cause continues the name of the object, and Patch is a JSON merge patch of that.
+	Cause, Patch string
+}
+
+// Fixes omits the settings that only a user can choose, such as automated sync, an interval or a branch.
+func (t Tool) Fixes() (all []Fix) {
+	for _, o := range t.chain {
+		for _, rule := range rules {
+			if d := rule(t, o); d.patch != "" {
+				all = append(all, Fix{o.ref, d.text, d.patch})
 			}
 		}
 	}
@@ -69,20 +91,35 @@ const retryOnFailure = "set its spec.upgrade.strategy.name to RetryOnFailure"
 
 // helmUpgrade finds a wait, which a held pool never satisfies, and a remediation.
 func helmUpgrade(t Tool, o object) difference {
+	const (
+		noWait  = `"disableWait":true`
+		retries = `"strategy":{"name":"RetryOnFailure"}`
+	)
+	patch := func(fields ...string) string { return `{"spec":{"upgrade":{` + strings.Join(fields, ",") + `}}}` }
+	d := difference{advice: retryOnFailure, patch: patch(retries)}
+	if o.helmWaits() && t.installsCluster(o) {
+		d.advice += ", and spec.upgrade.disableWait to true"
+		d.patch = patch(noWait, retries)
+	}
 	switch {
 	case o.remediates() && !t.installsCluster(o):
-		return difference{text: "has spec.upgrade.remediation, so a failed upgrade may undo a commit or delete what it has installed; " + retryOnFailure}
+		d.text = "has spec.upgrade.remediation, so a failed upgrade may undo a commit or delete what it has installed"
 	case o.remediates() && o.Spec.Upgrade.Remediation.Strategy == "uninstall":
-		return difference{certain: true, text: "has spec.upgrade.remediation.strategy: uninstall, so one rejected write would delete the cluster; " + retryOnFailure}
+		d.text = "has spec.upgrade.remediation.strategy: uninstall, so one rejected write would delete the cluster"
+		d.certain = true
 	case o.helmWaits() && o.remediates():
-		return difference{certain: true, text: "waits for the machines and has spec.upgrade.remediation, so it would time out and undo the upgrade " +
-			"of the control plane; " + retryOnFailure + ", and spec.upgrade.disableWait to true"}
+		d.text = "waits for the machines and has spec.upgrade.remediation, so it would time out and undo the upgrade of the control plane"
+		d.certain = true
 	case o.remediates():
-		return difference{text: "has spec.upgrade.remediation, so one rejected write would undo the upgrade of the control plane; " + retryOnFailure}
+		d.text = "has spec.upgrade.remediation, so one rejected write would undo the upgrade of the control plane"
 	case o.helmWaits() && t.appliesCluster(o):
-		return difference{text: "waits for the machines, so it will report an upgrade as failed; set its spec.upgrade.disableWait to true"}
+		return difference{
+			text: "waits for the machines, so it will report an upgrade as failed", advice: "set its spec.upgrade.disableWait to true", patch: patch(noWait),
+		}
+	default:
+		return difference{}
 	}
-	return difference{}
+	return d
 }
 
 func (t Tool) appliesCluster(o object) bool { return o.ref == t.chain[0].ref }
@@ -130,11 +167,16 @@ func clientSideApply(t Tool, o object) difference {
 	if !t.clientSide || !t.appliesCluster(o) {
 		return difference{}
 	}
-	fix := "set its spec.upgrade.serverSideApply to enabled"
-	if o.ref.Kind == application {
-		fix = "add " + serverSideOption + " to its spec.syncPolicy.syncOptions"
+	d := difference{
+		text:   "uses client-side apply, which can remove the holds on the pools of a ClusterClass",
+		advice: "set its spec.upgrade.serverSideApply to enabled", patch: `{"spec":{"upgrade":{"serverSideApply":"enabled"}}}`,
 	}
-	return difference{text: "uses client-side apply, which can remove the holds on the pools of a ClusterClass; " + fix}
+	if o.ref.Kind == application {
+		options, _ := json.Marshal(append([]string{serverSideOption}, o.Spec.SyncPolicy.SyncOptions...)) // Strings cannot fail.
+		d.advice = "add " + serverSideOption + " to its spec.syncPolicy.syncOptions"
+		d.patch = `{"spec":{"syncPolicy":{"syncOptions":` + string(options) + `}}}`
+	}
+	return d
 }
 
 // healthTimeout is how long a Kustomization checks its objects before it takes the next commit.
@@ -146,10 +188,15 @@ func kustomizationWait(t Tool, o object) difference {
 	if !o.Spec.Wait || !t.appliesCluster(o) {
 		return difference{}
 	}
-	if late := t.exceedsTimeout(o.healthTimeout()); late != "" {
-		return difference{text: "has wait: true, so a held pool delays the commits of all its clusters by up to " + late + "; remove spec.wait, or shorten spec.timeout"}
+	d := difference{
+		text:   "has wait: true, so it is not ready while a pool is held, and those that depend on it get no changes meanwhile",
+		advice: "remove spec.wait", patch: `{"spec":{"wait":false}}`,
 	}
-	return difference{text: "has wait: true, so it is not ready while a pool is held, and those that depend on it get no changes meanwhile"}
+	if late := t.exceedsTimeout(o.healthTimeout()); late != "" {
+		d.text = "has wait: true, so a held pool delays the commits of all its clusters by up to " + late
+		d.advice += ", or shorten spec.timeout"
+	}
+	return d
 }
 
 func manualSync(_ Tool, o object) difference {

@@ -41,7 +41,11 @@ func ReadUndeclaredTool(ctx context.Context, get Getter, cluster capi.Meta, writ
 // locate adds what an object shows about the place of a cluster in Git.
 func (o object) locate(s *fleetv1.GitOpsStatus) {
 	address, revision, path := o.Spec.URL, o.Spec.Ref.Branch, o.Spec.Path
-	if i := slices.IndexFunc(o.Spec.Sources, func(s applicationSource) bool { return s.Chart == "" }); i >= 0 {
+	i := slices.IndexFunc(o.Spec.Sources, func(s applicationSource) bool { return s.Ref != "" }) // It has the values for the others.
+	if i < 0 {
+		i = slices.IndexFunc(o.Spec.Sources, func(s applicationSource) bool { return s.Chart == "" })
+	}
+	if i >= 0 {
 		source := o.Spec.Sources[i]
 		address = source.RepoURL
 		revision = strings.TrimPrefix(source.TargetRevision, "refs/heads/")
