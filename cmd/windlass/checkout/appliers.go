@@ -6,20 +6,20 @@ package checkout
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 )
 
 // The code in appliers*.go reads the objects of Flux and Argo CD that apply a cluster, with the user's credentials. The hub reads
@@ -32,13 +32,14 @@ const (
 	applicationKind   = "Application"
 	configMap         = "ConfigMap"
 	clusterKind       = "Cluster"
+	crdKind           = "CustomResourceDefinition"
 
 	longestChain = 8
 )
 
 var groups = map[string]string{
 	helmRelease: "helm.toolkit.fluxcd.io", kustomization: "kustomize.toolkit.fluxcd.io", gitRepositoryKind: "source.toolkit.fluxcd.io",
-	applicationKind: "argoproj.io", configMap: "", clusterKind: capi.Group,
+	applicationKind: "argoproj.io", configMap: "", clusterKind: capi.Group, crdKind: "apiextensions.k8s.io",
 }
 
 // errOtherCluster means that the client is not for the management cluster of a WorkloadCluster.
@@ -55,53 +56,42 @@ type Applier struct {
 	hasValues bool
 }
 
-func (a Applier) String() string {
-	return ref{a.Object.GetKind(), a.Object.GetNamespace(), a.Object.GetName()}.String()
-}
-
-type ref struct {
-	Kind      string `json:"kind"`
-	Namespace string `json:"namespace"`
-	Name      string `json:"name"`
-}
-
-func (r ref) String() string { return r.Kind + " " + r.Namespace + "/" + r.Name }
+func (a Applier) String() string { return refOf(a.Object).String() }
 
 // applierOf is zero for an object whose labels and annotations name no tool.
-func applierOf(o *unstructured.Unstructured) ref {
-	labels := o.GetLabels()
-	for _, kind := range []string{helmRelease, kustomization} {
-		if name := labels[groups[kind]+"/name"]; name != "" {
-			return ref{kind, labels[groups[kind]+"/namespace"], name}
-		}
-	}
-	app, _, found := strings.Cut(o.GetAnnotations()["argocd.argoproj.io/tracking-id"], ":")
-	if !found {
-		return ref{}
-	}
-	if namespace, name, elsewhere := strings.Cut(app, "_"); elsewhere {
-		return ref{applicationKind, namespace, name}
-	}
-	return ref{applicationKind, "argocd", app} // The annotation omits the namespace of Argo CD itself.
+func applierOf(o *unstructured.Unstructured) workload.ToolRef {
+	return workload.ToolRefOf(o.GetLabels(), o.GetAnnotations())
+}
+
+func refOf(o *unstructured.Unstructured) workload.ToolRef {
+	return workload.ToolRef{Kind: o.GetKind(), Namespace: o.GetNamespace(), Name: o.GetName()}
+}
+
+func clusterRef(wc *fleetv1.WorkloadCluster) workload.ToolRef {
+	return workload.ToolRef{Kind: clusterKind, Namespace: wc.Spec.Cluster.Namespace, Name: wc.Spec.Cluster.Name}
 }
 
 // ApplierReader reads one management cluster, and each object only once.
 type ApplierReader struct {
 	Client client.Client
 
-	read map[ref]*unstructured.Unstructured
+	read map[workload.ToolRef]*unstructured.Unstructured
 }
 
 // Chain starts with the object that applies a cluster. While an object has values of its own, such as postBuild, the one that
 // applies it follows. The chain is empty if the first object does not exist, as when Argo CD runs in another cluster.
-func (r *ApplierReader) Chain(ctx context.Context, wc *fleetv1.WorkloadCluster) (chain []Applier, err error) {
-	o, err := r.get(ctx, ref{clusterKind, wc.Spec.Cluster.Namespace, wc.Spec.Cluster.Name})
+func (r *ApplierReader) Chain(ctx context.Context, wc *fleetv1.WorkloadCluster) ([]Applier, error) {
+	o, err := r.get(ctx, clusterRef(wc))
 	if err != nil {
 		return nil, err
 	}
 	if o == nil || o.GetUID() != wc.Spec.Cluster.UID {
 		return nil, errOtherCluster
 	}
+	return r.chainOf(ctx, o)
+}
+
+func (r *ApplierReader) chainOf(ctx context.Context, o *unstructured.Unstructured) (chain []Applier, err error) {
 	for len(chain) < longestChain {
 		o, err = r.get(ctx, applierOf(o))
 		if o == nil || slices.ContainsFunc(chain, func(a Applier) bool { return a.Object == o }) { // Flux applies its own Kustomization.
@@ -123,19 +113,19 @@ func (r *ApplierReader) Chain(ctx context.Context, wc *fleetv1.WorkloadCluster) 
 type (
 	present struct{}
 	spec    struct {
-		SourceRef ref `json:"sourceRef"`
+		SourceRef workload.ToolRef `json:"sourceRef"`
 		Chart     struct {
 			Spec struct {
-				SourceRef ref `json:"sourceRef"`
+				SourceRef workload.ToolRef `json:"sourceRef"`
 			} `json:"spec"`
 		} `json:"chart"`
-		ValuesFrom []ref `json:"valuesFrom"`
+		ValuesFrom []workload.ToolRef `json:"valuesFrom"`
 		PostBuild  *struct {
-			SubstituteFrom []ref `json:"substituteFrom"`
+			SubstituteFrom []workload.ToolRef `json:"substituteFrom"`
 		} `json:"postBuild"`
-		Patches []present      `json:"patches"`
-		Source  *originSource  `json:"source"`
-		Sources []originSource `json:"sources"`
+		Patches []present           `json:"patches"`
+		Source  *applicationSource  `json:"source"`
+		Sources []applicationSource `json:"sources"`
 	}
 )
 
@@ -144,7 +134,8 @@ func (r *ApplierReader) applier(ctx context.Context, o *unstructured.Unstructure
 	var typed struct {
 		Spec spec `json:"spec"`
 	}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, &typed); err != nil {
+	data, _ := o.MarshalJSON() // It was decoded from JSON.
+	if err := json.Unmarshal(data, &typed); err != nil {
 		return a, fmt.Errorf("decoding %s: %w", a, err)
 	}
 	s := typed.Spec
@@ -172,24 +163,24 @@ func (r *ApplierReader) applier(ctx context.Context, o *unstructured.Unstructure
 	return a, nil
 }
 
-func (s spec) applicationSources() []originSource {
+func (s spec) applicationSources() []applicationSource {
 	if len(s.Sources) == 0 && s.Source != nil {
-		return []originSource{*s.Source}
+		return []applicationSource{*s.Source}
 	}
 	return s.Sources
 }
 
 // references returns the GitRepositories and ConfigMaps that a Flux object names.
-func (s spec) references() []ref {
-	all := append([]ref{s.SourceRef, s.Chart.Spec.SourceRef}, s.ValuesFrom...)
+func (s spec) references() []workload.ToolRef {
+	all := append([]workload.ToolRef{s.SourceRef, s.Chart.Spec.SourceRef}, s.ValuesFrom...)
 	if s.PostBuild != nil {
 		all = append(all, s.PostBuild.SubstituteFrom...)
 	}
-	return slices.DeleteFunc(all, func(r ref) bool { return r.Kind != gitRepositoryKind && r.Kind != configMap })
+	return slices.DeleteFunc(all, func(r workload.ToolRef) bool { return r.Kind != gitRepositoryKind && r.Kind != configMap })
 }
 
 // get returns nil if the object or its kind does not exist.
-func (r *ApplierReader) get(ctx context.Context, named ref) (*unstructured.Unstructured, error) {
+func (r *ApplierReader) get(ctx context.Context, named workload.ToolRef) (*unstructured.Unstructured, error) {
 	if o, found := r.read[named]; found || named.Name == "" {
 		return o, nil
 	}
@@ -206,7 +197,7 @@ func (r *ApplierReader) get(ctx context.Context, named ref) (*unstructured.Unstr
 		return nil, fmt.Errorf("reading %s: %w", named, err)
 	}
 	if r.read == nil {
-		r.read = map[ref]*unstructured.Unstructured{}
+		r.read = map[workload.ToolRef]*unstructured.Unstructured{}
 	}
 	r.read[named] = o
 	return o, nil

@@ -78,18 +78,10 @@ func fluxOrigin(repository *unstructured.Unstructured) Origin {
 	return o
 }
 
-type originSource struct {
-	RepoURL        string   `json:"repoURL"`
-	TargetRevision string   `json:"targetRevision"`
-	Chart          string   `json:"chart"`
-	Helm           *present `json:"helm"`
-	Kustomize      *present `json:"kustomize"`
-}
-
 // commitOrTag matches a hash, a full name of a tag, and a range of versions.
 var commitOrTag = regexp.MustCompile(`^[0-9a-f]{40}$|^refs/|[*^~<>= ]`)
 
-func (s originSource) origin() Origin {
+func (s applicationSource) origin() Origin {
 	revision := strings.TrimPrefix(s.TargetRevision, "refs/heads/")
 	if revision == "HEAD" {
 		revision = ""

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -41,9 +42,12 @@ type Connection struct {
 	isSecretInUse bool
 
 	dir, branch string
-	files       []markedFile
-	connected   []markOutcome
-	omitted     []markOutcome
+	files       map[string][]byte
+	// created are those of the files that are new.
+	created   []string
+	settings  []*setting
+	connected []markOutcome
+	omitted   []markOutcome
 }
 
 // Draft decides what to change.
@@ -76,15 +80,20 @@ func (r ConnectRequest) Draft(ctx context.Context) (*Connection, error) {
 		marked := markClusters(checkout, r.Dir, clusters)
 		connected := slices.DeleteFunc(slices.Clone(marked.Clusters), hasProblem)
 		repositories, secret := r.repositories(result.URL, result.branch, connected)
-		refused := r.refusals(repositories, connected)
+		declared := r.declarations(repositories)
+		refused := refusals(declared, connected)
 		if len(refused) == 0 {
 			result.Repositories = repositories
 			result.Secret = secret
 			result.isSecretInUse = slices.ContainsFunc(r.Repositories, func(old *fleetv1.ClusterRepository) bool { return old.Spec.SecretRef.Name == secret })
-			result.files = marked.Files
 			result.connected = connected
 			result.omitted = append(result.omitted, slices.DeleteFunc(marked.Clusters, func(o markOutcome) bool { return !hasProblem(o) })...)
-			return result, r.checkTools(ctx, repositories, connected)
+			if err := result.checkTools(ctx, found, declared); err != nil {
+				return nil, err
+			}
+			result.files = checkout.apply(slices.Concat(marked.edits, result.editSettings(ctx, checkout, git)))
+			result.created = slices.DeleteFunc(slices.Sorted(maps.Keys(result.files)), checkout.exists)
+			return result, nil
 		}
 		result.omitted = append(result.omitted, refused...)
 		found = slices.DeleteFunc(found, func(l located) bool {
@@ -111,11 +120,7 @@ func (r ConnectRequest) locateAll(ctx context.Context, checkout *Checkout, git c
 			result.omit(wc, "its tool ignores the version, so the hub upgrades it without commits")
 			continue
 		}
-		var l located
-		chain, err := r.chain(ctx, wc)
-		if err == nil {
-			l, err = locate(checkout, git, wc, chain)
-		}
+		l, err := r.locateCluster(ctx, checkout, git, wc)
 		if err == nil {
 			found = append(found, l)
 			continue
@@ -167,29 +172,23 @@ func (r *Connection) chooseBranch(found []located, git clone) (kept []located, e
 // IsEmpty reports whether no cluster is connected.
 func (r *Connection) IsEmpty() bool { return len(r.connected) == 0 }
 
-// WriteMarkers edits the working tree. It opens all files first, so that a read-only one does not leave half of a cluster's markers.
+// WriteMarkers edits the working tree. It checks all files first, so that a read-only one does not leave half of a cluster's markers.
 func (r *Connection) WriteMarkers() (err error) {
 	root, err := os.OpenRoot(r.dir)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, root.Close()) }()
-	var opened []*os.File
-	defer func() {
-		for _, file := range opened {
-			err = errors.Join(err, file.Close())
-		}
-	}()
-	for _, f := range r.files {
-		file, err := root.OpenFile(f.Path, os.O_WRONLY, 0)
+	existing := slices.DeleteFunc(slices.Sorted(maps.Keys(r.files)), func(name string) bool { return slices.Contains(r.created, name) })
+	for _, name := range existing {
+		file, err := root.OpenFile(name, os.O_WRONLY, 0)
 		if err != nil {
-			return fmt.Errorf("no file was changed, because %s is not writable: %w", f.Path, errors.Unwrap(err))
+			return fmt.Errorf("no file was changed, because %s is not writable: %w", name, errors.Unwrap(err))
 		}
-		opened = append(opened, file)
+		_ = file.Close() // Nothing was written.
 	}
-	for i, file := range opened {
-		// Edits only add text, so nothing of the old content remains.
-		if _, err := file.Write(r.files[i].Data); err != nil {
+	for _, name := range slices.Concat(r.created, existing) { // A new file has no effect until a kustomization lists it.
+		if err := root.WriteFile(name, r.files[name], 0o644); err != nil {
 			return err
 		}
 	}

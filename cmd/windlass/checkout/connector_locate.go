@@ -18,6 +18,7 @@ import (
 // located is a cluster whose files are in the checkout.
 type located struct {
 	cluster     *fleetv1.WorkloadCluster
+	reader      *ApplierReader
 	url, branch string
 	source      Source
 }
@@ -25,53 +26,60 @@ type located struct {
 // errElsewhere is the cause for a cluster of another repository.
 var errElsewhere = errors.New("it is applied from another repository")
 
-// chain asks each context that may be that of the management cluster. The UID of the Cluster shows which one is.
-func (r ConnectRequest) chain(ctx context.Context, wc *fleetv1.WorkloadCluster) ([]Applier, error) {
-	failure := errOtherCluster
+// locateCluster asks each context that may be that of the management cluster. The UID of the Cluster shows which one is.
+func (r ConnectRequest) locateCluster(ctx context.Context, checkout *Checkout, git clone, wc *fleetv1.WorkloadCluster) (located, error) {
+	failure := fmt.Errorf("no context has this Cluster; name that of management cluster %s with --member-context", wc.Spec.ManagementCluster)
 	for _, reader := range r.Readers(wc.Spec.ManagementCluster) {
-		chain, err := reader.Chain(ctx, wc)
-		if err == nil {
-			return chain, nil
-		}
-		if !errors.Is(err, errOtherCluster) {
+		switch chain, err := reader.Chain(ctx, wc); {
+		case errors.Is(err, errOtherCluster):
+		case err != nil:
 			failure = err
-		}
-	}
-	if errors.Is(failure, errOtherCluster) {
-		return nil, fmt.Errorf("no context has this Cluster; name that of management cluster %s with --member-context", wc.Spec.ManagementCluster)
-	}
-	return nil, failure
-}
-
-// locate takes the last object of the chain that reads the checkout, since its output includes the values of the earlier ones.
-func locate(checkout *Checkout, git clone, wc *fleetv1.WorkloadCluster, chain []Applier) (located, error) {
-	var others []string
-	for _, a := range slices.Backward(chain) {
-		for _, origin := range a.Origins {
-			remote := git.remoteFor(origin.URL)
-			if remote == "" {
-				others = append(others, cmp.Or(origin.URL, "one with an invalid URL"))
-				continue
-			}
-			if origin.Pinned || git.hasTag(origin.Revision) {
-				return located{}, fmt.Errorf("%s follows %q, which is not a branch, so no commit would reach it", a, origin.Revision)
-			}
-			l := located{cluster: wc, url: pushURL(origin.URL, remote), branch: cmp.Or(origin.Revision, git.defaultBranch, git.branch)}
-			if l.url == "" {
-				return l, fmt.Errorf("%s follows %s, but the hub needs an ssh or https URL; add a remote with one", a, origin.URL)
-			}
-			var err error
-			l.source, err = sourceOf(checkout, wc, a, chain)
+		case len(chain) == 0:
+			return located{}, fmt.Errorf("%s is not in its management cluster; set it up by hand (%s)", wc.Status.GitOps.Object, referencePage)
+		default:
+			l, err := locate(checkout, git, ObjectID{Kind: clusterKind, Name: wc.Spec.Cluster.Name}, chain)
+			l.cluster = wc
+			l.reader = reader
 			return l, err
 		}
 	}
-	switch {
-	case len(others) > 0:
+	return located{}, failure
+}
+
+// locate finds the source of an object. It takes the last applier of the chain that reads the checkout, since its output includes the
+// values of the earlier ones.
+func locate(checkout *Checkout, git clone, object ObjectID, chain []Applier) (located, error) {
+	var others []string
+	for _, a := range slices.Backward(chain) {
+		own := slices.DeleteFunc(slices.Clone(a.Origins), func(o Origin) bool { return git.remoteFor(o.URL) == "" })
+		if len(own) > 0 {
+			return locateIn(checkout, git, object, a, own[0], chain)
+		}
+		for _, origin := range a.Origins {
+			others = append(others, cmp.Or(origin.URL, "one with an invalid URL"))
+		}
+	}
+	if len(others) > 0 {
 		return located{}, fmt.Errorf("%w, %s", errElsewhere, policy.JoinNames(slices.Compact(others)))
-	case len(chain) == 0:
-		return located{}, fmt.Errorf("%s is not in its management cluster; set it up by hand (%s)", wc.Status.GitOps.Object, referencePage)
 	}
 	return located{}, fmt.Errorf("%s does not get its values from a Git repository", chain[0])
+}
+
+// locateIn takes the origin of the source that renders the object, since the sources of an Application can follow different revisions.
+func locateIn(checkout *Checkout, git clone, object ObjectID, a Applier, first Origin, chain []Applier) (located, error) {
+	checkout.URL = first.URL
+	source, err := sourceOf(checkout, object, a, chain)
+	origin := cmp.Or(source.origin, first)
+	l := located{source: source, url: pushURL(origin.URL, git.remoteFor(origin.URL)), branch: cmp.Or(origin.Revision, git.defaultBranch, git.branch)}
+	switch {
+	case err != nil:
+		return l, fmt.Errorf("%w. Change that, or add its markers by hand (%s)", err, referencePage)
+	case origin.Pinned || git.hasTag(origin.Revision):
+		return l, fmt.Errorf("%s follows %q, which is not a branch, so no commit would reach it; let it follow a branch", a, origin.Revision)
+	case l.url == "":
+		return l, fmt.Errorf("%s follows %s, but the hub needs an ssh or https URL; add a remote with one", a, origin.URL)
+	}
+	return l, nil
 }
 
 // pushURL returns the first URL that a ClusterRepository accepts. A tool may use plain HTTP inside its cluster.
@@ -84,24 +92,26 @@ func pushURL(urls ...string) string {
 	return ""
 }
 
-// sourceOf returns the source of an applier whose output has the Cluster. An Application can have several.
-func sourceOf(checkout *Checkout, wc *fleetv1.WorkloadCluster, a Applier, chain []Applier) (Source, error) {
-	sources, err := checkout.SourcesOf(a.Object)
-	if len(sources) == 0 {
-		return Source{}, cmp.Or(err, fmt.Errorf("%s has no source that can be rendered", a))
-	}
+// sourceOf returns the source of an applier whose output has an object. An Application can have several, and some may not be rendered.
+func sourceOf(checkout *Checkout, object ObjectID, a Applier, chain []Applier) (Source, error) {
+	sources, unrendered := checkout.SourcesOf(a.Object)
 	for i := range sources {
 		sources[i].Known = append(sources[i].Known, a.Object)
 		for _, other := range chain {
 			sources[i].Known = append(sources[i].Known, other.Known...)
 		}
 	}
+	if len(sources) == 1 && unrendered == nil {
+		return sources[0], nil
+	}
 	for _, source := range sources {
 		result, err := checkout.Render(source, nil)
-		isCluster := func(o Object) bool { return o.GetKind() == "Cluster" && o.GetName() == wc.Spec.Cluster.Name }
-		if err == nil && slices.ContainsFunc(result.Objects, isCluster) {
+		if err == nil && slices.ContainsFunc(result.Objects, func(o Object) bool { return o.GetKind() == object.Kind && o.GetName() == object.Name }) {
 			return source, nil
 		}
+	}
+	if unrendered != nil || len(sources) == 0 {
+		return Source{}, cmp.Or(unrendered, fmt.Errorf("%s has no source that can be rendered", a))
 	}
 	return sources[0], nil // Marking reports what is wrong with it.
 }

@@ -28,9 +28,10 @@ func (r ConnectRequest) repositories(url, branch string, clusters []markOutcome)
 		all = append(all, repo.DeepCopy())
 	}
 	ofBranch := func(repo *fleetv1.ClusterRepository) bool { return repo.Spec.URL == url && repo.Spec.Branch == branch }
+	existing := model.Declarations(all, r.Clusters)
 	for _, c := range clusters {
 		pattern := r.pathPattern(c.Path, c.Cluster)
-		repo := model.RepositoryOf(all, c.Cluster)
+		repo := existing[c.Cluster.Name].Repository
 		if repo == nil {
 			repo = find(all, func(other *fleetv1.ClusterRepository) bool {
 				names := len(other.Spec.ClusterNames)
@@ -78,9 +79,13 @@ func (r ConnectRequest) pathPattern(literal string, wc *fleetv1.WorkloadCluster)
 	own, segments := wc.Spec.Cluster, strings.Split(literal, "/")
 	i := slices.IndexFunc(segments, func(s string) bool { return s == own.Name || s == own.Name+path.Ext(s) })
 	if i < 0 {
+		i = len(segments) - 1
+	}
+	at := wordIndexes(segments[i], own.Name)
+	if len(at) == 0 {
 		return literal
 	}
-	segments[i] = "${cluster.name}" + strings.TrimPrefix(segments[i], own.Name)
+	segments[i] = segments[i][:at[0]] + "${cluster.name}" + segments[i][at[0]+len(own.Name):]
 	i = slices.Index(segments, own.Namespace)
 	if i >= 0 {
 		segments[i] = "${cluster.namespace}"
@@ -94,15 +99,19 @@ func (r ConnectRequest) pathPattern(literal string, wc *fleetv1.WorkloadCluster)
 	return strings.Join(segments, "/")
 }
 
-// refusals returns the clusters that the hub would refuse, or whose markers it would not find, once the drafted objects are applied.
-func (r ConnectRequest) refusals(drafted []*fleetv1.ClusterRepository, clusters []markOutcome) (refused []markOutcome) {
+// declarations returns where the hub is going to look for each cluster, once the drafted objects are applied.
+func (r ConnectRequest) declarations(drafted []*fleetv1.ClusterRepository) map[string]model.Declaration {
 	replaced := model.ByName(drafted)
 	kept := slices.DeleteFunc(slices.Clone(r.Repositories), func(repo *fleetv1.ClusterRepository) bool { return replaced[repo.Name] != nil })
-	declared := model.Declarations(append(kept, drafted...), r.Clusters)
+	return model.Declarations(append(kept, drafted...), r.Clusters)
+}
+
+// refusals returns the clusters that the hub would refuse, or whose markers it would not find.
+func refusals(declared map[string]model.Declaration, clusters []markOutcome) (refused []markOutcome) {
 	for _, c := range clusters {
 		d := declared[c.Cluster.Name]
 		problem := d.Problem
-		i := slices.IndexFunc(c.Files, func(file string) bool { return !contains(d.Path, file) })
+		i := slices.IndexFunc(c.Files, func(file string) bool { return !within(file, path.Clean(d.Path)) })
 		if problem == "" && i >= 0 {
 			problem = fmt.Sprintf("ClusterRepository %s declares it at %q, but %s needs a marker; set spec.path to %q", d.Repository.Name, d.Path, c.Files[i], c.Path)
 		}
@@ -111,11 +120,6 @@ func (r ConnectRequest) refusals(drafted []*fleetv1.ClusterRepository, clusters 
 		}
 	}
 	return refused
-}
-
-func contains(dir, file string) bool {
-	dir = path.Clean(dir)
-	return dir == "." || strings.HasPrefix(file+"/", dir+"/")
 }
 
 // YAML returns the manifests of the ClusterRepositories.

@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
 const (
@@ -111,7 +112,9 @@ func TestTheRepositoryComesFromTheObjectsOfTheTool(t *testing.T) {
 				t.Fatal(result.Text())
 			}
 			spec := result.Repositories[0].Spec
-			got := append([]string{spec.URL, spec.Branch, spec.Path}, result.Steps("fleet", false)[1].Flags...)
+			steps := result.Steps("fleet", false)
+			secret := steps[slices.IndexFunc(steps, func(s advice.Step) bool { return s.Verb == "create" })]
+			got := append([]string{spec.URL, spec.Branch, spec.Path}, secret.Flags...)
 			if diff := cmp.Diff(tc.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
@@ -192,7 +195,7 @@ func TestTheTextNamesWhatNeedsAReview(t *testing.T) {
 				t.Errorf("(-want +got):\n%s\n%s", diff, result.Text())
 			}
 			if result.IsEmpty() && len(result.files) > 0 {
-				t.Errorf("%s is edited, although no cluster is connected", result.files[0].Path)
+				t.Errorf("%s are edited, although no cluster is connected", slices.Collect(maps.Keys(result.files)))
 			}
 		})
 	}
@@ -212,15 +215,42 @@ func TestAPasswordLosesOnlyItsLineEnding(t *testing.T) {
 	}
 }
 
-func TestTheChecksOfTheHubApplyToTheObjectsOfTheTool(t *testing.T) {
-	for name, tc := range map[string]struct{ objects, file, want string }{
-		"a correct Kustomization": {byFlux, "shop/web/all.yaml", ""},
-		"a wait":                  {strings.Replace(byFlux, "path:", "wait: true, path:", 1), "shop/web/all.yaml", "Warning: Kustomization flux-system/web has wait: true"},
-		"no automated sync":       {appliedByArgoCD, "teams/front/all.yaml", "has no spec.syncPolicy.automated"},
+func TestTheSourceWithTheClusterDecidesTheBranch(t *testing.T) {
+	const (
+		own    = `{repoURL: "https://git.example.com/fleet.git", `
+		chart  = `path: chart, helm: {valueFiles: [$values/web.yaml]}, targetRevision: `
+		values = `ref: values, targetRevision: production}`
+		manual = ". Change that, or add its markers by hand (docs/reference/markers.md)"
+	)
+	for name, tc := range map[string]struct{ sources, want string }{
+		"a chart and its values":    {own + values + ", " + own + chart + "production}", "production"},
+		"add-ons at a tag":          {own + "path: addons, targetRevision: v1.0.0}, " + own + "path: plain, targetRevision: production}", "production"},
+		"an add-on from a registry": {"{repoURL: charts.example.com, chart: cni}, " + own + "path: plain, targetRevision: production}", "production"},
+		"a chart at a tag": {
+			own + chart + "v1.0.0}, " + own + values,
+			`could not render Application argocd/web, because its chart follows "v1.0.0" and its values "production", but Argo CD refuses two ` +
+				"revisions of one repository; give both sources the same branch" + manual,
+		},
+		"a chart at a tag of another repository": {
+			`{repoURL: "https://git.example.com/charts.git", ` + chart + "v1.0.0}, " + own + values,
+			"could not render Application argocd/web, because it has files in another repository" + manual,
+		},
 	} {
-		got := strings.Join(strings.Fields(draft(t, request(t, tc.objects, map[string]string{tc.file: manifest})).Text()), " ")
-		if !strings.Contains(got, tc.want) || strings.Contains(got, "Warning") != (tc.want != "") {
-			t.Errorf("%s: got %q, want %q", name, got, tc.want)
-		}
+		t.Run(name, func(t *testing.T) {
+			before, _, _ := strings.Cut(appliedByArgoCD, "spec: {source:")
+			result := draft(t, request(t, before+"spec: {sources: ["+tc.sources+"]}}", map[string]string{
+				"plain/web.yaml": manifest, "addons/a.yaml": pool("a", "v1"), "web.yaml": "version: v1.34.3\n",
+				"chart/Chart.yaml": chartManifest, "chart/templates/a.yaml": with(manifest, "v1.34.3", "{{ .Values.version }}"),
+			}))
+			var got string
+			if result.IsEmpty() {
+				got = result.omitted[0].Problem
+			} else {
+				got = result.Repositories[0].Spec.Branch
+			}
+			if diff := cmp.Diff(tc.want, got); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
 	}
 }

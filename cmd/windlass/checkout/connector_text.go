@@ -47,8 +47,16 @@ func (r *Connection) Text() string {
 		}
 		b.WriteString(doubts(c) + findingsText(findings.OfConnected(c.Cluster)))
 	}
+	for _, s := range r.settings {
+		if text := s.text(); text != "" {
+			b.WriteString(wrappedLine("", text))
+		}
+	}
 	for _, c := range r.omitted {
 		b.WriteString(wrappedLine("", c.Cluster.Path()+" is not connected: "+strings.TrimSuffix(c.Problem, ".")+"."))
+		if c.Cluster.Status.NotInPlace == "" {
+			b.WriteString(wrappedLine("  ", "A policy that upgrades it in place makes no commit, and works without this step."))
+		}
 		b.WriteString(doubts(c))
 		if c.Patch != nil {
 			b.WriteString(wrappedLine("  ", "Add this under patches in "+c.Patch.Path+", and run the command again:"))
@@ -89,10 +97,10 @@ func findingsText(found findings.List) string {
 // markedLines lists a cluster's markers in the edited files. It omits the rest of each line, which git diff shows.
 func (r *Connection) markedLines(c markOutcome) string {
 	var b strings.Builder
-	for _, f := range r.files {
-		for i, text := range strings.Split(string(f.Data), "\n") {
-			if _, marker, found := strings.Cut(text, "# windlass:"); found && slices.Contains(c.Files, f.Path) {
-				b.WriteString("  " + term.Line(fmt.Sprintf("%s:%d: %s", f.Path, i+1, strings.TrimSpace(marker))) + "\n")
+	for _, file := range c.Files {
+		for i, text := range strings.Split(string(r.files[file]), "\n") {
+			if _, marker, found := strings.Cut(text, "# "+markerKey); found {
+				b.WriteString("  " + term.Line(fmt.Sprintf("%s:%d: %s", file, i+1, strings.TrimSpace(marker))) + "\n")
 			}
 		}
 	}
@@ -117,8 +125,14 @@ func (r *Connection) HTTPSServer() string {
 
 // Steps returns what the user has to do next. hasSecret means that the Secret exists.
 func (r *Connection) Steps(namespace string, hasSecret bool) (steps []advice.Step) {
+	if len(r.created) > 0 {
+		steps = append(steps, advice.Step{When: "Add the new files:", Tool: advice.Git, Verb: "add", Args: r.created, Flags: []string{"--intent-to-add"}})
+	}
 	if len(r.files) > 0 {
-		steps = append(steps, advice.Step{When: "Review the markers, and commit and push them to " + r.branch + ":", Tool: advice.Git, Verb: "diff"})
+		steps = append(steps, advice.Step{When: "Review the changes, and commit and push them to " + r.branch + ":", Tool: advice.Git, Verb: "diff"})
+	}
+	for _, s := range r.settings {
+		steps = append(steps, s.steps()...)
 	}
 	if !r.isSecretInUse && !hasSecret {
 		keys := []string{"--from-file=identity=…", "--from-file=known_hosts=…"}

@@ -4,14 +4,13 @@
 package checkout
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/remote/commit"
 )
 
 // The code in marking*.go adds the markers of a ClusterRepository to the files of a checkout. It never writes them.
@@ -29,16 +28,9 @@ type clusterToMark struct {
 
 // marking is the proposed change of a checkout.
 type marking struct {
-	// Files are the edited files, sorted by path.
-	Files []markedFile
-	// Clusters has the order of the argument of Mark.
+	edits []edit
+	// Clusters has the order of the argument of markClusters.
 	Clusters []markOutcome
-}
-
-// markedFile is the new content of a file, with its path from the root of the checkout.
-type markedFile struct {
-	Path string
-	Data []byte
 }
 
 // markOutcome describes one cluster.
@@ -89,10 +81,24 @@ type patch struct{ Path, Text string }
 
 // markClusters returns the edits for the clusters of a checkout, whose root is dir.
 func markClusters(checkout *Checkout, dir string, clusters []clusterToMark) marking {
-	w := newWorkspace(checkout, dir, clusters)
+	w := newWorkspace(checkout, clusters, true)
+	result, released := w.markAll(dir, clusters)
+	if slices.ContainsFunc(w.splits, func(s splitSource) bool { return !s.agrees(released) }) {
+		result, _ = newWorkspace(checkout, clusters, false).markAll(dir, clusters)
+	}
+	return result
+}
+
+// markAll also returns the edited files as they would be after the trial release of all clusters.
+func (w *workspace) markAll(dir string, clusters []clusterToMark) (result marking, released map[string][]byte) {
+	var inventory []*fleetv1.WorkloadCluster
+	for _, c := range clusters {
+		inventory = append(inventory, c.Inventory)
+	}
+	hub := hubTrial{dir: dir, scanner: commit.NewScanner(inventory, nil)}
 	var jobs []*job
-	for i := range clusters {
-		j := newJob(w, i)
+	for i, wc := range inventory {
+		j := newJob(w, w.scopes[i], wc, hub)
 		err := j.run()
 		j.outcome.Unsure = j.unsureLines()
 		if err != nil {
@@ -102,17 +108,19 @@ func markClusters(checkout *Checkout, dir string, clusters []clusterToMark) mark
 	}
 	refuseOverlaps(jobs)
 
-	var result marking
-	var insertions []edit
 	for _, j := range jobs {
-		insertions = append(insertions, j.edits...)
+		result.edits = append(result.edits, j.edits...)
 		result.Clusters = append(result.Clusters, j.outcome)
 	}
-	edited := w.apply(insertions)
-	for _, path := range slices.Sorted(maps.Keys(edited)) {
-		result.Files = append(result.Files, markedFile{path, edited[path]})
+	released = w.checkout.apply(result.edits)
+	for _, j := range jobs {
+		for _, file := range j.outcome.Files {
+			if data, found := j.released[file]; found {
+				released[file] = data
+			}
+		}
 	}
-	return result
+	return result, released
 }
 
 // refuseOverlaps fails the clusters whose path has the markers of another one, since the hub would write both.
@@ -124,9 +132,8 @@ func refuseOverlaps(jobs []*job) {
 			if j == other || own == "" || theirs == "" {
 				continue
 			}
-			if isWithin(own, theirs) || isWithin(theirs, own) {
-				problems[j] = cmp.Or(problems[j], fmt.Sprintf("its markers would be in %s, and those of %s in %s; give each cluster its own file or directory",
-					own, other.wc.Path(), theirs))
+			if problems[j] == "" && (within(own, theirs) || within(theirs, own)) {
+				problems[j] = overlapProblem(j.outcome, other.outcome)
 			}
 		}
 	}
@@ -135,7 +142,14 @@ func refuseOverlaps(jobs []*job) {
 	}
 }
 
-// isWithin reports whether a path is root, or below it.
-func isWithin(path, root string) bool {
-	return root == "." || path == root || strings.HasPrefix(path, root+"/")
+func overlapProblem(own, other markOutcome) string {
+	if own.Path == other.Path && len(own.Files) == 1 {
+		return fmt.Sprintf("its markers would be in %s, as would those of %s; move the lines of each cluster to a file of its own", own.Path, other.Cluster.Path())
+	}
+	wider, inside := own, other
+	if !within(other.Path, own.Path) {
+		wider, inside = other, own
+	}
+	return fmt.Sprintf("the markers of %s would be in %s, whose directory %s also has those of %s; move the files of each cluster to a directory of its own",
+		wider.Cluster.Path(), strings.Join(wider.Files, " and "), wider.Path, inside.Cluster.Path())
 }

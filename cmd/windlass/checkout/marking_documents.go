@@ -11,8 +11,14 @@ import (
 )
 
 // documents returns the top nodes of a YAML file, up to the first document that cannot be parsed.
-func (w *workspace) documents(file string) (all []*yaml.Node) {
-	data := w.read(file)
+func (w *workspace) documents(file string) []*yaml.Node {
+	if _, found := w.parsed[file]; !found {
+		w.parsed[file] = documentsOf(file, w.read(file))
+	}
+	return w.parsed[file]
+}
+
+func documentsOf(file string, data []byte) (all []*yaml.Node) {
 	// After a lone CR, the parser counts other lines than splitLines does.
 	if !mayHaveMarkers(path.Base(file)) || bytes.Count(data, []byte("\r")) != bytes.Count(data, []byte("\r\n")) || bytes.ContainsAny(data, "\u0085\u2028\u2029") {
 		return nil
@@ -45,4 +51,8 @@ func valueOf(mapping *yaml.Node, name string) string {
 
 func isBlockMapping(n *yaml.Node) bool {
 	return n != nil && n.Kind == yaml.MappingNode && n.Style&yaml.FlowStyle == 0
+}
+
+func isBlockSequence(n *yaml.Node) bool {
+	return n.Kind == yaml.SequenceNode && n.Style&yaml.FlowStyle == 0
 }

@@ -27,10 +27,24 @@ func marked(text string) string { return addition.ReplaceAllString(text, "$1") }
 // with replaces pairs of texts.
 func with(text string, pairs ...string) string { return strings.NewReplacer(pairs...).Replace(text) }
 
-func mark(t *testing.T, files tree, content func(string) string, clusters []clusterToMark) marking {
+func mark(t *testing.T, files tree, content func(string) string, clusters []clusterToMark) (marking, tree) {
+	t.Helper()
+	checkout, dir := writeTree(t, files, content)
+	result, edited := markClusters(checkout, dir, clusters), tree{}
+	for path, data := range checkout.apply(result.edits) {
+		edited[path] = string(data)
+	}
+	return result, edited
+}
+
+// writeTree omits a file whose whole content is an addition.
+func writeTree(t testing.TB, files tree, content func(string) string) (*Checkout, string) {
 	t.Helper()
 	dir := t.TempDir()
 	for name, text := range files {
+		if content(text) == "" && text != "" {
+			continue
+		}
 		file := filepath.Join(dir, name)
 		if err := os.MkdirAll(filepath.Dir(file), 0o750); err != nil {
 			t.Fatal(err)
@@ -43,8 +57,8 @@ func mark(t *testing.T, files tree, content func(string) string, clusters []clus
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = checkout.Close() }()
-	return markClusters(checkout, dir, clusters)
+	t.Cleanup(func() { _ = checkout.Close() })
+	return checkout, dir
 }
 
 // testCluster runs v1.34.3 with the image ami-0a4 in its machine template, and has only a control plane.
@@ -232,3 +246,5 @@ func fromChart(c *clusterToMark) {
 	c.Source.Namespace = "shop"
 	c.Source.Helm = &Helm{Release: "web", ValuesFiles: []string{"values/web.yaml"}}
 }
+
+func downloads(c *clusterToMark) { withSource(fleetv1.KubeletDownload)(c) }

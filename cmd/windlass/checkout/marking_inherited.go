@@ -48,7 +48,9 @@ func (j *job) patchInherited() error {
 // suggestPatch returns the patch for a kustomization that cannot be edited, such as one in flow style. It has no markers, so that the
 // cluster is marked as a whole by the next run.
 func (j *job) suggestPatch(targets []target) *patch {
-	own := slices.DeleteFunc(slices.Clone(j.baseline().Files), func(file string) bool { return !isKustomization(file) || j.isBase(file) })
+	own := slices.DeleteFunc(slices.Clone(j.scope.baseline.Files), func(file string) bool {
+		return !isKustomization(file) || j.isBase(file) || places{j}.isShared(file)
+	})
 	if len(own) == 0 {
 		return nil
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // job marks one cluster.
@@ -23,7 +24,8 @@ type job struct {
 	*workspace
 	graph
 
-	index int
+	scope *scope
+	hub   hubTrial
 	wc    *fleetv1.WorkloadCluster
 	id    ObjectID
 	// targets are its versions, followed by its images.
@@ -39,13 +41,14 @@ type job struct {
 	inherited map[field]bool
 	doubts    []doubt
 	edits     []edit
-	outcome   markOutcome
+	// released has its edited files after the trial release.
+	released map[string][]byte
+	outcome  markOutcome
 }
 
-func newJob(w *workspace, index int) *job {
-	wc := w.clusters[index].Inventory
+func newJob(w *workspace, s *scope, wc *fleetv1.WorkloadCluster, hub hubTrial) *job {
 	return &job{
-		workspace: w, index: index, wc: wc, outcome: markOutcome{Cluster: wc},
+		workspace: w, graph: s.graph, scope: s, hub: hub, wc: wc, outcome: markOutcome{Cluster: wc},
 		reached: map[field]bool{}, chosen: map[field]bool{}, inherited: map[field]bool{}, values: map[string]string{}, marked: map[line]bool{},
 	}
 }
@@ -54,8 +57,11 @@ func (j *job) run() error {
 	if err := j.findTargets(); err != nil {
 		return err
 	}
-	j.readMarkers()
+	if err := j.readMarkers(); err != nil {
+		return err
+	}
 	j.markTargets()
+	scripts{j}.markOwn()
 	if err := j.patchInherited(); err != nil {
 		return err
 	}
@@ -68,7 +74,14 @@ func (j *job) run() error {
 	if err := j.keepTemplates(); err != nil {
 		return err
 	}
-	return j.prove()
+	err := j.prove()
+	if errors.Is(err, errFixedScript) {
+		err = fmt.Errorf("%w; %s", err, scripts{j}.advice())
+		for _, d := range (scripts{j}).commands() { // Their doubts suggest a marker, which would fail.
+			j.doubts = slices.DeleteFunc(j.doubts, func(other doubt) bool { return other.line == d.line })
+		}
+	}
+	return err
 }
 
 // fail withdraws all edits, because half of a cluster's markers can replace its machines with a wrong image.
@@ -80,22 +93,20 @@ func (j *job) fail(err error) {
 	}
 }
 
-func (j *job) baseline() Rendering { return j.baselines[j.index] }
-
 func (j *job) owns(id ObjectID) bool { return slices.Contains(j.owners[id], j.id) }
 
 // findTargets finds the cluster's objects, and the fields in them that a release has to change.
 func (j *job) findTargets() error {
-	if err := j.failures[j.index]; err != nil {
+	if err := j.scope.failure; err != nil {
 		return fmt.Errorf("its files cannot be rendered: %w", err)
 	}
 	if j.wc.Status.ControlPlane == nil {
 		return errors.New("it has no control plane whose version could be compared with Git")
 	}
-	j.graph = newGraph(j.baseline().Objects)
 	ref := j.wc.Spec.Cluster
 	j.id = ObjectID{Kind: "Cluster", Namespace: ref.Namespace, Name: ref.Name}
-	if cluster, found := j.find("Cluster", ref.Namespace, ref.Name); found {
+	namespace := j.scope.namespaceOf(ref)
+	if cluster, found := j.find("Cluster", namespace, ref.Name); found {
 		j.id = cluster.ID()
 	}
 	groups := nodeGroups(j.wc)
@@ -103,23 +114,26 @@ func (j *job) findTargets() error {
 		groups = []fleetv1.OwnerStatus{{Kind: "Cluster", Name: ref.Name, Version: groups[0].Version}}
 	}
 	for _, group := range groups {
-		if err := j.addVersion(group); err != nil {
+		if err := j.addVersion(namespace, group); err != nil {
 			return err
 		}
 	}
 	return j.addImages()
 }
 
-func (j *job) addVersion(group fleetv1.OwnerStatus) error {
-	o, found := j.find(group.Kind, j.wc.Spec.Cluster.Namespace, group.Name)
-	if failures := j.baseline().Failures; !found && len(failures) > 0 {
+func (j *job) addVersion(namespace string, group fleetv1.OwnerStatus) error {
+	o, found := j.find(group.Kind, namespace, group.Name)
+	if failures := j.scope.baseline.Failures; !found && len(failures) > 0 {
 		tool := ptr.Deref(j.wc.Status.GitOps, fleetv1.GitOpsStatus{}).Object
 		own := failures[max(0, slices.IndexFunc(failures, func(f *RenderError) bool { return f.Source == tool }))]
 		return fmt.Errorf("%s %s is not among the rendered objects: %w. Fix that, or add its markers by hand (%s)", group.Kind, group.Name, own, referencePage)
 	}
+	if missing := j.scope.baseline.Missing; !found && len(missing) > 0 {
+		return fmt.Errorf("%s %s is not among the objects that %s renders without %s; add its markers by hand (%s)",
+			group.Kind, group.Name, j.scope.name(), policy.JoinNames(missing), referencePage)
+	}
 	if !found {
-		source := j.clusters[j.index].Source
-		return fmt.Errorf("%s %s is not among the objects that %s renders", group.Kind, group.Name, cmp.Or(source.Name, source.Path))
+		return fmt.Errorf("%s %s is not among the objects that %s renders", group.Kind, group.Name, j.scope.name())
 	}
 	j.adopt(j.id, o.ID())
 	spec := specOf(o)

@@ -28,7 +28,7 @@ func (j *job) keepTemplates() error {
 		isKept := o.GetAnnotations()[pruneKey] == "disabled" || o.GetLabels()[pruneKey] == "disabled"
 		switch {
 		case !isRenamed, o.Tool == ArgoCD:
-		case j.isFromChart(o):
+		case j.isChartTemplate(o.File):
 			j.keepInChart(o)
 		case isKept:
 		case !j.annotate(o):
@@ -39,15 +39,16 @@ func (j *job) keepTemplates() error {
 	return nil
 }
 
-func (w *workspace) isFromChart(o Object) bool {
-	chart, _, found := strings.Cut("/"+o.File, "/templates/")
+// isChartTemplate reports whether a file is in the templates of a chart.
+func (w *workspace) isChartTemplate(file string) bool {
+	chart, _, found := strings.Cut("/"+file, "/templates/")
 	return found && len(w.read(strings.TrimPrefix(chart+"/Chart.yaml", "/"))) > 0
 }
 
 // annotate adds the annotation to a document that becomes a part of a template, and reports whether it could. It prefers the files
 // with the cluster's markers to a base.
 func (j *job) annotate(template Object) bool {
-	files := slices.Clone(j.baseline().Files)
+	files := slices.Clone(j.scope.baseline.Files)
 	slices.SortStableFunc(files, func(a, b string) int { return cmp.Compare(j.nearness(b), j.nearness(a)) })
 	for _, file := range files {
 		for _, root := range j.documents(file) {
@@ -100,7 +101,7 @@ func (j *job) keepInChart(template Object) {
 
 // warnOfChartVersion is needed because Flux by default ignores the changes of a chart whose version stays.
 func (j *job) warnOfChartVersion(template Object) {
-	if j.baseline().charts[template.Source].Ignores([]string{template.File}) != "" && !slices.Contains(j.outcome.Repackaged, template.Source) {
+	if j.scope.baseline.charts[template.Source].Ignores([]string{template.File}) != "" && !slices.Contains(j.outcome.Repackaged, template.Source) {
 		j.outcome.warn(fmt.Sprintf("%s ignores the new annotation in %s until you raise the version in Chart.yaml", template.Source, template.File))
 	}
 }
@@ -140,14 +141,4 @@ func pruneAnnotation(root *yaml.Node, lines []line) (edit, bool) {
 		return endOfEntry(last, lines).appendLines(last.Column-1, "annotations:", "  "+pruneEntry), true
 	}
 	return prependInFlow(metadata, lines, "annotations: {"+pruneEntry+"}")
-}
-
-func prependInFlow(mapping *yaml.Node, lines []line, text string) (edit, bool) {
-	l := lines[mapping.Line-1]
-	start := min(mapping.Column-1, len(l.text))
-	brace := strings.Index(l.text[start:], "{")
-	if len(mapping.Content) > 0 {
-		text += ", "
-	}
-	return edit{path: l.path, offset: l.offset + start + brace + 1, text: text}, brace >= 0
 }

@@ -30,6 +30,8 @@ func splitLines(path, content string) (all []line) {
 	return all
 }
 
+const markerKey = "windlass:"
+
 var (
 	comment = regexp.MustCompile(`(?:^|[ \t])#`)
 	// blockValue captures the key and the value of a line that has one value in block style.

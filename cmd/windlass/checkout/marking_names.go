@@ -21,7 +21,7 @@ var nameValue = regexp.MustCompile(`:[ \t]+["']?([a-z0-9][-a-z0-9.]*)["']?[ \t]*
 
 func (j *job) renameTemplates() error {
 	var lines []occurrence
-	for _, l := range j.allLines() {
+	for _, l := range j.linesHaving(":") {
 		for _, at := range nameValue.FindAllStringSubmatchIndex(l.code(), -1) {
 			lines = append(lines, occurrence{l, at[2], l.text[at[2]:at[3]]})
 		}
@@ -73,7 +73,7 @@ func (j *job) rename(template Object, candidates []occurrence) error {
 		if !slices.ContainsFunc(names, isMissing) {
 			return nil
 		}
-		if o.marker() != "" || j.marked[o.line] || !strings.Contains(template.GetName(), o.word) {
+		if o.marker() != "" || j.marked[o.line] || !strings.Contains(template.GetName(), o.word) || j.isBase(o.path) {
 			continue
 		}
 		e := j.probe(o.replace(o.word + "x"))
@@ -132,7 +132,7 @@ func (j *job) nameTemplate(id ObjectID, name string) string {
 
 // markerOfName returns the marker that the user has given a name on another line; empty if there is none.
 func (j *job) markerOfName(name string) string {
-	for _, l := range j.allLines() {
+	for _, l := range j.linesHaving(markerKey) {
 		if j.marked[l] && l.marker() != "" && l.value() == name {
 			return l.marker()
 		}

@@ -5,6 +5,8 @@ package checkout
 
 import (
 	"fmt"
+	"iter"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -21,7 +23,7 @@ type effect struct {
 }
 
 func (j *job) effectOf(files map[string][]byte) effect {
-	all, err := j.changes(j.index, files)
+	all, err := j.scope.changes(files)
 	e := effect{err: err}
 	for _, c := range all {
 		if j.passesOn(c.object) {
@@ -35,7 +37,7 @@ func (j *job) effectOf(files map[string][]byte) effect {
 		}
 	}
 	if e.other == "" && len(e.changes) > 0 {
-		e.other = j.otherSourceChanged(files)
+		e.other = j.otherScopeChanged(files)
 	}
 	return e
 }
@@ -63,27 +65,55 @@ func (g graph) passesOn(o Object) bool {
 
 var inputPath = regexp.MustCompile(`\.(?:valuesFrom|substituteFrom)\[\d+\]\.name$`)
 
-// otherSourceChanged returns a cluster with another Source whose objects change with some files.
-func (j *job) otherSourceChanged(files map[string][]byte) string {
-	for i, c := range j.clusters {
-		reads := slices.ContainsFunc(j.baselines[i].Files, func(path string) bool { return files[path] != nil })
-		if !reads || j.sameSource[i] == j.sameSource[j.index] {
-			continue
+// otherScopeChanged returns a cluster with another scope whose objects change with some files.
+func (j *job) otherScopeChanged(files map[string][]byte) string {
+	shared := maps.Clone(files)
+	maps.DeleteFunc(shared, func(file string, _ []byte) bool { return j.isPrivate(file, j.scope) })
+	for other := range j.changedBy(shared) {
+		changes, err := other.changes(shared)
+		// One scope can include another, and then renders the same objects.
+		isForeign := func(c change) bool {
+			isOwn := j.scope.renders(c.object.ID()) && other.cluster != j.wc.Spec.Cluster.Name
+			return !isOwn && !isPruneChange(c) && !other.graph.passesOn(c.object)
 		}
-		changes, err := j.changes(i, files)
-		// One Source can include another, and then renders this cluster too.
-		isForeign := func(change change) bool {
-			isOwn := j.owns(change.object.ID()) && c.Inventory.Spec.Cluster != j.wc.Spec.Cluster
-			return !isOwn && !isPruneChange(change) && !j.passesOn(change.object)
-		}
-		if err != nil || slices.ContainsFunc(changes, isForeign) {
-			return c.Inventory.Spec.Cluster.Name
+		if other != j.scope && (err != nil || slices.ContainsFunc(changes, isForeign)) {
+			return other.cluster
 		}
 	}
 	return ""
 }
 
-func (j *job) probe(edits ...edit) effect { return j.effectOf(j.apply(edits)) }
+// isPrivate reports whether no other scope reads a file that a scope reads. A new file is not private.
+func (w *workspace) isPrivate(file string, s *scope) bool {
+	return slices.Equal(w.readers[file], []*scope{s})
+}
+
+// changedBy yields the scopes in which some files change more than the annotations against pruning. It remembers the others, since each
+// cluster of a fleet may add the same annotation to their base.
+func (w *workspace) changedBy(files map[string][]byte) iter.Seq[*scope] {
+	key := digestOf(files)
+	if _, found := w.suspects[key]; !found {
+		var readers []*scope
+		for _, file := range slices.Sorted(maps.Keys(files)) {
+			readers = append(readers, w.readers[file]...)
+		}
+		w.suspects[key] = readers
+	}
+	return func(yield func(*scope) bool) {
+		for i := 0; i < len(w.suspects[key]); {
+			s := w.suspects[key][i]
+			if changes, err := s.changes(files); err == nil && !slices.ContainsFunc(changes, func(c change) bool { return !isPruneChange(c) }) {
+				w.suspects[key] = slices.Delete(w.suspects[key], i, i+1)
+				continue
+			}
+			if i++; !yield(s) {
+				return
+			}
+		}
+	}
+}
+
+func (j *job) probe(edits ...edit) effect { return j.effectOf(j.checkout.apply(edits)) }
 
 func (e effect) has(f field) bool {
 	return slices.ContainsFunc(e.changes, func(c change) bool { return c.field() == f })
@@ -135,13 +165,13 @@ func (j *job) isBase(file string) bool {
 	if hasWord(file, j.wc.Spec.Cluster.Name) {
 		return false
 	}
-	for _, k := range j.baseline().Files {
-		if !isKustomization(k) || isWithin(file, path.Dir(k)) {
+	for _, k := range j.scope.baseline.Files {
+		if !isKustomization(k) || within(file, path.Dir(k)) {
 			continue
 		}
-		for _, l := range j.linesOf(k) {
+		for _, l := range j.linesWith(k, "../") {
 			for _, up := range parentPath.FindAllString(l.code(), -1) {
-				if isWithin(file, path.Join(path.Dir(k), up)) {
+				if within(file, path.Join(path.Dir(k), up)) {
 					return true
 				}
 			}
@@ -156,10 +186,10 @@ func isKustomization(file string) bool {
 	return slices.Contains([]string{"kustomization.yaml", "kustomization.yml", "Kustomization"}, path.Base(file))
 }
 
-// allLines returns the lines of the files that the cluster's Source reads.
-func (j *job) allLines() (all []line) {
-	for _, file := range j.baseline().Files {
-		all = append(all, j.linesOf(file)...)
+// linesHaving returns the lines with some text, in the files that the scope reads.
+func (j *job) linesHaving(text string) (all []line) {
+	for _, file := range j.scope.baseline.Files {
+		all = append(all, j.linesWith(file, text)...)
 	}
 	return all
 }

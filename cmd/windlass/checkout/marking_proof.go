@@ -17,9 +17,30 @@ import (
 	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
+// hubTrial reads a checkout, whose root is dir, as the hub does.
+type hubTrial struct {
+	dir     string
+	scanner commit.Scanner
+}
+
+// read returns the files at a path, with the edited ones instead of those of the checkout.
+func (h hubTrial) read(checkout *Checkout, at string, edited map[string][]byte) (all []git.File, err error) {
+	if checkout.exists(at) {
+		all, err = git.ReadCheckout(h.dir, at)
+	}
+	all = slices.DeleteFunc(all, func(f git.File) bool { return edited[f.Path] != nil })
+	for name, data := range edited {
+		if within(name, at) {
+			all = append(all, git.File{Path: name, Data: data})
+		}
+	}
+	slices.SortFunc(all, func(a, b git.File) int { return cmp.Compare(a.Path, b.Path) })
+	return all, err
+}
+
 // prove checks the edits as a whole, and completes the outcome.
 func (j *job) prove() error {
-	files := j.apply(j.edits)
+	files := j.checkout.apply(j.edits)
 	now := j.effectOf(files)
 	if now.err != nil {
 		return fmt.Errorf("its files would not render with the markers: %w", now.err)
@@ -34,6 +55,7 @@ func (j *job) prove() error {
 	if err := j.writeTrial(files); err != nil {
 		return fmt.Errorf("the hub would refuse a commit: %w", err)
 	}
+	j.released = files
 	trial := j.effectOf(files)
 	if err := j.checkTrial(trial); err != nil {
 		return err
@@ -53,20 +75,11 @@ func (j *job) markerPath() string {
 
 // writeTrial changes files as the hub would for the next patch, with a new text for each value.
 func (j *job) writeTrial(files map[string][]byte) error {
-	atPath, err := git.ReadCheckout(j.dir, j.outcome.Path)
+	atPath, err := j.hub.read(j.checkout, j.outcome.Path, files)
 	if err != nil {
 		return err
 	}
-	for i, f := range atPath {
-		if files[f.Path] != nil {
-			atPath[i].Data = files[f.Path]
-		}
-	}
-	var inventory []*fleetv1.WorkloadCluster
-	for _, c := range j.clusters {
-		inventory = append(inventory, c.Inventory)
-	}
-	content, err := commit.NewScanner(inventory, nil).Scan(j.wc, j.outcome.Path, atPath)
+	content, err := j.hub.scanner.Scan(j.wc, j.outcome.Path, atPath)
 	if err != nil {
 		return err
 	}
@@ -155,8 +168,7 @@ func (j *job) checkKubelets(trial effect) error {
 		}
 		switch image := source.Image(); {
 		case source.Type == fleetv1.KubeletScript && !replaces(strings.TrimPrefix(patchLevel.FindString(group.Version), "v")):
-			return fmt.Errorf("the bootstrap commands of %s %s install a fixed version, which a release would not change; "+
-				`add "# windlass: ${version.number}" after that command`, group.Kind, group.Name)
+			return fmt.Errorf("the bootstrap commands of %s %s %w", group.Kind, group.Name, errFixedScript)
 		case source.Type == fleetv1.KubeletVariable && len(j.outcome.Values) == 0 && !replaces(strings.TrimPrefix(group.Version, "v")),
 			source.Type == fleetv1.KubeletTemplate && !replaces(image):
 			return fmt.Errorf("%s %s would keep its node image %s, which has the kubelet; move it to a line that only this cluster uses, and mark that yourself",

@@ -45,26 +45,23 @@ func run(t *testing.T, scenarios map[string]scenario) {
 	t.Helper()
 	for name, s := range scenarios {
 		t.Run(name, func(t *testing.T) {
-			first := mark(t, s.files, unmarked, s.clusters)
+			first, got := mark(t, s.files, unmarked, s.clusters)
 			if diff := cmp.Diff(s.want, summary(first)); diff != "" {
 				t.Fatalf("outcome (-want +got):\n%s", diff)
 			}
-			want, got := tree{}, tree{}
+			want := tree{}
 			for path, text := range s.files {
 				if marked(text) != text {
 					want[path] = marked(text)
 				}
 			}
-			for _, f := range first.Files {
-				got[f.Path] = string(f.Data)
-			}
 			if diff := cmp.Diff(want, got); diff != "" {
 				t.Fatalf("files (-want +got):\n%s", diff)
 			}
-			second := mark(t, s.files, marked, s.clusters)
+			second, edited := mark(t, s.files, marked, s.clusters)
 			ignored := []cmp.Option{cmpopts.IgnoreFields(markOutcome{}, "Cluster", "Added", "Kept", "Repackaged", "Warnings", "Patch"), cmpopts.IgnoreFields(markedLine{}, "Number")}
-			if diff := cmp.Diff(marking{Clusters: first.Clusters}, second, ignored...); diff != "" {
-				t.Errorf("second run (-want +got):\n%s", diff)
+			if diff := cmp.Diff(first.Clusters, second.Clusters, ignored...); diff != "" || len(edited) > 0 {
+				t.Errorf("second run edits %v (-want +got):\n%s", edited, diff)
 			}
 		})
 	}
@@ -216,6 +213,14 @@ func TestSubstitution(t *testing.T) {
 			[]clusterToMark{testCluster("web", "flux"), testCluster("api", "flux")},
 			[]string{"web: 2 markers in flux/web.yaml [{image ami-0a4}]", "api: 2 markers in flux/api.yaml [{image ami-0a4}]"},
 		},
+		"the namespace may come from a Secret": {
+			tree{
+				"base/all.yaml": with(base("${NAME}-${AMI}"), "namespace: shop", "namespace: ${NS:=default}"),
+				"flux/web.yaml": with(fluxKustomization, "postBuild:", "postBuild:\n    substituteFrom: [{kind: Secret, name: site}]"),
+			},
+			[]clusterToMark{testCluster("web", "flux")},
+			[]string{"web: 2 markers in flux/web.yaml [{image ami-0a4}]"},
+		},
 		"the name needs a patch": {
 			tree{"base/all.yaml": base("${NAME}"), "flux/web.yaml": fluxKustomization + "«" + patches + "»\n"},
 			[]clusterToMark{testCluster("web", "flux")},
@@ -261,7 +266,7 @@ data:
 			packaged("«\n      " + strategyEntry + "»\n      " + with(strings.TrimSuffix(inFlow, "}\n"), "chart, ", "chart\n      ", "}, ", "}\n      ")), byRelease, marks,
 		},
 		"the same in flow style": {packaged(" {«" + strategyEntry + ", »" + inFlow), byRelease, marks},
-		"a strategy that is given": {withoutEdits(packaged(" {reconcileStrategy: ChartVersion, " + inFlow)), byRelease, []string{
+		"a HelmRelease that cannot be edited": {withoutEdits(packaged(" {reconcileStrategy: '', " + inFlow)), byRelease, []string{
 			"web: HelmRelease shop/web ignores a commit to values/web.yaml until the version of its chart changes; set its " +
 				"spec.chart.spec.reconcileStrategy to Revision, and run the command again",
 		}},
@@ -292,6 +297,8 @@ func TestUnsureLines(t *testing.T) {
 	const ownLine = "a marker needs a line with one word as its value, in block style; move the value to a line of its own"
 	const ownVersion = "- target: {kind: Cluster, name: \".*\"}\n  patch: |-\n    - op: replace\n      path: /spec/topology/version\n" +
 		"      value: v1.34.3 # windlass: $${version}\n"
+	const twoFiles = "the markers of mgmt/shop/web would be in all/web-image.yaml and all/web.yaml, whose directory all also has those of " +
+		"mgmt/shop/api; move the files of each cluster to a directory of its own"
 	const noVersion = "web: no line that can have a marker sets spec.topology.version of Cluster web to v1.34.3"
 	run(t, map[string]scenario{
 		"another program has the same version": {tree{"web/all.yaml": topology, "web/job.yaml": kubectl}, web, []string{
@@ -310,9 +317,16 @@ func TestUnsureLines(t *testing.T) {
 			tree{"all/both.yaml": unmarked(topology + "---\n" + with(topology, "web", "api"))},
 			[]clusterToMark{testCluster("web", "all", withClass), testCluster("api", "all", withClass)},
 			[]string{
-				"web: its markers would be in all/both.yaml, and those of mgmt/shop/api in all/both.yaml; give each cluster its own file or directory",
-				"api: its markers would be in all/both.yaml, and those of mgmt/shop/web in all/both.yaml; give each cluster its own file or directory",
+				"web: its markers would be in all/both.yaml, as would those of mgmt/shop/api; move the lines of each cluster to a file of its own",
+				"api: its markers would be in all/both.yaml, as would those of mgmt/shop/web; move the lines of each cluster to a file of its own",
 			},
+		},
+		"a cluster has two files in a shared directory": {
+			tree{
+				"all/web.yaml": unmarked(controlPlane), "all/web-image.yaml": unmarked(templateManifest), "all/api.yaml": unmarked(with(plain, "web", "api")),
+			},
+			[]clusterToMark{testCluster("web", "all"), testCluster("api", "all")},
+			[]string{"web: " + twoFiles, "api: " + twoFiles},
 		},
 		"JSON": {
 			tree{
@@ -327,15 +341,6 @@ func TestUnsureLines(t *testing.T) {
 			tree{"web/all.yaml": with(unmarked(topology), "- name: amiID\n      value: ami-0a4", "- {name: amiID, value: ami-0a4}")},
 			web,
 			[]string{"web: no line that can have a marker sets spec.topology.variables[0].value of Cluster web to ami-0a4", "web/all.yaml:11: " + ownLine},
-		},
-		"a script installs the kubelet": {
-			tree{"web/all.yaml": unmarked(controlPlane + script)},
-			[]clusterToMark{testCluster("web", "web", withSource(fleetv1.KubeletScript))},
-			[]string{
-				"web: the bootstrap commands of KubeadmControlPlane web-cp install a fixed version, which a release would not change; " +
-					`add "# windlass: ${version.number}" after that command`,
-				"web/all.yaml:25: this line has 1.34.3, but sets spec.kubeadmConfigSpec.preKubeadmCommands[0] of KubeadmControlPlane web-cp" + foreign,
-			},
 		},
 		"the user has marked the script": {
 			tree{"web/all.yaml": with(controlPlane+script, nameMarker, "", "install kubelet 1.34.3", "KUBELET=1.34.3 # windlass: KUBELET=${version.number}")},

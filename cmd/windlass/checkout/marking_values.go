@@ -12,8 +12,8 @@ import (
 )
 
 // readMarkers finds the existing markers of the cluster. Whatever they change in it is the user's choice.
-func (j *job) readMarkers() {
-	for _, l := range j.allLines() {
+func (j *job) readMarkers() error {
+	for _, l := range j.linesHaving(markerKey) {
 		if l.marker() == "" {
 			continue
 		}
@@ -33,17 +33,21 @@ func (j *job) readMarkers() {
 		if !slices.ContainsFunc(e.changes, func(c change) bool { return j.owns(c.object.ID()) }) {
 			continue
 		}
+		if e.other != "" {
+			return fmt.Errorf("the marker at %s:%d also changes cluster %s; remove it, and run the command again", l.path, l.number, e.other)
+		}
 		j.record(l, e)
 		for _, c := range e.changes {
 			j.chosen[c.field()] = true
 		}
 		j.readValues(l)
 	}
+	return nil
 }
 
 // isNear reports whether a line that changes no object of the cluster may still be meant for it.
 func (j *job) isNear(l line) bool {
-	hasOthers := false
+	hasOthers := j.scope.source.focus.cluster != ""
 	for _, owners := range j.owners {
 		hasOthers = hasOthers || owners[0] != j.id
 	}
@@ -83,7 +87,7 @@ func (j *job) markTargets() {
 			continue
 		}
 		words = append(words, t.word())
-		for _, l := range j.allLines() {
+		for _, l := range j.linesHaving(t.word()) {
 			for _, o := range l.find(t.word()) {
 				if l.marker() == "" && !j.marked[l] && !j.isPartOfImage(o) {
 					j.examine(o, t)
@@ -155,8 +159,8 @@ func (t target) template(value string) string {
 
 func (j *job) mark(l line, template string, e effect) {
 	// In a block scalar or a generated ConfigMap, a comment is a part of a string.
-	inString, _ := j.changes(j.index, j.apply([]edit{l.append(" #")})) // The proof reports a failure.
-	isFlux := j.clusters[j.index].Source.Tool == Flux
+	inString, _ := j.scope.changes(j.checkout.apply([]edit{l.append(" #")})) // The proof reports a failure.
+	isFlux := j.scope.source.Tool == Flux
 	j.edits = append(j.edits, l.append(markerComment(template, isFlux && len(inString) > 0)))
 	j.outcome.Added++
 	j.record(l, e)
@@ -215,7 +219,10 @@ var renovateComment = regexp.MustCompile(`#\s*renovate:`)
 
 // otherWriter names the tool whose comment is on a line, or for Renovate on the one above. It is empty if there is none.
 func otherWriter(l line, all []line) string {
-	above := all[max(l.number-2, 0)]
+	var above line
+	if l.number > 1 {
+		above = all[l.number-2]
+	}
 	switch {
 	case strings.Contains(l.text, `"$imagepolicy"`):
 		return "Flux's image automation"

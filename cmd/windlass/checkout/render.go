@@ -27,9 +27,10 @@ const (
 	keptBuilds = 3
 )
 
-// Render returns the objects of a source, with the files in replaced instead of those of the checkout. The error is an *Error.
+// Render returns the objects of a source, with the files in replaced instead of those of the checkout. The error is a *RenderError.
 func (c *Checkout) Render(source Source, replaced map[string][]byte) (Rendering, error) {
 	r := &rendering{view: c.view(replaced), objects: map[ObjectID]*unstructured.Unstructured{}, started: map[string]bool{}}
+	r.view.focus = source.focus
 	r.result.charts = map[string]workload.ChartSpec{}
 	for _, known := range source.Known {
 		r.objects[idOf(known)] = known
@@ -76,10 +77,11 @@ func (r *rendering) render(n nested) *RenderError {
 	if len(n.parents) > maxDepth || len(r.started) > maxSources {
 		return failureOf(n.Name, unsupported("too many sources lead to it"))
 	}
-	if err := r.inCheckout(n); err != nil {
+	repository, err := r.inCheckout(n)
+	if err != nil {
 		return failureOf(n.Name, err)
 	}
-	in := r.inputsOf(n.Source)
+	in := r.inputsOf(n.Source, repository)
 	key, err := json.Marshal(in)
 	if err != nil {
 		return failureOf(n.Name, err)
@@ -88,7 +90,7 @@ func (r *rendering) render(n nested) *RenderError {
 		return nil
 	}
 	r.started[string(key)] = true
-	b := r.view.cached(string(key), in)
+	b := r.view.cached(r.view.focus.id+string(key), in)
 	r.result.Files = slices.AppendSeq(r.result.Files, maps.Keys(b.seen))
 	r.result.Missing = append(r.result.Missing, b.missing...)
 	if b.failure != nil {
@@ -127,21 +129,23 @@ func (r *rendering) sourcesAmong(b *build) (sources []Source, failures []*Render
 	return sources, failures
 }
 
-// inCheckout returns an error for a source whose files are elsewhere.
-func (r *rendering) inCheckout(n nested) error {
-	if repository := r.objects[n.repository]; repository != nil {
-		if url, _, _ := unstructured.NestedString(repository.Object, "spec", "url"); r.view.isOther(url) {
-			return unsupported("its files are in another repository")
-		}
+// inCheckout returns the settings of a source's GitRepository, or an error if its files are elsewhere.
+func (r *rendering) inCheckout(n nested) (repository gitRepositorySettings, err error) {
+	if o := r.objects[n.repository]; o != nil {
+		repository, err = decodeSpec[gitRepositorySettings](o)
 	}
 	probe := r.view.fresh()
-	if exists, _ := probe.stat(n.Path); exists {
-		return nil
+	switch exists, _ := probe.stat(n.Path); {
+	case r.view.isOther(repository.URL):
+		return repository, unsupported("its files are in another repository")
+	case err != nil:
+		return repository, unsupported("%v", failureOf(n.repository.String(), err))
+	case exists:
+		return repository, nil
+	case probe.refusal != nil:
+		return repository, probe.refusal
 	}
-	if probe.refusal != nil {
-		return probe.refusal
-	}
-	return unsupported("%s is not in the checkout", n.Path)
+	return repository, unsupported("%s is not in the checkout", n.Path)
 }
 
 func failureOf(source string, err error) *RenderError {
@@ -196,7 +200,9 @@ func (v *view) build(in inputs) *build {
 	if err == nil && in.PostBuild != nil {
 		b.objects, err = substituteAll(b.objects, in)
 	}
-	switch {
+	switch other := in.otherFiles(v.seen, err != nil); {
+	case other != nil:
+		b.failure = failureOf(in.Name, other)
 	case v.refusal != nil:
 		b.failure = failureOf(in.Name, v.refusal)
 	case err != nil:
@@ -225,7 +231,7 @@ func (v *view) fill(b *build, in inputs) (err error) {
 	case v.kustomizationIn(in.Path) != "":
 		b.objects, err = v.kustomize(in.Source, nil)
 	case in.Tool == Flux:
-		b.objects, err = v.fluxDirectory(in.Source, in.Ignore)
+		b.objects, err = v.fluxDirectory(in.Source, in.Repository.Ignore)
 	case in.Tool == ArgoCD:
 		b.objects, err = v.argoDirectory(in.Source)
 	default:

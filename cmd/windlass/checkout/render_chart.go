@@ -200,19 +200,25 @@ func (v *view) values(c *chart.Chart, helm *Helm, in inputs) (map[string]any, er
 		values = loader.MergeMaps(values, more)
 	}
 	for _, parameter := range slices.Concat(in.Targeted, helm.Parameters) {
-		set := strvals.ParseInto
-		if parameter.ForceString {
-			set = strvals.ParseIntoString
-		}
-		value := parameter.Value
-		if !strings.HasPrefix(value, "{") {
-			value = strings.NewReplacer(`\,`, `\,`, ",", `\,`).Replace(value)
-		}
-		if err := set(parameter.Name+"="+value, values); err != nil {
+		if err := parameter.setIn(values); err != nil {
 			return nil, fmt.Errorf("setting the value %s: %w", parameter.Name, err)
 		}
 	}
 	return values, nil
+}
+
+func (p Parameter) setIn(values map[string]any) error {
+	if p.isLiteral {
+		return strvals.ParseLiteralInto(p.Name+"="+p.Value, values)
+	}
+	value := p.Value
+	if !strings.HasPrefix(value, "{") {
+		value = strings.NewReplacer(`\,`, `\,`, ",", `\,`).Replace(value)
+	}
+	if p.ForceString {
+		return strvals.ParseIntoString(p.Name+"="+value, values)
+	}
+	return strvals.ParseInto(p.Name+"="+value, values)
 }
 
 // postRender applies an overlay to the output of a chart.

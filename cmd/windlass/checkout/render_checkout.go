@@ -31,6 +31,8 @@ type Checkout struct {
 	files   map[string][]byte
 	parsed  map[string]parsedFile
 	builds  map[string][]*build
+	// kustomizations are cached because the one at the root can list each cluster of the fleet.
+	kustomizations map[string]parsedKustomization
 	// declared is nil until Infer has searched the checkout.
 	declared []declaration
 }
@@ -43,7 +45,7 @@ func Open(dir string) (*Checkout, error) {
 	}
 	return &Checkout{
 		root: root, entries: map[string][]fs.DirEntry{}, files: map[string][]byte{},
-		parsed: map[string]parsedFile{}, builds: map[string][]*build{},
+		parsed: map[string]parsedFile{}, builds: map[string][]*build{}, kustomizations: map[string]parsedKustomization{},
 	}, nil
 }
 
@@ -125,6 +127,7 @@ func (c *Checkout) content(name string) ([]byte, error) {
 type view struct {
 	*Checkout
 	replaced map[string][]byte
+	focus    focus
 	// added lists the replaced files that are not in the checkout, sorted.
 	added []string
 	// seen has the content of each file that was read.
@@ -150,7 +153,7 @@ func (c *Checkout) view(replaced map[string][]byte) *view {
 
 // fresh returns the same files for another build.
 func (v *view) fresh() *view {
-	return &view{Checkout: v.Checkout, replaced: v.replaced, added: v.added, seen: map[string][]byte{}}
+	return &view{Checkout: v.Checkout, replaced: v.replaced, focus: v.focus, added: v.added, seen: map[string][]byte{}}
 }
 
 func (v *view) note(err error) error {
@@ -203,7 +206,9 @@ func (v *view) walk(dir string, visit func(name string, isDir bool) bool) {
 	}
 	children := map[string]bool{}
 	for _, entry := range v.list(resolved) {
-		children[entry.Name()] = entry.IsDir()
+		if !v.focus.hides(entry.Name()) {
+			children[entry.Name()] = entry.IsDir()
+		}
 	}
 	for _, file := range v.added {
 		if within(file, resolved) {
@@ -221,10 +226,17 @@ func (v *view) walk(dir string, visit func(name string, isDir bool) bool) {
 
 // within reports whether name is dir or is below it.
 func within(name, dir string) bool {
-	return dir == "." || name == dir || strings.HasPrefix(name, dir+"/")
+	rest, hasPrefix := strings.CutPrefix(name, dir)
+	return dir == "." || hasPrefix && (rest == "" || rest[0] == '/')
 }
 
 func relative(name, dir string) string { return strings.TrimPrefix(name, dir+"/") }
 
 // clean makes a path of a tool's object, such as ./clusters/ or /clusters, one of the checkout.
 func clean(name string) string { return path.Join(".", name) }
+
+// exists reports whether a file or a directory is in the checkout.
+func (c *Checkout) exists(name string) bool {
+	exists, _ := c.view(nil).stat(name)
+	return exists
+}

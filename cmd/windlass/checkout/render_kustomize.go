@@ -51,7 +51,7 @@ func (v *view) kustomize(s Source, resources []string) ([]Object, error) {
 		if err != nil {
 			return nil, err
 		}
-		if err := top.Unmarshal(data); err != nil {
+		if top, _, err = v.kustomizationOf(name, data); err != nil {
 			return nil, err
 		}
 	}
@@ -72,9 +72,9 @@ func (o Overlay) addTo(k types.Kustomization) types.Kustomization {
 	k.NameSuffix = cmp.Or(o.NameSuffix, k.NameSuffix)
 	k.Namespace = cmp.Or(o.Namespace, k.Namespace)
 	k.Patches = append(k.Patches, o.Patches...)
-	k.Components = append(k.Components, o.Components...)
+	k.Components = slices.Concat(k.Components, o.Components)
 	for _, image := range o.Images {
-		k.Images = slices.DeleteFunc(k.Images, func(own types.Image) bool { return own.Name == image.Name })
+		k.Images = slices.DeleteFunc(slices.Clone(k.Images), func(own types.Image) bool { return own.Name == image.Name })
 		k.Images = append(k.Images, image)
 	}
 	return k
@@ -82,7 +82,7 @@ func (o Overlay) addTo(k types.Kustomization) types.Kustomization {
 
 // run builds top as if it were the file name. generated has further files that exist only for this build.
 func (v *view) run(name string, top types.Kustomization, generated map[string][]byte) ([]Object, error) {
-	top.BuildMetadata = append(top.BuildMetadata, types.OriginAnnotations)
+	top.BuildMetadata = append(slices.Clip(top.BuildMetadata), types.OriginAnnotations)
 	data, err := yaml.Marshal(top)
 	if err != nil {
 		return nil, err
@@ -172,10 +172,16 @@ func (f *kustomizeFiles) ReadFile(requested string) ([]byte, error) {
 			return nil, err
 		}
 	}
-	var k types.Kustomization
-	isKustomization := slices.Contains(konfig.RecognizedKustomizationFileNames(), filepath.Base(requested)) && k.Unmarshal(data) == nil
-	if !isKustomization { // kustomize reports an invalid one itself.
+	if !isKustomization(filepath.ToSlash(requested)) {
 		return data, nil
+	}
+	cacheKey := name
+	if generated {
+		cacheKey = ""
+	}
+	k, isPartial, err := f.view.kustomizationOf(cacheKey, data)
+	if err != nil {
+		return data, nil //nolint:nilerr // kustomize reports an invalid file itself.
 	}
 	if err := f.check(k, path.Dir(filepath.ToSlash(requested))); err != nil {
 		return nil, f.view.note(unsupported("%s %v", name, err))
@@ -184,6 +190,10 @@ func (f *kustomizeFiles) ReadFile(requested string) ([]byte, error) {
 	if len(*k.CheckDeprecatedFields()) > 0 && f.stderr == nil {
 		f.stderr = os.Stderr
 		os.Stderr = nil
+	}
+	if isPartial {
+		k.BuildMetadata = []string{types.OriginAnnotations} // kustomize refuses a kustomization without any field.
+		return yaml.Marshal(k)
 	}
 	return data, nil
 }

@@ -73,7 +73,7 @@ func TestNothingIsFetchedOrRun(t *testing.T) {
 		"a chart of Flux":     {files{"web/a.yaml": flux("HelmRelease", "chart: {spec: {chart: c, sourceRef: {kind: HelmRepository}}}")}, "do not come from a GitRepository"},
 		"a chart of Argo CD":  {files{"web/a.yaml": application("chart: c, repoURL: URL")}, "its chart c is not in the checkout"},
 		"a values file":       {files{"web/a.yaml": application("path: c, helm: {valueFiles: [URL/v.yaml]}")}, "downloads a values file"},
-		"a plugin of Argo CD": {files{"web/a.yaml": application("path: c, plugin: {}")}, "runs a plugin"},
+		"a plugin of Argo CD": {files{"web/a.yaml": application("path: c, plugin: {}")}, "spec.source.plugin is not supported"},
 		"Jsonnet":             {files{"web/a.yaml": application("path: app"), "app/a.jsonnet": "{}"}, "needs Jsonnet"},
 		"another repository":  {files{"web/a.yaml": application("path: web, repoURL: URL/other.git")}, "another repository"},
 		"a schema of a chart": {files{"web/Chart.yaml": chartFile, "web/values.schema.json": `{"$ref": "URL/schema.json"}`}, ""},

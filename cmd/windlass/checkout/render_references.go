@@ -20,8 +20,8 @@ type inputs struct {
 	Documents []string
 	Targeted  []Parameter
 	Missing   []string
-	// Ignore is spec.ignore of its GitRepository.
-	Ignore string
+	// Repository has the settings of its GitRepository, if that is known.
+	Repository gitRepositorySettings
 }
 
 func (s Source) references() []Reference {
@@ -38,11 +38,8 @@ func (r *rendering) hasInputs(s Source) bool {
 	return !slices.ContainsFunc(s.references(), func(ref Reference) bool { return r.objects[ref.id()] == nil })
 }
 
-func (r *rendering) inputsOf(s Source) inputs {
-	in := inputs{Source: s, Variables: map[string]string{}}
-	if repository := r.objects[s.repository]; repository != nil {
-		in.Ignore = text(repository, "spec", "ignore")
-	}
+func (r *rendering) inputsOf(s Source, repository gitRepositorySettings) inputs {
+	in := inputs{Source: s, Variables: map[string]string{}, Repository: repository}
 	for _, ref := range s.references() {
 		data, readable := dataOf(r.objects[ref.id()])
 		value := data[cmp.Or(ref.ValuesKey, "values.yaml")]
@@ -53,7 +50,7 @@ func (r *rendering) inputsOf(s Source) inputs {
 		case s.PostBuild != nil:
 			maps.Copy(in.Variables, data)
 		case ref.TargetPath != "":
-			in.Targeted = append(in.Targeted, Parameter{Name: ref.TargetPath, Value: value})
+			in.Targeted = append(in.Targeted, Parameter{Name: ref.TargetPath, Value: value, isLiteral: ref.Literal})
 		default:
 			in.Documents = append(in.Documents, value)
 		}
@@ -84,4 +81,20 @@ func dataOf(o *unstructured.Unstructured) (data map[string]string, readable bool
 	plain, _, _ := unstructured.NestedStringMap(o.Object, "stringData")
 	maps.Copy(decoded, plain)
 	return decoded, true
+}
+
+// otherFiles returns an error if a build that has read some files, or has failed, may need other files than the checkout has.
+func (in inputs) otherFiles(read map[string][]byte, hasFailed bool) *RenderError {
+	for _, include := range in.Repository.Include {
+		dir := clean(cmp.Or(include.ToPath, include.Repository.Name))
+		isRead := slices.ContainsFunc(slices.Collect(maps.Keys(read)), func(file string) bool { return within(file, dir) })
+		if hasFailed || isRead || within(dir, in.Path) {
+			return unsupported("its GitRepository includes another repository at %s", dir)
+		}
+	}
+	sparse := in.Repository.SparseCheckout
+	if len(sparse) > 0 && !slices.ContainsFunc(sparse, func(dir string) bool { return within(in.Path, clean(dir)) }) {
+		return unsupported("spec.sparseCheckout of its GitRepository has only a part of %s", in.Path)
+	}
+	return nil
 }

@@ -60,8 +60,12 @@ type Source struct {
 	repository ObjectID
 	// application is the name of an Application.
 	application string
+	// origin is what a source of an Application follows.
+	origin Origin
 	// chart is that of a HelmRelease.
 	chart workload.ChartSpec
+	// focus also applies to the sources that this one leads to.
+	focus focus
 }
 
 // Overlay is what the tool adds to a kustomization, or applies to the output of a chart.
@@ -82,6 +86,8 @@ func (o Overlay) empty() bool {
 
 // PostBuild is the variable substitution of a Flux Kustomization.
 type PostBuild struct {
+	// Strategy is Always if defaults apply even without any variable.
+	Strategy   string            `json:"substituteStrategy,omitempty"`
 	Substitute map[string]string `json:"substitute,omitempty"`
 	From       []Reference       `json:"substituteFrom,omitempty"`
 }
@@ -92,9 +98,10 @@ type Reference struct {
 	Namespace string `json:"namespace,omitempty"`
 	Name      string `json:"name"`
 	Optional  bool   `json:"optional,omitempty"`
-	// ValuesKey and TargetPath are those of a HelmRelease's valuesFrom.
+	// ValuesKey, TargetPath and Literal are those of a HelmRelease's valuesFrom.
 	ValuesKey  string `json:"valuesKey,omitempty"`
 	TargetPath string `json:"targetPath,omitempty"`
+	Literal    bool   `json:"literal,omitempty"`
 }
 
 func (r Reference) id() ObjectID { return ObjectID{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name} }
@@ -116,6 +123,8 @@ type Parameter struct {
 	Name        string `json:"name"`
 	Value       string `json:"value"`
 	ForceString bool   `json:"forceString,omitempty"`
+	// isLiteral is as for helm --set-literal.
+	isLiteral bool
 }
 
 // Rendering is what a Source renders to. Its objects are shared with a cache, and must not be modified.

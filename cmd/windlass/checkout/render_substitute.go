@@ -14,7 +14,7 @@ import (
 
 // substituteAll replaces Flux's variables. Like Flux, it does so in the YAML of each object, so that a value can become a number.
 func substituteAll(objects []Object, in inputs) ([]Object, error) {
-	if len(in.Variables)+len(in.Missing) == 0 {
+	if len(in.Variables)+len(in.Missing) == 0 && in.PostBuild.Strategy != "Always" {
 		return objects, nil
 	}
 	for i, object := range objects {
@@ -41,25 +41,25 @@ func substituteAll(objects []Object, in inputs) ([]Object, error) {
 	return objects, nil
 }
 
-// substitution matches an escaped dollar sign, or an expression without a nested one and the name of its variable.
-var substitution = regexp.MustCompile(`\$\$|\$\{#?(\w+)[^${}]*\}`)
+// substitution matches an escaped dollar sign, or an expression without a nested one and without a default, and the name of its variable.
+var substitution = regexp.MustCompile(`\$\$|\$\{#?(\w+)(?:(?::[^-=${}]|[^-=:${}\w])[^${}]*)?\}`)
 
-// substitute replaces each ${...} in text, with the library that Flux uses. If an input is missing, it may define any other
-// variable, whose name then stands for its value: ${REGION:0:2} becomes ${REGION}.
+// unknownPrefix starts the name of a variable that stays as it is. The library has no escape that works inside a default.
+const unknownPrefix = "WINDLASS_UNKNOWN_"
+
+// substitute replaces each ${...} in text, with the library that Flux uses. If an input is missing, it may define any other variable.
+// Such a variable gets its default, as in ${NAMESPACE:=shop}, or else its name stands for its value: ${REGION:0:2} stays ${REGION}.
 func (in inputs) substitute(text string) (string, error) {
-	isUnknown := func(name string) bool {
-		_, defined := in.Variables[name]
-		return !defined && len(in.Missing) > 0
-	}
 	text = substitution.ReplaceAllStringFunc(text, func(expression string) string {
-		if name := substitution.FindStringSubmatch(expression)[1]; name != "" && isUnknown(name) {
-			return "${" + name + "}"
+		name := substitution.FindStringSubmatch(expression)[1]
+		if _, defined := in.Variables[name]; name != "" && !defined && len(in.Missing) > 0 {
+			return "${" + unknownPrefix + name + "}"
 		}
 		return expression
 	})
 	text, err := envsubst.Eval(text, func(name string) (string, bool) {
-		if isUnknown(name) {
-			return "${" + name + "}", true
+		if original, isUnknown := strings.CutPrefix(name, unknownPrefix); isUnknown {
+			return "${" + original + "}", true
 		}
 		return strings.ReplaceAll(in.Variables[name], "\n", ""), true
 	})

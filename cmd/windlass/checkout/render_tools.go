@@ -5,21 +5,18 @@ package checkout
 
 import (
 	"cmp"
-	"encoding/json"
-	"fmt"
+	"errors"
 	"net/url"
-	"path"
-	"regexp"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 )
 
 // SourcesOf returns the sources of a Flux Kustomization, a HelmRelease or an Argo CD Application, and none for another kind.
-// The error is an *Error, and says why the object's files cannot be rendered from the checkout.
+// The error is a *RenderError, and says why a source is not among them.
 func (c *Checkout) SourcesOf(o *unstructured.Unstructured) ([]Source, error) {
 	var sources []Source
 	var err error
@@ -34,24 +31,13 @@ func (c *Checkout) SourcesOf(o *unstructured.Unstructured) ([]Source, error) {
 	case "ApplicationSet.argoproj.io":
 		err = unsupported("only Argo CD can generate its Applications")
 	}
-	if err != nil {
-		return nil, failureOf(id.String(), err)
-	}
 	for i := range sources {
 		sources[i].Name = id.String()
 	}
-	return sources, nil
-}
-
-func decodeSpec[T any](o *unstructured.Unstructured) (spec T, err error) {
-	data, err := json.Marshal(o.Object["spec"])
-	if err == nil {
-		err = json.Unmarshal(data, &spec)
-	}
 	if err != nil {
-		return spec, fmt.Errorf("its spec is invalid: %w", err)
+		return sources, failureOf(id.String(), err)
 	}
-	return spec, nil
+	return sources, nil
 }
 
 func gitRepository(ref workload.ToolRef, namespace string) (ObjectID, error) {
@@ -69,15 +55,15 @@ func inNamespace(references []Reference, namespace string) []Reference {
 }
 
 func ofKustomization(o *unstructured.Unstructured) ([]Source, error) {
-	spec, err := decodeSpec[struct {
-		Overlay
-		Path, TargetNamespace string
-		Prune                 bool
-		SourceRef             workload.ToolRef
-		PostBuild             *PostBuild
-	}](o)
-	if err != nil {
-		return nil, err
+	spec, err := decodeSpec[kustomizationSettings](o)
+	repository, elsewhere := gitRepository(spec.SourceRef, o.GetNamespace())
+	if err != nil || elsewhere != nil {
+		return nil, firstCause(err, elsewhere)
+	}
+	for _, rule := range spec.Ignore {
+		if i := slices.IndexFunc(rule.Paths, coversVersion); i >= 0 {
+			return nil, unsupported("its spec.ignore has %q, so Flux may not apply a new version", rule.Paths[i])
+		}
 	}
 	source := Source{
 		Tool: Flux, Path: clean(spec.Path), Namespace: spec.TargetNamespace, Prune: spec.Prune, Overlay: spec.Overlay, PostBuild: spec.PostBuild,
@@ -85,27 +71,30 @@ func ofKustomization(o *unstructured.Unstructured) ([]Source, error) {
 	if spec.PostBuild != nil {
 		spec.PostBuild.From = inNamespace(spec.PostBuild.From, o.GetNamespace())
 	}
-	source.repository, err = gitRepository(spec.SourceRef, o.GetNamespace())
-	return []Source{source}, err
+	source.repository = repository
+	return []Source{source}, nil
+}
+
+// coversVersion reports whether a JSON pointer is that of a version, or of one of its parents.
+func coversVersion(ignored string) bool {
+	return slices.ContainsFunc(versionPaths, func(path string) bool { return within(pointer(path), ignored) })
+}
+
+// firstCause prefers an invalid spec to a source that is not Git, and that to a setting which is not supported.
+func firstCause(decoding, elsewhere error) error {
+	if _, isUnsupported := errors.AsType[*RenderError](decoding); isUnsupported {
+		return cmp.Or(elsewhere, decoding)
+	}
+	return cmp.Or(decoding, elsewhere)
 }
 
 func ofHelmRelease(o *unstructured.Unstructured) ([]Source, error) {
-	spec, err := decodeSpec[struct {
-		ReleaseName, TargetNamespace string
-		Chart                        struct {
-			Spec struct {
-				workload.ChartSpec
-				IgnoreMissingValuesFiles bool
-			}
-		}
-		Values        json.RawMessage
-		ValuesFrom    []Reference
-		PostRenderers []struct{ Kustomize Overlay }
-	}](o)
-	if err != nil {
-		return nil, err
-	}
+	spec, err := decodeSpec[helmReleaseSettings](o)
 	chart := spec.Chart.Spec
+	repository, elsewhere := gitRepository(chart.SourceRef, o.GetNamespace())
+	if err != nil || elsewhere != nil {
+		return nil, firstCause(err, elsewhere)
+	}
 	source := Source{Tool: Flux, Path: clean(chart.Chart), Namespace: cmp.Or(spec.TargetNamespace, o.GetNamespace()), Prune: true}
 	source.Helm = &Helm{
 		Release:     cmp.Or(spec.ReleaseName, strings.TrimPrefix(spec.TargetNamespace+"-"+o.GetName(), "-")),
@@ -117,110 +106,8 @@ func ofHelmRelease(o *unstructured.Unstructured) ([]Source, error) {
 		source.Overlay.Patches = append(source.Overlay.Patches, renderer.Kustomize.Patches...)
 		source.Overlay.Images = append(source.Overlay.Images, renderer.Kustomize.Images...)
 	}
-	source.repository, err = gitRepository(chart.SourceRef, o.GetNamespace())
-	return []Source{source}, err
-}
-
-// applicationSource is an entry of an Application's spec.sources.
-type applicationSource struct {
-	RepoURL, Path, Chart, Ref string
-	Plugin                    *struct{}
-	Directory                 struct {
-		Recurse          bool
-		Include, Exclude string
-	}
-	Kustomize struct {
-		Overlay
-		Images []string `json:"images"`
-	}
-	Helm *struct {
-		ReleaseName, Values     string
-		ValueFiles              []string
-		IgnoreMissingValueFiles bool
-		ValuesObject            json.RawMessage
-		Parameters              []Parameter
-		FileParameters          []struct{}
-	}
-}
-
-func (c *Checkout) ofApplication(o *unstructured.Unstructured) ([]Source, error) {
-	spec, err := decodeSpec[struct {
-		Source      applicationSource
-		Sources     []applicationSource
-		Destination struct{ Namespace string }
-		SyncPolicy  struct{ Automated struct{ Prune bool } }
-	}](o)
-	if err != nil {
-		return nil, err
-	}
-	if len(spec.Sources) == 0 {
-		spec.Sources = []applicationSource{spec.Source}
-	}
-	var sources []Source
-	for _, entry := range spec.Sources {
-		switch {
-		case entry.Chart != "":
-			return nil, unsupported("its chart %s is not in the checkout", entry.Chart)
-		case entry.Plugin != nil:
-			return nil, unsupported("it runs a plugin")
-		case c.isOther(entry.RepoURL):
-			return nil, unsupported("it has files in another repository")
-		case entry.Ref != "" && entry.Path == "":
-			continue // it only provides values files
-		}
-		source, err := entry.source(o.GetName(), spec.Destination.Namespace)
-		if err != nil {
-			return nil, err
-		}
-		source.Prune = spec.SyncPolicy.Automated.Prune
-		if source.Helm == nil && c.view(nil).isChart(source.Path) {
-			source.Helm = &Helm{Release: o.GetName()}
-		}
-		sources = append(sources, source)
-	}
-	return sources, nil
-}
-
-// imageOverride is an image as for "kustomize edit set image": [old=]name[:tag][@digest].
-var imageOverride = regexp.MustCompile(`^(?:([^=]+)=)?(.*?)(?::([^:/@]+))?(?:@(.+))?$`)
-
-func (a applicationSource) source(application, namespace string) (Source, error) {
-	source := Source{
-		Tool: ArgoCD, Path: clean(a.Path), Namespace: namespace, Overlay: a.Kustomize.Overlay, application: application,
-		Recurse: a.Directory.Recurse, Include: a.Directory.Include, Exclude: a.Directory.Exclude,
-	}
-	for _, image := range a.Kustomize.Images {
-		if parts := imageOverride.FindStringSubmatch(image); parts != nil {
-			source.Overlay.Images = append(source.Overlay.Images,
-				types.Image{Name: cmp.Or(parts[1], parts[2]), NewName: parts[2], NewTag: parts[3], Digest: parts[4]})
-		}
-	}
-	if a.Helm == nil {
-		return source, nil
-	}
-	if len(a.Helm.FileParameters) > 0 {
-		return Source{}, unsupported("helm.fileParameters is not supported")
-	}
-	source.Helm = &Helm{
-		Release: cmp.Or(a.Helm.ReleaseName, application), SkipMissingFiles: a.Helm.IgnoreMissingValueFiles,
-		Values: cmp.Or(string(a.Helm.ValuesObject), a.Helm.Values), Parameters: a.Helm.Parameters,
-	}
-	variables := strings.NewReplacer("$ARGOCD_APP_NAMESPACE", namespace, "${ARGOCD_APP_NAMESPACE}", namespace,
-		"$ARGOCD_APP_NAME", application, "${ARGOCD_APP_NAME}", application)
-	for _, file := range a.Helm.ValueFiles {
-		switch file = variables.Replace(file); {
-		case strings.Contains(file, "ARGOCD_"), strings.ContainsAny(file, "*?[{"):
-			return Source{}, unsupported("its valueFiles has the pattern or variable %s; list the files by name", file)
-		case strings.Contains(file, "://"):
-			return Source{}, unsupported("it downloads a values file")
-		case strings.HasPrefix(file, "$"), path.IsAbs(file):
-			_, file, _ = strings.Cut(file, "/")
-		default:
-			file = path.Join(source.Path, file)
-		}
-		source.Helm.ValuesFiles = append(source.Helm.ValuesFiles, file)
-	}
-	return source, nil
+	source.repository = repository
+	return []Source{source}, nil
 }
 
 // isOther reports whether a URL is certain to be that of another repository than the checkout's. Only the paths are compared,

@@ -6,6 +6,7 @@ package checkout
 import (
 	"fmt"
 	"maps"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -17,6 +18,9 @@ func TestEachToolReadsItsFiles(t *testing.T) {
 	kustomization := func(spec string) string { return flux("Kustomization", "path: app, "+fromGit+", "+spec) }
 	release := func(spec string) string {
 		return flux("HelmRelease", "chart: {spec: {chart: chart, "+fromGit+"}}, "+spec)
+	}
+	repository := func(spec string) string {
+		return "---\n{apiVersion: source.toolkit.fluxcd.io/v1, kind: GitRepository, metadata: {name: git, namespace: flux}, spec: {" + spec + "}}\n"
 	}
 	kept := func(annotation string) string {
 		return "{apiVersion: example.com/v1, kind: Pool, metadata: {name: a, annotations: {" + annotation + "}}, spec: {version: v1}}"
@@ -35,7 +39,7 @@ func TestEachToolReadsItsFiles(t *testing.T) {
 			kustomization(""), files{"app/a.yaml": pool("a", "v1"), "app/b.yaml": pool("b", "v1"), ".sourceignore": "b.yaml"}, []string{"Pool a v1 from app/a.yaml"},
 		},
 		"spec.ignore of the GitRepository": {
-			kustomization("") + "---\n{apiVersion: source.toolkit.fluxcd.io/v1, kind: GitRepository, metadata: {name: git, namespace: flux}, spec: {ignore: values.yaml}}\n",
+			kustomization("") + repository("ignore: values.yaml"),
 			files{"app/a.yaml": pool("a", "v1"), "app/values.yaml": "v: v1"},
 			[]string{"Pool a v1 from app/a.yaml"},
 		},
@@ -54,8 +58,8 @@ func TestEachToolReadsItsFiles(t *testing.T) {
 		},
 		"variables of a missing Secret": {
 			kustomization("postBuild: {substituteFrom: [{kind: Secret, name: site}]}"),
-			files{"app/a.yaml": pool("a", "${V:=v1}")},
-			[]string{"Pool a ${V} from app/a.yaml", "Secret flux/site"},
+			files{"app/a.yaml": pool("a", "${V:=v1}"), "app/b.yaml": pool("b", "${V}")},
+			[]string{"Pool a v1 from app/a.yaml", "Pool b ${V} from app/b.yaml", "Secret flux/site"},
 		},
 		"values of a ConfigMap": {
 			release("valuesFrom: [{kind: ConfigMap, name: site}]") + settings, nil, []string{"Pool flux/web v2 from chart/templates/a.yaml, pruned"},
@@ -105,6 +109,47 @@ func TestEachToolReadsItsFiles(t *testing.T) {
 		"a file that overrides another Application": {
 			application("path: chart, helm: {values: 'v: v2'}"), files{"chart/.argocd-source-api.yaml": "{}"}, []string{"Pool web v2 from chart/templates/a.yaml"},
 		},
+		"the name of the Application in a parameter": {
+			application("path: chart, helm: {parameters: [{name: v, value: $ARGOCD_APP_NAME-1}]}"), nil, []string{"Pool web web-1 from chart/templates/a.yaml"},
+		},
+		"a setting of a later release": {
+			kustomization("interval: 5m, postBuild: {futureMode: Fast}"),
+			files{"app/a.yaml": pool("a", "v1")},
+			[]string{"could not render Kustomization flux/web, because its spec.postBuild.futureMode is not supported (docs/reference/rendering.md)"},
+		},
+		"values that Helm preserves": {
+			release("upgrade: {disableWait: true, preserveValues: true}"), nil,
+			[]string{"could not render HelmRelease flux/web, because its spec.upgrade.preserveValues is not supported (docs/reference/rendering.md)"},
+		},
+		"a literal value": {
+			release("valuesFrom: [{kind: ConfigMap, name: site, valuesKey: V, targetPath: v, literal: true}]") + strings.Replace(settings, "V: v2", `V: 'a\b'`, 1),
+			nil,
+			[]string{`Pool flux/web a\b from chart/templates/a.yaml, pruned`},
+		},
+		"defaults without a variable": {
+			kustomization("postBuild: {substituteStrategy: Always}"), files{"app/a.yaml": pool("a", "${V:=v1}")}, []string{"Pool a v1 from app/a.yaml"},
+		},
+		"Flux ignores the replicas": {
+			kustomization("ignore: [{paths: [/spec/replicas], target: {kind: Pool}}]"), files{"app/a.yaml": pool("a", "v1")}, []string{"Pool a v1 from app/a.yaml"},
+		},
+		"Flux ignores the version": {
+			kustomization("ignore: [{paths: [/spec/topology]}]"),
+			files{"app/a.yaml": pool("a", "v1")},
+			[]string{`could not render Kustomization flux/web, because its spec.ignore has "/spec/topology", so Flux may not apply a new version`},
+		},
+		"another repository in another directory": {
+			kustomization("") + repository("include: [{repository: {name: shared}}]"), files{"app/a.yaml": pool("a", "v1")}, []string{"Pool a v1 from app/a.yaml"},
+		},
+		"another repository in the path": {
+			kustomization("") + repository("include: [{repository: {name: shared}, toPath: app/shared}]"),
+			files{"app/a.yaml": pool("a", "v1")},
+			[]string{"could not render Kustomization flux/web, because its GitRepository includes another repository at app/shared"},
+		},
+		"a sparse checkout of a part of the path": {
+			kustomization("") + repository("sparseCheckout: [app/eu]"),
+			files{"app/a.yaml": pool("a", "v1")},
+			[]string{"could not render Kustomization flux/web, because spec.sparseCheckout of its GitRepository has only a part of app"},
+		},
 		"a parameter of Argo CD": {
 			application("path: chart, helm: {values: 'v: v2', parameters: [{name: v, value: v3}]}"), nil, []string{"Pool web v3 from chart/templates/a.yaml"},
 		},
@@ -153,7 +198,7 @@ func TestVariablesAreSubstituted(t *testing.T) {
 func TestAVariableOfAMissingInputStaysAsItsName(t *testing.T) {
 	in := inputs{Variables: map[string]string{"V": "v1.33.4"}, Missing: []string{"Secret settings"}}
 	for text, want := range map[string]string{
-		"${V}-${NS}": "v1.33.4-${NS}", "${NS:2}": "${NS}", "${NS,,}": "${NS}", "${NS:=${V}}": "${NS}", "$${NS:2}": "${NS:2}",
+		"${V}-${NS}": "v1.33.4-${NS}", "${NS:2}": "${NS}", "${NS,,}": "${NS}", "${NS:=${V}}": "v1.33.4", "${NS:-shop}": "shop", "${NS=shop}": "shop", "${NS:=${OTHER}}": "${OTHER}", "$${NS:2}": "${NS:2}",
 	} {
 		if got, err := in.substitute(text); got != want || err != nil {
 			t.Errorf("%s gives %q, %v; want %q", text, got, err, want)

@@ -32,8 +32,8 @@ func (r *repositoryOptions) command() *cobra.Command {
 	generate := &cobra.Command{
 		Use: "new --checkout <directory>", Short: "Mark the versions in a Git clone, and generate its ClusterRepository",
 		Long: "new finds the clusters that Flux or Argo CD applies from a clone, and prints the ClusterRepositories that declare them.\n" +
-			"It adds markers to the working tree, and the annotations that keep old machine templates. It proves each marker by\n" +
-			"rendering a trial release, commits nothing, and changes nothing when it runs again.\n" +
+			"It adds markers to the working tree, the annotations that keep old machine templates, and the settings that the tool\n" +
+			"needs. It verifies each marker by rendering a trial release, commits nothing, and changes nothing when it runs again.\n" +
 			"Standard error has the marked lines, those of which it is unsure, the clusters that it omits, and the next steps.\n" +
 			"It reads the objects of the tools with your kubeconfig. With --secret-from-file it creates the Secret on the hub.",
 		Example: "  windlass repository new --checkout . > repository.yaml\n" +
