@@ -40,8 +40,7 @@ func (s clusterSelection) with(key, operator string, values []string) clusterSel
 	if len(values) == 0 {
 		expression = fmt.Sprintf("{key: %q, operator: %s}", key, operator)
 	}
-	width := max(term.DefaultWidth, len(indent+`  "",`+key)) // A longer word would be cut.
-	s.expressions += term.Wrap(width, indent+"- ", indent+"  ", expression)
+	s.expressions += term.Wrap(term.DefaultWidth, indent+"- ", indent+"  ", expression)
 	return s
 }
 

@@ -148,6 +148,9 @@ func headlines(r Report) []string {
 		line := fmt.Sprintf("rollout %s %s%s, target %s", ro.Name, policy.Phrase(ro.Phase), reasonSuffix(ro.Phase, ro.Why, r.Time.UTC()), ro.Target)
 		list = append(list, strings.Split(strings.TrimSpace(term.Wrap(term.DefaultWidth, "", "", line)), "\n")...)
 	}
+	for i, line := range list { // A redraw counts lines, so a long word must not overflow.
+		list[i] = term.Clip(line, term.DefaultWidth)
+	}
 	return list
 }
 

@@ -319,7 +319,8 @@ func TestBarsFitOnATerminal(t *testing.T) {
 		t.Fatal(err)
 	}
 	for line := range strings.Lines(out.text.String()) {
-		if n := text.StringWidthWithoutEscSequences(strings.TrimRight(line, "\r\n")); n > 80 {
+		isWholeName := isOneWord(line) && strings.Contains(line, long.Path()) // Such a line is printed once, and never redrawn.
+		if n := text.StringWidthWithoutEscSequences(strings.TrimRight(line, "\r\n")); n > 80 && !isWholeName {
 			t.Errorf("%d columns: %q", n, line)
 		}
 	}

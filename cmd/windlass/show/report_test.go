@@ -41,6 +41,9 @@ func textOf(t *testing.T, in snapshot.Hub, all bool) string {
 	return page.String()
 }
 
+// isOneWord reports whether a line cannot be wrapped. That of a command may end with a continuation.
+func isOneWord(line string) bool { return len(strings.Fields(strings.TrimSuffix(line, "\\\n"))) == 1 }
+
 // This includes the longest names that a hub accepts, which must not be truncated.
 func TestEveryTextFitsOnATerminal(t *testing.T) {
 	long := func(name string, length int) string { return strings.Repeat(name+"-", length/(len(name)+1)) + "z" }
@@ -52,13 +55,12 @@ func TestEveryTextFitsOnATerminal(t *testing.T) {
 		for _, in := range []snapshot.Hub{in, renamed(in, names...)} {
 			for _, page := range []string{textOf(t, in, false), textOf(t, in, true)} {
 				for line := range strings.Lines(page) {
-					if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > 80 {
+					if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > 80 && !isOneWord(line) {
 						t.Errorf("%s: %d columns: %s", name, n, line)
 					}
 				}
 				for _, p := range in.Policies {
-					whole := strings.NewReplacer("\n", "", " ", "", "\\", "").Replace(page)
-					if ro := p.Status.Rollout; in.Policy != "" && !strings.Contains(whole, ro) {
+					if ro := p.Status.Rollout; in.Policy != "" && !strings.Contains(page, ro) {
 						t.Errorf("%s: rollout %s is not named whole", name, ro)
 					}
 				}

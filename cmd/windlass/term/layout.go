@@ -20,27 +20,14 @@ const (
 	gap = 2
 )
 
-// Command breaks a command into lines that a shell reads as one.
+// Command breaks a command into lines that a shell reads as one. Like Wrap, it splits no argument.
 func Command(indent, command string) string {
 	var b strings.Builder
 	line, space := indent, ""
-	words := shellWords(printable(command))
-	for i, word := range words {
+	for _, word := range shellWords(printable(command)) {
 		if space != "" && columns(line+space+word)+len(` \`) > Width() {
 			b.WriteString(line + " \\\n")
 			line, space = indent+"  ", ""
-		}
-		continuation := len(` \`)
-		if i == len(words)-1 {
-			continuation = 0
-		}
-		for open := rune(0); columns(line+space+word)+continuation > Width(); {
-			head, tail := cut(word, Width()-columns(line)-len(`'\`))
-			if open = openQuote(open, head); open == '\'' { // a backslash does not continue the line inside single quotes
-				head, tail, open = head+"'", "'"+tail, 0
-			}
-			b.WriteString(line + head + "\\\n")
-			line, word = "", tail // an indent would split the word
 		}
 		line, space = line+space+word, " "
 	}

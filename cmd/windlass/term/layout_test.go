@@ -36,24 +36,42 @@ func TestTablePutsLongNamesOnTheirOwnLine(t *testing.T) {
 	}
 }
 
+func TestAWordThatIsLongerThanTheLineStandsAlone(t *testing.T) {
+	const path = "regions/europe-west/clusters/kustomization.yaml"
+	for name, c := range map[string]struct{ first, others, text, want string }{
+		"between others":   {"", "  ", "edit " + path + " and push", "edit\n  " + path + "\n  and push\n"},
+		"at the start":     {"  ", "    ", path + " is new", "  " + path + "\n    is new\n"},
+		"after a label":    {"File: ", "      ", path, "File:\n      " + path + "\n"},
+		"within a comment": {"# ", "# ", path + " is new", "# " + path + "\n# is new\n"},
+	} {
+		if diff := cmp.Diff(c.want, term.Wrap(30, c.first, c.others, c.text)); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}
+
+// No word is split or lost, and a line exceeds the width only if it holds a single word.
 func TestOutputFitsTheTerminalWithoutLosingText(t *testing.T) {
 	words := rapid.SliceOfN(rapid.StringMatching(`[a-zA-Zé生/."'{}:-]{1,200}|[a-z/]{1,12}`), 0, 12)
 	rapid.Check(t, func(t *rapid.T) {
 		given := words.Draw(t, "words")
 		name, told := strings.Join(given, ""), strings.Join(given, " ")
 		command := term.Command("    ", told)
-		for form, page := range map[string]string{
-			"text": term.Wrap(term.DefaultWidth, "  ", "    ", told), "command": command,
-			"table": term.Table("  ", "A B C", []term.Row{{Cells: []string{name, "12/12", told}}}),
+		for form, c := range map[string]struct {
+			page, want string
+			wordsOf    func(line string) []string
+		}{
+			"text":    {term.Wrap(term.DefaultWidth, "  ", "    ", told), told, strings.Fields},
+			"command": {command, told, shellArguments},
+			"table":   {term.Table("  ", "A B C", []term.Row{{Cells: []string{name, "12/12", told}}}), "A B C " + name + " 12/12 " + told, strings.Fields},
 		} {
-			for line := range strings.Lines(page) {
-				if n := text.StringWidth(strings.TrimSuffix(line, "\n")); n > term.DefaultWidth {
-					t.Fatalf("a line of the %s has %d columns: %s", form, n, line)
+			for line := range strings.Lines(c.page) {
+				if n := text.StringWidth(strings.TrimSuffix(line, "\n")); n > term.DefaultWidth && len(c.wordsOf(line)) > 1 {
+					t.Fatalf("a line of the %s has several words in %d columns: %s", form, n, line)
 				}
 			}
-			plain := strings.NewReplacer("\\\n", "", "\n", "", " ", "").Replace(page)
-			if form != "command" && !strings.Contains(plain, name) {
-				t.Fatalf("the %s lacks something of %q:\n%s", form, given, page)
+			if diff := cmp.Diff(strings.Fields(c.want), strings.Fields(strings.ReplaceAll(c.page, " \\\n", " "))); diff != "" {
+				t.Fatalf("the words of the %s (-want +got):\n%s", form, diff)
 			}
 		}
 		if read := shellArguments(command + " "); !slices.Equal(read, shellArguments(told+"\n ")) {

@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Wrap breaks a text into lines of at most width columns, with one indent for the first line and another for the others. A word
-// that is longer than a line is broken, too, so that nothing is lost.
+// Wrap breaks a text into lines of at most width columns, with one indent for the first line and another for the others. It never splits a
+// word, which may be a path, a URL or an image: one that is longer than a line overflows on a line of its own.
 func Wrap(width int, first, others, text string) string {
 	var b strings.Builder
 	line, space := first, ""
@@ -20,16 +20,13 @@ func Wrap(width int, first, others, text string) string {
 		b.WriteString(strings.TrimRight(line, " ") + "\n")
 		line, space = others, ""
 	}
+	occupied := strings.TrimSpace(first) != strings.TrimSpace(others) // The first indent has a label, or the cells of a table.
 	for word := range strings.FieldsSeq(printable(text)) {
-		if space != "" && columns(line+space+word) > width {
-			next()
-		}
-		for columns(line+space+word) > width {
-			head, tail := cut(word, width-columns(line))
-			line, word = line+head, tail
+		if occupied && columns(line+space+word) > width {
 			next()
 		}
 		line, space = line+space+word, " "
+		occupied = true
 	}
 	next()
 	return b.String()
