@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -64,7 +66,7 @@ func TestAHeldPoolWithoutItsTemplateRequiresAction(t *testing.T) {
 	f := withTool(t, virtual.Kustomization, false)
 	templates := f.eu().EnablePruning()
 	freeze := f.freezeAfterSync()
-	if what := f.wantAdvice("^Frozen.*; PoolHeld; git diff [0-9a-f]+; windlass upgrade-now")[1].What; !strings.Contains(what, templates[1]) {
+	if what := f.wantAdvice("^Frozen.*; PoolHeld; git diff [0-9a-f]+; kubectl --context=… create -n shop -f …; windlass upgrade-now")[1].What; !strings.Contains(what, templates[1]) {
 		t.Errorf("%q does not name %s", what, templates[1])
 	}
 	f.eu().RestoreTemplates(virtual.InitialImage)
@@ -72,6 +74,29 @@ func TestAHeldPoolWithoutItsTemplateRequiresAction(t *testing.T) {
 	f.wantAdvice(onlyTheFreeze)
 	f.Delete(freeze)
 	f.wantDone(1)
+}
+
+func TestARollbackWaitsUntilGitHasNoCopyOfTheOldTemplate(t *testing.T) {
+	t.Parallel()
+	const copied = "clusters/shop/eu/old.yaml"
+	const template = "kind: DevMachineTemplate\nmetadata:\n  name: eu-" + virtual.InitialImage
+	f := newGitShape(t, "chart image")
+	marked := virtual.FileOf("eu")
+	before := f.Git.File(marked) + "---\n" + template + " # windlass: eu-${values.image}\n"
+	f.CommitFile(marked, before)
+	f.wantDone(1)
+	f.CommitFile(copied, template+"\n")
+	f.requestRollback("eu", "^Done")
+	f.Run(time.Hour)
+	f.wantAdvice(copied + ":1 declares too.*remove that copy from Git")
+	f.wantCommits(1)
+
+	f.CommitFile(copied, "")
+	f.awaitRollback(fleetv1.RolloutSucceeded)
+	f.wantCommits(2)
+	if diff := cmp.Diff(before, f.Git.File(marked)); diff != "" {
+		t.Errorf("the template (-want +got):\n%s", diff)
+	}
 }
 
 func TestAnUpgradeFinishesWithoutTheOldTemplates(t *testing.T) {

@@ -4,6 +4,7 @@
 package forecast
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -201,7 +202,7 @@ func (c committer) addEdits(predicted *Commit, files findings.RepositoryContent,
 		edits, current.err = upgrade.Edits(current.Markers, cu, wc)
 	}
 	if current.err == nil {
-		if current.err = current.CheckScripts(edits, cu, &wc.Status); current.err != nil {
+		if current.err = cmp.Or(current.CheckDuplicates(edits), current.CheckScripts(edits, cu, &wc.Status)); current.err != nil {
 			edits = nil
 		}
 	}

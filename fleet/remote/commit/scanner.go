@@ -29,6 +29,8 @@ type Content struct {
 
 	// markerDoubt is the first of the Doubts that are about the markers themselves.
 	markerDoubt string
+	// declarations are the objects with which a renamed one can collide.
+	declarations []declaration
 }
 
 // Warnings returns the doubts, and describes what some edits of the markers leave behind.
@@ -98,6 +100,7 @@ func (s Scanner) Scan(wc *fleetv1.WorkloadCluster, path string, files []git.File
 	}
 	content.Doubts = append(s.newLayout(wc, path, files, markers).markForeign(), content.Doubts...)
 	content.Unmarked = FindUnmarked(files, markers, MarkerTexts(markers...))
+	content.declarations = findDeclarations(files, markers)
 	return content, nil
 }
 

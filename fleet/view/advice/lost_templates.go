@@ -28,11 +28,22 @@ func (a lostTemplates) items(wc *fleetv1.WorkloadCluster) []Item {
 	}}
 }
 
+// restoreTemplates keeps the old template out of Git. A rollback, like a revert by hand, gives the marked template its old name again,
+// and a Kustomization does not build with two objects of one name.
 func restoreTemplates(s subject) []Step {
-	when := "add the old template to Git again, without its markers, and remove it after the upgrade. Keep later ones with the annotation that " +
-		"windlass repository new -n " + s.namespace + " --checkout . adds. See the files before the commit"
-	if c := s.clusters[0].Status.Commit; c != nil && c.Base != "" {
-		return []Step{{When: when, Tool: Git, Verb: "diff", Args: []string{c.Base}, ReadOnly: true}}
+	cu := s.clusters[0]
+	if cu.Status.Commit == nil || cu.Status.Commit.Base == "" {
+		return nil
 	}
-	return nil
+	return []Step{
+		{
+			When: "copy the new template to a file, and give it the name and the values that it had before the commit. See those",
+			Tool: Git, Verb: "diff", Args: []string{cu.Status.Commit.Base}, ReadOnly: true,
+		},
+		{
+			When: "Then create it in the management cluster. Do not add it to Git, where a rollback would declare it a second time. Keep later " +
+				"templates with the annotation that windlass repository new -n " + s.namespace + " --checkout . adds",
+			Tool: MemberKubectl, Verb: "create", Namespace: cu.Spec.Cluster.Namespace, Flags: []string{"-f", "…"},
+		},
+	}
 }

@@ -31,7 +31,7 @@ func (Method) PlannedEdits(u method.Upgrade) ([]commit.Edit, error) {
 			"template, remove the annotation " + workload.PendingCommitKey + " from the Cluster")
 	}
 	edits, err := (Method{}).Edits(u.Repository.Markers, u.Object, declaredStatus(u))
-	return edits, u.Repository.Explain(err)
+	return edits, cmp.Or(u.Repository.Explain(err), u.Repository.CheckDuplicates(edits))
 }
 
 // announcedInGit reports whether Git has the commit that the Cluster still waits for.
