@@ -41,6 +41,8 @@ type Commit struct {
 	// Started means that a running rollout is pushing the commit, or has pushed it as Hash.
 	Started bool   `json:"started,omitempty"`
 	Hash    string `json:"hash,omitempty"`
+	// Reverted is an earlier commit that Git has lost. Edits are then those of the next attempt.
+	Reverted string `json:"reverted,omitempty"`
 	// Branch holds the proposal, once that is pushed. Hash is then absent until the merge.
 	Branch string `json:"branch,omitempty"`
 	// Reason and Message are set if the hub would refuse the cluster.
@@ -94,8 +96,16 @@ func (s *Series) addCommits(o *SeriesSummary, read ReadRepository) (map[string]f
 
 // mayCommit reports whether an upgrade has a commit, or has yet to give its cluster a version.
 func mayCommit(cu *fleetv1.ClusterUpgrade, before policy.Cluster) bool {
+	if isReverted(cu.Status.Commit) {
+		return before.Phase != policy.Succeeded && !cu.Spec.Skip && cu.Spec.RolledBackBy == ""
+	}
 	pending := !before.Changed && (!before.Phase.Ended() || before.Phase == policy.Deferred)
 	return cu.Status.Commit != nil || model.Traits(cu).WritesVersion && pending
+}
+
+// isReverted reports whether the hub or a user has undone a commit, which may be nil. It stays in the status until the next attempt.
+func isReverted(c *fleetv1.CommitStatus) bool {
+	return c != nil && (c.RevertHash() != "" || c.RevertedAt != nil)
 }
 
 // committer simulates the commits of a series. Its maps are keyed by the name of the WorkloadCluster.
@@ -151,6 +161,12 @@ func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Wo
 		return nil, nil
 	}
 	predicted := Commit{Cluster: wc.Path(), Path: d.Path}
+	if isReverted(cu.Status.Commit) { // A retry commits the target again.
+		predicted.Reverted = cu.Status.Commit.Hash
+		cu = cu.DeepCopy()
+		cu.Status.Commit = nil
+		cu.Status.Retries++
+	}
 	found = findings.OfTool(wc, c.members[wc.Spec.ManagementCluster])
 	switch {
 	case cu.Status.Commit != nil:

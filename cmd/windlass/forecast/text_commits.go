@@ -45,6 +45,8 @@ func (p *printer) commit(c Commit) {
 		line += ": the hub has started to push its commit"
 	case len(c.Edits) == 0:
 		line += ": no commit is needed, because Git already has the target"
+	case c.Reverted != "":
+		line += fmt.Sprintf(": commit %.12s was reverted, and a retry commits this again", c.Reverted)
 	}
 	p.wrapped("  ", "    ", line)
 	for _, e := range c.Edits {
