@@ -22,7 +22,14 @@ func TestPlanAndDoctorWarnOfATemplateThatACommitWouldDelete(t *testing.T) {
 	s.expect("doctor", template, warning)
 
 	s.env.Annotate(mgmt, "DevMachineTemplate", template, map[string]string{virtual.PruneAnnotation: "disabled"})
-	s.env.Run(20 * time.Minute)
+	s.env.CommitFile("clusters/shop/eu/template.txt", "annotated") // The Kustomization reports the revision that it has applied.
+	s.env.Run(time.Minute)
 	s.expect("plan prod", "!"+warning)
 	s.expect("doctor", "!"+warning)
+}
+
+func TestPlanRefusesACommitThatWouldDeclareATemplateTwice(t *testing.T) {
+	s := newGitSession(t)
+	s.write("clusters/shop/eu-1/copy.yaml", "kind: AWSMachineTemplate\nmetadata: {name: eu-1-ami-0b7, namespace: shop}\n")
+	s.expect("plan -f ./hub -f ./inventory.yaml --checkout ./", "which clusters/shop/eu-1/copy.yaml:1 declares too", "remove that copy from Git")
 }

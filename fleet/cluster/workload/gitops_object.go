@@ -100,6 +100,7 @@ type object struct {
 	values []valuesSource
 	// keepsOwnChart is the result of Tool.keepsOwnChart.
 	keepsOwnChart bool
+	stamp         Stamp
 }
 
 type helmReleaseSpec struct {
@@ -187,5 +188,6 @@ func decode(ref ToolRef, u *unstructured.Unstructured) (object, error) {
 	if len(o.Spec.Sources) == 0 && o.Spec.Source != nil {
 		o.Spec.Sources = []applicationSource{*o.Spec.Source}
 	}
+	o.stamp = o.stampOf(u)
 	return o, err
 }

@@ -50,6 +50,7 @@ func (t Tool) WithTemplates(ctx context.Context, get Getter, cluster capi.Cluste
 		if annotation := t.missingAnnotation(template, p.Version); annotation != "" {
 			names = append(names, p.Kind+"/"+p.Name)
 			annotations = append(annotations, annotation)
+			t.prunedTemplate = &stampedTemplate{StampedObject{p.Ref, cluster.Namespace}, object{}.stampOf(template)}
 		}
 	}
 	if len(names) > 0 {

@@ -30,6 +30,8 @@ type Tool struct {
 	unsigned, clientSide bool
 	// pruning describes the templates that a commit would delete. It is empty before WithTemplates.
 	pruning string
+	// prunedTemplate is the last of them.
+	prunedTemplate *stampedTemplate
 }
 
 // first returns the first finding, after the name of its object.

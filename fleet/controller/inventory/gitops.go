@@ -6,6 +6,7 @@ package inventory
 import (
 	"context"
 	"slices"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
@@ -26,6 +27,14 @@ type toolReading struct {
 	context toolContext
 	status  *fleetv1.GitOpsStatus
 	poll    poll
+	// stamps are set while the status has a warning, and are compared at compareAt.
+	stamps    map[workload.StampedObject]workload.Stamp
+	compareAt time.Time
+}
+
+// comparesStamps reports whether a comparison is due before the next complete read.
+func (t toolReading) comparesStamps(now time.Time) bool {
+	return len(t.stamps) > 0 && !now.Before(t.compareAt) && now.Before(t.poll.next)
 }
 
 // toolContext is the state for which a tool was read. Any change makes that read obsolete.
@@ -53,19 +62,19 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 	if last.context != current {
 		last = toolReading{}
 	}
+	if last.comparesStamps(now) {
+		last.compareAt = now.Add(shortPollInterval)
+		if r.stamps.changed(ctx, d.Config, mc.UID, last.stamps, now) {
+			last.poll.next = now
+		}
+	}
 	switch {
 	case err != nil, !mc.Spec.ClusterAPI:
 		return toolReading{status: workload.Tool{}.Status(c.Meta)}
 	case now.Before(last.poll.next):
 		return last
 	case repo != nil:
-		tool, err := workload.ReadTool(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
-		if err == nil {
-			tool, err = tool.WithTemplates(ctx, d.Config, c, workload.PoolTemplates(w.Groups))
-		}
-		status := tool.Status(c.Meta)
-		tool.AddGuardRefusal(status, c.Namespace, writtenFields(w))
-		return toolReading{current, status, last.poll.after(now, pollResult{urgent: err != nil || awaitsUser(status)})}
+		return r.readDeclaredTool(ctx, toolReading{context: current, poll: last.poll}, d, repo, w)
 	}
 	status, err := workload.ReadUndeclaredTool(ctx, d.Config, c.Meta, writtenFields(w))
 	failed := err != nil || status.ForbiddenKind != ""
@@ -73,7 +82,24 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 		status.IgnoresVersion = stored.IgnoresVersion // Policies select by it.
 	}
 	result := pollResult{urgent: failed || status.VersionRejected || status.RefusedByGuard, missing: awaitsRejection(c, status)}
-	return toolReading{current, status, last.poll.after(now, result)}
+	return toolReading{context: current, status: status, poll: last.poll.after(now, result)}
+}
+
+// readDeclaredTool completes the reading of a cluster that a ClusterRepository declares.
+func (r *Reconciler) readDeclaredTool(ctx context.Context, reading toolReading, d drive.Member, repo *fleetv1.ClusterRepository, w *workload.ClusterState) toolReading {
+	c, now := w.Cluster, r.Clock.Now()
+	tool, err := workload.ReadTool(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
+	if err == nil {
+		tool, err = tool.WithTemplates(ctx, d.Config, c, workload.PoolTemplates(w.Groups))
+	}
+	reading.status = tool.Status(c.Meta)
+	tool.AddGuardRefusal(reading.status, c.Namespace, writtenFields(w))
+	reading.poll = reading.poll.after(now, pollResult{urgent: err != nil || awaitsUser(reading.status)})
+	if stamps := tool.Stamps(); reading.status.Warning != "" && len(stamps) > 0 {
+		reading.stamps = stamps
+		reading.compareAt = now.Add(shortPollInterval)
+	}
+	return reading
 }
 
 // awaitsUser reports whether a user has to change a setting, a permission or Git.

@@ -54,6 +54,7 @@ type Reconciler struct {
 	writing      chan struct{}
 	once         sync.Once
 	unwatched    *readings
+	stamps       *stampCache
 	hubIdentity  *hubIdentity
 	snaps        *snapReader
 	certificates *certificates
@@ -63,6 +64,7 @@ type Reconciler struct {
 func (r *Reconciler) init() {
 	r.writing = make(chan struct{}, maxConcurrentWrites)
 	r.unwatched = &readings{last: map[mcreconcile.Request]reading{}}
+	r.stamps = &stampCache{recent: map[stampKey]stampReading{}}
 	r.hubIdentity = &hubIdentity{}
 	r.snaps = newSnapReader()
 	r.certificates = &certificates{last: map[mcreconcile.Request]certificateReading{}}

@@ -62,7 +62,7 @@ func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request,
 	is := reading{
 		tool: r.readTool(ctx, last.tool, d, mc, w), configs: map[capi.Ref]configReading{}, named: r.namedImages(ctx, mc), generation: mc.Generation,
 	}
-	is.next = is.tool.poll.next
+	is.next = policy.Earlier(is.tool.poll.next, is.tool.compareAt)
 	w.ToolIgnoresVersion = is.tool.status != nil && is.tool.status.IgnoresVersion
 	missing := map[capi.Ref]bool{}
 	changed := last.generation != is.generation || !slices.Equal(last.named, is.named)
