@@ -51,6 +51,29 @@ func TestARequiredActionOutlastsTheRetriesOfABlockedUpgrade(t *testing.T) {
 	}
 }
 
+func TestTheActionForAPausedMachineLastsUntilItIsUnpaused(t *testing.T) {
+	t.Parallel()
+	f := newCanonicalFleet(t, virtual.ManagementCluster{Refresh: fleetv1.RefreshK8sd}, canonicalCluster(virtual.AMD64))
+	f.apply(inPlace(), func(s *fleetv1.RolloutPolicySpec) { s.Recovery = fleetv1.RecoveryAutomatic })
+	f.await(time.Hour, "eu", `Upgrading \[eu-cp-2\]`)
+	f.Owner(mgmt, "eu").SetMachinePaused("eu-md-1", true)
+	f.await(time.Hour, "eu", "^Deferred OwnerPaused")
+	deferredAt := f.Clock.Now()
+	f.Run(day) // That long, a pause is left to the cluster owner.
+	for range 6 * 12 {
+		f.Run(5 * time.Minute)
+		why := f.wantAdvice("eu-md-1.* is paused")[0].Causes[0].Why
+		if strings.Count(why.Message, policy.PartialUpgradeWarning) != 1 {
+			t.Fatalf("the message must have the warning once: %s", why.Message)
+		}
+		if why.Since.After(deferredAt) {
+			t.Fatalf("the wait is reported since %s, but has started by %s", why.Since, deferredAt)
+		}
+	}
+	f.Owner(mgmt, "eu").SetMachinePaused("eu-md-1", false)
+	f.wantSuccess()
+}
+
 func TestAWorkerWithoutAProxyIsNamedInEachAttempt(t *testing.T) {
 	t.Parallel()
 	f := newCanonicalFleet(t, virtual.ManagementCluster{Refresh: fleetv1.RefreshK8sd}, single("us"), canonicalCluster(virtual.AMD64))
