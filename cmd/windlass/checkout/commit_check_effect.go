@@ -25,6 +25,11 @@ func (c objectChange) isRemoved() bool { return c.After.Unstructured == nil }
 
 func (c objectChange) isRenamed() bool { return !c.isAdded() && !c.isRemoved() && c.Renamed() }
 
+func (c objectChange) changesMachineTemplate() bool {
+	inSpec := func(f Field) bool { return strings.HasPrefix(f.Path, "spec.") }
+	return strings.HasSuffix(c.object().GetKind(), "MachineTemplate") && slices.ContainsFunc(c.Fields, inSpec)
+}
+
 func (c objectChange) object() Object {
 	if c.isAdded() {
 		return c.After
@@ -89,6 +94,8 @@ func (e commitEffect) addFindings(r *findings.Rendering) {
 			r.Warnings = append(r.Warnings, "the commit "+c.String()+", which abandons its machines or deletes them; keep the marked values out of that name")
 		case isAbandoned && isTemplateKind(o.GetKind()):
 			renamed = append(renamed, o)
+		case c.changesMachineTemplate():
+			r.Warnings = append(r.Warnings, commit.KeptName("the commit", o.GetKind(), o.GetName()))
 		default:
 			extras = append(extras, e.extrasOf(c)...)
 		}

@@ -132,6 +132,13 @@ func TestARenderedCommitIsJudged(t *testing.T) {
 	)
 	marked := pool("eu", markVersion, markName) + template(markName)
 	chart := pool("eu", "{{ .Values.version }}", "{{ .Values.os }}") + template("{{ .Values.os }}")
+	const imageOperation = "    - op: add\n      path: /spec/image\n      value: os-1 # windlass: os-${values.image}\n"
+	inlinePatch := func(operations string) files {
+		return files{
+			"eu/all.yaml":           pool("eu", markVersion, "other") + template("os") + "spec: {}\n",
+			"eu/kustomization.yaml": "resources: [all.yaml]\npatches:\n- target: {kind: RackMachineTemplate}\n  patch: |-\n" + operations,
+		}
+	}
 	for name, tc := range map[string]struct {
 		files files
 		tool  string
@@ -147,6 +154,10 @@ func TestARenderedCommitIsJudged(t *testing.T) {
 		"a kept template":     {files{"eu/all.yaml": pool("eu", markVersion, markName) + template(markName+keep)}, byFlux, []string{"eu"}},
 		"a template of no pool": {
 			files{"eu/all.yaml": pool("eu", markVersion, "other") + template(markName), "flux.yaml": kustomization("eu", "prune: true")}, byFlux, []string{byFlux},
+		},
+		"only an image in an inline patch": {inlinePatch(imageOperation), "", []string{"eu", "warning: the commit changes RackMachineTemplate os, which keeps its name"}},
+		"an image and a name in inline patches": {
+			inlinePatch(imageOperation + "    - op: replace\n      path: /metadata/name\n      value: os # windlass: os-${values.image}\n"), "", []string{"eu"},
 		},
 		"Helm deletes a template": {withChart(chart), "", []string{"HelmRelease eu", "warning: HelmRelease eu" + deletes}},
 		"Helm keeps a template":   {withChart(chart + "  annotations: {helm.sh/resource-policy: keep}"), "", []string{"HelmRelease eu"}},

@@ -231,6 +231,9 @@ func (c committer) addEdits(predicted *Commit, files findings.RepositoryContent,
 		found = slices.Concat(found, findings.Of(findings.ToolRefused, wc.Path(), r.Refusal),
 			findings.Of(findings.HarmfulCommit, wc.Path(), r.Warnings...), findings.Of(findings.UncertainCommit, wc.Path(), r.Notes...))
 	}
+	if predicted.Rendered == "" {
+		found = append(found, findings.Of(findings.DoubtfulMarkers, wc.Path(), commit.KeptNames(edits)...)...)
+	}
 	for _, e := range edits {
 		predicted.Edits = append(predicted.Edits, Edit{File: e.Path, Line: e.Line, From: e.Value, To: e.To})
 		if succeeds {

@@ -27,7 +27,7 @@ func plan(content, image string) string {
 		out = append(out, e.To)
 	}
 	out = append(out, commit.MarkerWarnings(commit.FindUnmarked(files, markers, commit.MarkerTexts(markers...)), edits)...)
-	out = slices.Concat(out, commit.IgnoredMarkers(files), commit.MarkerDoubts(markers, "v1.33.4+own.1"))
+	out = slices.Concat(out, commit.KeptNames(edits), commit.IgnoredMarkers(files), commit.MarkerDoubts(markers, "v1.33.4+own.1"))
 	if err := errors.Join(errFind, errFill, commit.CheckClaims(markers, "v1.33.4+own.1"), commit.CheckEdits(edits)); err != nil {
 		out = []string{err.Error()}
 	}
@@ -67,6 +67,8 @@ func TestNoEditDestroysOrInvalidatesAValueOrLeavesOneInSilence(t *testing.T) {
 		"a value in a marker":          {"a: old" + image + "b: old-1.33 # windlass: old-${minor}", "new", `new|a.yaml:2 keeps "old"`},
 		"a value that stays":           {"a: old-1.32 # windlass: ${values.image}-${minor}\nb: old", "old", "old-1.33"},
 		"a template with its old name": {template + "d\n---\nmetadata:\n  name: " + name, "new", "new|d-new|a.yaml:2 changes AWSMachineTemplate d"},
+		"a name in another document":   {template + "d-old\n---\nmetadata:\n  name: " + name, "new", `new|d-new|a.yaml:4 keeps "old"`},
+		"a name in a JSON patch":       {template + "d\n---\npatch: |\n  - path: /metadata/name\n    value: d # windlass: d-${values.image}\n", "new", "new|d-new"},
 		"a template with a new name":   {template + name, "new", "new|d-new"},
 	} {
 		if diff := cmp.Diff(tc.want, plan(tc.content, tc.image)); diff != "" {

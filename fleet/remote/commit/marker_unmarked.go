@@ -95,7 +95,7 @@ func hasWord(line, word string) bool {
 	}
 }
 
-// MarkerWarnings describes what some edits leave behind: a replaced version or value on another line, or the name of a template that changes.
+// MarkerWarnings describes what some edits leave behind: a replaced version or value on another line, or a value that a shell splits.
 func MarkerWarnings(unmarked []Unmarked, edits []Edit) (all []string) {
 	var replaced []string
 	for _, e := range edits {
@@ -108,14 +108,30 @@ func MarkerWarnings(unmarked []Unmarked, edits []Edit) (all []string) {
 		}
 	}
 	for _, e := range edits {
-		renames := func(o Edit) bool { return o.role == ownName && o.Path == e.Path && o.Document == e.Document }
-		if d := e.Document; strings.HasSuffix(d.Kind, "MachineTemplate") && e.role != labelValue && !slices.ContainsFunc(edits, renames) {
-			all = append(all, fmt.Sprintf("%s:%d changes %s %s, which keeps its name; most providers reject that, and it replaces no machine. "+
-				"Put the value into the name and its references too", e.Path, e.Line, d.Kind, d.Name))
-		}
 		if e.splitsCommand() {
 			all = append(all, fmt.Sprintf("%s:%d: %s", e.Path, e.Line, e.splitProblem()))
 		}
 	}
 	return all
+}
+
+// KeptNames warns of each machine template that some edits change without renaming it. The new name may be in another file, or in a
+// patch. It goes by the marked lines alone, so a rendering of the commit knows better.
+func KeptNames(edits []Edit) (all []string) {
+	for _, e := range edits {
+		d := e.Document
+		renames := func(o Edit) bool {
+			return o.role == ownName && (o.Value == d.Name || o.Path == e.Path && o.Document == d)
+		}
+		if strings.HasSuffix(d.Kind, "MachineTemplate") && e.role != labelValue && !slices.ContainsFunc(edits, renames) {
+			all = append(all, KeptName(fmt.Sprintf("%s:%d", e.Path, e.Line), d.Kind, d.Name))
+		}
+	}
+	return all
+}
+
+// KeptName is the warning about one template. cause is what changes it.
+func KeptName(cause, kind, name string) string {
+	return fmt.Sprintf("%s changes %s %s, which keeps its name; most providers reject that, and it replaces no machine. "+
+		"Put the value into the name and its references too", cause, kind, name)
 }

@@ -114,7 +114,7 @@ func (Method) NewCommit(u method.Upgrade) *fleetv1.CommitStatus {
 	c := &fleetv1.CommitStatus{Base: u.Repository.Head, Templates: u.State.TemplateNames(), OnlyTemplates: missingInSpecs(u) == ""}
 	c.Markers = markerChanges(u.Repository.Markers, edits)
 	recordForRevert(u, c, edits)
-	for _, warning := range u.Repository.Warnings(edits) {
+	for _, warning := range append(u.Repository.Warnings(edits), commit.KeptNames(edits)...) {
 		if len(c.Warnings) < maxWarnings {
 			c.Warnings = append(c.Warnings, fleetv1.Bound(warning))
 		}
