@@ -21,7 +21,9 @@ type approvalFindings struct {
 	Waves []waveFindings
 	// Warnings are what the latest results hide: checks that failed earlier, actions that overrode them, and rejections.
 	Warnings truncatedList[string]
-	Unread   unread
+	// Freezes stop the wave even if it is approved.
+	Freezes []*status.Freeze
+	Unread  unread
 }
 
 // waveFindings has the checks and the soak of a wave, as the page of its rollout counts them.
@@ -62,6 +64,7 @@ func (s *hubView) findingsBefore(ctx context.Context, ro *fleetv1.Rollout, repor
 		f.Waves = append(f.Waves, w)
 	}
 	f.Warnings = first(s.warningsFor(ro, &ro.Status.Waves[wave]), rolloutEntries)
+	f.Freezes = s.freezesOf(s.Policy(ro.Namespace, ro.Spec.Policy.Name))
 	return f
 }
 

@@ -53,7 +53,7 @@ func (s *hubView) rollout(namespace, name string) (*fleetv1.Rollout, *show.Rollo
 // accepted filters steps in a namespace, and keeps only what the hub would carry out.
 func (s *hubView) accepted(namespace string, steps ...advice.Step) (all []advice.Step) {
 	for _, step := range steps {
-		if step.Namespace = namespace; advice.Accepts(s.State, step, s.report.Time.Time) {
+		if step.Namespace = namespace; advice.Accepts(s.State, step, s.report.Time.Time) && !s.repeatsFreeze(step) {
 			all = append(all, step)
 		}
 	}

@@ -30,8 +30,8 @@ type overview struct {
 	// Rollouts have not ended.
 	Rollouts, Ended truncatedList[rolloutSummary]
 	Next            truncatedList[nextVersion]
-	// Freezes are active or scheduled.
-	Freezes   truncatedList[status.Freeze]
+	// Commands freeze the fleet.
+	Commands  []advice.Step
 	Expedited []string
 	Proposals truncatedList[proposal]
 	Map       tileMap
@@ -78,7 +78,7 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 	needs := first(s.report.Required, overviewEntries)
 	counts := countStates(f.clusters)
 	page := overview{
-		Headline: headlineOf(&s.report, counts), Figures: figuresOf(s, counts), Freezes: first(s.report.Freezes, overviewEntries),
+		Headline: headlineOf(&s.report, counts), Figures: figuresOf(s, counts),
 		Actions: truncatedList[requiredAction]{s.requiredActions(needs.List, 2), needs.More}, ByVersion: colour == "version",
 		Rollouts: s.summaries(running, overviewEntries), Ended: s.summaries(ended, max(1, overviewEntries-len(running))),
 		Next:      first(slices.DeleteFunc(s.nextVersions(), nextVersion.isNone), overviewEntries),
@@ -88,6 +88,10 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 			f.groupField(q.Get("group"), true),
 			newField("color", "Color by", strings.TrimPrefix(colour, "state"), []option{{Label: "State"}, {Value: "version", Label: "Version"}}),
 		},
+	}
+	// A Freeze in the hub's own namespace applies to all others.
+	if namespace := cmp.Or(s.Namespace, b.HubNamespace); len(f.clusters) > 0 {
+		page.Commands = s.accepted(namespace, advice.Step{Verb: "freeze", Flags: []string{"--all"}})
 	}
 	of := byState
 	if page.ByVersion {

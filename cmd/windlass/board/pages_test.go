@@ -29,7 +29,7 @@ func TestPages(t *testing.T) {
 			".states li":      {"Broken 0", "Needs action 2", "Behind 1", "Upgrading 1", "Waiting 1", "Up to date 1", "Not managed 3"},
 			".lag li":         {"Clusters that lack a patch 5", "Near end of life 1"},
 			".action.harm h3": {"1 cluster of rollout prod-1 failed"},
-			".freezes li":     {"launch stops 9 clusters from 13:00 UTC until 15:00 UTC: product launch"},
+			".freeze-list p":  {"Freeze launch will stop 9 clusters from 13:00 UTC until 15:00 UTC. product launch Thaw"},
 			".action h3":      {"management cluster mgmt-b is not ready, so its 0 clusters cannot be upgraded", "1 cluster of rollout prod-1 failed", "1 cluster of rollout prod-1 cannot continue"},
 			".action .button": {"Retry", "Skip", "Skip"},
 			".group h3":       {"mgmt-a 8", "mgmt-b 1"},

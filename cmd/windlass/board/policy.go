@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -33,6 +34,7 @@ type policyView struct {
 	policyRow
 	Actions truncatedList[requiredAction]
 	Ways    truncatedList[way]
+	Freezes []*status.Freeze
 	Unread  unread
 }
 
@@ -81,7 +83,7 @@ func policyPage(r *http.Request, s *hubView) (string, any, error) {
 		return item.Namespace != p.Namespace || item.Policy != p.Name
 	}), overviewEntries)
 	return "Policy " + p.Name, policyView{
-		policyRow: s.policyRowOf(p), Ways: first(s.waysOf(p), maxWays), Unread: s.ReadErrors(),
+		policyRow: s.policyRowOf(p), Ways: first(s.waysOf(p), maxWays), Freezes: s.freezesOf(p), Unread: s.ReadErrors(),
 		Actions: truncatedList[requiredAction]{s.requiredActions(required.List, 2), required.More},
 	}, nil
 }

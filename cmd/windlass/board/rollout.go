@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 // rolloutEntries is how many entries a list on the page of a rollout has.
@@ -42,6 +43,7 @@ type rolloutView struct {
 	HasRecord bool
 	Unread    unread
 	Actions   []fleetv1.RecordedAction
+	Freezes   []*status.Freeze
 	// HasPolicy is false once that is deleted.
 	HasPolicy bool
 }
@@ -60,6 +62,9 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	if hasForecast(ro) && reported.Upgrades.Done < reported.Upgrades.Total { // The forecast does not include the last soak.
 		page.ETA = ro.Status.ETA
+	}
+	if ro.Status.EndedAt == nil {
+		page.Freezes = s.freezesOf(s.Policy(ro.Namespace, ro.Spec.Policy.Name))
 	}
 	f := s.Fleet(ro)
 	results, err := checkResults(r.Context(), s, ro)

@@ -19,6 +19,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/history"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 //go:embed assets
@@ -127,6 +128,8 @@ type frame struct {
 	Actions int
 	// Broken is why the hub is unreachable, and NoLeader why none of its replicas is working. Both are usually empty.
 	Broken, NoLeader string
+	// Freezes are all that are active or scheduled, for the pages about the whole fleet.
+	Freezes []*status.Freeze
 	// Clock is nil unless the dashboard shows a simulation.
 	Clock *clock
 	Token string
@@ -144,6 +147,7 @@ func (b *board) newFrame(r *http.Request, l latest) frame {
 	f := frame{Section: "/" + section, URL: link(r.URL.EscapedPath(), r.URL.Query()), Namespace: b.Namespace, Broken: l.broken, Token: b.token, Clock: b.clock()}
 	if l.hubView != nil {
 		f.Namespace, f.Actions, f.NoLeader = l.Namespace, len(l.report.Required), l.report.Hub.Problem()
+		f.Freezes = l.status.Freezes
 	}
 	return f
 }
@@ -160,14 +164,14 @@ func (b *board) page(name string, body func(*http.Request, *hubView) (title stri
 		if r.Context().Err() != nil {
 			return // the client has gone
 		}
-		use, status, f := page, http.StatusOK, b.newFrame(r, l)
+		use, code, f := page, http.StatusOK, b.newFrame(r, l)
 		if err = cmp.Or(err, b.checkNamespace(r)); err == nil {
 			err = b.guard(func() (err error) { f.Title, f.Body, err = body(r, l.hubView); return err })
 		}
 		if err != nil {
-			use, f.Title, f.Body, status = errorPage, "Request failed", err.Error(), http.StatusBadGateway
+			use, f.Title, f.Body, code = errorPage, "Request failed", err.Error(), http.StatusBadGateway
 			if known, is := errors.AsType[*requestError](err); is {
-				f.Title, status = http.StatusText(known.status), known.status
+				f.Title, code = http.StatusText(known.status), known.status
 			}
 		}
 		var text bytes.Buffer
@@ -176,7 +180,7 @@ func (b *board) page(name string, body func(*http.Request, *hubView) (title stri
 			return
 		}
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
-		w.WriteHeader(status)
+		w.WriteHeader(code)
 		_, _ = text.WriteTo(term.VisibleWriter{Writer: w})
 	}
 }
