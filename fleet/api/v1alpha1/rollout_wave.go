@@ -72,6 +72,11 @@ type WaveStatus struct {
 	// +kubebuilder:validation:MaxItems=10
 	// +kubebuilder:validation:items:MaxLength=253
 	Rejections []string `json:"rejections,omitempty"`
+	// soakSeconds is how long the wave has to soak, after any Expedite. It no longer follows the policy once the wave has closed or
+	// the rollout has ended. It is absent if the wave has no soak, or if it closed under a hub without this field.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	SoakSeconds int64 `json:"soakSeconds,omitempty"`
 	// soak is set once the wave's soak has started.
 	// +optional
 	Soak *WaveSoak `json:"soak,omitempty"`

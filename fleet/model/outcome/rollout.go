@@ -47,6 +47,9 @@ func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Ti
 	s.Artifacts = Artifacts(d.Artifacts)
 	s.FrozenByName = int32(d.FrozenByName)
 	s.Done, s.Active, s.Failed, s.Deferred, s.Skipped, s.UpgradedElsewhere = 0, 0, 0, 0, 0, 0
+	if !d.Ended { // The edit that supersedes a rollout may also have the soaks of its successor.
+		setSoaks(&s, f)
+	}
 	for i, w := range d.Waves {
 		if i < len(f.Waves) {
 			reportWave(&s, f.Waves[i], w, at)

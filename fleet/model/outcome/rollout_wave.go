@@ -57,6 +57,16 @@ func reportWave(s *fleetv1.RolloutStatus, w policy.Wave, state policy.WaveState,
 	}
 }
 
+// setSoaks stores the soak of each wave that is still open, so that views of the past need not read today's policy.
+func setSoaks(s *fleetv1.RolloutStatus, f policy.Fleet) {
+	for _, w := range f.Waves {
+		i := slices.IndexFunc(s.Waves, func(shown fleetv1.WaveStatus) bool { return shown.Name == w.Name })
+		if i >= 0 && s.Waves[i].ClosedAt == nil {
+			s.Waves[i].SoakSeconds = int64(f.Expedite.Shorten(w.Soak) / time.Second)
+		}
+	}
+}
+
 // keepResults keeps counting the results of ClusterUpgrades that were deleted.
 func keepResults(s *fleetv1.RolloutStatus, before []fleetv1.WaveStatus, deleted int32) {
 	for i := 0; i < len(before) && deleted > 0; i++ {

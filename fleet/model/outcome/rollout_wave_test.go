@@ -240,3 +240,26 @@ func TestAHaltDoesNotStartTheWave(t *testing.T) {
 		t.Errorf("began at %s", got.StartedAt)
 	}
 }
+
+func TestWaveKeepsTheSoakThatItHad(t *testing.T) {
+	at := metav1.NewTime(time.Date(2027, 1, 4, 0, 0, 0, 0, time.UTC))
+	for name, tc := range map[string]struct {
+		closedAt *metav1.Time
+		ends     bool
+		want     time.Duration
+	}{
+		"an open wave follows an edit":        {want: 2 * time.Hour},
+		"a closed wave ignores it":            {closedAt: &at, want: time.Hour},
+		"so does a rollout that it has ended": {ends: true, want: time.Hour},
+	} {
+		t.Run(name, func(t *testing.T) {
+			ro := &fleetv1.Rollout{}
+			ro.Status.Waves = []fleetv1.WaveStatus{{Name: "eu", SoakSeconds: 3600, ClosedAt: tc.closedAt}}
+			edited := policy.Fleet{Waves: []policy.Wave{{Name: "eu", Soak: 2 * time.Hour}}}
+			got := outcome.Rollout(ro, edited, policy.Decision{Ended: tc.ends}, at.Time)
+			if diff := cmp.Diff(tc.want, time.Duration(got.Waves[0].SoakSeconds)*time.Second); diff != "" {
+				t.Error(diff)
+			}
+		})
+	}
+}

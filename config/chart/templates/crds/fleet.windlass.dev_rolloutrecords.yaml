@@ -1242,6 +1242,13 @@ spec:
                           format: date-time
                           type: string
                       type: object
+                    soakSeconds:
+                      description: |-
+                        soakSeconds is how long the wave has to soak, after any Expedite. It no longer follows the policy once the wave has closed or
+                        the rollout has ended. It is absent if the wave has no soak, or if it closed under a hub without this field.
+                      format: int64
+                      minimum: 0
+                      type: integer
                     startedAt:
                       description: startedAt is when its first cluster was started.
                       format: date-time
