@@ -341,3 +341,24 @@ func TestAPageThatPanicsShowsAnError(t *testing.T) {
 		t.Errorf("the page is\n%s\nand the terminal has\n%s", response.Body, terminal)
 	}
 }
+
+// A request that stayed open would block one of the few connections of a browser.
+func TestAPageLearnsOfChangesWithoutWaiting(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*board)
+		want   int
+	}{
+		"nothing has changed": {func(*board) {}, http.StatusNoContent},
+		"the hub has changed": {func(b *board) { b.update(func(*latest) {}) }, http.StatusOK},
+		"time has passed":     {func(b *board) { b.Now = func() time.Time { return noon.Add(5 * time.Second) } }, http.StatusOK},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b, _ := newTest(t, snapshot.Hub{})
+			version := visit(t, b, "/").attributes("body", "data-version")[0]
+			c.change(b)
+			if got := sendRequest(b, http.MethodGet, "/changes?since="+version, nil).Code; got != c.want {
+				t.Errorf("status %d, want %d", got, c.want)
+			}
+		})
+	}
+}

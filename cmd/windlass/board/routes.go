@@ -132,8 +132,9 @@ type frame struct {
 	Freezes []*status.Freeze
 	// Clock is nil unless the dashboard shows a simulation.
 	Clock *clock
-	Token string
-	Body  any
+	// Version is the parameter of /changes.
+	Version, Token string
+	Body           any
 }
 
 // sections are the entries of the navigation by the first element of a path, where they differ.
@@ -146,6 +147,7 @@ func (b *board) newFrame(r *http.Request, l latest) frame {
 	}
 	f := frame{Section: "/" + section, URL: link(r.URL.EscapedPath(), r.URL.Query()), Namespace: b.Namespace, Broken: l.broken, Token: b.token, Clock: b.clock()}
 	if l.hubView != nil {
+		f.Version = b.pageVersion(l)
 		f.Namespace, f.Actions, f.NoLeader = l.Namespace, len(l.report.Required), l.report.Hub.Problem()
 		f.Freezes = l.status.Freezes
 	}
@@ -198,24 +200,16 @@ func (b *board) readForm(r *http.Request) error {
 	return nil
 }
 
-// changes sends an event to the browser after each change.
+// pageVersion identifies what the pages show. It also changes with the time, since they have times such as "2 minutes ago".
+func (b *board) pageVersion(l latest) string {
+	const refresh = 5 * time.Second
+	return fmt.Sprint(l.version, "-", b.Now().Truncate(refresh).Unix())
+}
+
+// changes tells a page whether its version is outdated. Pages poll it: a stream would hold one of the six connections that a browser
+// opens to a server, so six tabs would block each other.
 func (b *board) changes(w http.ResponseWriter, r *http.Request) {
-	const alive = 5 * time.Second // board.js reports a longer silence
-	w.Header().Set("Content-Type", "text/event-stream")
-	w.Header().Set("X-Accel-Buffering", "no") // NGINX would hold the events back.
-	response := http.NewResponseController(w)
-	again := time.NewTicker(alive)
-	defer again.Stop()
-	for {
-		l, changed := b.current()
-		if _, err := fmt.Fprintf(w, "data: %d\n\n", l.version); err != nil || response.Flush() != nil {
-			return
-		}
-		select {
-		case <-changed:
-		case <-again.C:
-		case <-r.Context().Done():
-			return
-		}
+	if l, _ := b.current(); r.URL.Query().Get("since") == b.pageVersion(l) {
+		w.WriteHeader(http.StatusNoContent)
 	}
 }

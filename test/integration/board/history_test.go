@@ -71,7 +71,7 @@ func servePages(e *virtual.Env) {
 	pages := board.Pages(e.Operator(), virtual.Namespace, e.Clock.Now)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/changes" {
-			<-r.Context().Done()
+			w.WriteHeader(http.StatusNoContent)
 			return
 		}
 		serving.Lock()
@@ -79,8 +79,6 @@ func servePages(e *virtual.Env) {
 		pages(w, r)
 	}))
 	DeferCleanup(server.Close)
-	// Close waits for each request, and Chromium repeats /changes at once if its connection ends. So stop listening first.
-	DeferCleanup(server.Config.Close)
 	origin = server.URL
 }
 

@@ -23,7 +23,8 @@ function say(text) {
 
 // Live updates
 
-let loading, again = false
+// version is that of the page, or empty after an error.
+let loading, again = false, version = document.body.dataset.version
 // refresh returns the update that is in progress, or starts one.
 function refresh() {
   if (loading) again = true
@@ -38,10 +39,16 @@ async function update() {
     const url = location.href, next = await load(url)
     const banner = next.getElementById('state').textContent
     say(banner || (next.failed ? next.querySelector('main p').textContent : ''))
+    version = next.failed ? '' : next.body.dataset.version
     if (!next.failed && url === location.href) show(next) // the last state is more useful than an error
   } catch {
-    say(stopped)
+    fail(stopped)
   }
+}
+
+function fail(text) {
+  version = ''
+  say(text)
 }
 
 // show changes only what differs, so that the focus, open lists, scroll positions and unfinished input stay.
@@ -77,14 +84,21 @@ function prepare(page) {
   if (play) play.textContent = playing ? 'Pause' : 'Play'
 }
 
-const changes = new EventSource('/changes')
-let silence
-changes.onmessage = () => {
+// poll holds no connection between its requests, so any number of tabs works.
+async function poll() {
+  const silence = setTimeout(() => fail('The dashboard is not responding, so this may be stale.'), 12000)
+  try {
+    const answer = await fetch('/changes?since=' + version)
+    if (answer.status !== 204) await refresh()
+  } catch {
+    fail(stopped)
+  }
   clearTimeout(silence)
-  silence = setTimeout(() => say('The dashboard is not responding, so this may be stale.'), 12000)
-  refresh()
+  setTimeout(poll, 1000)
 }
-changes.onerror = () => say(stopped)
+setTimeout(poll, 1000)
+// A browser slows down the timers of a hidden tab.
+document.addEventListener('visibilitychange', () => document.hidden || refresh())
 
 // Tiles
 
