@@ -31,7 +31,7 @@ func (p *Commands) await(ctx context.Context, r request) (string, error) {
 		}
 		select {
 		case <-ctx.Done():
-			return "", p.unprocessedError(r, err)
+			return "", UnconfirmedError{p.unprocessedError(r, err)}
 		case <-time.After(watchRetryDelay):
 		}
 	}

@@ -43,3 +43,12 @@ type RefusedError struct{ Message string }
 
 // Error returns the hub's message.
 func (e *RefusedError) Error() string { return "refused: " + e.Message }
+
+// UnconfirmedError reports that the object of a request exists, but that the hub has not confirmed its full effect.
+type UnconfirmedError struct{ Err error }
+
+// Error says what is missing.
+func (e UnconfirmedError) Error() string { return e.Err.Error() }
+
+// Unwrap returns the cause.
+func (e UnconfirmedError) Unwrap() error { return e.Err }

@@ -53,10 +53,10 @@ func (p *Commands) Freeze(ctx context.Context, s Scope, from, until time.Time) e
 	})
 	held := meta.FindStatusCondition(o.Status.Conditions, fleetv1.HoldingCondition)
 	if !done && held != nil {
-		return p.notHolding(o, held)
+		return UnconfirmedError{p.notHolding(o, held)}
 	}
 	if done && hasOpenProposals(o) {
-		err = p.openProposals(o, held)
+		err = UnconfirmedError{p.openProposals(o, held)}
 	}
 	if done {
 		p.warnOfHeldWaves(ctx, o)

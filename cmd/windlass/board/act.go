@@ -78,6 +78,8 @@ type confirmation struct {
 	Answer string
 	// Refused means that the command was rejected. Answer has the reason.
 	Refused bool
+	// Unconfirmed means that its object exists, but that the hub has not reported the full effect in time.
+	Unconfirmed bool
 	// Review is the link to a new dry run, if the state has changed since the last one.
 	Review string
 	// Findings are set when a wave is to be approved or rejected. Details is the link to the page of that approval.
@@ -128,7 +130,9 @@ func (b *board) actPage(r *http.Request, _ *hubView) (string, any, error) {
 		args = append(args, "--reference", reference)
 	}
 	if a.Answer, err = b.Run(r.Context(), args); err != nil {
-		a.Answer, a.Refused = strings.TrimSpace(term.Wrap(term.DefaultWidth, "", "", err.Error())+"\n"+a.Answer), true
+		a.Answer = strings.TrimSpace(term.Wrap(term.DefaultWidth, "", "", err.Error()) + "\n" + a.Answer)
+		_, a.Unconfirmed = errors.AsType[act.UnconfirmedError](err)
+		a.Refused = !a.Unconfirmed
 	}
 	if errors.Is(err, act.ErrChanged) {
 		a.Review = actLink(withoutDigest(a.Words))
@@ -153,10 +157,14 @@ func newConfirmation(words []string) (confirmation, error) {
 	if words[0] == "approve" && slices.Contains(words, "--all") {
 		described.Title = "Approve all waves"
 	}
-	return confirmation{verb: described, Button: capitalize(words[0]), Words: words, Command: "windlass " + strings.Join(words, " ") + ` --reason="…"`}, nil
+	return confirmation{verb: described, Button: labelOfVerb(words[0]), Words: words, Command: "windlass " + strings.Join(words, " ") + ` --reason="…"`}, nil
 }
 
-func capitalize(verb string) string {
+// labelOfVerb returns the text of the button of a command.
+func labelOfVerb(verb string) string {
+	if verb == "cancel" { // Alone, that word closes a dialog.
+		return "Cancel rollout"
+	}
 	return strings.ToUpper(verb[:1]) + strings.ReplaceAll(verb[1:], "-", " ")
 }
 
@@ -181,7 +189,7 @@ func (b *board) button(step advice.Step) *button {
 	if step.Tool != "" || verbs[step.Verb].Title == "" || b.writable() != nil {
 		return nil
 	}
-	return &button{capitalize(step.Verb), actLink(step.Words())}
+	return &button{labelOfVerb(step.Verb), actLink(step.Words())}
 }
 
 func actLink(words []string) string { return "/act?" + url.Values{"w": words}.Encode() }

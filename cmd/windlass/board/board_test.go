@@ -362,3 +362,23 @@ func TestAPageLearnsOfChangesWithoutWaiting(t *testing.T) {
 		})
 	}
 }
+
+func TestAResultSaysWhetherTheRequestExists(t *testing.T) {
+	for name, c := range map[string]struct {
+		err  error
+		want string
+	}{
+		"confirmed":              {nil, "Done: Freeze upgrades"},
+		"the hub is not running": {fmt.Errorf("freezing: %w", act.UnconfirmedError{Err: errors.New("not processed")}), "Created, and not yet confirmed: Freeze upgrades"},
+		"refused":                {&act.RefusedError{Message: "no"}, "Not applied: Freeze upgrades"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b, _ := newTest(t, snapshot.Hub{})
+			b.Run = func(context.Context, []string) (string, error) { return "", c.err }
+			page := sendRequest(b, http.MethodPost, "/act", url.Values{"w": {"freeze", "--all"}, "token": {b.token}, "reason": {"x"}}).Body.String()
+			if !strings.Contains(page, ">"+c.want+"</h2>") {
+				t.Errorf("the page lacks %q:\n%s", c.want, page)
+			}
+		})
+	}
+}

@@ -49,6 +49,7 @@ func (b *board) functions() template.FuncMap {
 		"command":   func(s advice.Step) string { return s.Command("", b.HubFlags) },
 		"hubFlags":  func() string { return b.HubFlags },
 		"button":    b.button,
+		"review":    reviewLink,
 		"thaw":      thawStep,
 		"fold":      foldFreezes,
 		"namespace": func() string { return cmp.Or(b.Namespace, "<namespace>") },

@@ -95,13 +95,16 @@ func TestAContactIsText(t *testing.T) {
 	wantTexts(t, b, [][2]string{{clusterPath("failed"), "Contact " + contact}, {"/", "Contact: " + contact}, {"/actions", "Contact: " + contact}}...)
 }
 
-func TestAReaderWithoutButtonsCanReviewAnApproval(t *testing.T) {
+func TestEachReaderCanReviewAnApproval(t *testing.T) {
 	in, others := sample()
 	s := &in.Rollouts[0].Status
 	s.Phase = fleetv1.RolloutAwaitingApproval
 	s.Waiting = &fleetv1.Waiting{Reason: "AwaitingApproval"}
 	s.Until = fleetv1.UntilAct
 	b, _ := newTest(t, in, others...)
-	b.sharing = &Sharing{}
-	visit(t, b, "/actions").expect(t, map[string][]string{".button": {"Review"}, ".button@href": {"/approval/fleet/prod-1?wave=rest"}})
+	for _, b.sharing = range []*Sharing{nil, {}} {
+		for _, path := range []string{"/", "/actions", rolloutPath} {
+			visit(t, b, path).expect(t, map[string][]string{".review@href": {"/approval/fleet/prod-1?wave=rest"}})
+		}
+	}
 }

@@ -48,7 +48,7 @@ func TestPages(t *testing.T) {
 		},
 		"/rollouts": {"tbody tr": {"prod-1 prod v1.33.9 In progress 1 of 5, 1 failed 6 hours ago"}},
 		rolloutPath: {
-			".heading .button":                           {"Freeze", "Cancel"},
+			".heading .button":                           {"Freeze", "Cancel rollout"},
 			".problem:first-of-type dt":                  {"Cluster", "Machine", "Cause", "Next step"},
 			".problem:first-of-type div:not(.step) > dd": {"mgmt-a/shop/failed", "failed-1", "A machine has failed every attempt: it failed 3 times Runbook: MachineQuarantined Last error: disk <b>full</b>"},
 			".problem code": {
@@ -283,9 +283,9 @@ func TestButtonsHaveTheVerbsOfTheCLI(t *testing.T) {
 		reason string
 		want   []string
 	}{
-		"awaiting an approval": {fleetv1.RolloutAwaitingApproval, "AwaitingApproval", []string{"Approve", "Reject", "Freeze", "Cancel"}},
-		"soaking":              {fleetv1.RolloutProgressing, "Soaking", []string{"Promote", "Freeze", "Cancel"}},
-		"halted":               {fleetv1.RolloutHalted, "FailureBudgetExceeded", []string{"Retry", "Resume", "Cancel"}},
+		"awaiting an approval": {fleetv1.RolloutAwaitingApproval, "AwaitingApproval", []string{"Approve", "Reject", "Freeze", "Cancel rollout"}},
+		"soaking":              {fleetv1.RolloutProgressing, "Soaking", []string{"Promote", "Freeze", "Cancel rollout"}},
+		"halted":               {fleetv1.RolloutHalted, "FailureBudgetExceeded", []string{"Retry", "Resume", "Cancel rollout"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			in, _ := sample()

@@ -157,7 +157,7 @@ func (b *board) newFrame(r *http.Request, l latest) frame {
 // page serves a page. body returns its title and the data of its template.
 func (b *board) page(name string, body func(*http.Request, *hubView) (title string, body any, err error)) http.HandlerFunc {
 	parse := func(name string) *template.Template {
-		t := template.New("frame.html").Funcs(b.functions()).Funcs(template.FuncMap{"review": reviewLink})
+		t := template.New("frame.html").Funcs(b.functions())
 		return template.Must(t.ParseFS(assets, "assets/frame.html", "assets/parts.html", "assets/drawings.html", "assets/agenda_parts.html", "assets/"+name))
 	}
 	page, errorPage := parse(name), parse("error.html")

@@ -172,10 +172,17 @@ clock?.addEventListener('submit', event => {
 
 // Confirmations
 
+// ask shows a page in the dialog. Text that was typed into its previous form stays.
 function ask(page) {
+  const typed = dialog.open ? [...dialog.querySelectorAll('input[id]')] : []
+  for (const input of typed) page.getElementById(input.id)?.setAttribute('value', input.value)
   dialog.replaceChildren(page.getElementById('asked-body') ?? page.querySelector('main .card') ?? page.body)
   if (!dialog.open) dialog.showModal()
-  dialog.querySelector('input:not([type=hidden]), a, button')?.focus()
+  // A long dialog is read from its top, where an approval has the results of the earlier waves.
+  const isLong = dialog.scrollHeight > dialog.clientHeight
+  const start = dialog.querySelector(isLong ? '#asked' : '#reason') ?? dialog.querySelector('a, button')
+  start?.focus({preventScroll: true})
+  dialog.scrollTop = 0
 }
 
 document.addEventListener('click', async event => {
@@ -183,18 +190,33 @@ document.addEventListener('click', async event => {
   if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return
   if (link.matches('[data-dialog]')) {
     event.preventDefault()
-    ask(await load(link.href))
+    load(link.href).then(ask, () => fail(stopped))
   } else if (link.matches('dialog [data-close]')) {
     event.preventDefault()
     dialog.close()
   }
 })
 
+// submit shows the result of a form. If it has none, it returns the error, which may be an element.
+async function submit(form) {
+  if (state.textContent) return 'Not applied. ' + state.textContent
+  try {
+    const page = await load(form.action, {method: 'POST', body: new URLSearchParams(new FormData(form))})
+    if (page.getElementById('result')) return ask(page)
+    return page.getElementById('refusal') ?? 'Not applied. ' + (page.querySelector('main p') ?? page.body).textContent
+  } catch {
+    return 'The connection was lost, so the command may or may not have run. Check the page before you repeat it.'
+  }
+}
+
 dialog.addEventListener('submit', async event => {
   event.preventDefault()
-  const form = event.target
-  form.querySelector('button').disabled = true
-  ask(await load(form.action, {method: 'POST', body: new URLSearchParams(new FormData(form))}))
+  const form = event.target, button = form.querySelector('button'), alert = form.querySelector('[role=alert]')
+  button.disabled = true
+  alert.replaceChildren()
+  alert.replaceChildren(await submit(form) ?? '')
+  button.disabled = false
+  button.scrollIntoView({block: 'nearest'})
   refresh()
 })
 
