@@ -58,7 +58,7 @@ func (p *Commands) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *flee
 	}
 	p.showOverrides(ro)
 	for _, e := range ro.Status.CheckHistory.Edits {
-		p.printf("On %s, check %s %s.", text.Time(e.Time.UTC()), e.Check, e.Message)
+		p.printf("On %s, check %s %s.", text.Time(e.Time.In(p.Now.Location())), e.Check, e.Message)
 	}
 	for _, a := range approvals {
 		if valid := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition); valid != nil && valid.Reason == fleetv1.DigestChangedReason {
@@ -108,7 +108,7 @@ func phaseOrStart(cu *fleetv1.ClusterUpgrade, now time.Time) string {
 	case begins == nil || begins.StartAt == nil:
 		return ""
 	default:
-		return ": expected " + term.StartTime(begins.StartAt.UTC(), now)
+		return ": expected " + term.StartTime(begins.StartAt.In(now.Location()), now)
 	}
 }
 

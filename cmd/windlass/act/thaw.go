@@ -50,7 +50,7 @@ func (t thawCommand) endFreeze(ctx context.Context, o *fleetv1.Freeze) error {
 	from, until := model.FreezeSpan(&o.Spec)
 	switch {
 	case !until.IsZero() && !until.After(now):
-		p.printf("Freeze %s already ended on %s. Nothing was changed.", o.Name, text.Time(until.UTC()))
+		p.printf("Freeze %s already ended on %s. Nothing was changed.", o.Name, text.Time(until.In(p.Now.Location())))
 		return nil
 	case from.After(now):
 		return p.deletePendingFreeze(ctx, o)
@@ -106,6 +106,6 @@ func (p *Commands) liftFreeze(ctx context.Context, o *fleetv1.Freeze, at time.Ti
 	if err != nil {
 		return denied(err, editor)
 	}
-	p.printResult("Freeze %s ended at %s. Upgrades continue unless something else blocks them.", o.Name, text.When(at.UTC(), at))
+	p.printResult("Freeze %s ended at %s. Upgrades continue unless something else blocks them.", o.Name, text.When(at, at))
 	return nil
 }

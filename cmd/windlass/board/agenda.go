@@ -57,7 +57,7 @@ type freezeNote struct {
 	Title, When string
 }
 
-func (o Options) agendaPage(r *http.Request, s *hubView) (string, any, error) {
+func agendaPage(r *http.Request, s *hubView) (string, any, error) {
 	const title = "Agenda"
 	if s.simulated != nil {
 		return "", nil, notFound("A simulation has no agenda. The page of each rollout shows its forecast.")
@@ -78,7 +78,7 @@ func (o Options) agendaPage(r *http.Request, s *hubView) (string, any, error) {
 			upgrades = append(upgrades, u)
 		}
 	}
-	now := s.status.Time.In(o.Zone)
+	now := s.status.Time
 	page.addUpgrades(upgrades, now)
 	page.addFreezes(s.status.Freezes, clusters, now)
 	return title, page, nil

@@ -142,7 +142,7 @@ func (s *hubView) rolloutOrCurrent(namespace, name string) (*fleetv1.Rollout, *s
 	return s.rollout(namespace, name)
 }
 
-func (o Options) approvalPage(r *http.Request, s *hubView) (string, any, error) {
+func approvalPage(r *http.Request, s *hubView) (string, any, error) {
 	if s.simulated != nil {
 		return "", nil, notFound("A simulation has no page for an approval. Add approvals with --events.")
 	}
@@ -157,7 +157,7 @@ func (o Options) approvalPage(r *http.Request, s *hubView) (string, any, error) 
 	page := approvalView{Rollout: reported, Wave: &ro.Status.Waves[i], Unread: s.ReadErrors()}
 	page.Findings = s.findingsBefore(r.Context(), ro, reported, i)
 	upgrades := s.startsIn(ro, page.Wave.Name)
-	page.Starts = newSlotter(s.status.Time.In(o.Zone), len(upgrades)).byWindow(upgrades)
+	page.Starts = newSlotter(s.status.Time, len(upgrades)).byWindow(upgrades)
 	if len(upgrades) > 0 && lacksApproval(*page.Wave) {
 		args := []string{ro.Name, page.Wave.Name}
 		page.Steps = []advice.Step{

@@ -129,6 +129,9 @@ type latest struct {
 
 func newBoard(o Options, port string) *board {
 	b := &board{Options: o, port: port, token: rand.Text(), secret: rand.Text(), changed: make(chan struct{})}
+	if o.Now != nil { // Sentences have the zone of the time that they are given.
+		b.Now = func() time.Time { return o.Now().In(o.Zone) }
+	}
 	b.routes = b.newRoutes()
 	return b
 }

@@ -46,7 +46,7 @@ func (b *board) moveTo(ctx context.Context, at time.Time) {
 	sim := b.simulation
 	sim.moving.Lock()
 	defer sim.moving.Unlock()
-	at = policy.Later(sim.span.Start, policy.Earlier(at, sim.span.End))
+	at = policy.Later(sim.span.Start, policy.Earlier(at, sim.span.End)).In(b.Zone)
 	state := sim.course.At(at)
 	in, _ := hubstate.Read(ctx, state.Objects, hubstate.Scope{Namespace: state.Namespace, With: hubstate.Rollouts}) // reading from memory does not fail
 	s := newHubView(in, state.Objects, at)

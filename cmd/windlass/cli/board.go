@@ -37,12 +37,14 @@ func boardCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			local := o.Dependencies // Dialogs have the zone of the pages.
+			local.Now = func() time.Time { return o.Now().Local() }
 			options := board.Options{
 				Hub: hub, Namespace: namespace, HubNamespace: hubNamespace, Port: port, Out: c.OutOrStdout(), Now: o.Now, Zone: time.Local,
 				HubFlags: hubFlags(c),
-				Run:      func(ctx context.Context, args []string) (string, error) { return o.runWithHub(ctx, hub, args) },
+				Run:      func(ctx context.Context, args []string) (string, error) { return local.runWithHub(ctx, hub, args) },
 				Preview: func(ctx context.Context, args []string) (text string, exact []string, err error) {
-					w := o.Dependencies
+					w := local
 					w.exact = func(args []string) { exact = args }
 					text, err = w.runWithHub(ctx, hub, args)
 					return text, exact, err

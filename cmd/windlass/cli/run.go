@@ -42,7 +42,8 @@ const (
 
 // Run executes one command line and returns the exit code.
 func Run(ctx context.Context, args []string, out, errs io.Writer) int {
-	return Dependencies{Connect: connect, openBranch: findings.OpenBranch, Now: time.Now, Suffix: func() string { return rand.String(5) }}.Run(ctx, args, out, errs)
+	now := func() time.Time { return time.Now().UTC() } // Commands print times in its zone.
+	return Dependencies{Connect: connect, openBranch: findings.OpenBranch, Now: now, Suffix: func() string { return rand.String(5) }}.Run(ctx, args, out, errs)
 }
 
 // Dependencies holds the external dependencies of commands, so that tests can replace them.

@@ -76,17 +76,13 @@ func (u *Upgrade) When() string {
 }
 
 // Timing returns the expected start for a sentence, such as "on Sat 9 Jan 02:00 UTC" or "at 14:45 UTC". It is empty if that is unknown.
+// Like Describe and Brief, it uses the zone of now, and names it: the same start is on another day elsewhere.
 func (u *Upgrade) Timing(now time.Time) string {
-	switch {
-	case u.Expected.IsZero():
+	if u.Expected.IsZero() {
 		return ""
-	case isSameDay(u.Expected, now):
-		return "at " + text.When(u.Expected.UTC(), now)
 	}
-	return "on " + text.When(u.Expected.UTC(), now)
+	return text.At(u.Expected.In(now.Location()), now)
 }
-
-func isSameDay(a, b time.Time) bool { return a.Truncate(day).Equal(b.Truncate(day)) }
 
 // Describe returns the answer in sentences, for an upgrade that has not started: "v1.35.8 on Sat 9 Jan 02:00 UTC, by policy prod".
 func (u *Upgrade) Describe(now time.Time) string {
@@ -100,7 +96,7 @@ func (u *Upgrade) Describe(now time.Time) string {
 	answer += ", by policy " + u.Policy
 	repeatsEstimate := timing != "" && u.Expected.Sub(u.NotBefore) < time.Hour
 	if u.NotBefore.After(now) && !repeatsEstimate {
-		answer += ", not before " + text.When(u.NotBefore.UTC(), now)
+		answer += ", not before " + text.When(u.NotBefore.In(now.Location()), now)
 	}
 	if timing != "" && u.Proposal {
 		answer += ". Its pull request is expected " + timing
@@ -127,21 +123,15 @@ func (u *Upgrade) Waits() string {
 	return strings.Join(waits, ", and for ")
 }
 
-// Brief returns the release and its day for a table, such as "v1.35.8, Sat 23 Jan".
+// Brief returns the release and its start for a table, such as "v1.35.8, Sat 23 Jan 02:00 UTC".
 func (u *Upgrade) Brief(now time.Time) string {
-	short := func(t time.Time) string {
-		if isSameDay(t, now) {
-			return text.When(t.UTC(), now)
-		}
-		return text.Day(t.UTC(), now)
-	}
 	switch {
 	case u.Started:
 		return u.Release + ", now"
 	case !u.Expected.IsZero():
-		return u.Release + ", " + short(u.Expected)
+		return u.Release + ", " + text.When(u.Expected.In(now.Location()), now)
 	case u.NotBefore.After(now):
-		return u.Release + ", from " + short(u.NotBefore)
+		return u.Release + ", from " + text.When(u.NotBefore.In(now.Location()), now)
 	}
 	return u.Release + ", no date"
 }

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/util/duration"
@@ -24,6 +23,7 @@ import (
 
 // Each state comes with one sentence, which all views print: "Exempt" with "Frozen until Mon 18 Jan: product launch". A sentence starts
 // with a word and never with a name, so that it can be capitalized, and has the most important fact first, because a list may cut it.
+// Its times are in the zone of Fleet.Time.
 
 // Sentence explains the state of the cluster. It has no full stop at its end, and is empty if there is nothing to add.
 // For a cluster that waits or is up to date it names the next upgrade, as NextInList finds it.
@@ -40,24 +40,16 @@ func (c *Cluster) Sentence() string {
 	if u.Expected.IsZero() {
 		return strings.TrimSuffix(gets+". "+now, ". ")
 	}
-	gets += " " + wording{c}.expectedOn(u.Expected)
+	gets += " " + u.Timing(c.fleet.Time)
 	if u.AwaitsApproval() { // The estimate takes that for granted, and a list may omit the second sentence.
 		gets += ", if approved"
 	}
 	return strings.TrimSuffix(gets+". "+now, ". ")
 }
 
-func (c wording) expectedOn(expected time.Time) string {
-	expected, now := expected.UTC(), c.fleet.Time.UTC()
-	if text.Date(expected) == text.Date(now) {
-		return "at " + text.When(expected, now)
-	}
-	return "on " + text.Day(expected, now)
-}
-
 // Now is Sentence without the next upgrade, which may take a simulation.
 func (c *Cluster) Now() string {
-	return text.Capitalize(text.WithTimes(wording{c}.now(), c.fleet.Time.UTC()))
+	return text.Capitalize(text.WithTimes(wording{c}.now(), c.fleet.Time))
 }
 
 // wording finds the clauses of a sentence. They start in lower case, and have times in RFC 3339.
@@ -260,11 +252,11 @@ func (c *Cluster) Stop() string {
 	case freeze != nil && freeze.Until.IsZero():
 		return withReason("frozen", freeze.Reason)
 	case freeze != nil:
-		return withReason("frozen until "+text.When(freeze.Until.UTC(), now), freeze.Reason)
+		return withReason("frozen until "+text.When(freeze.Until.In(now.Location()), now), freeze.Reason)
 	case s.Hold != "":
 		return withReason("deferred by its owner", s.Hold)
 	case model.OwnerDefers(c.Object, now):
-		return withReason("deferred until "+text.When(s.DeferUntil.UTC(), now), s.DeferReason)
+		return withReason("deferred until "+text.When(s.DeferUntil.In(now.Location()), now), s.DeferReason)
 	}
 	return ""
 }
