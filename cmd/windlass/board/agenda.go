@@ -5,10 +5,9 @@ package board
 
 import (
 	"net/http"
+	"net/url"
 	"slices"
 	"time"
-
-	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/fleet/view/status"
@@ -20,10 +19,8 @@ const agendaDays = 14
 
 // agenda is the page that answers what is upgraded in the next two weeks. Each cluster appears once, with its next upgrade.
 type agenda struct {
-	Label string
-	// Problem replaces the rest if Label is invalid, so that the form stays.
-	Problem string
-	// Clusters counts those that match Label, and Scheduled the part of them that Days has.
+	Search, Label string
+	// Clusters counts those that match both, and Scheduled the part of them that Days has.
 	Clusters, Scheduled int
 	// IsStale means that the hub is not running, so that no cluster has a next upgrade.
 	IsStale   bool
@@ -58,17 +55,16 @@ type freezeNote struct {
 }
 
 func agendaPage(r *http.Request, s *hubView) (string, any, error) {
-	const title = "Agenda"
 	if s.simulated != nil {
 		return "", nil, notFound("A simulation has no agenda. The page of each rollout shows its forecast.")
 	}
-	page := agenda{Label: r.URL.Query().Get("label"), IsStale: s.report.Hub.Problem() != "", Unread: s.ReadErrors()}
-	selector, err := labels.Parse(page.Label)
-	if err != nil {
-		page.Problem = badParameter("label", page.Label, "a label selector such as region=eu,tier!=test").Error()
-		return title, page, nil //nolint:nilerr // The page shows it below its form, as the report does.
+	q := r.URL.Query()
+	page := agenda{Search: q.Get("search"), Label: q.Get("label"), IsStale: s.report.Hub.Problem() != "", Unread: s.ReadErrors()}
+	selected, err := s.selectClusters(url.Values{"search": {page.Search}, "label": {page.Label}})
+	var clusters []*status.Cluster
+	for _, c := range selected {
+		clusters = append(clusters, c.Status)
 	}
-	clusters := slices.DeleteFunc(slices.Clone(s.status.Clusters), func(c *status.Cluster) bool { return !selector.Matches(labels.Set(c.Object.Labels)) })
 	page.Clusters = len(clusters)
 	page.Approvals = first(s.awaitedApprovals(clusters), pageSize)
 
@@ -81,7 +77,7 @@ func agendaPage(r *http.Request, s *hubView) (string, any, error) {
 	now := s.status.Time
 	page.addUpgrades(upgrades, now)
 	page.addFreezes(s.status.Freezes, clusters, now)
-	return title, page, nil
+	return "Agenda", page, err
 }
 
 // startOfDay returns the midnight that is some days after that of a time, also across a change of daylight saving time.

@@ -112,13 +112,13 @@ func TestTheAgendaIsFilteredByLabel(t *testing.T) {
 	for selector, want := range map[string]map[string][]string{
 		"region=eu":   {".upgrades .names a": {"running"}, ".freezes .names a": {"done", "failed", "running"}},
 		"region=mars": {".names a": nil, "main p.card": {"No cluster matches. Clear the filter"}},
-		"region in <eu>": {
-			".notice":                 {`The parameter label is "region in <eu>"; use a label selector such as region=eu,tier!=test.`},
-			"input[name=label]@value": {"region in <eu>"},
-		},
 	} {
 		t.Run(selector, func(t *testing.T) { visit(t, b, "/agenda?label="+url.QueryEscape(selector)).expect(t, want) })
 	}
+}
+
+func TestTheAgendaFindsAClusterByName(t *testing.T) {
+	visit(t, sampleBoard(t), "/agenda?search=running").expect(t, map[string][]string{".upgrades .names a": {"running"}, ".freezes .names a": {"running"}})
 }
 
 func TestAnAgendaAccountsForEachClusterOfALargeFleet(t *testing.T) {

@@ -112,13 +112,13 @@ func rolloutName(c *cluster) string {
 
 func (b *board) clustersPage(r *http.Request, s *hubView) (string, any, error) {
 	q := r.URL.Query()
+	page := clusters{Search: q.Get("search"), Label: q.Get("label"), Fields: s.filterFields(q), Kept: map[string]string{}}
 	rows, err := s.selectClusters(q)
 	if err != nil {
-		return "", nil, err
+		return "Clusters", page, err
 	}
-	page := clusters{Search: q.Get("search"), Label: q.Get("label"), Fields: s.filterFields(q), Kept: map[string]string{}}
 	if page.Table.Columns, err = sortClusters(rows, q); err != nil {
-		return "", nil, err
+		return "Clusters", page, err
 	}
 	for _, name := range []string{"wave", "figure", "sort", "order"} {
 		if value := q.Get(name); value != "" {

@@ -166,9 +166,14 @@ type document struct{ root *html.Node }
 // visit requests a page that must exist.
 func visit(t *testing.T, b *board, path string) document {
 	t.Helper()
+	return visitWithStatus(t, b, path, http.StatusOK)
+}
+
+func visitWithStatus(t *testing.T, b *board, path string, code int) document {
+	t.Helper()
 	response := sendRequest(b, http.MethodGet, path, nil)
 	root, err := html.Parse(response.Body)
-	if err != nil || response.Code != http.StatusOK {
+	if err != nil || response.Code != code {
 		t.Fatalf("%s: status %d, %v: %s", path, response.Code, err, document{root}.texts("body"))
 	}
 	return document{root}

@@ -4,6 +4,7 @@
 package board
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -22,6 +23,14 @@ type requestError struct {
 }
 
 func (e *requestError) Error() string { return e.message }
+
+// statusOf returns the HTTP status of an error. Any other than a requestError comes from the hub.
+func statusOf(err error) int {
+	if known, is := errors.AsType[*requestError](err); is {
+		return known.status
+	}
+	return http.StatusBadGateway
+}
 
 func notFound(format string, args ...any) error {
 	return &requestError{http.StatusNotFound, fmt.Sprintf(format, args...)}

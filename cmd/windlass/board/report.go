@@ -6,7 +6,6 @@ package board
 import (
 	"cmp"
 	"context"
-	"errors"
 	"html/template"
 	"net/http"
 
@@ -23,9 +22,7 @@ import (
 // reportView is the page of windlass report --since.
 type reportView struct {
 	history.Request
-	Fields []field
-	// Problem replaces Report if a parameter is invalid, so that the form stays.
-	Problem                         string
+	Fields                          []field
 	Report                          template.HTML
 	HTMLLink, WorkbookLink, CSVLink string
 }
@@ -86,7 +83,6 @@ func (o Options) buildReport(r *http.Request, s *hubView) (result history.Report
 }
 
 func (b *board) reportPage(r *http.Request, s *hubView) (string, any, error) {
-	const title = "Patch report"
 	page := reportView{
 		Request: reportRequest(r), HTMLLink: link("/report.html", r.URL.Query()),
 		WorkbookLink: link("/report.xlsx", r.URL.Query()), CSVLink: link("/report.csv", r.URL.Query()),
@@ -105,14 +101,10 @@ func (b *board) reportPage(r *http.Request, s *hubView) (string, any, error) {
 		page.Fields = append(page.Fields, newField("namespace", "Namespace", s.reportNamespace(r), optionsOf("", s.namespaces())[1:]))
 	}
 	result, err := b.buildReport(r, s)
-	if invalid, is := errors.AsType[*requestError](err); is && invalid.status == http.StatusBadRequest {
-		page.Problem = invalid.message
-		return title, page, nil
-	}
 	if err == nil {
 		page.Report, err = result.Fragment()
 	}
-	return title, page, err
+	return "Patch report", page, err
 }
 
 func optionsOf(none string, values sets.Set[string]) []option {
@@ -133,11 +125,7 @@ func (b *board) reportFile(extension string) http.HandlerFunc {
 		}
 		result, err := b.buildReport(r, l.hubView)
 		if err != nil {
-			status := http.StatusBadGateway
-			if known, is := errors.AsType[*requestError](err); is {
-				status = known.status
-			}
-			http.Error(w, err.Error(), status)
+			http.Error(w, err.Error(), statusOf(err))
 			return
 		}
 		contentType := "text/" + extension + "; charset=utf-8"

@@ -134,7 +134,9 @@ type frame struct {
 	Clock *clock
 	// Version is the parameter of /changes.
 	Version, Token string
-	Body           any
+	// Problem is an invalid parameter, which the page shows below its form.
+	Problem string
+	Body    any
 }
 
 // sections are the entries of the navigation by the first element of a path, where they differ.
@@ -154,7 +156,8 @@ func (b *board) newFrame(r *http.Request, l latest) frame {
 	return f
 }
 
-// page serves a page. body returns its title and the data of its template.
+// page serves a page. body returns its title and the data of its template. A page with a form returns its data also with an
+// invalid parameter, so that the user can correct that.
 func (b *board) page(name string, body func(*http.Request, *hubView) (title string, body any, err error)) http.HandlerFunc {
 	parse := func(name string) *template.Template {
 		t := template.New("frame.html").Funcs(b.functions())
@@ -170,10 +173,14 @@ func (b *board) page(name string, body func(*http.Request, *hubView) (title stri
 		if err = cmp.Or(err, b.checkNamespace(r)); err == nil {
 			err = b.guard(func() (err error) { f.Title, f.Body, err = body(r, l.hubView); return err })
 		}
-		if err != nil {
-			use, f.Title, f.Body, code = errorPage, "Request failed", err.Error(), http.StatusBadGateway
-			if known, is := errors.AsType[*requestError](err); is {
-				f.Title, code = http.StatusText(known.status), known.status
+		switch {
+		case err == nil:
+		case statusOf(err) == http.StatusBadRequest && f.Body != nil:
+			f.Problem, code = err.Error(), http.StatusBadRequest
+		default:
+			use, f.Title, f.Body, code = errorPage, "Request failed", err.Error(), statusOf(err)
+			if code != http.StatusBadGateway {
+				f.Title = http.StatusText(code)
 			}
 		}
 		var text bytes.Buffer
