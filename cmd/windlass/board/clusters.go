@@ -76,7 +76,7 @@ var sortKeys = map[string]func(a, b *cluster) int{
 	"health": func(a, b *cluster) int {
 		return slices.Index(healthOrder, a.Health()) - slices.Index(healthOrder, b.Health())
 	},
-	"lag":      func(a, b *cluster) int { return cmp.Compare(b.Lag(), a.Lag()) },
+	"lag":      func(a, b *cluster) int { return cmp.Compare(a.Lag(), b.Lag()) },
 	"machines": func(a, b *cluster) int { return a.Machines() - b.Machines() },
 	"rollout": func(a, b *cluster) int {
 		return cmp.Or(cmp.Compare(rolloutName(a), rolloutName(b)), a.Report.Position-b.Report.Position)
@@ -203,10 +203,14 @@ func sortClusters(rows []*cluster, q url.Values) (headings []heading, err error)
 	if err = cmp.Or(err, orderErr); err != nil {
 		return nil, err
 	}
-	by, order = cmp.Or(by, "state"), cmp.Or(order, "ascending")
+	by = cmp.Or(by, "state")
+	if order == "" && by == "lag" { // The longest comes first.
+		order = "descending"
+	}
+	order = cmp.Or(order, "ascending")
 	sign, reverse := 1, "descending"
 	if order == "descending" {
-		sign, reverse = -1, ""
+		sign, reverse = -1, "ascending"
 	}
 	slices.SortStableFunc(rows, func(a, b *cluster) int { return sign * sortKeys[by](a, b) })
 	for _, c := range columns {

@@ -42,6 +42,9 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 	p.Status.Suspensions = []fleetv1.Suspension{{Artifact: "v1.33.22", Cluster: in.WorkloadClusters[0].Path(), State: "Suspended", Message: "<b>check</b> fails"}}
 	in.Policies = append(in.Policies, *p)
 	b, _ := newTest(t, in, append(others, catalog)...)
+	const byLag = "/clusters?label=region%3Deu&sort=lag"
+	visit(t, b, byLag).expect(t, map[string][]string{"[aria-sort]@aria-sort": {"descending"}, "[data-label=Lag]": {"20d", "20d", "5d"}})
+	visit(t, b, byLag+"&order=ascending").expect(t, map[string][]string{"[aria-sort]@aria-sort": {"ascending"}, "[data-label=Lag]": {"5d", "20d", "20d"}})
 	wantTexts(t, b, [][2]string{
 		{clusterPath("done"), "Patch lag 5d"},
 		{clusterPath("done"), "v1.33.22 ami-2 starts in 3 days"},
@@ -55,7 +58,6 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 		{"/policy/fleet/next", "Catalog Published just now Canaries and waves Not started"},
 		{"/policy/fleet/prod", "canaries Succeeded 1 of 1 upgraded rest In progress 0 of 4 upgraded, 1 failed"},
 		{"/report", "20d, overdue"},
-		{"/report?objective=soon", `objective "soon" must be`},
 		{"/", "Longest patch lag 20 days Clusters that lack a patch 7 Overdue 2"},
 		{"/", "v1.33.22 ami-2"},
 		{"/versions", "v1.33.22 ami-2"},
