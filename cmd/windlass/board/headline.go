@@ -6,6 +6,7 @@ package board
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/fleet/view/status"
@@ -47,7 +48,41 @@ func headlineOf(r *show.Report, counts map[status.State]int) headline {
 			return headline{trouble.state, clustersThat(n, "is", "are") + " " + trouble.words, actions}
 		}
 	}
+	// A Freeze does not change the state of a cluster that is up to date.
+	coversAll := func(f status.Freeze) bool { return f.Active && len(f.Policies) == 0 && len(f.Clusters) == total }
+	if i := slices.IndexFunc(r.Freezes, coversAll); i >= 0 {
+		return frozenHeadline(r.Freezes[i], counts[status.StateUpgrading])
+	}
 	return calmHeadline(counts, total)
+}
+
+func frozenHeadline(f status.Freeze, upgrading int) headline {
+	detail := "Until it is thawed"
+	if !f.Until.IsZero() {
+		detail = "Until " + f.Until.Format(time.RFC3339)
+	}
+	if f.By != "" {
+		detail += ", by " + f.By
+	}
+	if upgrading > 0 {
+		detail += ". " + clustersThat(upgrading, "is", "are") + " still being upgraded"
+	}
+	return headline{status.StateExempt, "The fleet is frozen", detail + "."}
+}
+
+// link leads to the subject of a headline. It is empty if no cluster has its state.
+func (h headline) link(r *show.Report, counts map[status.State]int) string {
+	switch {
+	case h.State == status.StateBroken && len(r.Broken) == 1:
+		return clusterLink(r.Broken[0].Namespace, r.Broken[0].Cluster)
+	case h.State == status.StateBroken && len(r.Broken) == 0:
+		return "/clusters?patch=blocked"
+	case h.State == status.StateNeedsAction:
+		return "/actions"
+	case counts[h.State] == 0:
+		return ""
+	}
+	return link("/clusters", nil, "state", string(h.State))
 }
 
 // brokenHeadline names the first broken cluster, with what the hub does about it.

@@ -24,9 +24,10 @@ const overviewEntries = 3
 
 // overview is the first page.
 type overview struct {
-	Headline headline
-	Figures  figures
-	Actions  truncatedList[requiredAction]
+	Headline     headline
+	HeadlineLink string
+	Figures      figures
+	Actions      truncatedList[requiredAction]
 	// Rollouts have not ended.
 	Rollouts, Ended truncatedList[rolloutSummary]
 	Next            truncatedList[nextVersion]
@@ -89,6 +90,7 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 			newField("color", "Color by", strings.TrimPrefix(colour, "state"), []option{{Label: "State"}, {Value: "version", Label: "Version"}}),
 		},
 	}
+	page.HeadlineLink = page.Headline.link(&s.report, counts)
 	// A Freeze in the hub's own namespace applies to all others.
 	if namespace := cmp.Or(s.Namespace, b.HubNamespace); len(f.clusters) > 0 {
 		page.Commands = s.accepted(namespace, advice.Step{Verb: "freeze", Flags: []string{"--all"}})

@@ -57,6 +57,16 @@ func TestTheHeadlineIsTheMostUrgentFact(t *testing.T) {
 			counts: counts{status.StateUpToDate: 8, status.StateExempt: 1},
 			want:   headline{status.StateUpToDate, "8 of 9 clusters are up to date", noAction},
 		},
+		"a fleet that is up to date is frozen": {
+			report: show.Report{Freezes: []status.Freeze{{Active: true, Clusters: []string{"a", "b"}, By: "carol", Until: noon}}},
+			counts: counts{status.StateUpToDate: 2},
+			want:   headline{status.StateExempt, "The fleet is frozen", "Until 2026-12-01T12:00:00Z, by carol."},
+		},
+		"a machine finishes in a frozen fleet": {
+			report: show.Report{Freezes: []status.Freeze{{Active: true, Clusters: []string{"a", "b"}}}},
+			counts: counts{status.StateExempt: 1, status.StateUpgrading: 1},
+			want:   headline{status.StateExempt, "The fleet is frozen", "Until it is thawed. 1 cluster is still being upgraded."},
+		},
 		"all are frozen": {
 			counts: counts{status.StateExempt: 2},
 			want:   headline{status.StateExempt, "2 clusters are frozen or deferred", noAction},
