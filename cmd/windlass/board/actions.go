@@ -35,13 +35,13 @@ type problem struct {
 	// LastError is empty if the message contains it.
 	LastError string
 	Next      []advice.Step
-	// Whole means that long messages are not cut.
+	// Whole means that long messages are not cut. That of a failure ends with its remedy.
 	Whole bool
 }
 
 func problemOf(c *cluster) problem {
 	last := text.Unrepeated(cmp.Or(c.Report.Why, &show.Why{}).Message, c.Report.LastError)
-	return problem{Cluster: c.Path, Link: c.Link(), Machine: c.Report.Machine, Why: c.Report.Why, LastError: last}
+	return problem{Cluster: c.Path, Link: c.Link(), Machine: c.Report.Machine, Why: c.Report.Why, LastError: last, Whole: true}
 }
 
 // requiredActions converts advice items for display, and limits the number of causes of each.

@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/history"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
+	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/rollout"
 	"github.com/windlass-dev/windlass/fleet/kube"
@@ -89,7 +90,6 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	page.Commands = append(s.stepsForCluster(c), s.rollbackSteps(c)...)
 	if c.Progress == progressFailed || c.Progress == progressAction {
 		page.Problem = &s.problemsOf([]*cluster{c}).List[0]
-		page.Problem.Whole = true
 	}
 	if c.Status != nil {
 		s.addStatus(&page)
@@ -111,6 +111,7 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	page.Findings = first(page.findings(known, b.HubFlags), pageSize)
 	page.addHistory(ctx, b.Options, s, runs)
 	page.Page, page.Pager, err = paged(r, sortedMachines(c.Report), 2*pageSize)
+	page.explainIdleMachines()
 	return path, page, err
 }
 
@@ -133,6 +134,20 @@ func (s *hubView) addStatus(page *clusterView) {
 		return page.Problem != nil && item.Kind == "Rollout" && item.Name == page.Rollout.Name
 	}
 	page.Actions = s.requiredActions(first(slices.DeleteFunc(actions, isOfProblem), overviewEntries).List, 2)
+}
+
+// explainIdleMachines replaces the state of a machine whose refresh has ended, and whose node has not been verified.
+func (page *clusterView) explainIdleMachines() {
+	for i := range page.Page {
+		switch m := &page.Page[i]; {
+		case m.State != string(protocol.Idle):
+		case page.Health() == status.Broken && m.Name == page.Report.Machine:
+			m.State = "Failed"
+			m.LastError = cmp.Or(m.LastError, page.Status.Fault.Message)
+		default:
+			m.State = "Unverified"
+		}
+	}
 }
 
 // sortedMachines returns the machines by node group, and then with machine-2 before machine-10.

@@ -43,3 +43,32 @@ func TestAnUpgradeHasOneDayOnAllPages(t *testing.T) {
 		}...)
 	}
 }
+
+func TestABrokenCanaryLeadsToItsMachineAndItsRemedy(t *testing.T) {
+	e := virtual.New(t, noon)
+	e.SkipIdlePolls = true
+	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{SetWorkerRelease: true, CompleteK8sdUpgrades: true})
+	e.StartHub()
+	e.PublishSnap(virtual.InitialVersion, virtual.AMD64)
+	e.AddCluster("mgmt-a", virtual.Cluster{Name: "a", ControlPlane: 3, Pools: []int{1}, Snap: &virtual.Snap{Held: true}})
+	e.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: k8s}, spec: {source: Snap, url: '"+e.ServeSnapStore(t)+"'}}")
+	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {clusters: {all: true}, canaries: {names: [mgmt-a/shop/a]}, anyTime: true,
+		target: {follow: {catalog: k8s, minAge: 0s}, channel: '${minor}-classic/stable', snapsHeld: true}, checkWorkloads: false}}`)
+	e.OnRefresh = func(node, _ string) {
+		if node == "a-md-1" {
+			e.After(time.Second, func() { e.EditNode(node, func(n *virtual.Node) { n.NotReady = true }) })
+		}
+	}
+	e.PublishSnap("v1.33.5", virtual.AMD64)
+	e.Run(5 * time.Hour)
+
+	b := boardOf(t, e, time.UTC)
+	visit(t, b, "/").expect(t, map[string][]string{".headline .title a": {"a is broken"}, ".headline .title a@href": {clusterPath("a")}})
+	for _, path := range []string{"/", clusterPath("a"), rolloutLink(virtual.Namespace, virtual.List[*fleetv1.Rollout](e)[0].Name)} {
+		wantTexts(t, b, [2]string{path, "If the release is the cause, the next one refreshes that machine again"})
+	}
+	visit(t, b, clusterPath("a")).expect(t, map[string][]string{
+		"[aria-labelledby=machines] tbody .tag":    {"Done", "Done", "Done", "Failed"},
+		"[aria-labelledby=machines] tbody td.text": {"", "", "", "?"},
+	})
+}
