@@ -5,7 +5,6 @@ package board
 
 import (
 	"cmp"
-	"context"
 	"net/http"
 	"slices"
 	"strings"
@@ -13,11 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/history"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/controller/rollout"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -72,18 +69,12 @@ type finding struct {
 	Source string
 }
 
-// pastUpgrade is an entry in the history of a cluster.
-type pastUpgrade struct {
-	history.ClusterEntry
-	Link string
-}
-
 func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	ctx, namespace := r.Context(), r.PathValue("namespace")
 	path := strings.Join([]string{r.PathValue("member"), r.PathValue("in"), r.PathValue("name")}, "/")
 	c := s.findCluster(namespace, path)
 	if c == nil {
-		return "", nil, notFound("There is no cluster %s in namespace %s.", path, namespace)
+		return b.deletedClusterPage(ctx, s, namespace, path)
 	}
 	preflight := advice.Step{Verb: "preflight", Args: []string{"--cluster", path}, Namespace: namespace}
 	page := clusterView{cluster: c, Labels: c.labels(), Preflight: preflight.Command("", b.HubFlags), Unread: s.ReadErrors()}
@@ -291,24 +282,4 @@ func (page *clusterView) findings(known findings.List, hubFlags string) (all []f
 	}
 	slices.SortStableFunc(all, func(a, b finding) int { return policy.CompareBools(a.Warning, b.Warning) })
 	return all
-}
-
-// addHistory adds what windlass report --cluster prints.
-func (page *clusterView) addHistory(ctx context.Context, o Options, s *hubView, runs []*fleetv1.CheckRun) {
-	state, err := o.stateWithRecords(ctx, s, page.Namespace)
-	if page.Unread.add(err); state == nil {
-		return
-	}
-	state.CheckRuns = runs
-	history, recorded := history.ClusterHistoryOf(state, page.Path, s.status.Time), model.ByName(state.Records)
-	var upgrades []pastUpgrade
-	for _, e := range history.Upgrades {
-		link := rolloutLink(page.Namespace, e.Rollout)
-		if recorded[rollout.RecordName(e.Rollout, 1)] != nil {
-			link = "/record/" + page.Namespace + "/" + e.Rollout
-		}
-		upgrades = append(upgrades, pastUpgrade{e, link})
-	}
-	page.History = first(upgrades, pageSize/2)
-	page.Events = first(history.EventLines(), pageSize/2)
 }

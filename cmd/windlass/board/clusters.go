@@ -45,6 +45,9 @@ type clusters struct {
 	// Kept are the parameters that the form has no control for.
 	Kept     map[string]string
 	Filtered bool
+	// Deleted are the clusters that Search finds only in records.
+	Deleted truncatedList[*cluster]
+	Unread  unread
 }
 
 type clusterTable struct {
@@ -126,6 +129,10 @@ func (b *board) clustersPage(r *http.Request, s *hubView) (string, any, error) {
 		}
 	}
 	page.Filtered = link("", q, "sort", "", "order", "", "page", "") != ""
+	if page.Search != "" {
+		deleted, errs := b.deletedClusters(r.Context(), s, page.Search)
+		page.Deleted, page.Unread = first(deleted, pageSize), errs
+	}
 	rows, page.Pager, err = paged(r, rows, pageSize)
 	page.Table.Rows = s.rowsOf(rows)
 	return "Clusters", page, err
@@ -147,7 +154,6 @@ func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 		return nil, err
 	}
 	is := func(name, value string) bool { return cmp.Or(q.Get(name), value) == value }
-	words := strings.Fields(strings.ToLower(q.Get("search")))
 	return slices.DeleteFunc(all, func(c *cluster) bool {
 		endsSoon := patch == nearEndOfLife && c.NearEndOfLife
 		return slices.Contains([]bool{
@@ -160,7 +166,7 @@ func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 			is("wave", c.Report.Wave),
 			is("management-cluster", c.Report.ManagementCluster) || is("management-cluster", c.Namespace+"/"+c.Report.ManagementCluster),
 			selector.Matches(labels.Set(c.labels())),
-			c.matches(words),
+			c.matches(q.Get("search")),
 		}, false)
 	}), nil
 }
@@ -171,13 +177,14 @@ func stateFilter(q url.Values) (func(*cluster) bool, error) {
 	return func(c *cluster) bool { return wanted == "" || c.State == wanted }, err
 }
 
-// matches reports whether each word is part of the path, the version, the image or the value of a label.
-func (c *cluster) matches(words []string) bool {
-	if len(words) == 0 {
-		return true
-	}
-	text := strings.ToLower(strings.Join(slices.AppendSeq([]string{c.Path, c.Release.Version, c.Image.Image}, maps.Values(c.labels())), " "))
-	return !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
+// matches reports whether each word of a search is part of the path, the version, the image or the value of a label.
+func (c *cluster) matches(search string) bool {
+	return search == "" || hasWords(strings.Join(slices.AppendSeq([]string{c.Path, c.Release.Version, c.Image.Image}, maps.Values(c.labels())), " "), search)
+}
+
+func hasWords(text, search string) bool {
+	text = strings.ToLower(text)
+	return !slices.ContainsFunc(strings.Fields(strings.ToLower(search)), func(word string) bool { return !strings.Contains(text, word) })
 }
 
 // clustersOfRollout returns a new list for a value of the parameter rollout.

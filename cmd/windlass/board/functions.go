@@ -45,7 +45,6 @@ func (b *board) functions() template.FuncMap {
 		"eta":       b.expectedEnd,
 		"ending":    ending,
 		"until":     b.until,
-		"took":      took,
 		"command":   func(s advice.Step) string { return s.Command("", b.HubFlags) },
 		"hubFlags":  func() string { return b.HubFlags },
 		"button":    b.button,

@@ -78,8 +78,8 @@ func TestPages(t *testing.T) {
 			"[aria-labelledby=groups] tbody tr":   {"cp CK8sControlPlane Control plane 3 × v1.33.4 0 of 3"},
 			"[aria-labelledby=machines] tbody th": {"failed-1", "failed-2", "failed-10"},
 			"[aria-labelledby=history] tbody tr": {
-				"prod-1 v1.33.4 v1.33.9 Failed 2 hours ago 60 minutes A machine has failed every attempt: it failed 3 times",
-				"prod-0 v1.33.4 Succeeded 10 days ago 60 minutes errors: Passed " +
+				"prod-1 v1.33.4 v1.33.9 Failed Tue 1 Dec 2026 10:00 UTC Tue 1 Dec 2026 11:00 UTC A machine has failed every attempt: it failed 3 times",
+				"prod-0 v1.33.4 Succeeded Sat 21 Nov 2026 11:00 UTC Sat 21 Nov 2026 12:00 UTC errors: Passed " +
 					"An earlier hub has started it, and has not recorded its approvers or what the cluster ran then",
 			},
 		},

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -60,14 +58,6 @@ func approximately(d time.Duration) string {
 		}
 	}
 	return term.Plural(int(d/time.Second), "second")
-}
-
-// took is the time between two instants; empty unless both are known.
-func took(from, to *metav1.Time) string {
-	if from == nil || to == nil {
-		return ""
-	}
-	return approximately(max(0, to.Sub(from.Time)))
 }
 
 // phrase is a part of a message: text, and then possibly a time.

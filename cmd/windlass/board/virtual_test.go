@@ -69,6 +69,6 @@ func TestABrokenCanaryLeadsToItsMachineAndItsRemedy(t *testing.T) {
 	}
 	visit(t, b, clusterPath("a")).expect(t, map[string][]string{
 		"[aria-labelledby=machines] tbody .tag":    {"Done", "Done", "Done", "Failed"},
-		"[aria-labelledby=machines] tbody td.text": {"", "", "", "?"},
+		"[aria-labelledby=machines] tbody td.text": {"", "", "", "node of machine a-md-1 is not ready"},
 	})
 }

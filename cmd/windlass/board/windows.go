@@ -77,8 +77,8 @@ func (b *board) fleetPage(r *http.Request, s *hubView) (string, any, error) {
 	for _, g := range groups {
 		page.Groups = append(page.Groups, rowOf(g, byVersion))
 	}
-	if words := strings.Fields(strings.ToLower(page.Search)); len(words) > 0 {
-		found := first(slices.DeleteFunc(slices.Clone(s.fleet().clusters), func(c *cluster) bool { return !c.matches(words) }), size)
+	if page.Search != "" {
+		found := first(slices.DeleteFunc(slices.Clone(s.fleet().clusters), func(c *cluster) bool { return !c.matches(page.Search) }), size)
 		page.Matches, page.More = s.plainTable(found.List), found.More
 	}
 	page.Unread = s.Warnings()
