@@ -55,6 +55,7 @@ func (s *hubView) requiredActions(needs []advice.Item, causes int) (all []requir
 		a.Causes.More = shown.More + n.More
 		for _, cause := range shown.List {
 			p := problem{Cluster: cause.Cluster, Why: (*show.Why)(cause.Why)}
+			p.Whole = len(a.Causes.List) == 0
 			if c := s.fleet().byKey[clusterKey{n.Namespace, cause.Cluster}]; c != nil {
 				if p.Link = c.Link(); c.Rollout != nil && c.Rollout.Name == n.Name {
 					p.Machine = c.Report.Machine
