@@ -4,6 +4,9 @@
 package board
 
 import (
+	"fmt"
+	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -71,4 +74,25 @@ func TestABrokenCanaryLeadsToItsMachineAndItsRemedy(t *testing.T) {
 		"[aria-labelledby=machines] tbody .tag":    {"Done", "Done", "Done", "Failed"},
 		"[aria-labelledby=machines] tbody td.text": {"", "", "", "node of machine a-md-1 is not ready"},
 	})
+}
+
+func TestTheDownloadsNameTheApprover(t *testing.T) {
+	e := virtual.New(t, noon)
+	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
+	e.AddCluster("mgmt-a", virtual.Cluster{Name: "eu-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1})
+	e.StartHub()
+	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {target: {version: v1.33.9, clusterAPI: {}}, checkWorkloads: false,
+		clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true, approval: {count: 1}}], anyTime: true}}`)
+	e.Run(10 * time.Minute)
+	ro := virtual.List[*fleetv1.Rollout](e)[0]
+	e.CreateFromYAML(&fleetv1.Approval{}, fmt.Sprintf(`{metadata: {name: go}, spec: {by: jane@example.com, rollout: %s, wave: rest, decision: Approved,
+		planDigest: %q, reason: checked}}`, ro.Name, ro.Status.Digest))
+	e.Run(2 * time.Hour)
+
+	b := boardOf(t, e, time.UTC)
+	for path, want := range map[string]string{"/report.csv": ",jane@example.com", "/report.html": "<td>jane@example.com</td>"} {
+		if got := sendRequest(b, http.MethodGet, path, nil).Body.String(); !strings.Contains(got, want) {
+			t.Errorf("%s lacks %q:\n%s", path, want, got)
+		}
+	}
 }

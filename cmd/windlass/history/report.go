@@ -84,6 +84,8 @@ type Row struct {
 	To        string    `json:"to,omitempty"`
 	Since     time.Time `json:"behindSince,omitzero"`
 	PatchedAt time.Time `json:"patchedAt,omitzero"`
+	// ApprovedBy are the users whose approvals have let that patch start.
+	ApprovedBy []string `json:"approvedBy,omitempty"`
 	// Behind is how long it is known to have been behind.
 	Behind Seconds `json:"behindSeconds,omitempty"`
 	Result Result  `json:"result"`

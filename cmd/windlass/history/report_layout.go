@@ -202,6 +202,20 @@ func (r Report) rowSection(title string, result Result, maxNames int) section {
 	return s
 }
 
+// approvalSection has a row for each approved patch, which is too long for a screen.
+func (r Report) approvalSection() section {
+	s := section{Title: "Approved patches", Header: []string{"Cluster", "Version", "Patched", "Approved by"}}
+	for _, row := range r.Rows {
+		if len(row.ApprovedBy) > 0 {
+			s.Rows = append(s.Rows, []string{row.Cluster, row.To, text.Time(row.PatchedAt), strings.Join(row.ApprovedBy, ", ")})
+		}
+	}
+	if len(s.Rows) == 0 {
+		s.Text = "None are recorded."
+	}
+	return s
+}
+
 func eventSection(title string, events []Event) section {
 	if len(events) == 0 {
 		return section{Title: title, Text: "None are recorded."}

@@ -34,7 +34,9 @@ func (r Report) Print(w io.Writer, output string) error {
 		types := map[string]term.ColumnType{"behindSince": term.TimeColumn, "patchedAt": term.TimeColumn, "behindSeconds": term.IntegerColumn}
 		return term.WriteWorkbook(w, r.table(time.DateTime), types)
 	case "html":
-		return templates().Execute(term.VisibleWriter{Writer: w}, layoutOf(r, math.MaxInt, math.MaxInt))
+		l := layoutOf(r, math.MaxInt, math.MaxInt)
+		l.Sections = append(l.Sections, r.approvalSection())
+		return templates().Execute(term.VisibleWriter{Writer: w}, l)
 	}
 	return term.Print(w, output, r, r.text)
 }
@@ -92,7 +94,7 @@ func (r Report) table(timeFormat string) [][]string {
 		}
 		return t.Format(timeFormat)
 	}
-	lines := [][]string{{"cluster", "group", "policy", "rollout", "from", "to", "behindSince", "patchedAt", "behindSeconds", "result", "missed", "why"}}
+	lines := [][]string{{"cluster", "group", "policy", "rollout", "from", "to", "behindSince", "patchedAt", "behindSeconds", "result", "missed", "why", "approvedBy"}}
 	for _, row := range r.Rows {
 		behind := strconv.FormatInt(int64(row.Behind), 10)
 		if row.Result == Unknown {
@@ -100,7 +102,7 @@ func (r Report) table(timeFormat string) [][]string {
 		}
 		lines = append(lines, []string{
 			row.Cluster, row.Group, row.Policy, row.Rollout, row.From, row.To, stamp(row.Since), stamp(row.PatchedAt), behind,
-			string(row.Result), strconv.FormatBool(row.Missed), row.Why,
+			string(row.Result), strconv.FormatBool(row.Missed), row.Why, strings.Join(row.ApprovedBy, ", "),
 		})
 	}
 	return lines

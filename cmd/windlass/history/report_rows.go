@@ -210,6 +210,9 @@ func (l *ledger) extend(u upgrade, holds bool) {
 	default:
 		l.open.To = u.in.Version
 		l.open.PatchedAt = ended.UTC()
+		for _, a := range u.approvals() {
+			l.open.ApprovedBy = append(l.open.ApprovedBy, a.By)
+		}
 		l.open.Behind = 0
 		l.knownBehindUntil(ended)
 		l.end(ended)

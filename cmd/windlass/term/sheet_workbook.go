@@ -21,7 +21,7 @@ const (
 	TextColumn ColumnType = iota
 	// IntegerColumn is a decimal number.
 	IntegerColumn
-	// TimeColumn has the layout time.DateTime.
+	// TimeColumn has the layout time.DateTime, in UTC. Its cells show that zone.
 	TimeColumn
 )
 
@@ -48,7 +48,7 @@ func fill(file *excelize.File, rows [][]string, types map[string]ColumnType) err
 	if s.text, err = file.NewStyle(&excelize.Style{NumFmt: textFormat}); err != nil {
 		return err
 	}
-	if s.time, err = file.NewStyle(&excelize.Style{CustomNumFmt: new("yyyy-mm-dd hh:mm:ss")}); err != nil {
+	if s.time, err = file.NewStyle(&excelize.Style{CustomNumFmt: new(`yyyy-mm-dd hh:mm:ss "UTC"`)}); err != nil {
 		return err
 	}
 	stream, err := file.NewStreamWriter(file.GetSheetName(0))
@@ -79,7 +79,7 @@ func columnWidth(rows [][]string, column int) float64 {
 	for _, row := range rows {
 		longest = max(longest, utf8.RuneCountInString(row[column]))
 	}
-	return float64(min(longest+2, maxColumnWidth))
+	return float64(min(longest+len(" UTC")+2, maxColumnWidth))
 }
 
 // styles are the IDs of a workbook's cell styles.

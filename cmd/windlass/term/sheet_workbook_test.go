@@ -33,7 +33,7 @@ func TestAWorkbookKeepsTextAndHasRealNumbersAndTimes(t *testing.T) {
 		"an escape of OOXML":    {value: "a_x0041_", want: text("a_x0041_")},
 		"several lines":         {value: "a\r\n\tb", want: text("a b")},
 		"an integer":            {value: "86400", column: IntegerColumn, want: stored{Raw: "86400", Shown: "86400"}},
-		"a time":                {value: "2027-01-05 12:00:00", column: TimeColumn, want: stored{Raw: "46392.5", Shown: "2027-01-05 12:00:00"}},
+		"a time":                {value: "2027-01-05 12:00:00", column: TimeColumn, want: stored{Raw: "46392.5", Shown: "2027-01-05 12:00:00 UTC"}},
 		"no time":               {column: TimeColumn},
 		"text among integers":   {value: "=1+1", column: IntegerColumn, want: text("=1+1")},
 	} {
