@@ -69,7 +69,7 @@ func TestWorkloads(t *testing.T) {
 		"created meanwhile":      {all{daemons(3)}, all{daemons(3), later}, "Passed: 1 workload available, 1 incomplete but no worse than before"},
 		"a new cordoned node":    {all{node("a", "1", true)}, all{node("b", "2", true)}, "Failed: Node b is cordoned"},
 		"features of k8sd":       {nil, all{node("a", "2", false), features()}, `Failed: Upgrade up of k8sd is in phase "FeatureUpgrade"`},
-		"only the control plane": {nil, all{node("a", "2", false), node("b", "1", false), features()}, "Passed: 0 workloads available"},
+		"only the control plane": {nil, all{node("a", "2", false), node("b", "1", false), features()}, "Passed: the cluster has no workloads to check"},
 	} {
 		evaluate := func(objects all, r BuiltinRequest) Result {
 			r.Spec.Builtin = fleetv1.BuiltinWorkloads

@@ -102,6 +102,9 @@ func (b baseline) compare(subjects []judgedWorkload) Result {
 		}
 	}
 	passed, deleted := text.Count(available, "workload")+" available", []string(nil)
+	if available+degraded == 0 {
+		passed = "the cluster has no workloads to check"
+	}
 	if degraded > 0 {
 		passed += fmt.Sprintf(", %d incomplete but no worse than before", degraded)
 	}

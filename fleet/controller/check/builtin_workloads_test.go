@@ -63,7 +63,7 @@ func TestAWorkloadMustBeNoWorseThanInItsLastGoodState(t *testing.T) {
 		"fewer nodes":                     {"DaemonSet 10/10", "DaemonSet 6/6", passed},
 		"it never matched a node":         {"DaemonSet 0/0", "DaemonSet 0/0", passed},
 		"scaled to zero":                  {"StatefulSet 3/3", "StatefulSet 0/0", passed},
-		"deleted":                         {"Deployment 2/2", "", "Passed: 0 workloads available; deleted: Deployment shop/app; 1 warning"},
+		"deleted":                         {"Deployment 2/2", "", "Passed: the cluster has no workloads to check; deleted: Deployment shop/app; 1 warning"},
 	} {
 		first := evaluateWorkload(t, c.before, BuiltinRequest{Spec: recording}).Baseline
 		restarted := evaluateWorkload(t, c.after, BuiltinRequest{Spec: recording, Baseline: first, Unchecked: true}).Baseline
