@@ -105,6 +105,9 @@ func unfinished(clusters []*cluster) []*cluster {
 
 // stepsFor returns the steps that a stopped rollout requires, and the optional ones that it accepts now.
 func (s *hubView) stepsFor(ro *show.Rollout) (steps []advice.Step) {
+	if ro.Phase == string(fleetv1.RolloutCancelled) {
+		return s.accepted(ro.Namespace, advice.Step{Verb: "restart", Args: []string{ro.Name}})
+	}
 	if len(ro.Required) > 0 && ro.Why.Until == fleetv1.UntilAct && ro.EndedAt == nil {
 		steps = slices.Clone(withoutDryRun(ro.Required[0].Steps))
 	}

@@ -96,3 +96,17 @@ func TestTheDownloadsNameTheApprover(t *testing.T) {
 		}
 	}
 }
+
+func TestACancelledRolloutCanBeRestarted(t *testing.T) {
+	e := virtual.New(t, noon)
+	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
+	e.AddCluster("mgmt-a", virtual.Cluster{Name: "eu-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1})
+	e.StartHub()
+	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {target: {version: v1.33.9, clusterAPI: {}},
+		clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true, approval: {count: 1}}], anyTime: true}}`)
+	e.Run(10 * time.Minute)
+	name := virtual.List[*fleetv1.Rollout](e)[0].Name
+	e.CreateFromYAML(&fleetv1.RolloutAction{}, "{metadata: {name: stop}, spec: {verb: Cancel, reason: later, rollout: "+name+", by: "+e.User+"}}")
+	e.Run(10 * time.Minute)
+	visit(t, boardOf(t, e, time.UTC), rolloutLink(virtual.Namespace, name)).expect(t, map[string][]string{".heading .button": {"Restart"}})
+}
