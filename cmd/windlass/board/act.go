@@ -5,7 +5,6 @@ package board
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -92,7 +91,7 @@ func (b *board) confirmPage(r *http.Request, s *hubView) (string, any, error) {
 	if err = cmp.Or(b.writable(), err); err != nil {
 		return "", nil, err
 	}
-	text, exact, err := b.preview(r.Context(), slices.Concat(withoutDigest(a.Words), []string{"--dry-run=server", "--reason", a.Example}))
+	text, exact, err := b.Preview(r.Context(), slices.Concat(withoutDigest(a.Words), []string{"--dry-run=server", "--reason", a.Example}))
 	if err == nil && len(exact) > 0 {
 		a, err = newConfirmation(exact)
 	}
@@ -102,14 +101,6 @@ func (b *board) confirmPage(r *http.Request, s *hubView) (string, any, error) {
 		a.Findings, a.Details = s.findingsOfCommand(r.Context(), a.Words)
 	}
 	return a.Title, a, nil
-}
-
-func (b *board) preview(ctx context.Context, args []string) (text string, exact []string, err error) {
-	if b.Preview != nil {
-		return b.Preview(ctx, args)
-	}
-	text, err = b.Run(ctx, args)
-	return text, nil, err
 }
 
 // withoutDigest removes the digest of an earlier state, since the confirmation page shows the current state.

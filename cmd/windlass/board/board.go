@@ -26,7 +26,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
 
-// Options configure the dashboard. All but Namespace and Preview are required.
+// Options configure the dashboard. All but Namespace are required.
 type Options struct {
 	Hub client.WithWatch
 	// Namespace limits the dashboard to one namespace, unless it is empty. HubNamespace is the hub's own namespace, whose

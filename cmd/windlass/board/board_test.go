@@ -48,6 +48,7 @@ func newTest(t testing.TB, in snapshot.Hub, others ...client.Object) (*board, *[
 			ran = append(ran, strings.Join(args, " "))
 			return "said", nil
 		},
+		Preview: func(context.Context, []string) (string, []string, error) { return "said", nil, nil },
 	}, "8765")
 	b.show(hubViewOf(t, in, readerOf(in, others)))
 	return b, &ran

@@ -77,7 +77,7 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	running, ended := s.rolloutsByEnd()
 	needs := first(s.report.Required, overviewEntries)
-	counts := countStates(f.clusters)
+	counts := status.StatesOf(s.status.Clusters)
 	page := overview{
 		Headline: headlineOf(&s.report, counts), Figures: figuresOf(s, counts),
 		Actions: truncatedList[requiredAction]{s.requiredActions(needs.List, 2), needs.More}, ByVersion: colour == "version",
@@ -105,14 +105,6 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 		page.Unread = append(page.Unread, "VersionCatalog "+s.Qualify(c.Namespace, c.Name)+" is out of date, so newer releases may exist. See Versions.")
 	}
 	return "Overview", page, nil
-}
-
-func countStates(clusters []*cluster) map[status.State]int {
-	counts := map[status.State]int{}
-	for _, c := range clusters {
-		counts[c.State]++
-	}
-	return counts
 }
 
 func figuresOf(s *hubView, counts map[status.State]int) figures {

@@ -81,7 +81,7 @@ func TestTheDownloadsNameTheApprover(t *testing.T) {
 	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
 	e.AddCluster("mgmt-a", virtual.Cluster{Name: "eu-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1})
 	e.StartHub()
-	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {target: {version: v1.33.9, clusterAPI: {}}, checkWorkloads: false,
+	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {target: {version: v1.33.9, clusterAPI: {}}, change: {requestedBy: rob},
 		clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true, approval: {count: 1}}], anyTime: true}}`)
 	e.Run(10 * time.Minute)
 	ro := virtual.List[*fleetv1.Rollout](e)[0]
