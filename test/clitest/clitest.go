@@ -42,7 +42,7 @@ func ConnectTo(e *virtual.Env, cfg *rest.Config) (client.WithWatch, error) {
 }
 
 // Kubeconfig writes a kubeconfig for the hub at url and for the management cluster, and returns its path.
-func Kubeconfig(t *testing.T, url string) string {
+func Kubeconfig(t testing.TB, url string) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "kubeconfig")
 	err := clientcmd.WriteToFile(clientcmdapi.Config{

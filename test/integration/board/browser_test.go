@@ -23,11 +23,15 @@ import (
 	"github.com/chromedp/chromedp"
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/gbytes"
 	"github.com/onsi/gomega/gexec"
 )
 
 // stepTimeout is how long a step in the browser may take.
 const stepTimeout = time.Minute
+
+// zone is that of the CLI. Its days differ from those of UTC in the evening, when many windows open.
+const zone = "America/New_York"
 
 // origin is the origin of the dashboard under test.
 var origin string
@@ -35,17 +39,23 @@ var origin string
 // start runs the CLI until the end of the container, and opens the URL that it prints. All later pages rely on the cookie.
 func start(args ...string) *gexec.Session {
 	GinkgoHelper()
-	session, err := gexec.Start(exec.Command(windlass, append(args, "--port=0")...), nil, GinkgoWriter)
+	command := exec.Command(windlass, append(args, "--port=0")...)
+	command.Env = append(os.Environ(), "TZ="+zone)
+	session, err := gexec.Start(command, nil, GinkgoWriter)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Eventually(session.Interrupt()).Should(gexec.Exit()) })
-	printed := func() string {
-		return regexp.MustCompile(`http://localhost:\S+`).FindString(string(session.Out.Contents()))
-	}
-	Eventually(func() bool { return printed() != "" || session.ExitCode() >= 0 }).WithTimeout(3 * time.Minute).Should(BeTrue())
-	Expect(printed()).NotTo(BeEmpty(), "%s", session.Err.Contents())
+	openPrintedURL(session.Out, session.Err, func() bool { return session.ExitCode() >= 0 })
+	return session
+}
+
+// openPrintedURL waits for the URL in the output of a dashboard. ended tells that it will print none.
+func openPrintedURL(out, errs *gbytes.Buffer, ended func() bool) {
+	GinkgoHelper()
+	printed := func() string { return regexp.MustCompile(`http://localhost:\S+`).FindString(string(out.Contents())) }
+	Eventually(func() bool { return printed() != "" || ended() }).WithTimeout(3 * time.Minute).Should(BeTrue())
+	Expect(printed()).NotTo(BeEmpty(), "%s", errs.Contents())
 	origin, _, _ = strings.Cut(printed(), "/?")
 	do(desktop.apply(), chromedp.Navigate(printed()), chromedp.WaitReady("main"))
-	return session
 }
 
 // do performs steps in the browser.

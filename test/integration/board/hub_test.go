@@ -105,17 +105,23 @@ func clusterPath(name string) string {
 	return "/cluster/" + env.HubNamespace + "/" + member + "/shop/" + name
 }
 
-// confirm presses the button of a verb and confirms its dialog with the keyboard.
-func confirm(verb, reason string) {
+// openDialog presses the button of a verb.
+func openDialog(verb string) {
 	GinkgoHelper()
 	click("main [data-dialog]", verb)
 	Eventually(text("dialog[open]")).Should(ContainSubstring("Equivalent command"))
 	Expect(text("dialog form button")()).To(Equal(verb), get[string](`document.querySelector('dialog').innerText`))
-	Expect(get[string](`document.activeElement.id`)).To(Equal("reason"))
-	do(chromedp.KeyEvent(reason + kb.Enter))
-	Eventually(text("dialog[open]")).Should(MatchRegexp("^(Done|Not applied): "))
-	Expect(text("dialog[open]")()).To(HavePrefix("Done: " + verb))
-	do(chromedp.KeyEvent(kb.Enter))
+}
+
+// confirm presses the button of a verb and confirms its dialog with the keyboard.
+func confirm(verb, reason string) {
+	GinkgoHelper()
+	openDialog(verb)
+	Expect(get[string](`document.activeElement.id`)).To(BeElementOf("reason", "asked"))
+	press("#reason", reason+kb.Enter)
+	Eventually(text("dialog[open] #result, dialog[open] [role=alert]")).ShouldNot(BeEmpty())
+	Expect(text("dialog[open]")()).To(HavePrefix("Done: "))
+	press("dialog [data-close]", kb.Enter)
 	Eventually(text("dialog[open]")).Should(BeEmpty())
 }
 
@@ -147,6 +153,9 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		Eventually(text(".action")).Should(ContainSubstring("AwaitingApproval"))
 		click("main [data-dialog]", "Approve")
 		Eventually(text("dialog[open]")).Should(And(ContainSubstring("Approve the wave?"), ContainSubstring(member+"/shop/web-1"), ContainSubstring("windlass approve")))
+		Expect(get[int](`document.querySelector('dialog').scrollTop`)).To(BeZero(), "the results of the canary come first")
+		Expect(text("dialog .findings")()).To(And(ContainSubstring("Results of wave canaries"), ContainSubstring("Freeze holidays")))
+		Expect(text(".action .review")()).To(Equal("Review"))
 		expectAccessible("the dialog")
 		do(chromedp.KeyEvent(kb.Escape))
 		Eventually(value(`document.activeElement.innerText`)).Should(Equal("Approve"))
@@ -157,7 +166,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 
 	It("shows without a reload that a rollout has halted, and the next steps", func() {
 		Eventually(text(".action")).Should(And(ContainSubstring("is halted"), ContainSubstring("windlass retry"), ContainSubstring("disk full")))
-		Eventually(text(".action:first-of-type .button")).Should(Equal("Retry | Resume | Cancel"))
+		Eventually(text(".action:first-of-type .button")).Should(Equal("Retry | Resume | Cancel rollout"))
 		Eventually(text(".tiles .is-NeedsAction b")).Should(ContainSubstring("web-1"))
 		Eventually(text(".action .problem div:not(.cause)")).Should(Equal("Cluster mgmt-eu/shop/web-1 | Machine web-1-blue-0"))
 	})
@@ -180,6 +189,60 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		inspect("6-error", "/clusters?state="+url.QueryEscape("<script>"), someScreens, `The parameter state is "<script>"`)
 	})
 
+	It("has one time zone on all pages", func() {
+		for _, path := range []string{"/", "/agenda", "/clusters", "/fleet", rolloutPath, clusterPath("canary"), clusterPath("web-2")} {
+			open(path)
+			Expect(text("main")()).To(And(MatchRegexp(`\d E[SD]T`), Not(ContainSubstring("UTC"))), path)
+		}
+	})
+
+	It("keeps the reason after each kind of error", func() {
+		const alert, reason = "dialog [role=alert]", `document.getElementById('reason').value`
+		cutRequests := func(condition string) {
+			get[bool](`window.connected ??= fetch; fetch = (url, options) => ` + condition + ` ? Promise.reject(new TypeError()) : connected(url, options); true`)
+		}
+		open("/")
+		openDialog("Freeze")
+		press("#reason", " "+kb.Enter)
+		Eventually(text(alert)).Should(ContainSubstring("Not applied: --reason is required"))
+		cutRequests(`options?.method === 'POST'`)
+		press("#reason", "disks"+kb.Enter)
+		Eventually(text(alert)).Should(HavePrefix("The connection was lost"))
+		cutRequests("true")
+		Eventually(text("#state")).Should(ContainSubstring("may be stale"))
+		press("#reason", kb.Enter)
+		Eventually(text(alert)).Should(HavePrefix("Not applied. The dashboard has stopped"))
+		Expect(get[string](reason)).To(ContainSubstring("disks"))
+
+		By("keeping the banner in view, until the connection is back")
+		Expect(get[float64](`scrollTo(0, document.body.scrollHeight); document.getElementById('state').getBoundingClientRect().top`)).To(BeNumerically(">=", 0))
+		cutRequests("false")
+		Eventually(text("#state")).Should(BeEmpty())
+	})
+
+	It("updates seven tabs", func(ctx SpecContext) {
+		first := browser
+		DeferCleanup(func() { browser = first })
+		tabs := []context.Context{first}
+		for range 6 {
+			tab, end := chromedp.NewContext(first)
+			DeferCleanup(end)
+			Expect(chromedp.Do(tab)).To(Succeed())
+			tabs = append(tabs, tab)
+		}
+		for _, browser = range tabs {
+			open("/rollouts")
+		}
+		freeze := &fleetv1.Freeze{Namespace: env.HubNamespace, Name: "seen-by-all", Spec: fleetv1.FreezeSpec{
+			Scope: fleetv1.FreezeScope{Clusters: []string{member + "/shop/lab-2"}}, Reason: "tabs", By: "carol@example.com", Reference: "CHG0044",
+		}}
+		Expect(f.Hub.Create(ctx, freeze)).To(Succeed())
+		for _, browser = range tabs {
+			Eventually(text(".freeze-list")).Should(ContainSubstring(freeze.Name))
+		}
+		Expect(f.Hub.Delete(ctx, freeze)).To(Succeed())
+	})
+
 	It("skips, freezes, retries, resumes and cancels", func(ctx SpecContext) {
 		open(clusterPath("db"))
 		confirm("Skip", "in repair")
@@ -195,7 +258,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		open(rolloutPath)
 		confirm("Resume", "it is only the disk")
 		Eventually(text("h1 + .tag")).ShouldNot(Equal("Halted"))
-		confirm("Cancel", "enough")
+		confirm("Cancel rollout", "enough")
 		open("/")
 		Eventually(text("main")).Should(ContainSubstring("Ended " + policy + " v1.33.9 Cancelled"))
 	})
@@ -207,6 +270,42 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		inspect("6-record", get[string](`location.pathname`), someScreens, "vera@example.com", "in repair", "disk replaced")
 		open(clusterPath("canary"))
 		Eventually(text("[aria-labelledby=history] tbody tr")).Should(MatchRegexp(`^k8s-1-33-\w+ v\S+ v1.33.9 Succeeded .* named: Passed Promote by vera@example.com: `))
+	})
+
+	It("has the result, the times and the approver of a past upgrade on a phone", func() {
+		open(clusterPath("web-1"))
+		do(screen{"light", 390}.apply())
+		DeferCleanup(func() { do(desktop.apply()) })
+		Expect(text("[aria-labelledby=history] tbody tr")()).To(MatchRegexp(`Failed .* E[SD]T .* E[SD]T .*Approved by vera@example.com on .* E[SD]T`))
+		Expect(get[bool](`(e => e.scrollWidth > e.clientWidth)(document.querySelector('#history + .wide'))`)).To(BeFalse())
+	})
+
+	It("restarts the cancelled rollout", func(ctx SpecContext) {
+		open(rolloutPath)
+		confirm("Restart", "disk replaced")
+		Eventually(kube.List[fleetv1.Rollout]).WithArguments(ctx, f.Hub, in).Should(HaveLen(2))
+	})
+
+	It("freezes the fleet while a machine is being refreshed, and thaws it", func(ctx SpecContext) {
+		const machines = "[aria-labelledby=machines] tbody .tag"
+		f.World.Sim().Default(k8sd.Done(15 * time.Second))
+		Expect(f.Hub.Create(ctx, lenient.Policy(&fleetv1.RolloutPolicy{Namespace: env.HubNamespace, Name: "lab", Spec: fleetv1.RolloutPolicySpec{
+			Target:   fleetv1.Target{Channel: new("1.33-classic/stable"), Version: version},
+			Clusters: fleetv1.ClusterSelection{Names: []string{member + "/shop/lab-1"}}, Canaries: fleetv1.Canaries{None: new(true)},
+			Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, Calendars: []string{"always"},
+		}}))).To(Succeed())
+		open(clusterPath("lab-1"))
+		Eventually(text(machines)).Should(ContainSubstring("In progress"))
+		open("/")
+		confirm("Freeze", "nodes lose their disks")
+		Eventually(text(".headline [data-dialog]")).Should(BeEmpty())
+
+		open(clusterPath("lab-1"))
+		Eventually(text(".lead")).Should(MatchRegexp(`^Stopped after [12] of 5 machines: frozen`))
+		Expect(text(".freeze-list")()).To(MatchRegexp(`Freeze freeze-all-\w+ stops 6 clusters until it is thawed. By vera@example.com: nodes lose their disks`))
+		f.World.Sim().Default(k8sd.Done(200 * time.Millisecond))
+		confirm("Thaw", "disks replaced")
+		Eventually(text(machines)).Should(Equal("Done | Done | Done | Done | Done"))
 	})
 
 	It("keeps the page and the focus while the hub is unreachable, and continues afterwards", func(ctx SpecContext) {
