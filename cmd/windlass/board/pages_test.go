@@ -109,9 +109,7 @@ func TestPages(t *testing.T) {
 				"mgmt-a 8 Needs action 2 Behind 1 Upgrading 1 Waiting 1 Up to date 1 Not managed 2 1 × v1.34.10, 2 × v1.33.9, 4 × v1.33.4, 1 × v1.32.8", "mgmt-b 1 Not managed 1 1 × v1.33.9",
 			},
 		},
-		"/fleet?by=region&search=ing": {
-			"[aria-labelledby=groups] tbody th": {"Without this label", "eu", "us"}, ".clusters tbody th": {"mgmt-a/shop/running", "mgmt-a/shop/waiting"},
-		},
+		"/fleet?by=region": {"[aria-labelledby=groups] tbody th": {"Without this label", "eu", "us"}},
 	} {
 		t.Run(path, func(t *testing.T) { visit(t, b, path).expect(t, want) })
 	}

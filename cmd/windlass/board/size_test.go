@@ -79,7 +79,7 @@ func pagesOf(in snapshot.Hub) map[string]string {
 		"overview": "/", "versions-map": "/?color=version", "wave-map": "/?group=wave", "label-map": "/?group=label:site&color=version", "actions": "/actions",
 		"rollouts": "/rollouts", "rollout": rolloutPath, "clusters": "/clusters", "sorted": "/clusters?sort=version&search=shop", "versions": "/versions",
 		"agenda": "/agenda", "policies": "/policies", "policy": "/policy/fleet/prod", "report": "/report?group-by=site",
-		"fleet": "/fleet?search=shop", "cluster": clusterLink("fleet", in.WorkloadClusters[2].Path()),
+		"fleet": "/fleet", "cluster": clusterLink("fleet", in.WorkloadClusters[2].Path()),
 	}
 }
 

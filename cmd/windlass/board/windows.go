@@ -39,10 +39,6 @@ type fleetView struct {
 	Pager    pager
 	Timeline timeline
 	Unread   unread
-	// Search is the user's query, and Matches lists the clusters that it finds.
-	Search  string
-	Matches clusterTable
-	More    int
 }
 
 // groupRow is the clusters with the same management cluster or label.
@@ -56,7 +52,7 @@ type groupRow struct {
 func (b *board) fleetPage(r *http.Request, s *hubView) (string, any, error) {
 	const size = 25
 	q := r.URL.Query()
-	page := fleetView{totals: totals(s.report.Totals), Fleet: s.report.Fleet, By: q.Get("by"), Search: strings.TrimSpace(q.Get("search"))}
+	page := fleetView{totals: totals(s.report.Totals), Fleet: s.report.Fleet, By: q.Get("by")}
 	by := ""
 	if page.By != "" {
 		by = groupByLabel + page.By
@@ -76,10 +72,6 @@ func (b *board) fleetPage(r *http.Request, s *hubView) (string, any, error) {
 	byVersion := s.fleet().byVersion()
 	for _, g := range groups {
 		page.Groups = append(page.Groups, rowOf(g, byVersion))
-	}
-	if page.Search != "" {
-		found := first(slices.DeleteFunc(slices.Clone(s.fleet().clusters), func(c *cluster) bool { return !c.matches(page.Search) }), size)
-		page.Matches, page.More = s.plainTable(found.List), found.More
 	}
 	page.Unread = s.Warnings()
 	page.Timeline = b.windowsAhead(s, slices.SortedFunc(slices.Values(s.Calendars), byName), slices.SortedFunc(slices.Values(s.Freezes), byName))
