@@ -23,8 +23,10 @@ type agenda struct {
 	// Clusters counts those that match both, and Scheduled the part of them that Days has.
 	Clusters, Scheduled int
 	// IsStale means that the hub is not running, so that no cluster has a next upgrade.
-	IsStale   bool
-	Days      []agendaDay
+	IsStale bool
+	Days    []agendaDay
+	// Freezes cover some of those clusters.
+	Freezes   []*status.Freeze
 	Approvals truncatedList[awaitedApproval]
 	// Later are expected after the last day. Undated have no expected time.
 	Later, Undated slotList
@@ -37,21 +39,6 @@ type agendaDay struct {
 	slotList
 	// Frozen counts the clusters that a Freeze covers during a part of the day.
 	Frozen int
-	// Freezes are those that start or end on the day. Today also has all that are active.
-	Freezes truncatedList[freezeNote]
-}
-
-// IsEmpty reports whether the day needs no section of its own.
-func (d agendaDay) IsEmpty() bool { return d.Clusters == 0 && len(d.Freezes.List) == 0 }
-
-// freezeNote is a Freeze on one day.
-type freezeNote struct {
-	*status.Freeze
-	// Count is the number of its clusters among those of the agenda, and Covered names the first.
-	Count   int
-	Covered truncatedList[slotCluster]
-	// When is its period, as the day sees it.
-	Title, When string
 }
 
 func agendaPage(r *http.Request, s *hubView) (string, any, error) {
@@ -76,7 +63,8 @@ func agendaPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	now := s.status.Time
 	page.addUpgrades(upgrades, now)
-	page.addFreezes(s.status.Freezes, clusters, now)
+	page.Freezes = s.freezesIn(clusters)
+	page.countFrozen(clusters, now)
 	return "Agenda", page, err
 }
 
@@ -121,53 +109,18 @@ func (a *agenda) addUpgrades(upgrades []*next.Upgrade, now time.Time) {
 	a.Undated = slots.byRelease(undated)
 }
 
-// addFreezes adds the Freezes that cover some of the clusters to the days.
-func (a *agenda) addFreezes(freezes []*status.Freeze, clusters []*status.Cluster, now time.Time) {
-	covered := map[*status.Freeze][]slotCluster{}
-	for _, c := range clusters {
-		for _, f := range c.Progress.Freezes {
-			covered[f] = append(covered[f], newSlotCluster(c.Namespace, c.Name))
-		}
-	}
+// countFrozen sets Frozen for each day.
+func (a *agenda) countFrozen(clusters []*status.Cluster, now time.Time) {
 	for i := range a.Days {
 		start, end := startOfDay(now, i), startOfDay(now, i+1)
 		applies := func(f *status.Freeze) bool {
 			hasEnded := !f.Until.IsZero() && !f.Until.After(start)
-			return len(covered[f]) > 0 && !hasEnded && f.From.Before(end)
+			return !hasEnded && f.From.Before(end)
 		}
 		for _, c := range clusters {
 			if slices.ContainsFunc(c.Progress.Freezes, applies) {
 				a.Days[i].Frozen++
 			}
 		}
-		var notes []freezeNote
-		for _, f := range freezes {
-			isFirstDay := i == 0 || !f.From.Before(start)
-			if note := noteOn(f, isFirstDay, end, now); note != nil && applies(f) {
-				note.Count = len(covered[f])
-				note.Covered = first(covered[f], openNames)
-				notes = append(notes, *note)
-			}
-		}
-		a.Days[i].Freezes = first(notes, rolloutEntries)
 	}
-}
-
-// noteOn describes a Freeze on a day with an end. It returns nil between its first and its last day.
-func noteOn(f *status.Freeze, isFirstDay bool, end, now time.Time) *freezeNote {
-	note := &freezeNote{Freeze: f, Title: "Freeze", When: "until it is thawed"}
-	if !f.Until.IsZero() {
-		note.When = "until " + text.When(f.Until.In(now.Location()), now)
-	}
-	switch {
-	case isFirstDay && f.Active:
-	case isFirstDay:
-		note.Title = "Freeze starts"
-		note.When = "from " + text.When(f.From.In(now.Location()), now) + " " + note.When
-	case f.Until.IsZero(), f.Until.After(end):
-		return nil
-	default:
-		note.Title = "Freeze ends"
-	}
-	return note
 }

@@ -50,10 +50,6 @@ type slot struct {
 // slotCluster is a link to a cluster. Title has its path and its own expected start.
 type slotCluster struct{ Name, Title, Link string }
 
-func newSlotCluster(namespace, cluster string) slotCluster {
-	return slotCluster{Name: path.Base(cluster), Title: cluster, Link: clusterLink(namespace, cluster)}
-}
-
 // slotList has the slots in the order of their starts. Clusters includes the Omitted ones, whose slots did not fit.
 type slotList struct {
 	Slots             []slot
@@ -134,7 +130,7 @@ func (s slotter) slot(key slotKey, upgrades []*next.Upgrade, format func(time.Ti
 	named := first(upgrades, max(1, len(upgrades)*namesOnPage/s.upgrades))
 	var clusters []slotCluster
 	for _, u := range named.List {
-		c := newSlotCluster(u.Namespace, u.Cluster)
+		c := slotCluster{Name: path.Base(u.Cluster), Title: u.Cluster, Link: clusterLink(u.Namespace, u.Cluster)}
 		if !u.Started && !u.Expected.IsZero() {
 			c.Title += ", " + text.When(u.Expected.In(s.now.Location()), s.now)
 		}

@@ -73,34 +73,21 @@ func TestTheAgendaShowsAFreezeOnItsDays(t *testing.T) {
 	for name, c := range map[string]struct {
 		freeze     status.Freeze
 		frozenDays int
-		want       []string
 	}{
-		"scheduled": {
-			status.Freeze{From: midnight(2), Until: midnight(5)},
-			3,
-			[]string{"3 Dec: from Thu 3 Dec until Sun 6 Dec", "5 Dec: until Sun 6 Dec"},
-		},
-		"without an end":   {status.Freeze{Active: true}, agendaDays, []string{"1 Dec: until it is thawed"}},
-		"after the agenda": {status.Freeze{From: midnight(agendaDays)}, 0, nil},
+		"scheduled":        {status.Freeze{From: midnight(2), Until: midnight(5)}, 3},
+		"without an end":   {status.Freeze{Active: true}, agendaDays},
+		"after the agenda": {status.Freeze{From: midnight(agendaDays)}, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var a agenda
 			a.addUpgrades(nil, noon)
-			ofOtherClusters := &status.Freeze{Active: true}
-			cluster := &status.Cluster{Progress: status.Progress{Freezes: []*status.Freeze{&c.freeze}}}
-			a.addFreezes([]*status.Freeze{&c.freeze, ofOtherClusters}, []*status.Cluster{cluster}, noon)
-			var got []string
+			a.countFrozen([]*status.Cluster{{Progress: status.Progress{Freezes: []*status.Freeze{&c.freeze}}}}, noon)
 			frozenDays := 0
 			for _, d := range a.Days {
-				if d.Frozen == 1 {
-					frozenDays++
-				}
-				for _, note := range d.Freezes.List {
-					got = append(got, d.Date+": "+note.When)
-				}
+				frozenDays += d.Frozen
 			}
-			if diff := cmp.Diff(c.want, got); diff != "" || frozenDays != c.frozenDays {
-				t.Errorf("%d frozen days, want %d; (-want +got):\n%s", frozenDays, c.frozenDays, diff)
+			if frozenDays != c.frozenDays {
+				t.Errorf("%d frozen days, want %d", frozenDays, c.frozenDays)
 			}
 		})
 	}
@@ -110,7 +97,7 @@ func TestTheAgendaIsFilteredByLabel(t *testing.T) {
 	b := sampleBoard(t)
 	b.sharing = &Sharing{}
 	for selector, want := range map[string]map[string][]string{
-		"region=eu":   {".upgrades .names a": {"running"}, ".freezes .names a": {"done", "failed", "running"}},
+		"region=eu":   {".upgrades .names a": {"running"}, ".fortnight em": {"3 frozen"}},
 		"region=mars": {".names a": nil, "main p.card": {"No cluster matches. Clear the filter"}},
 	} {
 		t.Run(selector, func(t *testing.T) { visit(t, b, "/agenda?label="+url.QueryEscape(selector)).expect(t, want) })
@@ -118,7 +105,7 @@ func TestTheAgendaIsFilteredByLabel(t *testing.T) {
 }
 
 func TestTheAgendaFindsAClusterByName(t *testing.T) {
-	visit(t, sampleBoard(t), "/agenda?search=running").expect(t, map[string][]string{".upgrades .names a": {"running"}, ".freezes .names a": {"running"}})
+	visit(t, sampleBoard(t), "/agenda?search=running").expect(t, map[string][]string{".upgrades .names a": {"running"}, ".fortnight em": {"1 frozen"}})
 }
 
 func TestAnAgendaAccountsForEachClusterOfALargeFleet(t *testing.T) {

@@ -28,7 +28,7 @@ func TestEachPageThatAFreezeConcernsOffersToThawIt(t *testing.T) {
 		"disks": {Scope: fleetv1.FreezeScope{Clusters: []string{"mgmt-a/shop/running"}}, Until: after(time.Hour), By: "carol", Reason: "bad disks"},
 	})
 	paths := []string{
-		"/", "/fleet", "/rollouts", rolloutPath, "/policy/fleet/prod", clusterPath("running"), "/approval/fleet/prod-1", "/act?w=approve&w=prod-1",
+		"/", "/agenda", "/fleet", "/rollouts", rolloutPath, "/policy/fleet/prod", clusterPath("running"), "/approval/fleet/prod-1", "/act?w=approve&w=prod-1",
 	}
 	for _, path := range paths {
 		t.Run(path, func(t *testing.T) {
@@ -44,7 +44,7 @@ func TestEachPageThatAFreezeConcernsOffersToThawIt(t *testing.T) {
 
 func TestAPageOmitsTheFreezesOfOthers(t *testing.T) {
 	b := frozenBoard(t, map[string]fleetv1.FreezeSpec{"other": {Scope: fleetv1.FreezeScope{Clusters: []string{"mgmt-a/shop/newer"}}}})
-	for _, path := range []string{rolloutPath, "/policy/fleet/prod", clusterPath("running")} {
+	for _, path := range []string{rolloutPath, "/policy/fleet/prod", clusterPath("running"), "/agenda?label=region%3Deu"} {
 		visit(t, b, path).expect(t, map[string][]string{".freeze-list p": nil})
 	}
 }

@@ -97,7 +97,7 @@ var _ = Describe("the agenda, an approval and the patch lag", Label("agenda"), f
 		f.awaitApproval("v1.33.9")
 		servePages(f.Env)
 
-		inspect("9-agenda", "/agenda", allScreens, "8 of 9 clusters will be upgraded in the next two weeks", "Needed now", "1 cluster frozen", hostile)
+		inspect("9-agenda", "/agenda", allScreens, "8 of 9 clusters will be upgraded in the next two weeks", "Needed now", "1 frozen", "Freeze launch-us-2", hostile)
 		click("main a", "Review wave europe")
 		Eventually(address).Should(HavePrefix("/approval/"))
 		inspect("9-approval", get[string](`location.pathname + location.search`), allScreens,
