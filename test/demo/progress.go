@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -95,7 +96,7 @@ func rolloutMilestones(ro show.Rollout) (all []milestone) {
 	return all
 }
 
-func nameInWave(ro show.Rollout, w show.Wave, cluster string) string {
+func nameInWave(ro show.Rollout, w status.Wave, cluster string) string {
 	switch {
 	case ro.RollbackOf != "":
 		return cluster

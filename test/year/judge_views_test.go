@@ -35,6 +35,8 @@ type viewJudge struct {
 	seen map[status.Figure]int
 	// seenNew counts the samples with a next upgrade for a cluster that was created during the running minor upgrade.
 	seenNew int
+	// seenFailedRollouts counts the ended rollouts with a failure whose pages were compared.
+	seenFailedRollouts int
 }
 
 type clusterRow struct {
@@ -76,6 +78,7 @@ func (j *viewJudge) visit() {
 		j.seen[figure] += min(1, want[figure])
 	}
 	j.judgeTotals(list.Totals)
+	j.judgeRollouts()
 	j.judgeStates(list.Clusters)
 	j.judgeNextUpgrades(list.Clusters)
 }

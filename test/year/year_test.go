@@ -137,7 +137,7 @@ func live(t *testing.T, s spec) *year {
 	if len(s.events) > 0 && y.views.seenNew == 0 {
 		t.Error("no sample of the views has had a cluster that was created during the minor upgrade")
 	}
-	t.Logf("samples of the views by the figures that they had: %v", y.views.seen)
+	t.Logf("samples of the views by the figures that they had: %v; pages of ended rollouts with a failure: %d", y.views.seen, y.views.seenFailedRollouts)
 	t.Logf("%d upgrades, %d commands %v, %d calls %v", f.upgrades, total(y.user.commands), y.user.commands, total(y.calls.byReason), y.calls.byReason)
 	return y
 }

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
@@ -31,7 +30,7 @@ type requiredAction struct {
 // problem is a failure or a wait in separate fields. Cluster is empty if it is not about one.
 type problem struct {
 	Cluster, Link, Machine string
-	Why                    *show.Why
+	Why                    *advice.Why
 	// LastError is empty if the message contains it.
 	LastError string
 	Next      []advice.Step
@@ -40,7 +39,7 @@ type problem struct {
 }
 
 func problemOf(c *cluster) problem {
-	last := text.Unrepeated(cmp.Or(c.Report.Why, &show.Why{}).Message, c.Report.LastError)
+	last := text.Unrepeated(cmp.Or(c.Report.Why, &advice.Why{}).Message, c.Report.LastError)
 	return problem{Cluster: c.Path, Link: c.Link(), Machine: c.Report.Machine, Why: c.Report.Why, LastError: last, Whole: true}
 }
 
@@ -54,7 +53,7 @@ func (s *hubView) requiredActions(needs []advice.Item, causes int) (all []requir
 		shown := first(n.Causes, causes)
 		a.Causes.More = shown.More + n.More
 		for _, cause := range shown.List {
-			p := problem{Cluster: cause.Cluster, Why: (*show.Why)(cause.Why)}
+			p := problem{Cluster: cause.Cluster, Why: cause.Why}
 			p.Whole = len(a.Causes.List) == 0
 			if c := s.fleet().byKey[clusterKey{n.Namespace, cause.Cluster}]; c != nil {
 				if p.Link = c.Link(); c.Rollout != nil && c.Rollout.Name == n.Name {
@@ -88,7 +87,7 @@ func (s *hubView) withFailure(a requiredAction, n advice.Item) requiredAction {
 		return a
 	}
 	if failed := slices.DeleteFunc(s.fleet().in(ro), func(c *cluster) bool { return c.Progress != progressFailed }); len(failed) == 1 {
-		a.Causes.List = []problem{{Why: &show.Why{Reason: n.Causes[0].Why.Reason}}, problemOf(failed[0])}
+		a.Causes.List = []problem{{Why: &advice.Why{Reason: n.Causes[0].Why.Reason}}, problemOf(failed[0])}
 	}
 	return a
 }

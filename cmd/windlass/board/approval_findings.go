@@ -47,7 +47,7 @@ func (s *hubView) findingsBefore(ctx context.Context, ro *fleetv1.Rollout, repor
 	f.Unread.add(err)
 	passes := s.latestPasses(ctx, ro)
 	stages := stagesOf(ro, reported, nil)
-	addGates(stages, ro, s.Fleet(ro), results, s.status.Time)
+	addGates(stages, ro, results, s.status.Time)
 	for _, earlier := range stages[:wave] {
 		if earlier.Planned == 0 {
 			continue

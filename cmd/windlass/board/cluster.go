@@ -31,7 +31,7 @@ type clusterView struct {
 	Replacing bool
 	// Fault explains the health. It is empty for a healthy cluster, and beside an incident, which has it too.
 	Fault    string
-	Incident *show.Why
+	Incident *advice.Why
 	// Pending is the next patch that its policy has yet to start.
 	Pending *nextVersion
 	// Actions are the required actions that concern the cluster, without the one in Problem. RequiresAction counts that too.
@@ -52,7 +52,7 @@ type clusterView struct {
 	// Conditions are the start conditions. They are empty once the upgrade has started.
 	Conditions []policy.Condition
 	// Page has the machines that are shown.
-	Page   []show.Machine
+	Page   []status.Machine
 	Pager  pager
 	Checks []*fleetv1.CheckRun
 	// Findings come from Checks and from the inventory. Preflight is the command that looks for more.
@@ -110,7 +110,7 @@ func (s *hubView) addStatus(page *clusterView) {
 	own := page.Status
 	page.Replacing = own.Progress.Activity == status.Upgrading && page.State != status.StateUnknown && own.Health != status.Broken
 	if own.Incident != nil {
-		page.Incident = (*show.Why)(own.Incident.Why)
+		page.Incident = own.Incident.Why
 	}
 	showsFault := own.Incident != nil && own.Incident.Broken
 	if own.Fault != nil && !showsFault {
@@ -142,12 +142,12 @@ func (page *clusterView) explainIdleMachines() {
 }
 
 // sortedMachines returns the machines by node group, and then with machine-2 before machine-10.
-func sortedMachines(c *show.Cluster) []show.Machine {
+func sortedMachines(c *status.RolloutCluster) []status.Machine {
 	group := map[string]int{}
 	for i, o := range c.Groups {
 		group[o.Name] = i
 	}
-	return slices.SortedFunc(slices.Values(c.Machines), func(a, b show.Machine) int {
+	return slices.SortedFunc(slices.Values(c.Machines), func(a, b status.Machine) int {
 		return cmp.Or(group[a.Group]-group[b.Group], compareNames(a.Name, b.Name))
 	})
 }
@@ -228,7 +228,7 @@ func (b *board) addStart(s *hubView, page *clusterView, cu *fleetv1.ClusterUpgra
 	if page.Rollout.EndedAt != nil || phase.Ended() && phase != policy.Deferred {
 		return
 	}
-	if !show.Over(page.Rollout.Phase) {
+	if !page.Rollout.IsOver() {
 		page.Predicted = cu.Spec.Predicted
 	}
 	if s.simulated != nil {

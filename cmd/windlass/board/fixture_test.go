@@ -107,7 +107,7 @@ func samplePolicy() ([]fleetv1.RolloutPolicy, []fleetv1.Rollout) {
 				ClosedAt: after(-5 * time.Hour), Soak: &fleetv1.WaveSoak{Since: after(-5 * time.Hour), Until: after(-3 * time.Hour)},
 			},
 			{
-				Name: "rest", Phase: fleetv1.WaveProgressing, Planned: 4, Failed: 1, Active: 1, MaxConcurrency: 1, MaxFailures: 1,
+				Name: "rest", Phase: fleetv1.WaveProgressing, Planned: 4, Failed: 1, Active: 1, MaxConcurrency: 1, MaxFailures: 1, SoakSeconds: 3600,
 				Approvals: &fleetv1.WaveApprovals{Needed: 1, Given: 1, By: []string{"vera@example.com"}},
 			},
 		},

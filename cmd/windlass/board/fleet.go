@@ -31,8 +31,6 @@ const stateRemoved status.State = "Removed"
 
 // fleet holds all existing clusters and the data that pages derive from them.
 type fleet struct {
-	// listed are the clusters that required actions name.
-	listed map[listing]bool
 	// clusters are sorted by path.
 	clusters []*cluster
 	byKey    map[clusterKey]*cluster
@@ -47,7 +45,7 @@ type cluster struct {
 	Namespace, Path string
 	// Object is nil for a deleted cluster, which only its rollout lists.
 	Object *fleetv1.WorkloadCluster
-	Report *show.Cluster
+	Report *status.RolloutCluster
 	// Rollout is nil, and Progress empty, if it is in no current rollout.
 	Rollout  *show.Rollout
 	Progress progress
@@ -143,17 +141,12 @@ func clusterLink(namespace, path string) string {
 	return (&url.URL{Path: "/cluster/" + namespace + "/" + path}).EscapedPath()
 }
 
-type listing struct {
-	rollout *show.Rollout
-	path    string
-}
-
 func rolloutLink(namespace, name string) string {
 	return "/rollout/" + url.PathEscape(namespace) + "/" + url.PathEscape(name)
 }
 
 func newFleet(s *hubView, now time.Time) *fleet {
-	f := &fleet{byKey: make(map[clusterKey]*cluster, len(s.WorkloadClusters)), listed: map[listing]bool{}}
+	f := &fleet{byKey: make(map[clusterKey]*cluster, len(s.WorkloadClusters))}
 	compared := findings.CompareImage(&s.Snapshot)
 	for _, own := range s.status.Clusters {
 		f.byKey[clusterKey{own.Namespace, own.Name}] = &cluster{
@@ -204,11 +197,6 @@ func (f *fleet) addReports(r *show.Report) {
 	}
 	for i := range r.Rollouts {
 		ro := &r.Rollouts[i]
-		for _, item := range ro.Required {
-			for _, cause := range item.Causes {
-				f.listed[listing{ro, cause.Cluster}] = true
-			}
-		}
 		for in := range ro.Clusters {
 			c := f.byKey[clusterKey{in.Namespace, in.Name}]
 			if c == nil || in.Deleted {
@@ -217,7 +205,7 @@ func (f *fleet) addReports(r *show.Report) {
 			if current := cmp.Or(c.Status.Progress.Current(), &fleetv1.ClusterUpgrade{}); c.Rollout == nil || current.Spec.Rollout.Name == ro.Name {
 				c.Report = in
 				c.Rollout = ro
-				c.Progress = f.progressOf(ro, in)
+				c.Progress = progressOf(in)
 			}
 		}
 	}
@@ -230,7 +218,7 @@ func (f *fleet) in(ro *show.Rollout) (all []*cluster) {
 		if known := f.byKey[clusterKey{in.Namespace, in.Name}]; known != nil && !in.Deleted {
 			c = *known
 		}
-		c.Report, c.Rollout, c.Progress = in, ro, f.progressOf(ro, in)
+		c.Report, c.Rollout, c.Progress = in, ro, progressOf(in)
 		all = append(all, &c)
 	}
 	return all

@@ -14,7 +14,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -84,21 +83,21 @@ func number(n int) string {
 }
 
 // endOf returns the end of a wait, or zero if the wait has no end time.
-func endOf(why *show.Why) time.Time {
+func endOf(why *advice.Why) time.Time {
 	at, _ := time.Parse(time.RFC3339, why.Until) // it may also be a word
 	return at
 }
 
 // ending is the verb for the time that until returns.
-func ending(why *show.Why) string {
-	if awaitsSync(why) || why != nil && why.Reason == policy.ReasonWaitingForMerge {
+func ending(why *advice.Why) string {
+	if why != nil && (why.Reason == policy.ReasonWaitingForSync || why.Reason == policy.ReasonWaitingForMerge) {
 		return "times out"
 	}
 	return "ends"
 }
 
 // until returns the end of a wait, unless its message already contains that time.
-func (b *board) until(why *show.Why) *moment {
+func (b *board) until(why *advice.Why) *moment {
 	if text.Unrepeated(clip(why.Message, briefMessage), why.Until) == "" {
 		return nil
 	}

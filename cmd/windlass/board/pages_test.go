@@ -310,6 +310,7 @@ func TestButtonsHaveTheVerbsOfTheCLI(t *testing.T) {
 func TestTheTimelineOfAHaltedRolloutSpansItsActivity(t *testing.T) {
 	in, others := sample()
 	in.Rollouts[0].Status.Phase, in.Rollouts[0].Status.Waves[0].Soak = fleetv1.RolloutHalted, nil
+	in.Rollouts[0].Status.Waves[0].SoakSeconds = 7200
 	in.ClusterUpgrades = in.ClusterUpgrades[:2]
 	for i := range in.ClusterUpgrades { // each took a minute, a month ago
 		s := &in.ClusterUpgrades[i].Status

@@ -17,15 +17,14 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
 // stage is a wave in the pipeline, with the gates before and after it.
 type stage struct {
-	show.Wave
+	status.Wave
 
-	// Total differs from Planned in the catch-up wave, to which the plan gives no clusters.
-	Total    int
 	Shares   []share
 	Approval *fleetv1.WaveApprovals
 	Checks   []checkTally
@@ -96,32 +95,38 @@ func (t checkTally) with(result fleetv1.CheckResult, message string) checkTally 
 func stagesOf(ro *fleetv1.Rollout, reported *show.Rollout, clusters []*cluster) (stages []stage) {
 	for i := range ro.Status.Waves {
 		w := &ro.Status.Waves[i]
-		s := stage{Wave: reported.Waves[i], Approval: w.Approvals, Total: int(w.Planned)}
+		s := stage{Wave: reported.Waves[i], Approval: w.Approvals}
+		if ro.Status.EndedAt != nil && (w.Phase == fleetv1.WaveWaiting || w.Phase == fleetv1.WaveProgressing) {
+			s.Phase = "NotFinished"
+		}
 		if s.Why != nil && (s.Why.Of != "" || s.Why.Reason == reported.Why.Reason) {
 			s.Why = nil // the top of the page has it
 		}
 		s.Shares = progressBar(slices.DeleteFunc(slices.Clone(clusters), func(c *cluster) bool { return c.Report.Wave != w.Name }))
-		if len(s.Shares) == 0 {
-			s.Total = s.Succeeded + s.Failed + s.Active + s.Proposed + s.Pending + s.Deferred + s.Skipped
-			for _, part := range []struct {
-				progress progress
-				count    int
-			}{{progressUpgraded, s.Succeeded}, {progressFailed, s.Failed}, {progressUpgrading, s.Active}, {progressWaiting, s.Proposed + s.Pending + s.Deferred}, {progressSkipped, s.Skipped}} {
-				s.Shares = append(s.Shares, share{category: progressCategory(part.progress), Count: part.count})
-			}
+		if len(s.Shares) == 0 { // The clusters of the catch-up wave are listed in those of the plan.
+			s.Shares = sharesOfCounts(s.Wave)
 		}
 		stages = append(stages, s)
 	}
 	return stages
 }
 
+func sharesOfCounts(w status.Wave) []share {
+	of := func(stage status.Stage, count int) share {
+		return share{category: progressCategory(progress(stage)), Count: count}
+	}
+	return []share{
+		of(status.StageUpgraded, w.Succeeded), of(status.StageFailed, w.Failed), of(status.StageUpgrading, w.Active),
+		of(status.StageWaiting, w.Proposed+w.Pending+w.Deferred), of(status.StageSkipped, w.Skipped),
+	}
+}
+
 // addGates adds soaks and checks to the stages of a rollout.
-func addGates(stages []stage, ro *fleetv1.Rollout, f policy.Fleet, results map[checkKey]checkTally, now time.Time) {
-	planned := f.Waves
+func addGates(stages []stage, ro *fleetv1.Rollout, results map[checkKey]checkTally, now time.Time) {
 	for i := range stages {
 		s, w := &stages[i], &ro.Status.Waves[i]
-		if k := slices.IndexFunc(planned, func(p policy.Wave) bool { return p.Name == w.Name }); k >= 0 && (planned[k].Soak > 0 || w.Soak != nil) {
-			s.Soak = soakOf(w, f.Expedite.Shorten(planned[k].Soak), now)
+		if w.SoakSeconds > 0 || w.Soak != nil {
+			s.Soak = soakOf(w, now)
 			if s.Soak.State == soakDone && waitsForSoak(&ro.Status, i) {
 				s.Soak.State = soakPending // its time has passed, but health or checks have not confirmed it
 			}
@@ -143,12 +148,16 @@ func waitsForSoak(s *fleetv1.RolloutStatus, wave int) bool {
 		!slices.ContainsFunc(s.Waves[wave+1:], func(w fleetv1.WaveStatus) bool { return w.Planned > 0 && cmp.Or(w.StartedAt, w.CompletedAt) != nil })
 }
 
-func soakOf(w *fleetv1.WaveStatus, duration time.Duration, now time.Time) *soak {
-	s, clock := &soak{Duration: term.Duration(duration), State: soakPending}, cmp.Or(w.Soak, &fleetv1.WaveSoak{})
+func soakOf(w *fleetv1.WaveStatus, now time.Time) *soak {
+	clock := cmp.Or(w.Soak, &fleetv1.WaveSoak{})
 	elapsed := time.Duration(clock.ElapsedSeconds) * time.Second
+	clocked := elapsed
 	if clock.Since != nil {
 		elapsed += now.Sub(clock.Since.Time)
+		clocked += cmp.Or(clock.Until, clock.Since).Sub(clock.Since.Time)
 	}
+	duration := cmp.Or(time.Duration(w.SoakSeconds)*time.Second, clocked) // An earlier hub has stored only the clock.
+	s := &soak{Duration: term.Duration(duration), State: soakPending}
 	switch {
 	case w.PromotedAt != nil:
 		s.State, s.Until = soakPromoted, w.PromotedAt

@@ -136,7 +136,7 @@ func (s *hubView) wayOf(p *fleetv1.RolloutPolicy, row releaseRow, ro *fleetv1.Ro
 	if ro != nil {
 		_, reported, _ := s.rollout(ro.Namespace, ro.Name) // It exists.
 		w.Rollout = &rolloutSummary{Rollout: reported, Link: rolloutLink(ro.Namespace, ro.Name), Object: ro}
-		w.Stages = slices.DeleteFunc(stagesOf(ro, reported, s.fleet().in(reported)), func(x stage) bool { return x.Total == 0 })
+		w.Stages = slices.DeleteFunc(stagesOf(ro, reported, s.fleet().in(reported)), func(x stage) bool { return x.Planned == 0 })
 		return w
 	}
 	isNext := func(step fleetv1.PolicyStep) bool { return step.Next == row.Version }

@@ -5,46 +5,38 @@ package board
 
 import (
 	"slices"
+	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/show"
-	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/fleet/view/status"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// progress is how far a cluster has come in one rollout. It appears in URLs, and board.css gives each value a color and a symbol.
-type progress string
+// progress is how the dashboard shows the stage of a cluster in a rollout. board.css gives each value a color and a symbol.
+type progress status.Stage
 
 const (
-	progressFailed      progress = "failed"
-	progressAction      progress = "action-required"
-	progressUpgrading   progress = "upgrading"
-	progressHolding     progress = "holding"
-	progressDeferred    progress = "deferred"
-	progressWaiting     progress = "waiting"
-	progressSkipped     progress = "skipped"
-	progressNotFinished progress = "not-finished"
-	progressIneligible  progress = "ineligible"
-	progressRemoved     progress = "removed"
-	progressUpgraded    progress = "upgraded"
+	progressFailed     = progress(status.StageFailed)
+	progressIneligible = progress(status.StageIneligible)
+	// progressAction replaces the stage of a cluster that a required action names.
+	progressAction progress = "action-required"
 )
 
 // progressOrder has the most urgent value first.
 var progressOrder = []progress{
-	progressFailed, progressAction, progressUpgrading, progressHolding, progressDeferred, progressWaiting, progressSkipped,
-	progressNotFinished, progressIneligible, progressRemoved, progressUpgraded,
-}
-
-var progressLabels = map[progress]string{
-	progressFailed: "Failed", progressAction: "Needs action", progressUpgrading: "Upgrading", progressHolding: "On hold", progressDeferred: "Deferred",
-	progressWaiting: "Waiting", progressSkipped: "Skipped", progressNotFinished: "Not finished", progressIneligible: "Ineligible", progressRemoved: "Removed",
-	progressUpgraded: "Upgraded",
+	progressFailed, progressAction, progress(status.StageUpgrading), progress(status.StageHolding), progress(status.StageDeferred),
+	progress(status.StageWaiting), progress(status.StageSkipped), progress(status.StageNotFinished), progressIneligible,
+	progress(status.StageRemoved), progress(status.StageUpgraded),
 }
 
 // Label is the progress in words.
-func (p progress) Label() string { return progressLabels[p] }
-
-// planned reports whether a rollout is going to upgrade a cluster with this progress, without any action.
-func (p progress) planned() bool {
-	return slices.Contains([]progress{progressUpgrading, progressHolding, progressDeferred, progressWaiting}, p)
+func (p progress) Label() string {
+	switch p {
+	case progressAction:
+		return status.StateNeedsAction.Label()
+	case progress(status.StageHolding):
+		return "Stopped midway"
+	}
+	return text.Capitalize(strings.ReplaceAll(string(p), "-", " "))
 }
 
 // rank sorts the most urgent first, and a cluster that is in no rollout last.
@@ -55,40 +47,11 @@ func (p progress) rank() int {
 	return slices.Index(progressOrder, p)
 }
 
-// progressOf returns the progress of a cluster in one rollout.
-func (f *fleet) progressOf(ro *show.Rollout, c *show.Cluster) progress {
-	phase := policy.ClusterPhase(c.Phase)
-	switch {
-	case phase == policy.Ineligible:
-		return progressIneligible
-	case phase == policy.Succeeded, c.AtTarget && phase.Ended():
-		return progressUpgraded
-	case c.Deleted:
-		return progressRemoved
-	case phase == policy.Failed:
-		return progressFailed
-	case phase == policy.Skipped:
-		return progressSkipped
-	case f.listed[listing{ro, c.Name}]:
+func progressOf(c *status.RolloutCluster) progress {
+	if c.RequiresAction {
 		return progressAction
-	case ro.EndedAt != nil:
-		return progressNotFinished
-	case c.Branch != "":
-		return progressWaiting
-	case isUpgrading(c):
-		return progressUpgrading
-	case phase == policy.Holding:
-		return progressHolding
-	case phase == policy.Deferred:
-		return progressDeferred
 	}
-	return progressWaiting
+	return progress(c.Stage)
 }
 
-// isUpgrading is false while a commit waits for its GitOps tool, since no machine changes then.
-func isUpgrading(c *show.Cluster) bool {
-	phase := policy.ClusterPhase(c.Phase)
-	return phase == policy.Verifying || phase == policy.Progressing && !awaitsSync(c.Why)
-}
-
-func awaitsSync(why *show.Why) bool { return why != nil && why.Reason == policy.ReasonWaitingForSync }
+func (p progress) planned() bool { return status.Stage(p).IsPlanned() }

@@ -14,6 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/history"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 )
@@ -42,7 +43,6 @@ type rolloutView struct {
 	Earlier   truncatedList[string]
 	HasRecord bool
 	Unread    unread
-	Actions   []fleetv1.RecordedAction
 	Freezes   []*status.Freeze
 	// HasPolicy is false once that is deleted.
 	HasPolicy bool
@@ -55,8 +55,8 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	clusters, q := s.fleet().in(reported), url.Values{"rollout": {ro.Namespace + "/" + ro.Name}}
 	page := rolloutView{
-		Actions: ro.Status.Actions, HasPolicy: s.Policy(ro.Namespace, ro.Spec.Policy.Name) != nil,
-		Rollout: reported, Shares: progressBar(clusters), Commands: s.stepsFor(reported), Problems: s.problemsOf(clusters), Unread: s.ReadErrors(),
+		HasPolicy: s.Policy(ro.Namespace, ro.Spec.Policy.Name) != nil,
+		Rollout:   reported, Shares: progressBar(clusters), Commands: s.stepsFor(reported), Problems: s.problemsOf(clusters), Unread: s.ReadErrors(),
 		Map: newTileMap(wavesOf(reported, clusters), byProgress, q), Unfinished: s.plainTable(unfinished(clusters)),
 		All: link("/clusters", q, "sort", "progress"), HasRecord: ro.Status.EndedAt != nil && s.simulated == nil,
 	}
@@ -71,7 +71,7 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 	page.Unread.add(err)
 	page.Proposals = s.proposals(reported, pageSize)
 	page.Stages = stagesOf(ro, reported, clusters)
-	addGates(page.Stages, ro, f, results, b.Now())
+	addGates(page.Stages, ro, results, b.Now())
 	page.Timeline, page.Chart = b.timelineAndChart(ro, f, s.UpgradesIn(ro))
 	records, err := history.Rollouts(r.Context(), s.hub, ro.Namespace, ro.Spec.Policy.Name)
 	page.Unread.add(err)
@@ -81,7 +81,7 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 
 // hasForecast reports whether predictions apply. A halted rollout has none.
 func hasForecast(ro *fleetv1.Rollout) bool {
-	return ro.Status.EndedAt == nil && !show.Over(string(ro.Status.Phase))
+	return ro.Status.EndedAt == nil && ro.Status.Phase != fleetv1.RolloutHalted && !outcome.Ended(ro.Status.Phase)
 }
 
 // problemsOf returns the clusters that have failed or require action, with their next steps.
@@ -111,7 +111,7 @@ func (s *hubView) stepsFor(ro *show.Rollout) (steps []advice.Step) {
 	if len(ro.Required) > 0 && ro.Why.Until == fleetv1.UntilAct && ro.EndedAt == nil {
 		steps = slices.Clone(withoutDryRun(ro.Required[0].Steps))
 	}
-	if ro.EndedAt != nil || show.Over(ro.Phase) && len(steps) > 0 {
+	if ro.EndedAt != nil || ro.IsOver() && len(steps) > 0 {
 		return steps
 	}
 	of := func(verb string) advice.Step { return advice.Step{Verb: verb, Args: []string{ro.Name}} }

@@ -20,6 +20,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/golden"
@@ -125,7 +126,7 @@ func TestEveryReasonIsExplainedAndNoOther(t *testing.T) {
 
 func TestEveryStateOfAMachineIsExplained(t *testing.T) {
 	states := constants(sources(t, "engine/protocol"), func(_, kind string) bool { return kind == "State" })
-	words := []string{show.MachineDone, show.MachineQuarantined, show.MachineWaiting, show.MachineUnknown}
+	words := []string{status.MachineDone, status.MachineQuarantined, status.MachineWaiting, status.MachineUnknown}
 	for _, value := range states {
 		words = append(words, value)
 	}

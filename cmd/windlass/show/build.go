@@ -40,9 +40,7 @@ func ReportFrom(fleet *status.Fleet, policyName string) (Report, error) {
 	required := slices.Clone(fleet.Required())
 	for _, ro := range s.Relevant() {
 		if x.chosen(ro.Spec.Policy.Name) {
-			entry := x.rollout(ro, required).advised(required)
-			x.showOwnWindows(ro, entry, now)
-			r.Rollouts = append(r.Rollouts, entry)
+			r.Rollouts = append(r.Rollouts, RolloutFrom(fleet, ro))
 		}
 	}
 	if policyName == "" {
@@ -80,8 +78,13 @@ func ReportFrom(fleet *status.Fleet, policyName string) (Report, error) {
 	return r, nil
 }
 
+// RolloutFrom makes the report of one rollout, also of one that is no longer current.
+func RolloutFrom(fleet *status.Fleet, ro *fleetv1.Rollout) Rollout {
+	return Rollout{fleet.Rollout(ro), findings.ImageLabel(ro.Spec.Target)}
+}
+
 // concerns reports whether an item affects the chosen policy.
-func (x *index) concerns(item advice.Item, members map[key]bool, clusters []*Cluster) bool {
+func (x *index) concerns(item advice.Item, members map[key]bool, clusters []*status.RolloutCluster) bool {
 	p := cmp.Or(x.Policy(item.Namespace, x.policy), &fleetv1.RolloutPolicy{})
 	if item.Affects(p) {
 		return true
@@ -90,7 +93,7 @@ func (x *index) concerns(item advice.Item, members map[key]bool, clusters []*Clu
 	case "ManagementCluster":
 		return members[key{item.Namespace, item.Name}]
 	case "WorkloadCluster":
-		return item.Policy == x.policy || slices.ContainsFunc(clusters, func(c *Cluster) bool { return c.Namespace == item.Namespace && c.Name == item.Name })
+		return item.Policy == x.policy || slices.ContainsFunc(clusters, func(c *status.RolloutCluster) bool { return c.Namespace == item.Namespace && c.Name == item.Name })
 	case "VersionCatalog":
 		return p.Spec.Target.Catalog() == item.Name
 	case "Check":
@@ -117,7 +120,7 @@ func hubOf(l *hubstate.Leader, required []advice.Item) *Hub {
 	case l == nil:
 		return nil
 	case len(required) > 0 && required[0].Kind == "Hub":
-		return &Hub{l.Namespace, string(metav1.ConditionFalse), (*Why)(required[0].Causes[0].Why)}
+		return &Hub{l.Namespace, string(metav1.ConditionFalse), required[0].Causes[0].Why}
 	case l.Lease == nil:
 		return &Hub{Namespace: l.Namespace, Running: string(metav1.ConditionUnknown)}
 	}
@@ -189,7 +192,7 @@ func (x *index) policies(now time.Time) []Policy {
 }
 
 func policyOf(p *fleetv1.RolloutPolicy, current string) Policy {
-	ready, why := condition(p.Status.Conditions, fleetv1.ReadyCondition)
+	ready, why := status.ConditionOf(p.Status.Conditions, fleetv1.ReadyCondition)
 	if why != nil && policy.RequiresAction(why.Reason) {
 		why.Until = fleetv1.UntilAct
 	}
@@ -207,28 +210,16 @@ func policyOf(p *fleetv1.RolloutPolicy, current string) Policy {
 func managementCluster(mc *fleetv1.ManagementCluster) ManagementCluster {
 	m := ManagementCluster{
 		Namespace: mc.Namespace, Name: mc.Name, Engine: string(mc.Spec.Engine), Access: string(mc.Spec.Access),
-		Why: (*Why)(advice.Problem(mc)), Seen: mc.Status.LastProbeTime, ServerVersion: mc.Status.ServerVersion, ClusterAPIRelease: mc.Status.ClusterAPIRelease,
+		Why: advice.Problem(mc), Seen: mc.Status.LastProbeTime, ServerVersion: mc.Status.ServerVersion, ClusterAPIRelease: mc.Status.ClusterAPIRelease,
 		CredentialExpiry: mc.Status.CredentialExpiry,
 	}
-	m.Ready, _ = condition(mc.Status.Conditions, fleetv1.ReadyCondition)
-	m.Reachable, _ = condition(mc.Status.Conditions, fleetv1.ReachableCondition)
+	m.Ready, _ = status.ConditionOf(mc.Status.Conditions, fleetv1.ReadyCondition)
+	m.Reachable, _ = status.ConditionOf(mc.Status.Conditions, fleetv1.ReachableCondition)
 	if c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.CredentialExpiresCondition); c != nil && c.Status == metav1.ConditionTrue {
-		m.Expires = &Why{Reason: c.Reason, Message: c.Message, Since: &c.LastTransitionTime, Until: fleetv1.UntilAct}
+		m.Expires = &advice.Why{Reason: c.Reason, Message: c.Message, Since: &c.LastTransitionTime, Until: fleetv1.UntilAct}
 	}
 	m.Clusters, m.Machines = int(ptr.Deref(mc.Status.Clusters, 0)), int(ptr.Deref(mc.Status.Machines, 0))
 	return m
-}
-
-// condition returns the status of a condition and, unless it is True, its reason. A missing condition is Unknown.
-func condition(list []metav1.Condition, kind string) (string, *Why) {
-	c := meta.FindStatusCondition(list, kind)
-	switch {
-	case c == nil:
-		return string(metav1.ConditionUnknown), nil
-	case c.Status == metav1.ConditionTrue:
-		return string(c.Status), nil
-	}
-	return string(c.Status), &Why{Reason: c.Reason, Message: c.Message, Since: &c.LastTransitionTime}
 }
 
 func (r *Report) addFindings(found findings.List) {

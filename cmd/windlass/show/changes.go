@@ -13,6 +13,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -83,22 +85,22 @@ type line struct {
 }
 
 // stateOf returns line.state.
-func stateOf(phase string, why *Why) string {
+func stateOf(phase string, why *advice.Why) string {
 	if why == nil {
 		return phase
 	}
-	return fmt.Sprint(phase, " ", why.Reason, " ", why.requiresAction())
+	return fmt.Sprint(phase, " ", why.Reason, " ", why.RequiresAction())
 }
 
-// state is the same while machines are upgraded, checked and verified, unless one is retried or action is required.
-func (c Cluster) state() string {
+// clusterState is the same while machines are upgraded, checked and verified, unless one is retried or action is required.
+func clusterState(c status.RolloutCluster) string {
 	switch {
-	case c.isQueued():
+	case isQueued(c):
 		return "queued"
-	case c.running() && !c.Why.requiresAction():
+	case c.Stage == status.StageUpgrading && !c.Why.RequiresAction():
 		return fmt.Sprint("running ", max(1, c.Attempts))
 	}
-	return stateOf(c.Phase, c.Why.own())
+	return stateOf(c.Phase, c.Why.Own())
 }
 
 func lines(r Report) []line {
@@ -115,26 +117,26 @@ func lines(r Report) []line {
 	}
 	for _, mc := range r.ManagementClusters {
 		name := r.name(mc.Namespace, mc.Name)
-		put("mc/"+name, Change{Subject: "management cluster " + name, Phase: readyWord(mc.Ready), Why: mc.Why.cause()}, false, stateOf(mc.Ready, mc.Why))
+		put("mc/"+name, Change{Subject: "management cluster " + name, Phase: readyWord(mc.Ready), Why: causeOf(mc.Why)}, false, stateOf(mc.Ready, mc.Why))
 	}
 	for _, p := range r.Policies {
 		name := r.name(p.Namespace, p.Name)
-		put("policy/"+name, Change{Subject: "policy " + name, Phase: readyWord(p.Ready), Why: p.Why.cause()}, false, stateOf(p.Ready, p.Why))
+		put("policy/"+name, Change{Subject: "policy " + name, Phase: readyWord(p.Ready), Why: causeOf(p.Why)}, false, stateOf(p.Ready, p.Why))
 	}
 	for _, ro := range r.Rollouts {
 		name := r.name(ro.Namespace, ro.Name)
 		put("rollout/"+name, Change{
 			Subject: "rollout " + name, Phase: ro.Phase, Why: ro.line(),
-		}, false, fmt.Sprint(ro.Phase, " ", ro.Why.requiresAction()))
+		}, false, fmt.Sprint(ro.Phase, " ", ro.Why.RequiresAction()))
 		for _, w := range ro.Waves {
 			put("wave/"+name+"/"+w.Name, Change{
 				Subject: "wave " + w.Name + " of " + name, Phase: w.Phase,
-				Why: withCause(w.upgrades().String(), w.Why.own()),
-			}, false, w.state())
+				Why: withCause(progressLine(w.Upgrades(), "cluster"), w.Why.Own()),
+			}, false, waveState(w))
 			for _, c := range w.Clusters {
 				put("cluster/"+name+"/"+c.Name, Change{
-					Subject: r.name(c.Namespace, c.Name), Phase: c.Phase, Why: c.line(),
-				}, c.uneventful(), c.state())
+					Subject: r.name(c.Namespace, c.Name), Phase: c.Phase, Why: clusterLine(c),
+				}, isUneventful(c), clusterState(c))
 			}
 		}
 	}
@@ -159,20 +161,8 @@ func readyWord(status string) string {
 	return "Unknown"
 }
 
-func (w Wave) upgrades() Upgrades {
-	return Upgrades{Done: w.Succeeded, Total: w.Planned, Active: w.Active, Failed: w.Failed, Deferred: w.Deferred, Proposed: w.Proposed}
-}
-
-// own returns the reason, or nil if it is inherited from the wave or rollout.
-func (w *Why) own() *Why {
-	if w == nil || w.Of != "" {
-		return nil
-	}
-	return w
-}
-
-// line formats the reason. It omits times, which would make every report look like a change.
-func (w *Why) line() string {
+// reasonLine formats the reason. It omits times, which would make every report look like a change.
+func reasonLine(w *advice.Why) string {
 	if w == nil {
 		return ""
 	}
@@ -186,33 +176,25 @@ func (w *Why) line() string {
 	return text
 }
 
-// Done counts the machines of a cluster that are done.
-func (c Cluster) Done() Ratio {
-	return Ratio{c.ControlPlane.Done + c.Workers.Done, c.ControlPlane.Total + c.Workers.Total}
-}
-
 // isQueued reports whether a cluster has not started and is only queued behind others.
-func (c Cluster) isQueued() bool {
-	why := c.Why.own()
+func isQueued(c status.RolloutCluster) bool {
+	why := c.Why.Own()
 	return c.Phase == string(fleetv1.UpgradePending) && (why == nil || why.Reason == policy.ReasonWaiting)
 }
 
-// uneventful reports whether a cluster is omitted from the overview and from the start of a watch.
-func (c Cluster) uneventful() bool {
+// isUneventful reports whether a cluster is omitted from the overview and from the start of a watch.
+func isUneventful(c status.RolloutCluster) bool {
 	quiet := []fleetv1.UpgradePhase{fleetv1.UpgradeSucceeded, fleetv1.UpgradeIneligible, fleetv1.UpgradeSkipped, fleetv1.UpgradeRemoved}
-	return c.isQueued() || slices.Contains(quiet, fleetv1.UpgradePhase(c.Phase))
+	return isQueued(c) || slices.Contains(quiet, fleetv1.UpgradePhase(c.Phase))
 }
-
-// String formats the ratio as done/total.
-func (r Ratio) String() string { return fmt.Sprintf("%d/%d", r.Done, r.Total) }
 
 func join(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ", ")
 }
 
-// state omits the waits for a slot, which come and go with each cluster.
-func (w Wave) state() string {
-	if why := w.Why.own(); why != nil && w.Active == 0 && why.Reason != policy.ReasonWaitingForWave {
+// waveState omits the waits for a slot, which come and go with each cluster.
+func waveState(w status.Wave) string {
+	if why := w.Why.Own(); why != nil && w.Active == 0 && why.Reason != policy.ReasonWaitingForWave {
 		return stateOf(w.Phase, why)
 	}
 	return w.Phase

@@ -5,12 +5,15 @@ package show
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"unicode"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -31,43 +34,80 @@ func spelled(phase string) string {
 	return words.String()
 }
 
-// cause returns the message, or the phrase of a reason that has none.
-func (w *Why) cause() string {
+// causeOf returns the message, or the phrase of a reason that has none.
+func causeOf(w *advice.Why) string {
 	if w == nil {
 		return ""
 	}
 	cause := cmp.Or(term.Line(w.Message), policy.Phrase(w.Reason))
-	if w.requiresAction() {
+	if w.RequiresAction() {
 		cause += " (action required)"
 	}
 	return cause
 }
 
-func withCause(progress string, why *Why) string {
+func withCause(progress string, why *advice.Why) string {
 	if why == nil {
 		return progress
 	}
-	return progress + "; " + why.cause()
+	return progress + "; " + causeOf(why)
 }
 
 func (ro Rollout) line() string {
 	obvious := []fleetv1.RolloutPhase{fleetv1.RolloutPlanning, fleetv1.RolloutProgressing, fleetv1.RolloutSucceeded}
 	if ro.Why != nil && slices.Contains(obvious, fleetv1.RolloutPhase(ro.Why.Reason)) { // These only repeat the phase or the counts.
-		return ro.Upgrades.String()
+		return progressLine(ro.Upgrades, "cluster")
 	}
-	return withCause(ro.Upgrades.String(), ro.Why)
+	return withCause(progressLine(ro.Upgrades, "cluster"), ro.Why)
 }
 
-func (c Cluster) line() string {
-	progress, why := c.Done().String()+" machines", c.whyWithError().own()
+func clusterLine(c status.RolloutCluster) string {
+	progress, why := c.Done().String()+" machines", whyWithError(c).Own()
 	if why != nil && why.Reason == policy.ReasonProven { // windlass explain --all has the evidence.
 		return progress
 	}
 	for _, m := range c.Machines {
-		hasStarted := m.State != MachineDone && m.State != MachineWaiting
-		if m.Name == c.Machine && hasStarted && text.Unrepeated(why.cause(), m.Name) != "" {
+		hasStarted := m.State != status.MachineDone && m.State != status.MachineWaiting
+		if m.Name == c.Machine && hasStarted && text.Unrepeated(causeOf(why), m.Name) != "" {
 			progress += ", at machine " + m.Name
 		}
 	}
 	return withCause(progress, why)
+}
+
+// whyWithError returns the reason of a cluster, and adds the last error from k8sd if the message lacks it. That error
+// either failed the cluster or belongs to the machine that is being retried.
+func whyWithError(c status.RolloutCluster) *advice.Why {
+	if c.Why.Own() == nil {
+		return c.Why
+	}
+	why, last := *c.Why, ""
+	if c.Phase == string(fleetv1.UpgradeFailed) {
+		last = term.Line(c.LastError)
+	}
+	for _, m := range c.Machines {
+		if c.Stage == status.StageUpgrading && m.Name == c.Machine && m.State != status.MachineDone && m.Attempts > 1 {
+			why.Message = join(why.Message, fmt.Sprintf("attempt %d of %d", m.Attempts, c.MaxAttempts))
+			last = term.Line(m.LastError)
+		}
+	}
+	if text.Unrepeated(term.Line(why.Message), last) != "" {
+		why.Message = strings.TrimPrefix(why.Message+"; last error: "+last, "; ")
+	}
+	return &why
+}
+
+// brief optionally removes the message from a reason, for pages that show the message elsewhere.
+func brief(w *advice.Why, is bool) *advice.Why {
+	if w == nil || !is {
+		return w
+	}
+	short := *w
+	short.Message = ""
+	return &short
+}
+
+// isConveyed reports whether other already conveys a reason.
+func isConveyed(w, other *advice.Why) bool {
+	return w.Own() == nil || other != nil && w.Reason == other.Reason
 }

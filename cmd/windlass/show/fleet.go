@@ -11,36 +11,28 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 // others lists the recorded clusters that are in none of the rollouts shown.
-func (x *index) others(shown []Rollout) []Cluster {
+func (x *index) others(shown []Rollout) []status.RolloutCluster {
 	taken := map[*fleetv1.WorkloadCluster]bool{}
 	for _, ro := range shown {
 		for _, cu := range x.UpgradesIn(x.Rollout(ro.Namespace, ro.Name)) {
 			taken[x.ClusterOf(cu)] = true
 		}
 	}
-	var list []Cluster
-	for _, wc := range x.WorkloadClusters {
-		if taken[wc] {
-			continue
+	var list []status.RolloutCluster
+	for _, c := range x.status.Clusters {
+		if !taken[c.Object] {
+			list = append(list, c.OutsideRollouts())
 		}
-		c := x.fromInventory(key{wc.Namespace, wc.Spec.ManagementCluster}, wc)
-		c.Name = wc.Path()
-		for _, o := range c.Groups {
-			c.MachinesLeftOff += o.Total
-		}
-		list = append(list, c)
 	}
-	slices.SortFunc(list, func(a, b Cluster) int {
-		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
-	})
 	return list
 }
 
 // covered returns the management clusters of a report's rollouts, and the report's existing clusters without duplicates.
-func covered(r Report) (members map[key]bool, clusters []*Cluster) {
+func covered(r Report) (members map[key]bool, clusters []*status.RolloutCluster) {
 	members, clusters = map[key]bool{}, pointers(r.OtherClusters)
 	known := map[key]bool{}
 	for _, ro := range r.Rollouts {
@@ -56,7 +48,7 @@ func covered(r Report) (members map[key]bool, clusters []*Cluster) {
 }
 
 // sum computes the totals of a report.
-func sum(r Report, clusters []*Cluster) Fleet {
+func sum(r Report, clusters []*status.RolloutCluster) Fleet {
 	f := Fleet{ManagementClusters: len(r.ManagementClusters)}
 	for _, mc := range r.ManagementClusters {
 		if mc.Reachable == string(metav1.ConditionTrue) {
@@ -73,19 +65,13 @@ func sum(r Report, clusters []*Cluster) Fleet {
 	f.ByRelease, f.ByKubelet = ranked(release), ranked(kubelet)
 	for _, ro := range r.Rollouts {
 		if ro.Current {
-			f.Upgrades.add(ro.Upgrades)
+			f.Upgrades.Add(ro.Upgrades)
 		}
 	}
 	return f
 }
 
-func (u *Upgrades) add(more Upgrades) {
-	u.Done, u.Total, u.Active = u.Done+more.Done, u.Total+more.Total, u.Active+more.Active
-	u.Failed, u.Deferred, u.Skipped = u.Failed+more.Failed, u.Deferred+more.Deferred, u.Skipped+more.Skipped
-	u.Proposed += more.Proposed
-}
-
-func add(to map[string]int, counts []Count) int {
+func add(to map[string]int, counts []status.Count) int {
 	all := 0
 	for _, c := range counts {
 		to[c.Name] += c.Count
@@ -95,12 +81,12 @@ func add(to map[string]int, counts []Count) int {
 }
 
 // ranked sorts counts in descending order, and then by name.
-func ranked(of map[string]int) []Count {
-	list := []Count{}
+func ranked(of map[string]int) []status.Count {
+	list := []status.Count{}
 	for _, name := range slices.Sorted(maps.Keys(of)) {
-		list = append(list, Count{Name: name, Count: of[name]})
+		list = append(list, status.Count{Name: name, Count: of[name]})
 	}
-	slices.SortStableFunc(list, func(a, b Count) int { return cmp.Compare(b.Count, a.Count) })
+	slices.SortStableFunc(list, func(a, b status.Count) int { return cmp.Compare(b.Count, a.Count) })
 	return list
 }
 

@@ -22,7 +22,7 @@ import (
 const namesInHeadline = 3
 
 // addStatus adds the totals, the harm and the Freezes of the clusters that a report selects or has in its rollouts.
-func (x *index) addStatus(r *Report, selected []*fleetv1.WorkloadCluster, planned []*Cluster) {
+func (x *index) addStatus(r *Report, selected []*fleetv1.WorkloadCluster, planned []*status.RolloutCluster) {
 	included := map[key]bool{}
 	for _, wc := range selected {
 		included[key{wc.Namespace, wc.Path()}] = true
@@ -115,21 +115,30 @@ func (r Report) blockedSentence() string {
 
 func (r Report) freezeSentence(at func(time.Time) string) string {
 	active := slices.DeleteFunc(slices.Clone(r.Freezes), func(f status.Freeze) bool { return !f.Active })
+	if len(active) == 0 {
+		return ""
+	}
 	frozen := map[string]bool{}
 	for _, f := range active {
 		for _, path := range f.Clusters {
 			frozen[path] = true
 		}
 	}
-	switch {
-	case len(active) == 0:
-		return ""
-	case len(active) > 1:
-		return text.Count(len(active), "Freeze") + " stop " + text.Count(len(frozen), "cluster") + "."
-	case active[0].Until.IsZero():
-		return "Freeze " + active[0].Name + " stops " + text.Count(len(frozen), "cluster") + " until it is thawed."
+	scope := text.Count(len(frozen), "cluster")
+	if len(frozen) > 1 && len(frozen) == len(r.Clusters) {
+		scope = "all " + scope
 	}
-	return "Freeze " + active[0].Name + " stops " + text.Count(len(frozen), "cluster") + " until " + at(active[0].Until) + "."
+	if len(active) > 1 {
+		return text.Count(len(active), "Freeze") + " stop " + scope + "."
+	}
+	name, end := "Freeze "+active[0].Name, "it is thawed"
+	if active[0].By != "" {
+		name += " by " + term.Line(active[0].By)
+	}
+	if !active[0].Until.IsZero() {
+		end = at(active[0].Until)
+	}
+	return name + " stops " + scope + " until " + end + "."
 }
 
 // counting returns a number with its noun and verb, such as "2 clusters are".

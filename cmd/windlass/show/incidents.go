@@ -8,6 +8,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -17,7 +18,7 @@ func (x *index) incidents() (all []Incident) {
 	for _, in := range x.status.Incidents {
 		if x.chosen(in.Policy) {
 			all = append(all, Incident{
-				Namespace: in.Namespace, Policy: in.Policy, Cluster: in.Cluster, Artifact: in.Artifact, Broken: in.Broken, Why: (*Why)(in.Why),
+				Namespace: in.Namespace, Policy: in.Policy, Cluster: in.Cluster, Artifact: in.Artifact, Broken: in.Broken, Why: in.Why,
 			})
 		}
 	}
@@ -25,9 +26,9 @@ func (x *index) incidents() (all []Incident) {
 }
 
 // withVerdict returns the reason of a rollout. If it has halted during an incident, the verdict decides whether its release continues.
-func (p *page) withVerdict(ro Rollout) *Why {
+func (p *page) withVerdict(ro Rollout) *advice.Why {
 	undecided := slices.ContainsFunc(p.Incidents, func(x Incident) bool {
-		stops := x.Why.Reason == string(release.IncidentSuspended) || x.Why.Reason == status.StateOwnFault && x.Why.requiresAction()
+		stops := x.Why.Reason == string(release.IncidentSuspended) || x.Why.Reason == status.StateOwnFault && x.Why.RequiresAction()
 		version, _ := release.SplitArtifact(x.Artifact)
 		return stops && x.Namespace == ro.Namespace && x.Policy == ro.Policy && version == ro.Version
 	})
@@ -44,7 +45,7 @@ func (p *page) incidents() {
 	for _, x := range p.Incidents {
 		why := x.Why.Message
 		if p.all {
-			why = x.Why.line()
+			why = reasonLine(x.Why)
 		}
 		rows = append(rows, term.Row{Cells: []string{p.name(x.Namespace, x.Cluster), p.since(x.Why), p.end(x.Why), term.Line(why)}})
 	}

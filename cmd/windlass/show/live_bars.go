@@ -14,6 +14,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -99,11 +101,11 @@ func (b *bars) set(w bar) {
 // barsOf returns the bars of a report in display order.
 func barsOf(r Report) []bar {
 	u := r.Fleet.Upgrades
-	list := []bar{{name: "fleet", text: u.String(), done: u.Done, of: u.Total}}
+	list := []bar{{name: "fleet", text: progressLine(u, "cluster"), done: u.Done, of: u.Total}}
 	put := func(name, text string, done, of int) {
 		list = append(list, bar{name: name, text: text, index: uint64(len(list)), done: done, of: of})
 	}
-	var working []Cluster
+	var working []status.RolloutCluster
 	for _, ro := range r.Rollouts {
 		for _, w := range ro.Waves {
 			name := ro.Name + "/" + w.Name
@@ -125,7 +127,7 @@ func barsOf(r Report) []bar {
 }
 
 // reasonSuffix returns the phrase of a reason in parentheses, unless it only repeats the phase.
-func reasonSuffix(phase string, why *Why, now time.Time) string {
+func reasonSuffix(phase string, why *advice.Why, now time.Time) string {
 	if why == nil || why.Reason == phase {
 		return ""
 	}

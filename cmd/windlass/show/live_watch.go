@@ -156,7 +156,7 @@ func done(r Report) bool {
 	}
 	for _, ro := range r.Rollouts {
 		retrying := ro.Why != nil && ro.Why.Reason == policy.ReasonRetrying && ro.Why.Until != fleetv1.UntilAct
-		if ro.Current && (!Over(ro.Phase) || ro.Upgrades.Active+ro.Upgrades.Proposed > 0 || retrying) {
+		if ro.Current && (!ro.IsOver() || ro.Upgrades.Active+ro.Upgrades.Proposed > 0 || retrying) {
 			return false
 		}
 	}

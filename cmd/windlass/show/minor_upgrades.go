@@ -38,7 +38,7 @@ func (p *page) remainingClusters() (all []string) {
 	for _, entry := range p.Policies {
 		i := slices.IndexFunc(p.Rollouts, func(ro Rollout) bool { return ro.Namespace == entry.Namespace && ro.Name == entry.Rollout })
 		paths := entry.Remaining
-		if i >= 0 && !p.Rollouts[i].ended() {
+		if i >= 0 && !p.Rollouts[i].Ended() {
 			paths = p.Rollouts[i].without(paths)
 		}
 		if len(paths) > 0 {

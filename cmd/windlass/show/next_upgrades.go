@@ -13,7 +13,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/next"
-	"github.com/windlass-dev/windlass/policy"
 )
 
 // NextUpgrade is the next upgrade of a cluster, with what a user may not expect of it.
@@ -53,33 +52,6 @@ func (r *Report) AddNextUpgrades(s *hubstate.State) {
 	slices.SortFunc(r.NextUpgrades, func(a, b NextUpgrade) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster))
 	})
-}
-
-// showOwnWindows corrects the clusters that have the wait of their wave, since that is for the first window of any of them.
-func (x *index) showOwnWindows(ro *fleetv1.Rollout, r Rollout, now time.Time) {
-	waiting := map[string]*Cluster{}
-	for c := range r.Clusters {
-		if c.Why != nil && c.Why.Of == OfWave && policy.ReasonIs(c.Why.Reason, policy.ForWindow) {
-			waiting[c.Name] = c
-		}
-	}
-	if len(waiting) == 0 || len(x.Calendars) == 0 {
-		return
-	}
-	f := x.Fleet(ro)
-	timetable := policy.NewTimetable(f, now)
-	for i := range f.Clusters {
-		c := waiting[f.Clusters[i].Path]
-		if c == nil {
-			continue
-		}
-		own := timetable.Closed(&f.Clusters[i])
-		if own == nil {
-			c.Why = &Why{Reason: policy.ReasonWaiting, Since: c.Why.Since}
-		} else if until := fleetv1.UntilText(fleetv1.WholeSeconds(own.Until)); until != c.Why.Until {
-			c.Why = &Why{Reason: own.Reason, Message: own.Message, Since: c.Why.Since, Until: until}
-		}
-	}
 }
 
 // nextUpgrades prints a row for each cluster that has not started.

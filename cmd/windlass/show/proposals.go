@@ -15,6 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -32,7 +34,7 @@ type Proposal struct {
 	// Since is when the review started.
 	Since metav1.Time `json:"since"`
 	// Why is the reason of the cluster.
-	Why *Why `json:"why"`
+	Why *advice.Why `json:"why"`
 	// Freeze names an active Freeze that covers the cluster, and cannot prevent the merge.
 	Freeze string `json:"freeze,omitempty"`
 }
@@ -53,7 +55,7 @@ func (x *index) openInGit(rollouts []Rollout, now time.Time) (proposals []Propos
 			if p := cu.Status.AwaitedProposal(); p != nil {
 				proposals = append(proposals, Proposal{
 					Namespace: cu.Namespace, Rollout: ro.Name, Cluster: cu.Path(), Repository: cu.Spec.Repository.Name, Branch: p.Branch, Commit: p.Hash,
-					Version: cu.Spec.Owners[0].Version, Since: p.Since, Why: upgradeWhy(cu, nil), Freeze: freeze,
+					Version: cu.Spec.Owners[0].Version, Since: p.Since, Why: status.UpgradeWhy(cu, nil), Freeze: freeze,
 				})
 			}
 		}
@@ -75,19 +77,6 @@ func (x *index) freezeOf(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, now ti
 	return ""
 }
 
-// countProposal moves a cluster that awaits a merge out of the count in which the hub has it.
-func (w *Wave) countProposal(c Cluster, u *Upgrades) {
-	w.Proposed++
-	u.Proposed++
-	if c.Phase == string(fleetv1.UpgradeDeferred) {
-		w.Deferred = max(0, w.Deferred-1)
-		u.Deferred = max(0, u.Deferred-1)
-		return
-	}
-	w.Active = max(0, w.Active-1)
-	u.Active = max(0, u.Active-1)
-}
-
 // proposals has each branch on a line of its own, so that it can be copied.
 func (p *page) proposals() string {
 	var b strings.Builder
@@ -99,7 +88,7 @@ func (p *page) proposals() string {
 		switch why := proposal.Why; {
 		case proposal.Freeze != "", policy.ReasonIs(why.Reason, policy.UserStop):
 			state += ", do not merge now: " + p.reason(why.Reason)
-		case why.requiresAction():
+		case why.RequiresAction():
 			state += ", action required"
 		case why.Reason != policy.ReasonWaitingForMerge:
 			state += ", " + p.reason(why.Reason)

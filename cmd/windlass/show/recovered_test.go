@@ -24,8 +24,8 @@ func TestAClusterThatIsGoneSinceItsRolloutEndedIsNotCounted(t *testing.T) {
 	}
 }
 
-// It does not matter who brought the cluster to the target.
-func TestAFailedClusterCountsAsDoneOnceHealthyAtTheTarget(t *testing.T) {
+// It does not matter who brought the cluster to the target. The rollout keeps its count, as kubectl and its record do.
+func TestAFailedClusterIsNoTroubleOnceHealthyAtTheTarget(t *testing.T) {
 	type owner = fleetv1.OwnerStatus
 	every := func(wc *fleetv1.WorkloadCluster, set func(*owner)) {
 		set(wc.Status.ControlPlane)
@@ -70,7 +70,7 @@ func TestAFailedClusterCountsAsDoneOnceHealthyAtTheTarget(t *testing.T) {
 			in := canaryHalted()
 			tc.change(&in, &in.WorkloadClusters[0])
 			r := build(t, in)
-			if found := r.Find(show.Failed); (len(found) == 0) != tc.green || (r.Fleet.Upgrades.Failed == 0) != tc.green {
+			if found := r.Find(show.Failed); (len(found) == 0) != tc.green || r.Fleet.Upgrades.Failed != 1 {
 				t.Errorf("%d failed, found %q; want it green: %v", r.Fleet.Upgrades.Failed, found, tc.green)
 			}
 			if len(r.Find(show.Halted)) == 0 {

@@ -19,6 +19,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/snapshot"
 )
@@ -195,8 +197,8 @@ func shuffle[T any](random *rand.Rand, list []T) {
 }
 
 func TestFleetTotalsCountTheObservedState(t *testing.T) {
-	counts := func(name string, n int, more ...show.Count) []show.Count {
-		return append([]show.Count{{Name: name, Count: n}}, more...)
+	counts := func(name string, n int, more ...status.Count) []status.Count {
+		return append([]status.Count{{Name: name, Count: n}}, more...)
 	}
 	for name, tc := range map[string]struct {
 		in   snapshot.Hub
@@ -204,20 +206,20 @@ func TestFleetTotalsCountTheObservedState(t *testing.T) {
 	}{
 		"all is done": {allSucceeded(), show.Fleet{
 			ManagementClusters: 2, Reachable: 2, Machines: 20,
-			Upgrades:  show.Upgrades{Done: 4, Total: 4},
+			Upgrades:  status.Upgrades{Done: 4, Total: 4},
 			ByRelease: counts(newRelease, 20), ByKubelet: counts(newKubelet, 20),
 		}},
 		"a management cluster is unreachable": {unreachableMember(), show.Fleet{
 			ManagementClusters: 2, Reachable: 1, Machines: 20,
-			Upgrades:  show.Upgrades{Done: 1, Total: 4, Active: 1},
-			ByRelease: counts(oldRelease, 12, show.Count{Name: newRelease, Count: 8}),
-			ByKubelet: counts(oldKubelet, 12, show.Count{Name: newKubelet, Count: 8}),
+			Upgrades:  status.Upgrades{Done: 1, Total: 4, Active: 1},
+			ByRelease: counts(oldRelease, 12, status.Count{Name: newRelease, Count: 8}),
+			ByKubelet: counts(oldKubelet, 12, status.Count{Name: newKubelet, Count: 8}),
 		}},
 		"without a policy every recorded cluster counts once": {overview(), show.Fleet{
 			ManagementClusters: 2, Reachable: 2, Machines: 25,
-			Upgrades:  show.Upgrades{Done: 1, Total: 4, Active: 1},
-			ByRelease: counts(oldRelease, 17, show.Count{Name: newRelease, Count: 8}),
-			ByKubelet: counts(oldKubelet, 17, show.Count{Name: newKubelet, Count: 8}),
+			Upgrades:  status.Upgrades{Done: 1, Total: 4, Active: 1},
+			ByRelease: counts(oldRelease, 17, status.Count{Name: newRelease, Count: 8}),
+			ByKubelet: counts(oldKubelet, 17, status.Count{Name: newKubelet, Count: 8}),
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -231,13 +233,13 @@ func TestFleetTotalsCountTheObservedState(t *testing.T) {
 func TestEachWaitingClusterHasAReason(t *testing.T) {
 	in := midWay()
 	in.ClusterUpgrades[3].Spec.Ineligible = &fleetv1.Ineligible{Reason: "Unsupported", Message: "a MachinePool"}
-	got := map[string]show.Why{}
+	got := map[string]advice.Why{}
 	for _, w := range build(t, in).Rollouts[0].Waves {
 		for _, c := range w.Clusters {
-			got[c.Name+" "+c.Phase] = show.Why{Reason: c.Why.Reason, Until: c.Why.Until, Of: c.Why.Of}
+			got[c.Name+" "+c.Phase] = advice.Why{Reason: c.Why.Reason, Until: c.Why.Until, Of: c.Why.Of}
 		}
 	}
-	want := map[string]show.Why{
+	want := map[string]advice.Why{
 		"mgmt-a/shop/eu-1 Succeeded":   {Reason: "Proven"},
 		"mgmt-b/shop/us-1 Progressing": {Reason: "Upgrading"},
 		"mgmt-a/shop/eu-2 Pending":     {Reason: "ClaimedByOther", Until: "2026-07-01T02:31:00Z"},
@@ -250,8 +252,8 @@ func TestEachWaitingClusterHasAReason(t *testing.T) {
 
 func TestAClusterSharesTheReasonOfItsWave(t *testing.T) {
 	rest := build(t, midWay()).Rollouts[0].Waves[2]
-	want := &show.Why{
-		Reason: "WaitingForWave", Message: "wave early is not complete", Since: rest.Why.Since, Of: show.OfWave,
+	want := &advice.Why{
+		Reason: "WaitingForWave", Message: "wave early is not complete", Since: rest.Why.Since, Of: advice.OfWave,
 	}
 	if diff := cmp.Diff(want, rest.Clusters[0].Why); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -261,8 +263,8 @@ func TestAClusterSharesTheReasonOfItsWave(t *testing.T) {
 func TestWaitsInheritTheReasonOfAHaltedRollout(t *testing.T) {
 	ro := build(t, canaryHalted()).Rollouts[0]
 	for _, w := range ro.Waves[1:] {
-		for _, why := range []*show.Why{w.Why, w.Clusters[0].Why} {
-			if why == nil || why.Reason != "CanaryFailed" || why.Of != show.OfRollout || why.Until != fleetv1.UntilAct {
+		for _, why := range []*advice.Why{w.Why, w.Clusters[0].Why} {
+			if why == nil || why.Reason != "CanaryFailed" || why.Of != advice.OfRollout || why.Until != fleetv1.UntilAct {
 				t.Errorf("wave %s waits for %+v, want the rollout's CanaryFailed until act", w.Name, why)
 			}
 		}
@@ -277,8 +279,8 @@ func TestAMachineIsDoneOnlyAtTheRequestedRelease(t *testing.T) {
 		}
 	}
 	want := map[string]string{
-		"eu-1-cp-1": show.MachineDone, "eu-1-cp-2": show.MachineQuarantined, "eu-1-cp-3": show.MachineWaiting,
-		"eu-1-md-1": show.MachineWaiting, "eu-1-md-2": show.MachineWaiting,
+		"eu-1-cp-1": status.MachineDone, "eu-1-cp-2": status.MachineQuarantined, "eu-1-cp-3": status.MachineWaiting,
+		"eu-1-md-1": status.MachineWaiting, "eu-1-md-2": status.MachineWaiting,
 	}
 	if diff := cmp.Diff(want, states); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

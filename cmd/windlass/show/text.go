@@ -17,7 +17,6 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
@@ -148,6 +147,8 @@ func (p *page) worstState() status.State {
 		return status.StateNeedsAction
 	case len(p.Blocked) > 0:
 		return status.StateBehind
+	case slices.ContainsFunc(p.Freezes, func(f status.Freeze) bool { return f.Active }):
+		return status.StateExempt
 	}
 	return status.StateUpToDate
 }
@@ -158,13 +159,13 @@ func (p *page) states() string {
 	if p.Namespace != "" {
 		where = " in namespace " + p.Namespace
 	}
-	var counts []Count
+	var counts []tally
 	for _, state := range status.States {
 		label := strings.ToLower(state.Label())
 		if state == status.StateNeedsAction && p.States[state] > 1 {
 			label = "need action"
 		}
-		counts = append(counts, Count{label, p.States[state]})
+		counts = append(counts, tally{label, p.States[state]})
 	}
 	line := strings.TrimSuffix(term.Plural(len(p.Clusters), "cluster")+where+": "+counted(counts...), ": ")
 	var lag time.Duration
@@ -188,7 +189,7 @@ func (p *page) requiredActions() {
 		p.wrap("  ", "  ", n.What)
 		n.Causes = withoutRepeats(n.Causes)
 		for _, of := range n.Causes[:min(len(n.Causes), shown)] {
-			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.cause((*Why)(of.Why)), ": "))
+			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.cause(of.Why), ": "))
 		}
 		if more := max(0, len(n.Causes)-shown) + n.More; more > 0 {
 			p.wrap("    ", "    ", fmt.Sprintf("and %d more", more))
@@ -222,7 +223,7 @@ func withoutRepeats(causes []advice.Cause) []advice.Cause {
 }
 
 // cause formats a cause of a required action. A message states its cause by itself.
-func (p *page) cause(why *Why) string {
+func (p *page) cause(why *advice.Why) string {
 	if why == nil || p.all {
 		return p.formatReason(why)
 	}
@@ -241,18 +242,18 @@ func (p *page) reason(name string) string {
 	return policy.Phrase(name)
 }
 
-// line is Why.line with the reason as this page prints it.
-func (p *page) line(why *Why) string {
+// line is reasonLine with the reason as this page prints it.
+func (p *page) line(why *advice.Why) string {
 	if why == nil {
 		return ""
 	}
 	worded := *why
 	worded.Reason = p.reason(why.Reason)
-	return worded.line()
+	return reasonLine(&worded)
 }
 
 // formatReason formats a reason with its start, end and message.
-func (p *page) formatReason(why *Why) string {
+func (p *page) formatReason(why *advice.Why) string {
 	if why == nil {
 		return "not at the target"
 	}
@@ -288,27 +289,12 @@ func (p *page) recoveries() {
 	}
 }
 
-func (ro Rollout) ended() bool { return outcome.Ended(fleetv1.RolloutPhase(ro.Phase)) }
-
-// stopping reports whether a cancelled or superseded rollout still waits for a machine or a commit.
-func (ro Rollout) stopping() bool {
-	return ro.ended() && ro.EndedAt == nil && ro.Upgrades.Active+ro.Upgrades.Proposed > 0
+// hasOwnWait reports whether a cluster is waiting for a reason of its own that requires no action.
+func hasOwnWait(c status.RolloutCluster) bool {
+	return !isUneventful(c) && c.Stage != status.StageUpgrading && !c.Settled() && c.Phase != string(fleetv1.UpgradeFailed) && !c.Why.RequiresAction()
 }
 
-// running reports whether machines of a cluster are being upgraded.
-func (c Cluster) running() bool {
-	return c.Branch == "" && (c.Phase == string(fleetv1.UpgradeProgressing) || c.Phase == string(fleetv1.UpgradeVerifying))
-}
-
-// isHolding reports whether an upgrade has started but is not starting further machines.
-func (c Cluster) isHolding() bool { return c.Phase == string(fleetv1.UpgradeHolding) }
-
-// waiting reports whether a cluster is waiting for a reason of its own that requires no action.
-func (c Cluster) waiting() bool {
-	return !c.uneventful() && !c.running() && !c.settled() && c.Phase != string(fleetv1.UpgradeFailed) && !c.Why.requiresAction()
-}
-
-func (p *page) since(why *Why) string {
+func (p *page) since(why *advice.Why) string {
 	if why == nil {
 		return none
 	}
@@ -323,7 +309,7 @@ func (p *page) age(t *metav1.Time) string {
 }
 
 // until formats the end of a wait in a sentence: a time, or the event that is expected.
-func (p *page) until(why *Why) string {
+func (p *page) until(why *advice.Why) string {
 	if at, err := time.Parse(time.RFC3339, why.Until); err == nil {
 		return p.instant(at)
 	}
@@ -334,8 +320,8 @@ func (p *page) until(why *Why) string {
 }
 
 // end is the cell for the end of a wait. It has only times.
-func (p *page) end(why *Why) string {
-	at, err := time.Parse(time.RFC3339, cmp.Or(why, &Why{}).Until)
+func (p *page) end(why *advice.Why) string {
+	at, err := time.Parse(time.RFC3339, cmp.Or(why, &advice.Why{}).Until)
 	if err != nil {
 		return none
 	}
@@ -344,7 +330,7 @@ func (p *page) end(why *Why) string {
 
 func (p *page) instant(at time.Time) string { return text.When(at.UTC(), p.Time.Time) }
 
-func countsText(counts []Count) string {
+func countsText(counts []status.Count) string {
 	if len(counts) == 1 {
 		return counts[0].Name
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -20,27 +21,29 @@ func (p *page) overview() {
 	isRunning := p.runningClusters()
 	for _, ro := range p.Rollouts {
 		waiting = append(waiting, p.unplannedRows(ro)...)
-		if ro.ended() && !ro.stopping() {
+		if ro.Ended() && !ro.Stopping() {
 			continue
 		}
-		running = append(running, p.rows(ro, Cluster.running, func(c Cluster) []string {
+		running = append(running, p.rows(ro, func(c status.RolloutCluster) bool { return c.Stage == status.StageUpgrading }, func(c status.RolloutCluster) []string {
 			return []string{c.Done().String(), p.since(c.Why)}
 		})...)
-		waits := func(c Cluster) bool {
+		waits := func(c status.RolloutCluster) bool {
 			if isRunning[p.name(c.Namespace, c.Name)] { // Another rollout is upgrading it, and has a row for it.
 				return false
 			}
-			holdsWithRollout := c.isHolding() && c.Why.same(ro.Why)
-			return c.waiting() || holdsWithRollout
+			holdsWithRollout := c.Stage == status.StageHolding && isConveyed(c.Why, ro.Why)
+			return hasOwnWait(c) || holdsWithRollout
 		}
-		waiting = append(waiting, p.rows(ro, waits, func(c Cluster) []string {
+		waiting = append(waiting, p.rows(ro, waits, func(c status.RolloutCluster) []string {
 			return []string{p.since(c.Why), p.end(c.Why)}
 		})...)
-		why, done := ro.State(), Ratio{ro.Upgrades.Done, ro.Upgrades.Total}
-		repeatsCluster := ro.count(func(c *Cluster) bool { return c.waiting() && c.Branch == "" && c.Why.own() != nil && c.Why.same(why) }) > 0
-		isPrintedElsewhere := why.requiresAction() || repeatsCluster || p.listsFreezeOf(why)
+		why, done := ro.State(), status.Ratio{Done: ro.Upgrades.Done, Total: ro.Upgrades.Total}
+		repeatsCluster := ro.count(func(c *status.RolloutCluster) bool {
+			return hasOwnWait(*c) && c.Branch == "" && c.Why.Own() != nil && isConveyed(c.Why, why)
+		}) > 0
+		isPrintedElsewhere := why.RequiresAction() || repeatsCluster || p.listsFreezeOf(why)
 		rollouts = append(rollouts, term.Row{Cells: []string{
-			p.name(ro.Namespace, ro.Name) + p.stepOf(ro), done.String(), p.since(why), p.end(why), why.brief(isPrintedElsewhere).line(),
+			p.name(ro.Namespace, ro.Name) + p.stepOf(ro), done.String(), p.since(why), p.end(why), reasonLine(brief(why, isPrintedElsewhere)),
 		}})
 	}
 	p.table("ROLLOUTS", "ROLLOUT DONE SINCE UNTIL WHY", rollouts)
@@ -52,7 +55,7 @@ func (p *page) overview() {
 }
 
 // listsFreezeOf reports whether a wait is for a Freeze that the table of Freezes describes.
-func (p *page) listsFreezeOf(why *Why) bool {
+func (p *page) listsFreezeOf(why *advice.Why) bool {
 	return why.Reason == policy.ReasonFrozen && slices.ContainsFunc(p.Freezes, func(f status.Freeze) bool { return f.Active })
 }
 
@@ -61,7 +64,7 @@ func (p *page) runningClusters() map[string]bool {
 	names := map[string]bool{}
 	for _, ro := range p.Rollouts {
 		for c := range ro.Clusters {
-			if c.running() {
+			if c.Stage == status.StageUpgrading {
 				names[p.name(c.Namespace, c.Name)] = true
 			}
 		}
@@ -73,7 +76,7 @@ func (p *page) partiallyUpgraded() string {
 	var names []string
 	for _, ro := range p.Rollouts {
 		for c := range ro.Clusters {
-			if c.PartiallyUpgraded && c.isHolding() {
+			if c.PartiallyUpgraded && c.Stage == status.StageHolding {
 				names = append(names, p.name(c.Namespace, c.Name))
 			}
 		}
@@ -93,7 +96,7 @@ func (p *page) unplannedRows(ro Rollout) []term.Row {
 		switch {
 		case slices.ContainsFunc(p.NextUpgrades, isUpgradedByAnother):
 			continue
-		case !ro.ended():
+		case !ro.Ended():
 			why = "rollout " + ro.Name + " does not upgrade it, and must end first"
 		case ro.Phase == string(fleetv1.RolloutCancelled):
 			why = "rollout " + ro.Name + " was cancelled; a restart or the next release includes it"
@@ -114,7 +117,7 @@ func (p *page) unplannedRows(ro Rollout) []term.Row {
 }
 
 // rows returns rows for the clusters of a rollout that match a predicate, and counts the omitted clusters with the same reason.
-func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []string) []term.Row {
+func (p *page) rows(ro Rollout, is func(status.RolloutCluster) bool, cells func(status.RolloutCluster) []string) []term.Row {
 	var rows []term.Row
 	var reasons []string
 	left := map[string]int{}
@@ -122,7 +125,7 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 		if !is(*c) || c.Branch != "" { // Proposals have a list of their own.
 			continue
 		}
-		why := c.whyWithError()
+		why := whyWithError(*c)
 		if left[why.Reason]++; left[why.Reason] > shown {
 			continue
 		}
@@ -142,13 +145,13 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 }
 
 // listReason formats the reason of a cluster for a list. It omits a message that is printed above.
-func (p *page) listReason(c Cluster, ro Rollout) string {
-	why := *c.whyWithError()
-	holdsWithRollout := c.isHolding() && why.same(ro.Why)
+func (p *page) listReason(c status.RolloutCluster, ro Rollout) string {
+	why := *whyWithError(c)
+	holdsWithRollout := c.Stage == status.StageHolding && isConveyed(&why, ro.Why)
 	told := why.Reason == policy.ReasonMemberUnreachable || holdsWithRollout || p.listsFreezeOf(&why)
 	why.Until = "" // it has a column of its own
-	text := why.brief(told).line()
-	if c.isHolding() {
+	text := reasonLine(brief(&why, told))
+	if c.Stage == status.StageHolding {
 		text = fmt.Sprintf("started, %s machines done: %s", c.Done(), text)
 	}
 	return text

@@ -14,6 +14,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -21,7 +23,7 @@ import (
 // policyRows has a row for each rollout and each next version. Policies that are at work come first, because a summary may cut the list.
 func (p summary) policyRows() (rows []term.Row) {
 	isAtRest := func(entry Policy) bool {
-		return !slices.ContainsFunc(p.rolloutsOf(entry), func(ro Rollout) bool { return !ro.ended() || ro.stopping() })
+		return !slices.ContainsFunc(p.rolloutsOf(entry), func(ro Rollout) bool { return !ro.Ended() || ro.Stopping() })
 	}
 	policies := slices.Concat(p.Policies, p.deletedPolicies())
 	slices.SortStableFunc(policies, func(a, b Policy) int { return policy.CompareBools(isAtRest(a), isAtRest(b)) })
@@ -48,7 +50,7 @@ func (p summary) policyRows() (rows []term.Row) {
 
 func (p summary) rolloutsOf(entry Policy) []Rollout {
 	return slices.DeleteFunc(slices.Clone(p.Rollouts), func(ro Rollout) bool {
-		isPast := !ro.Current && ro.ended() && !ro.stopping()
+		isPast := !ro.Current && ro.Ended() && !ro.Stopping()
 		return ro.Namespace != entry.Namespace || ro.Policy != entry.Name || isPast
 	})
 }
@@ -58,7 +60,7 @@ func (p summary) deletedPolicies() (deleted []Policy) {
 	for _, ro := range p.Rollouts {
 		isItsPolicy := func(entry Policy) bool { return entry.Namespace == ro.Namespace && entry.Name == ro.Policy }
 		if !slices.ContainsFunc(p.Policies, isItsPolicy) && !slices.ContainsFunc(deleted, isItsPolicy) {
-			deleted = append(deleted, Policy{Namespace: ro.Namespace, Name: ro.Policy, Why: &Why{Message: "the policy was deleted"}})
+			deleted = append(deleted, Policy{Namespace: ro.Namespace, Name: ro.Policy, Why: &advice.Why{Message: "the policy was deleted"}})
 		}
 	}
 	return deleted
@@ -72,7 +74,8 @@ func (p summary) progressOf(ro Rollout) string {
 	if ro.Image != "" && strings.HasPrefix(ro.Target, "clusterAPI") { // In place, it is only a snap revision.
 		progress += " to image " + ro.Image
 	}
-	progress = join(progress, counted(Count{"in progress", u.Active}, Count{"awaiting a merge", u.Proposed}, Count{"failed", u.Failed}, Count{"skipped", u.Skipped}))
+	progress = join(progress, counted(tally{"in progress", u.Running()}, tally{"stopped midway", u.Holding},
+		tally{"awaiting a merge", u.Proposed}, tally{"failed", u.Failed}, tally{"skipped", u.Skipped}))
 	switch {
 	case ro.RollbackOf != "" && u.Active > 0:
 		progress = text.Capitalize(ro.Repair) + " is in progress"
@@ -80,7 +83,7 @@ func (p summary) progressOf(ro Rollout) string {
 		progress = text.Capitalize(ro.Repair)
 	case ro.Plan == nil && u.Total == 0:
 		progress = "Not started"
-	case u.Total == 0 && ro.ended():
+	case u.Total == 0 && ro.Ended():
 		return "No cluster needed it"
 	}
 	return progress + p.stateOf(ro)
@@ -90,11 +93,11 @@ func (p summary) progressOf(ro Rollout) string {
 func (p summary) stateOf(ro Rollout) string {
 	why := ro.State()
 	switch phase := fleetv1.RolloutPhase(ro.Phase); {
-	case ro.stopping():
+	case ro.Stopping():
 		return "; " + strings.ToLower(ro.Phase) + ", but what has started finishes"
 	case phase == fleetv1.RolloutCancelled, phase == fleetv1.RolloutSuperseded:
 		return "; " + strings.ToLower(ro.Phase) + p.ago(fleetv1.Instant(ro.EndedAt))
-	case ro.ended():
+	case ro.Ended():
 		return "; ended" + p.ago(fleetv1.Instant(ro.EndedAt))
 	case why.Reason == policy.ReasonPlanning:
 		return "; the hub is planning its waves"
@@ -110,10 +113,14 @@ func (p summary) stateOf(ro Rollout) string {
 }
 
 // waitOf has the message of a wait only if that is unusual, and if no required action and no row of a cluster has its cause.
-func (p summary) waitOf(ro Rollout, why *Why) string {
+func (p summary) waitOf(ro Rollout, why *advice.Why) string {
 	wait := policy.Phrase(why.Reason)
-	if strings.HasPrefix(wait, "is ") { // as in "is frozen", which describes clusters
+	if state, describesClusters := strings.CutPrefix(wait, "is "); describesClusters {
 		wait = "the rest " + wait
+		affected := ro.count(func(c *status.RolloutCluster) bool { return c.Why.Own() != nil && c.Why.Reason == why.Reason })
+		if affected > 0 && affected < ro.count(func(c *status.RolloutCluster) bool { return c.Stage.IsPlanned() }) {
+			wait = counting(affected, "cluster", "is", "are") + " " + state
+		}
 	}
 	// The time of a halt is not its end, but when it starts to require action.
 	if until, err := time.Parse(time.RFC3339, why.Until); err == nil && ro.Phase != string(fleetv1.RolloutHalted) {

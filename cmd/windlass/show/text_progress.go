@@ -8,30 +8,33 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 // progress sums up the rollouts that have not ended, or those of the policy.
 func (p *page) progress() string {
-	var u, ended Upgrades
+	var u status.Upgrades
+	var failed, skipped int
 	for _, ro := range p.Rollouts {
 		switch {
 		case ro.RollbackOf != "": // Its cluster is in the rollout that it undoes.
 		case p.countsInProgress(ro):
-			u.add(ro.Upgrades)
+			u.Add(ro.Upgrades)
 			u.Total += len(ro.without(p.policyWith(ro).Remaining))
 		default:
-			ended.add(ro.Upgrades)
+			failed += ro.count(func(c *status.RolloutCluster) bool { return isLeft(c, status.StageFailed) })
+			skipped += ro.count(func(c *status.RolloutCluster) bool { return isLeft(c, status.StageSkipped) })
 		}
 	}
-	text := u.String() + "."
+	text := progressLine(u, "cluster") + "."
 	if p.countsAClusterTwice() {
-		text = u.describe("upgrade") + "."
+		text = progressLine(u, "upgrade") + "."
 	}
 	if u.Total == 0 {
 		text = "No cluster is being upgraded."
 	}
 	text += p.repairProgress()
-	if left := counted(Count{"failed", ended.Failed}, Count{"skipped", ended.Skipped}); left != "" {
+	if left := counted(tally{"failed", failed}, tally{"skipped", skipped}); left != "" {
 		text += " In rollouts that ended: " + left + "."
 	}
 	return text
@@ -57,58 +60,62 @@ func (p *page) countsAClusterTwice() bool {
 
 // repairProgress sums up the rollbacks and the corrections of the rollouts that progress counts.
 func (p *page) repairProgress() (text string) {
-	var rollbacks, corrections Upgrades
+	var rollbacks, corrections status.Upgrades
 	var rolledBack, corrected int
 	for _, ro := range p.Rollouts {
 		switch {
 		case ro.Correction:
-			corrections.add(ro.Upgrades)
+			corrections.Add(ro.Upgrades)
 		case ro.RollbackOf != "":
-			rollbacks.add(ro.Upgrades)
+			rollbacks.Add(ro.Upgrades)
 		case p.countsInProgress(ro):
-			rolledBack += ro.count(func(c *Cluster) bool { return c.RolledBack })
-			corrected += ro.count(func(c *Cluster) bool { return c.Corrected })
+			rolledBack += ro.count(func(c *status.RolloutCluster) bool { return c.RolledBack })
+			corrected += ro.count(func(c *status.RolloutCluster) bool { return c.Corrected })
 		}
 	}
-	if counts := counted(Count{"in progress", rollbacks.Active}, Count{"awaiting a merge", rollbacks.Proposed}, Count{"finished", rolledBack}); counts != "" {
+	if counts := counted(tally{"in progress", rollbacks.Active}, tally{"awaiting a merge", rollbacks.Proposed}, tally{"finished", rolledBack}); counts != "" {
 		text += " Rollbacks: " + counts + "."
 	}
-	if counts := counted(Count{"in progress", corrections.Active}, Count{"awaiting a merge", corrections.Proposed}, Count{"finished", corrected}); counts != "" {
+	if counts := counted(tally{"in progress", corrections.Active}, tally{"awaiting a merge", corrections.Proposed}, tally{"finished", corrected}); counts != "" {
 		text += " Corrections: " + counts + "."
 	}
 	return text
 }
 
 func (p *page) countsInProgress(ro Rollout) bool {
-	isShown := ro.Current && (p.Policy != "" || !ro.ended())
-	return isShown || ro.stopping()
+	isShown := ro.Current && (p.Policy != "" || !ro.Ended())
+	return isShown || ro.Stopping()
 }
 
-func (ro Rollout) count(is func(*Cluster) bool) (n int) {
+// progressLine formats the counts of upgrades, which are of clusters unless one is counted twice.
+func progressLine(u status.Upgrades, noun string) string {
+	more := counted(tally{"in progress", u.Running()}, tally{"stopped midway", u.Holding}, tally{"awaiting a merge", u.Proposed},
+		tally{"failed", u.Failed}, tally{"deferred", u.Deferred}, tally{"skipped", u.Skipped})
+	return join(fmt.Sprintf("%d of %s done", u.Done, term.Plural(u.Total, noun)), more)
+}
+
+// tally is a number with the words that follow it.
+type tally struct {
+	words string
+	count int
+}
+
+// counted lists the counts that are not zero.
+func counted(counts ...tally) string {
+	var texts []string
+	for _, c := range counts {
+		if c.count > 0 {
+			texts = append(texts, fmt.Sprintf("%d %s", c.count, c.words))
+		}
+	}
+	return strings.Join(texts, ", ")
+}
+
+func (ro Rollout) count(is func(*status.RolloutCluster) bool) (n int) {
 	for c := range ro.Clusters {
 		if is(c) {
 			n++
 		}
 	}
 	return n
-}
-
-// String formats the progress of the upgrades as one line.
-func (u Upgrades) String() string { return u.describe("cluster") }
-
-func (u Upgrades) describe(noun string) string {
-	more := counted(Count{"in progress", u.Active}, Count{"awaiting a merge", u.Proposed},
-		Count{"failed", u.Failed}, Count{"deferred", u.Deferred}, Count{"skipped", u.Skipped})
-	return join(fmt.Sprintf("%d of %s done", u.Done, term.Plural(u.Total, noun)), more)
-}
-
-// counted lists the counts that are not zero.
-func counted(counts ...Count) string {
-	var texts []string
-	for _, c := range counts {
-		if c.Count > 0 {
-			texts = append(texts, fmt.Sprintf("%d %s", c.Count, c.Name))
-		}
-	}
-	return strings.Join(texts, ", ")
 }

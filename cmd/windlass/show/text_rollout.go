@@ -24,7 +24,7 @@ func (p *page) rollout(ro Rollout) {
 	p.wrap("\n", "", "ROLLOUT "+p.name(ro.Namespace, ro.Name)+": "+p.phase(ro.Phase))
 	about := func(what, text string) { p.wrap(fmt.Sprintf("  %-9s ", what), strings.Repeat(" ", 12), text) }
 	ro.Why = ro.State()
-	about("why", p.formatReason(p.withVerdict(ro).brief(ro.Why.requiresAction() || p.listsFreezeOf(ro.Why)))) // its message is printed above
+	about("why", p.formatReason(brief(p.withVerdict(ro), ro.Why.RequiresAction() || p.listsFreezeOf(ro.Why)))) // its message is printed above
 	about("target", ro.targetText())
 	if ro.Image != "" && ro.RollbackOf == "" {
 		about("values", cmp.Or(strings.Join(findings.ImageValues(ro.Values), ", "), ro.Image))
@@ -46,7 +46,7 @@ func (p *page) rollout(ro Rollout) {
 			why = p.reason(w.Why.Reason) // its message is printed above
 		}
 		waves = append(waves, term.Row{Cells: []string{
-			w.Name, Ratio{w.Succeeded, w.Planned}.String(), fmt.Sprintf("%d (max %d)", w.Active, w.MaxConcurrency),
+			w.Name, status.Ratio{Done: w.Succeeded, Total: w.Planned}.String(), fmt.Sprintf("%d (max %d)", w.Active, w.MaxConcurrency),
 			fmt.Sprintf("%d (max %d)", w.Failed, w.MaxFailures), strconv.Itoa(w.Deferred), why,
 		}})
 	}
@@ -80,7 +80,7 @@ func (ro Rollout) targetText() string {
 }
 
 // cluster returns the header above the machines of a cluster.
-func (p *page) cluster(c Cluster) string {
+func (p *page) cluster(c status.RolloutCluster) string {
 	state := []string{c.Phase, c.Done().String() + " machines", "wave " + c.Wave}
 	if c.Repaired != "" {
 		state = append(state, c.Repaired)
@@ -92,15 +92,15 @@ func (p *page) cluster(c Cluster) string {
 		state = append(state, "at the target now")
 	case c.Broken:
 		state = append(state, "broken")
-	case c.Health == status.Unhealthy && !c.running():
+	case c.Health == status.Unhealthy && c.Stage != status.StageUpgrading:
 		state = append(state, "not healthy")
 	}
 	header := "\n" + wrap("", "  ", p.name(c.Namespace, c.Name)+": "+join(state...))
-	why := c.whyWithError()
+	why := whyWithError(c)
 	if why != nil && why.Reason == policy.ReasonProven && c.EndedAt != nil && !p.all {
 		header += wrap("  ", "  ", "Upgraded "+text.At(c.EndedAt.UTC(), p.Time.Time))
 	} else {
-		header += p.wrapped("  ", "  ", p.formatReason(why.brief(why.own() == nil || p.listsFreezeOf(why)))) // a shared message is printed above
+		header += p.wrapped("  ", "  ", p.formatReason(brief(why, why.Own() == nil || p.listsFreezeOf(why)))) // a shared message is printed above
 	}
 	if c.Reachable != string(metav1.ConditionTrue) && !c.Deleted {
 		header += wrap("  ", "  ", "This may be stale: "+p.lastReachable(c))
@@ -109,7 +109,7 @@ func (p *page) cluster(c Cluster) string {
 }
 
 // lastReachable describes when the management cluster of a cluster was last reachable.
-func (p *page) lastReachable(c Cluster) string {
+func (p *page) lastReachable(c status.RolloutCluster) string {
 	at := slices.IndexFunc(p.ManagementClusters, func(mc ManagementCluster) bool {
 		return mc.Namespace == c.Namespace && mc.Name == c.ManagementCluster
 	})
@@ -125,17 +125,17 @@ func (p *page) lastReachable(c Cluster) string {
 }
 
 // machineRows lists the machines of a cluster, or counts them by node group if not all are known.
-func machineRows(c Cluster) []term.Row {
+func machineRows(c status.RolloutCluster) []term.Row {
 	var rows []term.Row
-	told := c.whyWithError().line()
+	told := reasonLine(whyWithError(c))
 	for _, m := range c.Machines {
 		about := installed(m.Kubelet, m.Release)
-		if m.Attempts > 1 && m.State == MachineDone {
+		if m.Attempts > 1 && m.State == status.MachineDone {
 			about += fmt.Sprintf("; after %s", text.Count(m.Attempts, "attempt"))
 		} else if m.Attempts > 1 {
 			about += fmt.Sprintf("; attempt %d of %d", m.Attempts, c.MaxAttempts)
 		}
-		if last := text.Unrepeated(told, term.Line(m.LastError)); last != "" && m.State != MachineDone {
+		if last := text.Unrepeated(told, term.Line(m.LastError)); last != "" && m.State != status.MachineDone {
 			about += "; last error: " + last
 		}
 		rows = append(rows, term.Row{Cells: []string{m.Name, m.State, about}})
@@ -169,7 +169,7 @@ func (p *page) everything() {
 	for _, mc := range p.ManagementClusters {
 		members = append(members, term.Row{Cells: []string{
 			p.name(mc.Namespace, mc.Name), mc.Engine, mc.Access, cmp.Or(mc.ClusterAPIRelease, "unknown"), strconv.Itoa(mc.Clusters), strconv.Itoa(mc.Machines),
-			p.age(mc.Seen), cmp.Or(mc.Why.line(), readyWord(mc.Ready)),
+			p.age(mc.Seen), cmp.Or(reasonLine(mc.Why), readyWord(mc.Ready)),
 		}})
 	}
 	p.table("MANAGEMENT CLUSTERS", "NAME ENGINE ACCESS CAPI CLUSTERS MACHINES SEEN WHY", members)

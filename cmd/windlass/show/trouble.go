@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 // Trouble is a kind of problem that --fail-on looks for.
@@ -46,18 +48,18 @@ func ParseTrouble(text string) (Trouble, error) {
 // of problem can be ruled out.
 func (r Report) Find(t Trouble) []string {
 	var found []string
-	put := func(of Trouble, is bool, what string, why *Why) {
+	put := func(of Trouble, is bool, what string, why *advice.Why) {
 		if of == t && is {
-			found = append(found, strings.TrimSuffix(what+": "+why.line(), ": "))
+			found = append(found, strings.TrimSuffix(what+": "+reasonLine(why), ": "))
 		}
 	}
 	if r.Hub.Problem() != "" && t != Stalled {
 		put(t, true, "the hub is not running", r.Hub.Why)
 	}
 	for _, n := range r.Required {
-		var first *Why
+		var first *advice.Why
 		if len(n.Causes) > 0 {
-			first = (*Why)(n.Causes[0].Why)
+			first = n.Causes[0].Why
 		}
 		put(Stalled, true, n.What, first)
 	}
@@ -67,18 +69,14 @@ func (r Report) Find(t Trouble) []string {
 	for _, ro := range r.Rollouts {
 		put(Halted, ro.Phase == string(fleetv1.RolloutHalted), "rollout "+r.name(ro.Namespace, ro.Name), ro.Why)
 		for c := range ro.Clusters {
-			put(Failed, c.failed(), "cluster "+r.name(c.Namespace, c.Name), c.Why)
-			put(Skipped, c.skipped(), "cluster "+r.name(c.Namespace, c.Name), c.Why)
+			put(Failed, isLeft(c, status.StageFailed), "cluster "+r.name(c.Namespace, c.Name), c.Why)
+			put(Skipped, isLeft(c, status.StageSkipped), "cluster "+r.name(c.Namespace, c.Name), c.Why)
 		}
 	}
 	return found
 }
 
-// skipped reports whether a cluster was skipped and is still not at the target.
-func (c Cluster) skipped() bool { return c.Phase == string(fleetv1.UpgradeSkipped) && !c.settled() }
-
-// failed reports whether a cluster failed, and has neither reached the target nor been deleted since.
-func (c Cluster) failed() bool { return c.Phase == string(fleetv1.UpgradeFailed) && !c.settled() }
-
-// settled reports whether a cluster is at the target or deleted, regardless of the result of its upgrade.
-func (c Cluster) settled() bool { return c.AtTarget || c.Deleted }
+// isLeft reports whether a cluster has failed or was skipped, and has neither reached the target nor been deleted since.
+func isLeft(c *status.RolloutCluster, stage status.Stage) bool {
+	return c.Stage == stage && !c.Settled()
+}

@@ -20,6 +20,13 @@ const (
 	reportKind = "FleetReport"
 )
 
+// Rollout is the view of a rollout, with a short text that distinguishes it from others of the same version.
+type Rollout struct {
+	status.Rollout
+
+	Image string `json:"image,omitempty"`
+}
+
 // Report is the state of a fleet, or of one policy's part of it, at a point in time.
 type Report struct {
 	// APIVersion and Kind are the constants of this package.
@@ -70,7 +77,7 @@ type Report struct {
 	Findings findings.List `json:"findings,omitempty"`
 	Warnings []string      `json:"warnings,omitempty"`
 	// OtherClusters lists the clusters that are in none of the rollouts. It is empty in the report of a policy.
-	OtherClusters []Cluster `json:"otherClusters,omitempty"`
+	OtherClusters []status.RolloutCluster `json:"otherClusters,omitempty"`
 }
 
 // ClusterState sums up one cluster.
@@ -118,7 +125,7 @@ type Incident struct {
 	// Broken is false once the fault has ended.
 	Broken bool `json:"broken"`
 	// Why has the state of the incident as its reason. Its message has the fault, and what happens next.
-	Why *Why `json:"why"`
+	Why *advice.Why `json:"why"`
 }
 
 // Fleet holds the totals of a report that Totals and States lack.
@@ -129,39 +136,13 @@ type Fleet struct {
 	// Omitted counts the clusters that are not selected because a tool keeps applying their version.
 	Omitted int `json:"omitted,omitempty"`
 	// Upgrades counts clusters of the current rollouts as their status does.
-	Upgrades Upgrades `json:"upgrades"`
+	Upgrades status.Upgrades `json:"upgrades"`
 	// Machines counts all machines. The next fields count them by release and kubelet version in descending order, with
 	// "unknown" for those that report none.
-	Machines  int     `json:"machines"`
-	ByRelease []Count `json:"byRelease"`
-	ByKubelet []Count `json:"byKubelet"`
+	Machines  int            `json:"machines"`
+	ByRelease []status.Count `json:"byRelease"`
+	ByKubelet []status.Count `json:"byKubelet"`
 }
-
-// Upgrades counts the clusters of rollouts.
-type Upgrades struct {
-	// Done counts the clusters that succeeded, or that failed and are now at the target.
-	Done  int `json:"done"`
-	Total int `json:"total"`
-	// Active, Failed and Deferred are included in Total.
-	Active   int `json:"active"`
-	Failed   int `json:"failed"`
-	Deferred int `json:"deferred"`
-	// Skipped counts the skipped clusters that are not at the target. They are included in Total.
-	Skipped int `json:"skipped"`
-	// Proposed counts the clusters that await a merge. They are included in Total, but not in Active or Deferred.
-	Proposed int `json:"proposed,omitempty"`
-}
-
-// Count is the number of machines with the same release or version.
-type Count struct {
-	// Name is a release or a version, or "unknown" if none is reported.
-	Name string `json:"name"`
-	// Count is the number of machines.
-	Count int `json:"count"`
-}
-
-// Why is the reason for a state or a wait.
-type Why advice.Why
 
 // ManagementCluster is one management cluster.
 type ManagementCluster struct {
@@ -175,7 +156,7 @@ type ManagementCluster struct {
 	Ready     string `json:"ready"`
 	Reachable string `json:"reachable"`
 	// Why is set if the management cluster is not ready.
-	Why *Why `json:"why,omitempty"`
+	Why *advice.Why `json:"why,omitempty"`
 	// Clusters and Machines are the last observed counts.
 	Clusters int `json:"clusters"`
 	Machines int `json:"machines"`
@@ -187,7 +168,7 @@ type ManagementCluster struct {
 	// ClusterAPIRelease is the installed release of Cluster API, if that is known.
 	ClusterAPIRelease string `json:"clusterAPIRelease,omitempty"`
 	// Expires is set if the credential expires soon.
-	Expires *Why `json:"expires,omitempty"`
+	Expires *advice.Why `json:"expires,omitempty"`
 }
 
 // Policy is one RolloutPolicy.
@@ -204,7 +185,7 @@ type Policy struct {
 	// Settled means that the hub has observed the latest generation of the policy, so Rollout is up to date.
 	Settled bool `json:"settled"`
 	// Why is set if the policy is not ready.
-	Why *Why `json:"why,omitempty"`
+	Why *advice.Why `json:"why,omitempty"`
 	// Rollout is the name of the current Rollout.
 	Rollout string `json:"rollout,omitempty"`
 	// Selected counts the selected clusters, including the canaries.
@@ -241,7 +222,7 @@ type Hub struct {
 	// Running is True, False, or Unknown if the Lease may not be read.
 	Running string `json:"running"`
 	// Why is set if Running is False.
-	Why *Why `json:"why,omitempty"`
+	Why *advice.Why `json:"why,omitempty"`
 }
 
 // Problem returns why the hub is not running. It returns "" if the hub is running or its state is unknown.

@@ -25,7 +25,7 @@ const (
 	Upgrading Activity = "Upgrading"
 	// Failed means that its upgrade has failed, and that it has not reached that release since.
 	Failed Activity = "Failed"
-	// Holding means that its upgrade has started, and that no further machine starts for now.
+	// Holding means that its upgrade has started, and that no machine changes for now.
 	Holding Activity = "Holding"
 	// Deferred means that a rollout continues without it for now.
 	Deferred Activity = "Deferred"
@@ -119,24 +119,22 @@ func waitOf(ro *fleetv1.Rollout) string {
 	return cmp.Or(ptr.Deref(ro.Status.Waiting, fleetv1.Waiting{}).Reason, string(ro.Status.Phase), policy.ReasonPlanning)
 }
 
-// activityIn returns what one upgrade is doing with the cluster.
+// activityIn returns what one upgrade means for the cluster today.
 func (c *Cluster) activityIn(cu *fleetv1.ClusterUpgrade) Activity {
-	ro, s := c.rolloutOf(cu), &cu.Status
-	switch {
-	case cu.Spec.Ineligible != nil, s.Phase == fleetv1.UpgradeSucceeded, s.Phase == fleetv1.UpgradeSkipped, s.Phase == fleetv1.UpgradeRemoved:
+	ro := c.rolloutOf(cu)
+	switch stage := stageOf(ro, cu); {
+	case stage == StageFailed && !c.fleet.State.Recovered(ro, cu):
+		return Failed
+	case !stage.IsPlanned(), cu.Status.Reason == policy.ReasonDowngrade: // With that reason, another policy has taken it further.
 		return Idle
-	case s.Phase == fleetv1.UpgradeFailed:
-		return c.activityAfterFailure(cu)
-	case ro.Status.EndedAt != nil, s.Reason == policy.ReasonDowngrade: // With that reason, another policy has taken it further.
-		return Idle
-	case s.AwaitedProposal() != nil, s.Reason == policy.ReasonWaitingForSync: // No machine changes until Git has been applied.
-		return Waiting
-	case s.Phase == fleetv1.UpgradeProgressing, s.Phase == fleetv1.UpgradeVerifying:
+	case stage == StageUpgrading:
 		return Upgrading
-	case s.Phase == fleetv1.UpgradeHolding:
+	case stage == StageHolding:
 		return Holding
-	case s.Phase == fleetv1.UpgradeDeferred:
+	case stage == StageDeferred:
 		return Deferred
+	case awaitsGit(cu):
+		return Waiting
 	}
 	return activityBeforeStart(ro)
 }
@@ -149,13 +147,6 @@ func activityBeforeStart(ro *fleetv1.Rollout) Activity {
 		return Idle
 	}
 	return Waiting
-}
-
-func (c *Cluster) activityAfterFailure(cu *fleetv1.ClusterUpgrade) Activity {
-	if c.fleet.State.Recovered(c.rolloutOf(cu), cu) {
-		return Idle
-	}
-	return Failed
 }
 
 // addAwaited adds the rollouts that the policies of the cluster have yet to create.

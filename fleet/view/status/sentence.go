@@ -36,6 +36,9 @@ func (c *Cluster) Sentence() string {
 	if u == nil || u.Started || c.Progress.Activity == Holding {
 		return now
 	}
+	if u.Release == c.Release.Compared.Version && !c.Release.IsBehind() { // Its rollout has yet to verify it.
+		return strings.TrimSuffix("Already runs "+u.Release+". "+now, ". ")
+	}
 	gets := "Gets " + u.Release
 	if u.Expected.IsZero() {
 		return strings.TrimSuffix(gets+". "+now, ". ")
@@ -210,7 +213,7 @@ func (c wording) machinesUpgraded() string {
 	case cu.Status.Reason == policy.ReasonReplacementBlocked:
 		cause, _ := text.FirstSentence(cu.Status.Message)
 		return progress + "; " + cause
-	case c.Progress.Activity == Holding:
+	case cu.Status.Phase == fleetv1.UpgradeHolding:
 		return progress + "; stops after " + cu.Status.CurrentMachine
 	}
 	return progress

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"slices"
 
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -75,7 +74,7 @@ func (c *Cluster) State() State {
 		return StateBroken
 	case c.RequiresAction(), c.hasHaltedItsRollout():
 		return StateNeedsAction
-	case c.changesMachines():
+	case c.Progress.Activity == Upgrading:
 		return StateUpgrading
 	case c.Health == Unhealthy:
 		return StateUnhealthy
@@ -127,17 +126,6 @@ func (c *Cluster) stateOfRelease() State {
 // hasHaltedItsRollout reports whether the cluster has failed, and its rollout requires action. That action names the cluster only in its message.
 func (c *Cluster) hasHaltedItsRollout() bool {
 	return c.Progress.Activity == Failed && slices.ContainsFunc(c.Actions(), func(item advice.Item) bool { return item.Kind == "Rollout" })
-}
-
-// changesMachines includes an upgrade that has been stopped, while it finishes the machine that had started.
-func (c *Cluster) changesMachines() bool {
-	if c.Progress.Activity != Holding {
-		return c.Progress.Activity == Upgrading
-	}
-	s := &c.Progress.Current().Status
-	return slices.ContainsFunc(s.Machines, func(m fleetv1.MachineProgress) bool {
-		return m.Name == s.CurrentMachine && m.StartedAt != nil && m.EndedAt == nil
-	})
 }
 
 // awaitsRelease reports whether a rollout is going to upgrade the cluster. A minor upgrade counts only if the cluster needs it for fixes.

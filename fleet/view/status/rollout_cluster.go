@@ -1,38 +1,35 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package show
+package status
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // fromUpgrade builds the report of a cluster in a rollout. Its machines come from the ClusterUpgrade, and its counts from the inventory.
-func (x *index) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
-	s, wc := &cu.Status, x.ClusterOf(cu)
-	c := x.fromInventory(key{cu.Namespace, cu.Spec.ManagementCluster}, wc)
+func (f *Fleet) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *advice.Why) RolloutCluster {
+	s, wc := &cu.Status, f.State.ClusterOf(cu)
+	c := f.fromInventory(key{cu.Namespace, cu.Spec.ManagementCluster}, wc)
 	c.Name, c.Wave, c.Position = cu.Path(), cu.Spec.Wave, int(cu.Spec.Position)
 	c.Phase = cmp.Or(string(s.Phase), string(fleetv1.UpgradePending))
-	c.Why = upgradeWhy(cu, ofWave)
+	c.Why = UpgradeWhy(cu, ofWave)
 	if cu.Spec.Ineligible != nil {
 		c.Phase = string(fleetv1.UpgradeIneligible)
 	}
 	c.Deleted = s.Phase == fleetv1.UpgradeRemoved || wc == nil && policy.ClusterPhase(c.Phase).Ended()
-	c.setRepair(x.Rollout(cu.Namespace, cu.Spec.RolledBackBy))
+	c.setRepair(f.State.Rollout(cu.Namespace, cu.Spec.RolledBackBy))
 	c.Attempts, c.MaxAttempts = int(s.Attempts), int(cu.Spec.Upgrade.Machine.MaxAttempts)
 	c.Machine, c.LastError = s.CurrentMachine, s.LastError
 	if p := s.AwaitedProposal(); p != nil {
@@ -47,28 +44,28 @@ func (x *index) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 	}
 	c.countMachines(cu.Spec.Partial)
 	all := c.Done()
-	c.PartiallyUpgraded = model.Traits(cu).InstallsSnap && c.ControlPlane.Done > 0 && all.Done < all.Total && !c.running()
+	c.PartiallyUpgraded = model.Traits(cu).InstallsSnap && c.ControlPlane.Done > 0 && all.Done < all.Total && !changesMachines(cu)
 	c.MachinesLeftOff = max(0, all.Total-len(c.Machines))
 	return c
 }
 
 // setRepair records a rollback that has ended. ro may be nil.
-func (c *Cluster) setRepair(ro *fleetv1.Rollout) {
+func (c *RolloutCluster) setRepair(ro *fleetv1.Rollout) {
 	if ro == nil || !ro.IsRollback() || ro.Status.EndedAt == nil || ro.Status.Done+ro.Status.Failed == 0 {
 		return
 	}
 	c.Corrected = ro.Spec.Rollback.Correction
 	c.RolledBack = !c.Corrected
 	c.Repaired = ro.Spec.Rollback.Result()
-	if c.Why.requiresAction() && c.Why.own() != nil { // It cannot be retried. An incident shows whether it is still broken.
+	if c.Why.RequiresAction() && c.Why.Own() != nil { // It cannot be retried. An incident shows whether it is still broken.
 		c.Why.Until = ""
 	}
 }
 
-// upgradeWhy returns an upgrade's own reason, or that of its wave while it is queued.
-func upgradeWhy(cu *fleetv1.ClusterUpgrade, ofWave *Why) *Why {
+// UpgradeWhy returns an upgrade's own reason, or that of its wave while it is queued.
+func UpgradeWhy(cu *fleetv1.ClusterUpgrade, ofWave *advice.Why) *advice.Why {
 	if no := cu.Spec.Ineligible; no != nil {
-		return &Why{Reason: no.Reason, Message: no.Message}
+		return &advice.Why{Reason: no.Reason, Message: no.Message}
 	}
 	s := cu.Status
 	if cu.Spec.RolledBackBy != "" {
@@ -77,25 +74,38 @@ func upgradeWhy(cu *fleetv1.ClusterUpgrade, ofWave *Why) *Why {
 	turn := s.Reason == "" || s.Reason == policy.ReasonWaiting
 	pending := s.Phase == "" || s.Phase == fleetv1.UpgradePending
 	if turn && pending && ofWave != nil {
-		return ofWave.inheritedFrom(OfWave)
+		return inheritedFrom(ofWave, advice.OfWave)
 	}
 	reason := string(s.Phase)
 	if pending {
 		reason = policy.ReasonWaiting
 	}
-	return &Why{Reason: cmp.Or(s.Reason, reason), Message: s.Message, Since: s.Since, Until: s.Until}
+	return &advice.Why{Reason: cmp.Or(s.Reason, reason), Message: s.Message, Since: s.Since, Until: s.Until}
 }
+
+// OutsideRollouts describes a cluster that is in none of the rollouts of a report.
+func (c *Cluster) OutsideRollouts() RolloutCluster {
+	described := c.fleet.fromInventory(key{c.Namespace, c.Object.Spec.ManagementCluster}, c.Object)
+	described.Name = c.Name
+	for _, o := range described.Groups {
+		described.MachinesLeftOff += o.Total
+	}
+	return described
+}
+
+// Settled reports whether a cluster is at the target or deleted today, whatever the result of its upgrade was.
+func (c RolloutCluster) Settled() bool { return c.AtTarget || c.Deleted }
 
 // fromInventory builds the report of a cluster from the inventory. State that cannot currently be observed is Unknown (invariant
 // "Unknown is never success").
-func (x *index) fromInventory(member key, wc *fleetv1.WorkloadCluster) Cluster {
+func (f *Fleet) fromInventory(member key, wc *fleetv1.WorkloadCluster) RolloutCluster {
 	unknown := string(metav1.ConditionUnknown)
-	c := Cluster{
+	c := RolloutCluster{
 		Namespace: member.namespace, ManagementCluster: member.name, Healthy: unknown, Reachable: unknown,
 		Groups: []NodeGroup{}, Machines: []Machine{},
 	}
-	if mc := x.ManagementCluster(member.namespace, member.name); mc != nil {
-		c.Reachable, _ = condition(mc.Status.Conditions, fleetv1.ReachableCondition)
+	if mc := f.State.ManagementCluster(member.namespace, member.name); mc != nil {
+		c.Reachable, _ = ConditionOf(mc.Status.Conditions, fleetv1.ReachableCondition)
 		if wc != nil && slices.Contains(mc.Status.ForbiddenNamespaces, wc.Spec.Cluster.Namespace) {
 			c.Reachable = string(metav1.ConditionFalse)
 		}
@@ -104,11 +114,11 @@ func (x *index) fromInventory(member key, wc *fleetv1.WorkloadCluster) Cluster {
 		return c
 	}
 	if c.Reachable == string(metav1.ConditionTrue) {
-		c.Healthy, _ = condition(wc.Status.Conditions, fleetv1.HealthyCondition)
+		c.Healthy, _ = ConditionOf(wc.Status.Conditions, fleetv1.HealthyCondition)
 	}
 	c.Paused = meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition)
 	c.ClaimedBy = wc.Status.ClaimedBy
-	own := x.status.Cluster(wc.Namespace, wc.Path())
+	own := f.Cluster(wc.Namespace, wc.Path())
 	c.Health = own.Health
 	if fault := own.Fault; fault != nil {
 		c.Broken = fault.Breaks
@@ -198,69 +208,20 @@ func machineState(m fleetv1.MachineProgress, want string, cu *fleetv1.ClusterUpg
 		return MachineQuarantined
 	case m.EndedAt != nil && want != "":
 		return MachineDone
+	case cu.Status.Phase == fleetv1.UpgradeFailed && cu.Status.CurrentMachine == m.Name && m.StartedAt != nil:
+		return MachineFailed
 	case m.State == "":
 		return MachineUnknown
 	case m.State == string(protocol.Idle) && m.StartedAt == nil:
 		return MachineWaiting
-	case m.State == string(protocol.Idle) && !model.Traits(cu).InstallsSnap:
-		return string(protocol.InProgress) // Cluster API writes no state
+	case m.State == string(protocol.Idle): // Its refresh is not verified yet, or Cluster API replaces it, which writes no state.
+		return string(protocol.InProgress)
 	}
 	return m.State
 }
 
-// Clusters iterates over the clusters of all waves, in plan order.
-func (ro Rollout) Clusters(yield func(*Cluster) bool) {
-	for _, w := range ro.Waves {
-		for i := range w.Clusters {
-			if !yield(&w.Clusters[i]) {
-				return
-			}
-		}
-	}
-}
-
-// whyWithError returns the reason of a cluster, and adds the last error from k8sd if the message lacks it. That error
-// either failed the cluster or belongs to the machine that is being retried.
-func (c Cluster) whyWithError() *Why {
-	if c.Why.own() == nil {
-		return c.Why
-	}
-	why, last := *c.Why, ""
-	if c.Phase == string(fleetv1.UpgradeFailed) {
-		last = term.Line(c.LastError)
-	}
-	for _, m := range c.Machines {
-		if c.running() && m.Name == c.Machine && m.State != MachineDone && m.Attempts > 1 {
-			why.Message = join(why.Message, fmt.Sprintf("attempt %d of %d", m.Attempts, c.MaxAttempts))
-			last = term.Line(m.LastError)
-		}
-	}
-	if text.Unrepeated(term.Line(why.Message), last) != "" {
-		why.Message = strings.TrimPrefix(why.Message+"; last error: "+last, "; ")
-	}
-	return &why
-}
-
-// brief optionally removes the message from a reason, for pages that show the message elsewhere.
-func (w *Why) brief(is bool) *Why {
-	if w == nil || !is {
-		return w
-	}
-	brief := *w
-	brief.Message = ""
-	return &brief
-}
-
-// requiresAction reports whether only a user's action can end the wait.
-func (w *Why) requiresAction() bool { return w != nil && w.Until == fleetv1.UntilAct }
-
-// same reports whether other already conveys this reason.
-func (w *Why) same(other *Why) bool {
-	return w.own() == nil || other != nil && w.Reason == other.Reason
-}
-
 // countMachines adds up the node groups by role. A partial upgrade omits those that it does not change.
-func (c *Cluster) countMachines(partial bool) {
+func (c *RolloutCluster) countMachines(partial bool) {
 	for _, o := range c.Groups {
 		if partial && o.Target == "" {
 			continue
@@ -271,4 +232,16 @@ func (c *Cluster) countMachines(partial bool) {
 		}
 		of.Done, of.Total = of.Done+o.Done, of.Total+o.Total
 	}
+}
+
+// ConditionOf returns the status of a condition and, unless it is True, its reason. A missing condition is Unknown.
+func ConditionOf(list []metav1.Condition, kind string) (string, *advice.Why) {
+	c := meta.FindStatusCondition(list, kind)
+	switch {
+	case c == nil:
+		return string(metav1.ConditionUnknown), nil
+	case c.Status == metav1.ConditionTrue:
+		return string(c.Status), nil
+	}
+	return string(c.Status), &advice.Why{Reason: c.Reason, Message: c.Message, Since: &c.LastTransitionTime}
 }

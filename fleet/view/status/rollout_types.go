@@ -1,14 +1,15 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package show
+package status
 
 import (
+	"fmt"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
-	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 // Rollout is one execution of a policy.
@@ -24,8 +25,7 @@ type Rollout struct {
 	// Target has the format of the upgrade annotation. Version is the version of an upgraded cluster.
 	Target  string `json:"target"`
 	Version string `json:"version,omitempty"`
-	// Image distinguishes the rollouts of one version, and Values lists what the target uses from the release.
-	Image  string                 `json:"image,omitempty"`
+	// Values lists what the target uses from the release.
 	Values []fleetv1.ReleaseValue `json:"values,omitempty"`
 	// RollbackOf is the name of the rollout whose upgrade of one cluster it undoes or corrects. It is empty for other rollouts.
 	RollbackOf string `json:"rollbackOf,omitempty"`
@@ -45,7 +45,7 @@ type Rollout struct {
 	// Plan holds the counts of the plan. It is nil until the plan is committed.
 	Plan *Plan `json:"plan,omitempty"`
 	// Why explains the phase, or why no further upgrade starts.
-	Why *Why `json:"why,omitempty"`
+	Why *advice.Why `json:"why,omitempty"`
 	// Verified lists the kubelet version of each architecture that a canary or a trial verified, or a resume accepted.
 	Verified []VerifiedVersion `json:"proven,omitempty"`
 	// StartedAt and EndedAt are when the rollout started and finished.
@@ -59,6 +59,8 @@ type Rollout struct {
 	Behind []advice.Cause `json:"-"`
 	// Waves lists the waves in order, starting with the canaries.
 	Waves []Wave `json:"waves"`
+	// Object is what the hub stores.
+	Object *fleetv1.Rollout `json:"-"`
 }
 
 // Plan counts the clusters that a committed plan covers.
@@ -97,20 +99,21 @@ type Wave struct {
 	Skipped   int `json:"skipped"`
 	Deferred  int `json:"deferred"`
 	Proposed  int `json:"proposed,omitempty"`
+	Holding   int `json:"holding,omitempty"`
 	// MaxConcurrency and MaxFailures are numbers of clusters.
 	MaxConcurrency int `json:"maxConcurrency"`
 	MaxFailures    int `json:"maxFailures"`
 	// Why explains why the next cluster does not start. It is nil if no cluster is waiting.
-	Why *Why `json:"why,omitempty"`
+	Why *advice.Why `json:"why,omitempty"`
 	// StartedAt and CompletedAt are when the wave started and completed.
 	StartedAt   *metav1.Time `json:"startedAt,omitempty"`
 	CompletedAt *metav1.Time `json:"completedAt,omitempty"`
 	// Clusters is in plan order.
-	Clusters []Cluster `json:"clusters"`
+	Clusters []RolloutCluster `json:"clusters"`
 }
 
-// Cluster is one workload cluster.
-type Cluster struct {
+// RolloutCluster is a workload cluster with its upgrade in one rollout.
+type RolloutCluster struct {
 	// Namespace of its objects on the hub.
 	Namespace string `json:"namespace"`
 	// Name has the form <management cluster>/<namespace>/<name>.
@@ -121,13 +124,17 @@ type Cluster struct {
 	Wave     string `json:"wave,omitempty"`
 	Position int    `json:"position"`
 	Phase    string `json:"phase,omitempty"`
+	// Stage sums up the upgrade. It is empty outside a rollout.
+	Stage Stage `json:"-"`
+	// RequiresAction means that an action of the rollout names the cluster, which has no result yet.
+	RequiresAction bool `json:"-"`
 	// Healthy and Reachable are True, False or Unknown. An unreachable cluster is shown as it was last observed.
 	Healthy   string `json:"healthy"`
 	Reachable string `json:"reachable"`
 	// Broken means that an upgrade has left it with a fault that has not been seen to end. Its machines may be healthy.
 	Broken bool `json:"broken,omitempty"`
 	// Health combines Healthy and Broken: it is Healthy, Unhealthy, Broken or Unknown.
-	Health status.Health `json:"health,omitempty"`
+	Health Health `json:"health,omitempty"`
 	// Suspected means that Report.Suspected has an item for the cluster.
 	Suspected bool `json:"suspected,omitempty"`
 	// RolledBack means that a rollback has undone this upgrade, in all node groups or in some. Corrected means that a correction has
@@ -152,7 +159,7 @@ type Cluster struct {
 	Attempts    int `json:"attempts"`
 	MaxAttempts int `json:"maxAttempts"`
 	// Why explains the phase or the wait.
-	Why *Why `json:"why,omitempty"`
+	Why *advice.Why `json:"why,omitempty"`
 	// Branch holds the cluster's proposal, while that awaits a merge.
 	Branch string `json:"branch,omitempty"`
 	// Machine is the machine that is in progress or has failed. LastError is the last error from k8sd.
@@ -198,7 +205,7 @@ type Machine struct {
 	Name  string `json:"name"`
 	Group string `json:"owner"`
 	Role  string `json:"role,omitempty"`
-	// State is Done, Quarantined, Waiting, Unknown, or a state of the annotation protocol such as InProgress.
+	// State is Done, Quarantined, Failed, Waiting, Unknown, or a state of the annotation protocol such as InProgress.
 	State string `json:"state"`
 	// Release is the release of the last refresh. Kubelet and Architecture are reported by the node.
 	Release      string `json:"release,omitempty"`
@@ -218,16 +225,63 @@ const (
 	MachineDone = "Done"
 	// MachineQuarantined means that all attempts failed.
 	MachineQuarantined = "Quarantined"
+	// MachineFailed means that its upgrade has failed while it waited for this machine, for example to become ready.
+	MachineFailed = "Failed"
 	// MachineWaiting means that no upgrade has been requested yet.
 	MachineWaiting = "Waiting"
 	// MachineUnknown means that the machine's state is not known.
 	MachineUnknown = "Unknown"
 )
 
-// Values of Why.Of.
-const (
-	// OfWave marks a reason that a cluster inherits from its wave.
-	OfWave = "wave"
-	// OfRollout marks a reason that a wave or a cluster inherits from the rollout.
-	OfRollout = "rollout"
-)
+// Upgrades counts the clusters of rollouts.
+type Upgrades struct {
+	// Done counts the clusters that have succeeded.
+	Done  int `json:"done"`
+	Total int `json:"total"`
+	// Active, Failed and Deferred are included in Total.
+	Active   int `json:"active"`
+	Failed   int `json:"failed"`
+	Deferred int `json:"deferred"`
+	// Holding counts those of Active in which no machine changes, because their upgrade has stopped midway.
+	Holding int `json:"holding,omitempty"`
+	// Skipped is included in Total too.
+	Skipped int `json:"skipped"`
+	// Proposed counts the clusters that await a merge. They are included in Total, but not in Active or Deferred.
+	Proposed int `json:"proposed,omitempty"`
+}
+
+// Count is the number of machines with the same release or version.
+type Count struct {
+	// Name is a release or a version, or "unknown" if none is reported.
+	Name string `json:"name"`
+	// Count is the number of machines.
+	Count int `json:"count"`
+}
+
+// Done counts the machines of a cluster that are done.
+func (c RolloutCluster) Done() Ratio {
+	return Ratio{c.ControlPlane.Done + c.Workers.Done, c.ControlPlane.Total + c.Workers.Total}
+}
+
+// String formats the ratio as done/total.
+func (r Ratio) String() string { return fmt.Sprintf("%d/%d", r.Done, r.Total) }
+
+// Upgrades returns the counts of the wave.
+func (w Wave) Upgrades() Upgrades {
+	return Upgrades{Done: w.Succeeded, Total: w.Planned, Active: w.Active, Failed: w.Failed, Deferred: w.Deferred, Proposed: w.Proposed, Holding: w.Holding}
+}
+
+// Add adds the counts of another rollout.
+func (u *Upgrades) Add(more Upgrades) {
+	u.Done += more.Done
+	u.Total += more.Total
+	u.Active += more.Active
+	u.Holding += more.Holding
+	u.Failed += more.Failed
+	u.Deferred += more.Deferred
+	u.Skipped += more.Skipped
+	u.Proposed += more.Proposed
+}
+
+// Running counts the clusters whose machines are being upgraded.
+func (u Upgrades) Running() int { return max(0, u.Active-u.Holding) }
