@@ -13,7 +13,6 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
-	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -102,7 +101,6 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	page.Findings = first(page.findings(known, b.HubFlags), pageSize)
 	page.addHistory(ctx, b.Options, s, runs)
 	page.Page, page.Pager, err = paged(r, sortedMachines(c.Report), 2*pageSize)
-	page.explainIdleMachines()
 	return path, page, err
 }
 
@@ -125,20 +123,6 @@ func (s *hubView) addStatus(page *clusterView) {
 		return page.Problem != nil && item.Kind == "Rollout" && item.Name == page.Rollout.Name
 	}
 	page.Actions = s.requiredActions(first(slices.DeleteFunc(actions, isOfProblem), overviewEntries).List, 2)
-}
-
-// explainIdleMachines replaces the state of a machine whose refresh has ended, and whose node has not been verified.
-func (page *clusterView) explainIdleMachines() {
-	for i := range page.Page {
-		switch m := &page.Page[i]; {
-		case m.State != string(protocol.Idle):
-		case page.Health() == status.Broken && m.Name == page.Report.Machine:
-			m.State = "Failed"
-			m.LastError = cmp.Or(m.LastError, page.Status.Fault.Message)
-		default:
-			m.State = "Unverified"
-		}
-	}
 }
 
 // sortedMachines returns the machines by node group, and then with machine-2 before machine-10.

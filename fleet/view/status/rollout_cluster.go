@@ -38,6 +38,11 @@ func (f *Fleet) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *advice.Why) Roll
 	c.StartedAt, c.EndedAt = s.StartedAt, s.EndedAt
 	c.Groups = nodeGroups(cu, c.Groups)
 	c.Machines = machines(cu, c.Groups)
+	for i, m := range c.Machines {
+		if m.State == MachineFailed && c.Broken { // k8sd reports no error for a node that does not become ready.
+			c.Machines[i].LastError = cmp.Or(m.LastError, f.Cluster(cu.Namespace, c.Name).Fault.Message)
+		}
+	}
 	hasChanged := s.Phase == fleetv1.UpgradeSucceeded && wc != nil && !model.Reached(cu, wc)
 	if hasChanged || c.Repaired != "" {
 		c.Machines = []Machine{} // some machines have been replaced since, so the upgrade's list is stale
