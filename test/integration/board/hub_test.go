@@ -192,7 +192,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 	It("has one time zone on all pages", func() {
 		for _, path := range []string{"/", "/agenda", "/clusters", "/fleet", rolloutPath, clusterPath("canary"), clusterPath("web-2")} {
 			open(path)
-			Expect(text("main")()).To(And(MatchRegexp(`\d E[SD]T`), Not(ContainSubstring("UTC"))), path)
+			Expect(get[string](`document.querySelector('main').innerHTML`)).To(And(MatchRegexp(`\d E[SD]T`), Not(ContainSubstring("UTC"))), path)
 		}
 	})
 
