@@ -106,6 +106,8 @@ func pointer(path string) string {
 	return "/" + strings.NewReplacer(".", "/", "[", "/", "]", "").Replace(path)
 }
 
+func isName(t target) bool { return t.path == namePath || referencePath.MatchString(t.path) }
+
 func renamesSeveral(e effect) bool {
 	return len(slices.DeleteFunc(slices.Clone(e.changes), func(c change) bool { return c.Path != namePath })) > 1
 }
@@ -123,7 +125,7 @@ func (j *job) addPatch(t target, marker func(value string) string) *patch {
 				continue
 			}
 			edits, text := at.add(p, p.text+markerComment(marker(p.text), at.isFlux))
-			if now := j.probe(edits...); now.err != nil || len(now.changes) > 0 {
+			if isName(t) && !j.probe(edits...).isNone() { // An overlay may add its prefix to the value too.
 				continue
 			}
 			j.edits = append(j.edits, edits...)

@@ -115,6 +115,8 @@ func (w *workspace) changedBy(files map[string][]byte) iter.Seq[*scope] {
 
 func (j *job) probe(edits ...edit) effect { return j.effectOf(j.checkout.apply(edits)) }
 
+func (e effect) isNone() bool { return e.err == nil && len(e.changes) == 0 }
+
 func (e effect) has(f field) bool {
 	return slices.ContainsFunc(e.changes, func(c change) bool { return c.field() == f })
 }

@@ -53,8 +53,7 @@ func (s scripts) isShared(d doubt) bool {
 // markOwn skips a command in a block scalar, where a comment would change the script and so replace the machines.
 func (s scripts) markOwn() {
 	for _, d := range s.commands() {
-		commented := s.probe(d.append(" #"))
-		if s.isShared(d) || s.marked[d.line] || commented.err != nil || len(commented.changes) > 0 {
+		if s.isShared(d) || s.marked[d.line] || !s.probe(d.append(" #")).isNone() {
 			continue
 		}
 		// The marker of a command of several words stands for the version in it.
