@@ -19,14 +19,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Labels of Rollouts and ClusterUpgrades.
+// Labels of the objects that the hub creates.
 const (
 	// PolicyLabel names the RolloutPolicy of a Rollout or ClusterUpgrade.
 	PolicyLabel = "fleet.windlass.dev/policy"
 	// RolloutLabel and waveLabel name the Rollout and the wave of a ClusterUpgrade.
 	RolloutLabel = "fleet.windlass.dev/rollout"
 	waveLabel    = "fleet.windlass.dev/wave"
-	// ClusterLabel of a ClusterUpgrade is the name of its Cluster, cut to 63 characters.
+	// ClusterLabel of a ClusterUpgrade or a WorkloadCluster is the name of its Cluster, cut to 63 characters.
 	ClusterLabel = "fleet.windlass.dev/cluster"
 )
 
@@ -98,6 +98,11 @@ func Upgrades(h Hub, p plan.Plan) []*fleetv1.ClusterUpgrade {
 	return list
 }
 
+// LabelValue cuts the name of an object to the length of a label value.
+func LabelValue(name string) string {
+	return strings.TrimRight(text.Truncate(name, validation.LabelValueMaxLength, ""), ".-")
+}
+
 // upgradeOf returns the ClusterUpgrade of a cluster in a wave.
 func upgradeOf(h Hub, repos repositoryIndex, wc *fleetv1.WorkloadCluster, wave string) *fleetv1.ClusterUpgrade {
 	ro, settings, repo := h.Rollout, h.Policy.Spec.Settings(), repos.of(wc)
@@ -106,7 +111,7 @@ func upgradeOf(h Hub, repos repositoryIndex, wc *fleetv1.WorkloadCluster, wave s
 		Namespace: ro.Namespace, Name: ro.Name + "-" + wc.Name[strings.LastIndex(wc.Name, "-")+1:],
 		Labels: map[string]string{
 			RolloutLabel: ro.Name, waveLabel: wave, PolicyLabel: ro.Spec.Policy.Name,
-			ClusterLabel: strings.TrimRight(text.Truncate(wc.Spec.Cluster.Name, validation.LabelValueMaxLength, ""), ".-"),
+			ClusterLabel: LabelValue(wc.Spec.Cluster.Name),
 		},
 		Annotations: fleetv1.NotPruned(),
 		Spec: fleetv1.ClusterUpgradeSpec{

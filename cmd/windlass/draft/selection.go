@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // indent precedes each field of a selector.
@@ -76,7 +77,7 @@ func separate(groups []group) {
 	keys = append(keys, slices.Sorted(maps.Keys(groups[1].clusters[0].Labels))...)
 	for _, key := range keys {
 		values, separates := valuesByGroup(groups, key)
-		if !separates {
+		if !separates || key == model.ClusterLabel { // It would hide the labels of users, which also place future clusters.
 			continue
 		}
 		groups[0].selection = groups[0].selection.with(key, "NotIn", slices.Concat(values[1:]...))

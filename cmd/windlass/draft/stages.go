@@ -83,7 +83,7 @@ func stageLabel(clusters []*fleetv1.WorkloadCluster) (key string, values []strin
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(staging)) {
-		if production[key] && key != capi.ClusterNameLabel {
+		if production[key] && key != capi.ClusterNameLabel && key != model.ClusterLabel {
 			return key, slices.Compact(slices.Sorted(slices.Values(staging[key])))
 		}
 	}

@@ -22,6 +22,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/evidence"
 	"github.com/windlass-dev/windlass/fleet/cluster/workload"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/drive"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -63,12 +64,15 @@ func Labels(managementCluster string, c capi.Cluster) map[string]string {
 	}
 	maps.DeleteFunc(labels, func(key, _ string) bool { return isToolKey(key) })
 	labels[ManagementClusterLabel] = managementCluster
-	class := strings.TrimRight(c.Class[:min(len(c.Class), validation.LabelValueMaxLength)], ".-")
-	if class != "" && len(validation.IsValidLabelValue(class)) == 0 {
-		labels[fleetv1.ClusterClassLabel] = class
+	derived := map[string]string{
+		model.ClusterLabel:        model.LabelValue(c.Name),
+		fleetv1.ClusterClassLabel: model.LabelValue(c.Class),
+		fleetv1.DistributionLabel: strings.ToLower(capi.ProviderOf(c.ControlPlaneRef.Kind).Name),
 	}
-	if name := strings.ToLower(capi.ProviderOf(c.ControlPlaneRef.Kind).Name); name != "" && len(validation.IsValidLabelValue(name)) == 0 {
-		labels[fleetv1.DistributionLabel] = name
+	for key, value := range derived {
+		if value != "" && len(validation.IsValidLabelValue(value)) == 0 {
+			labels[key] = value
+		}
 	}
 	return labels
 }

@@ -84,8 +84,9 @@ func TestLabelsOmitThoseOfDeploymentTools(t *testing.T) {
 	}}
 	want := map[string]string{
 		"tier": "prod", "example.com/site": "a", "app.kubernetes.io/name": "shop",
-		inventory.ManagementClusterLabel: "mgmt-a",
+		inventory.ManagementClusterLabel: "mgmt-a", "fleet.windlass.dev/cluster": strings.Repeat("a", 62),
 	}
+	c.Name = strings.Repeat("a", 62) + "-eu"
 	before := len(c.Labels)
 	if diff := cmp.Diff(want, inventory.Labels("mgmt-a", c)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
