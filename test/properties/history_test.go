@@ -13,6 +13,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/history"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -320,5 +322,33 @@ func TestOneCommandSaysWhenEachClusterGotAFix(t *testing.T) {
 		f.want("report --fix v1.33.x", "must be a full version")
 		f.want("report --fix v1.33.9,v1.33.10", "name only the first release")
 		f.want("report --fix v1.33.9 --since 30d", "covers all rollouts and times")
+	})
+}
+
+func TestAPauseOutlivesItsPolicy(t *testing.T) {
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
+		f.editBoth(atOnce)
+		f.editBoth(needsApproval)
+		f.publish(urgentPatch)
+		f.await(time.Hour, urgentPatch, "s1")
+		for _, paused := range []bool{true, false} {
+			f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Paused = paused })
+			f.Run(10 * time.Minute)
+		}
+		episodes := f.policyNamed("staging").Status.Episodes
+		f.require(len(episodes) == 1 && episodes[0].Until != nil, "the policy has no pause that has ended")
+		f.Delete(f.policyNamed("staging"))
+		f.Run(10 * time.Minute)
+
+		var recorded []fleetv1.Episode
+		for _, part := range virtual.List[*fleetv1.RolloutRecord](f.Env) {
+			recorded = append(recorded, part.Spec.Episodes...)
+		}
+		if diff := cmp.Diff(episodes, recorded); diff != "" {
+			t.Errorf("the episodes of the record (-want +got):\n%s", diff)
+		}
+		f.want("report --cluster s1", "policy is paused")
+		f.want("report --cluster s2", "policy is paused")
+		f.want("report --cluster p1", "!paused")
 	})
 }

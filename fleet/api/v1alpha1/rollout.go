@@ -261,6 +261,11 @@ type RolloutStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	Waits []TimedWait `json:"waits,omitempty"`
+	// episodes is a copy of those of the policy, so that the record has them even if the policy is deleted. It is removed at the end.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=200
+	Episodes []Episode `json:"episodes,omitempty"`
 	// missed is the last maintenance window that passed while clusters were waiting.
 	// +optional
 	Missed *MissedOpening `json:"missed,omitempty"`

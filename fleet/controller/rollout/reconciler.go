@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
@@ -244,10 +245,10 @@ func (r *Reconciler) decide(ctx context.Context, h model.Hub) (reconcile.Result,
 	return reconcile.Result{RequeueAfter: kube.Soonest(kube.ResyncUntil(r.Clock, next, now), predictAfter)}, err
 }
 
-// onlyDetailsChanged reports whether a status may be written later. Edits and failed checks could not be derived again.
+// onlyDetailsChanged reports whether a status may be written later. Edits, failed checks and episodes could not be derived again.
 func onlyDetailsChanged(previous, current *fleetv1.RolloutStatus) bool {
 	return current.Phase == previous.Phase && current.Wave == previous.Wave && current.EndedAt == nil && !recordsEdit(previous, current) &&
-		len(current.CheckHistory.Failures) == len(previous.CheckHistory.Failures)
+		len(current.CheckHistory.Failures) == len(previous.CheckHistory.Failures) && equality.Semantic.DeepEqual(current.Episodes, previous.Episodes)
 }
 
 // precedesStarts reports whether a status has to be stored before the starts that follow from it.
@@ -267,6 +268,15 @@ func evidenceChanged(previous, current *fleetv1.RolloutStatus) bool {
 func (r *Reconciler) status(h model.Hub, f policy.Fleet, d policy.Decision, now time.Time) fleetv1.RolloutStatus {
 	s := outcome.Rollout(h.Rollout, f, d, now)
 	s.CheckHistory.Failures, s.Caveat = checkFailures(h), f.Caveat
+	switch {
+	case s.EndedAt != nil:
+		s.Episodes = nil
+	case h.Policy != nil:
+		s.Episodes = nil
+		for _, e := range h.Policy.Status.Episodes { // The response to the write is decoded into this status, and the policy is cached.
+			s.Episodes = append(s.Episodes, *e.DeepCopy())
+		}
+	}
 	digest, covered := model.ApprovalDigest(h, f)
 	s.Digest, s.Settings = digest, ""
 	if digest == "" {

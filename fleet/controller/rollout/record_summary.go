@@ -40,6 +40,7 @@ func setSummary(r *fleetv1.RolloutRecordSpec, h model.Hub, s fleetv1.RolloutStat
 	if c := meta.FindStatusCondition(s.Conditions, fleetv1.ReadyCondition); c != nil {
 		r.Reason, r.Message = c.Reason, c.Message
 	}
+	r.Episodes = ro.Status.Episodes
 	if h.Policy != nil {
 		r.Episodes = h.Policy.Status.Episodes
 		if text, err := yaml.Marshal(h.Policy.Spec); err == nil {
