@@ -38,6 +38,8 @@ const (
 	exitError = 1
 	// exitFinding means that the command ran, and doctor, a check, --fail-on, --until-done or --must-succeed found a problem.
 	exitFinding = 2
+	// exitExempt means that only exempt clusters lack the release of watch --release.
+	exitExempt = 3
 )
 
 // Run executes one command line and returns the exit code.
@@ -93,6 +95,9 @@ func (w Dependencies) Run(ctx context.Context, args []string, out, errs io.Write
 	}
 	if errors.As(err, new(*findingError)) || errors.As(err, new(*show.EndedError)) || errors.As(err, new(*forecast.UnsuccessfulError)) {
 		code = exitFinding
+	}
+	if errors.As(err, new(*show.ExemptError)) {
+		code = exitExempt
 	}
 	// If the error stream itself is closed, there is nothing left to do.
 	_, _ = io.WriteString(errs, term.Visible(text+flagsNote(executed, code == exitError && !inline, refused)))

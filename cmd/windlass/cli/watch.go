@@ -30,7 +30,8 @@ func watchCommand(o *options) *cobra.Command {
 		Long: "watch shows progress bars on a terminal, and elsewhere a line when a cluster, a wave or a rollout changes its\n" +
 			"state. It ends with Ctrl-C or after --timeout. With --until-done it ends when the rollouts end, prints the\n" +
 			"report, and exits with code 2 if one did not succeed, or with code 1 if it is interrupted or times out.\n" +
-			"A release that waits for minAge or for staging has no rollout yet: name it with --release.",
+			"A release that waits for minAge or for staging has no rollout yet: name it with --release. That waits\n" +
+			"until the clusters run it, and exits with code 3 if only exempt ones remain.",
 		Example: "  windlass watch production\n  windlass watch production --until-done | tee rollout.log",
 		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -63,7 +64,7 @@ func watchCommand(o *options) *cobra.Command {
 	}
 	command.Flags().BoolVar(&untilDone, "until-done", false, "Exit when every watched rollout has ended or is Halted")
 	command.Flags().BoolVar(&plain, "plain", false, "Print only the changes, even on a terminal")
-	command.Flags().StringVar(&release, "release", "", "Like --until-done, for this version with its current node images, or a later patch")
+	command.Flags().StringVar(&release, "release", "", "Exit when the clusters run this version with its current node images, or a later patch")
 	command.Flags().Var(program.NewDurationFlag(&timeout, 0), "timeout", "End after this time, for example 4h. Default: never")
 	hubNamespaceFlag(command.Flags(), &hubNamespace)
 	return command

@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/next"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -48,11 +49,7 @@ func policiesFor(s *hubstate.State, o WatchOptions) []*fleetv1.RolloutPolicy {
 			return true
 		}
 		mayList := c.Spec.Source != "" || slices.ContainsFunc(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return reaches(v.Version, o.Release) })
-		climbs := t.MinorUpgrade == fleetv1.MinorUpgradeAllow && !version.LaterMinor(o.Release, cmp.Or(t.Follow.UpTo, o.Release))
-		hasMinor := slices.ContainsFunc(s.Series(p).Selected(), func(wc *fleetv1.WorkloadCluster) bool {
-			return climbs || release.SameMinor(model.OldestKubelet(wc), o.Release)
-		})
-		return !mayList || !hasMinor
+		return !mayList || len(clustersFor(s, p, o.Release)) == 0 && !raisesTo(p, o.Release)
 	})
 }
 
@@ -77,25 +74,35 @@ func releaseResult(s *hubstate.State, r Report, o WatchOptions) (over bool, err 
 		return true, err
 	}
 	over = true
+	var exempt []string
+	fleet := status.Of(s, r.Time.Time)
 	for _, p := range policiesFor(s, o) {
 		awaitsCatalog := p.Spec.Target.Catalog() != "" && s.Lacks(model.KindCatalog)
 		if p.Status.ObservedGeneration < p.Generation || awaitsCatalog {
 			return false, nil
 		}
-		finished, err := resultIn(s, r, p, o.Release)
-		if err != nil { // The policies that follow it would wait for ever.
+		rest := remainingIn(fleet, p, o.Release)
+		finished, err := resultIn(s, r, p, o.Release, len(rest.clusters) > 0)
+		if err = cmp.Or(err, notInstalled(r, p, o.Release, rest.whyNotComing(finished))); err != nil { // The policies that follow it would wait for ever.
 			return true, err
+		}
+		if onlyExempt := rest.onlyExempt(); onlyExempt != nil {
+			exempt = append(exempt, onlyExempt...)
+			continue
 		}
 		continues := slices.ContainsFunc(r.Policies, func(entry Policy) bool {
 			return entry.Namespace == p.Namespace && entry.Name == p.Name && awaitsRollout(r, entry)
 		})
-		over = over && finished && !continues
+		over = over && finished && len(rest.clusters) == 0 && !continues
+	}
+	if over && exempt != nil {
+		return true, &ExemptError{Release: o.Release, Clusters: slices.Compact(slices.Sorted(slices.Values(exempt)))}
 	}
 	return over, nil
 }
 
-// resultIn is releaseResult for one policy. It reads the catalog itself, since the status lags behind windlass catalog add.
-func resultIn(s *hubstate.State, r Report, p *fleetv1.RolloutPolicy, wanted string) (over bool, err error) {
+// resultIn reports whether the rollouts of one policy are over. It reads the catalog itself, since the status lags behind windlass catalog add.
+func resultIn(s *hubstate.State, r Report, p *fleetv1.RolloutPolicy, wanted string, isLacked bool) (over bool, err error) {
 	series := s.Series(p)
 	ro, exists := awaitedRollout(s, r, series, wanted)
 	switch only := (Report{Time: r.Time, Rollouts: []Rollout{ro}}); {
@@ -109,7 +116,7 @@ func resultIn(s *hubstate.State, r Report, p *fleetv1.RolloutPolicy, wanted stri
 	if why := whyNeverStarted(s, series, wanted); why != "" {
 		return true, notInstalled(r, p, wanted, why)
 	}
-	if !exists && hasRelease(s, series, wanted) {
+	if !exists && !isLacked && needsNoRollout(s, series, wanted) {
 		return true, nil
 	}
 	if p.Spec.Target.Follow == nil || isBeingRead(series.Catalog) {
@@ -168,18 +175,11 @@ func whyNeverStarted(s *hubstate.State, series model.Series, wanted string) stri
 	return series.Outlook().WhyAbandoned(wanted)
 }
 
-// hasRelease reports whether the clusters of a policy need no rollout for a version.
-func hasRelease(s *hubstate.State, series model.Series, wanted string) bool {
+// needsNoRollout reports whether the clusters of a policy have a version with its current values, or are not eligible for it.
+func needsNoRollout(s *hubstate.State, series model.Series, wanted string) bool {
 	ro := next.Unstored(series.Policy, fleetv1.RolloutSpec{Target: series.Target(wanted), Step: true})
 	in, err := s.Hub(ro).PlanInput()
-	if err != nil || in.HasWork() {
-		return false
-	}
-	return !slices.ContainsFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool {
-		has := model.OldestKubelet(wc)
-		concerns := release.SameMinor(has, wanted) || series.Policy.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow
-		return concerns && version.Newer(wanted, has)
-	})
+	return err == nil && !in.HasWork()
 }
 
 // pendingReleases warns of the releases for which a watch without WatchOptions.Release has not waited.

@@ -60,3 +60,75 @@ func TestAWatchWaitsForTheNamedRelease(t *testing.T) {
 	e.Run(3 * time.Hour)
 	want("v1.33.7", "^true did not succeed")
 }
+
+func TestAWatchJudgesByTheClusters(t *testing.T) {
+	hold := func(clusters ...string) func(*virtual.Env) {
+		return func(e *virtual.Env) {
+			for _, name := range clusters {
+				e.Annotate("mgmt", "Cluster", name, map[string]string{fleetv1.HoldAnnotation: "sale"})
+			}
+		}
+	}
+	const needsApproval = ", approval: {count: 1}"
+	for name, tc := range map[string]struct {
+		before, after func(*virtual.Env)
+		// gate and follow are further fields of the last wave and the target of the minor upgrade, which does not exist for a patch.
+		release, gate, follow string
+		want                  string
+	}{
+		"all have the patch":           {release: "v1.33.5", want: "true <nil>"},
+		"one is exempt from the patch": {release: "v1.33.5", before: hold("us"), want: "true only exempt clusters lack v1.33.5: mgmt/shop/us is .*sale"},
+		"the minor upgrade is over":    {release: "v1.34.2", want: "true <nil>"},
+		"it has only its canary":       {release: "v1.34.2", gate: needsApproval, want: "false <nil>"},
+		"it has reached no cluster":    {release: "v1.34.2", follow: ", minAge: 72h", want: "false <nil>"},
+		"one is exempt from it":        {release: "v1.34.2", before: hold("us"), want: "true only exempt clusters lack v1.34.2: mgmt/shop/us is .*sale"},
+		"it is cancelled": {
+			release: "v1.34.2", gate: needsApproval,
+			after: func(e *virtual.Env) { imageFleet{e, t}.request("minor", "verb: Cancel") },
+			want:  "true did not succeed: policy prod does not install v1.34.2: mgmt/shop/us runs v1.33.4, and its minor upgrade has stopped: .*",
+		},
+		"a user has skipped one": {
+			release: "v1.33.5", before: hold("us"),
+			after: func(e *virtual.Env) {
+				imageFleet{e, t}.request("prod", "verb: Skip, clusters: [mgmt/shop/us]")
+				e.Annotate("mgmt", "Cluster", "us", nil, fleetv1.HoldAnnotation)
+				e.Run(time.Minute)
+			},
+			want: "true did not succeed: .* mgmt/shop/us runs v1.33.4, and no rollout is going to upgrade it",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			e := virtual.New(t, fakeapi.Start)
+			e.SkipIdlePolls = true
+			e.AddManagementCluster("mgmt", virtual.ManagementCluster{})
+			for _, cluster := range []string{"eu", "us"} {
+				e.AddCluster("mgmt", virtual.Cluster{Name: cluster, Kind: virtual.Kubeadm, ControlPlane: 1})
+			}
+			e.StartHub()
+			if tc.before != nil {
+				tc.before(e)
+			}
+			const common = `clusters: {all: true}, canaries: {names: [mgmt/shop/eu], soakDuration: 10m}, change: {requestedBy: kim}`
+			e.CreateFromYAML(&fleetv1.VersionCatalog{}, `{metadata: {name: k8s}, spec: {versions: [{version: v1.33.4}, {version: `+tc.release+`}]}}`)
+			e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {`+common+`, anyTime: true, catchUp: {behind: Report},
+				target: {follow: {catalog: k8s}, clusterAPI: {}}}}`)
+			if tc.release == "v1.34.2" {
+				e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: minor}, spec: {`+common+`, patchedBy: [prod], waves: [{name: rest, rest: true`+tc.gate+`}],
+					target: {follow: {catalog: k8s, upTo: v1.34`+tc.follow+`}, minorUpgrade: Allow, clusterAPI: {}}}}`)
+			}
+			e.Run(3 * time.Hour)
+			if tc.after != nil {
+				tc.after(e)
+			}
+			s, err := hubstate.Read(t.Context(), e.Operator(), hubstate.Scope{With: hubstate.Rollouts})
+			if err != nil {
+				t.Fatal(err)
+			}
+			r, _ := ReportOf(s, "prod", e.Clock.Now())
+			got := fmt.Sprintln(releaseResult(s, r, WatchOptions{Policy: "prod", Release: tc.release}))
+			if !regexp.MustCompile("^" + tc.want + "\n$").MatchString(got) {
+				t.Errorf("got %q, want %q", got, tc.want)
+			}
+		})
+	}
+}

@@ -40,7 +40,7 @@ type WatchOptions struct {
 	Terminal bool
 	// UntilDone ends the watch when every rollout that is watched has ended, and prints the report then.
 	UntilDone bool
-	// Release lets UntilDone wait for the rollouts of that version with its current values, or of a later patch. It may be empty.
+	// Release lets UntilDone wait until the clusters run that version with its current values, or a later patch. It may be empty.
 	Release string
 	// Now returns the current time. It defaults to time.Now.
 	Now func() time.Time
@@ -67,7 +67,8 @@ type screen interface {
 
 // Watch shows the hub's progress until the context is canceled or, with UntilDone, the rollouts finish. It fails
 // immediately if the hub cannot be read or the policy does not exist (*UnknownPolicyError). With UntilDone it
-// returns an *EndedError if a rollout did not succeed. It reports a lost connection and reconnects.
+// returns an *EndedError if a rollout did not succeed, and an *ExemptError if only exempt clusters lack Release. It
+// reports a lost connection and reconnects.
 func Watch(ctx context.Context, hub client.WithWatch, o WatchOptions) error {
 	if o.Now == nil {
 		o.Now = time.Now
@@ -82,7 +83,8 @@ func Watch(ctx context.Context, hub client.WithWatch, o WatchOptions) error {
 	defer s.Wait()
 	defer cancel()
 	last, err := follow(ctx, s, o)
-	if _, ended := errors.AsType[*EndedError](err); !ended && cmp.Or(err, ctx.Err()) != nil {
+	ended := errors.As(err, new(*EndedError)) || errors.As(err, new(*ExemptError))
+	if !ended && cmp.Or(err, ctx.Err()) != nil {
 		return err
 	}
 	last.HubFlags = o.HubFlags
