@@ -8,6 +8,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
@@ -59,4 +60,24 @@ func (s Snapshot) Recalls(v string, values []fleetv1.ReleaseValue) bool {
 	return slices.ContainsFunc(s.Catalogs, func(c *fleetv1.VersionCatalog) bool {
 		return new(policyCatalog(follower(c), c)).Excludes(v, pairs(values)...)
 	})
+}
+
+// FirstRecalled returns the first of some clusters of a policy whose version or verified artifact its catalog has blocked or withdrawn.
+// The catalog and the result may be nil.
+func FirstRecalled(clusters []*fleetv1.WorkloadCluster, p *fleetv1.RolloutPolicy, c *fleetv1.VersionCatalog) *fleetv1.WorkloadCluster {
+	if c == nil {
+		return nil
+	}
+	catalog := policyCatalog(p, c)
+	for _, wc := range clusters {
+		runs := OldestKubelet(wc)
+		var values []string
+		if v := wc.Status.Verified; v != nil && !v.WentBack() && policy.ParseArtifact(v.Artifact).Version == runs {
+			values = policy.ParseArtifact(v.Artifact).Pairs()
+		}
+		if catalog.Excludes(runs, values...) {
+			return wc
+		}
+	}
+	return nil
 }

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -161,4 +163,10 @@ func compareVersion(running string, wc *fleetv1.WorkloadCluster, catalogs []*fle
 		v.revisions = currency.Catalog.NewestRevisions(running)
 	}
 	return v
+}
+
+// IsReachable reports whether the hub can read a cluster, so that its versions are current. Its management cluster may be nil.
+func IsReachable(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster) bool {
+	return mc != nil && meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReachableCondition) &&
+		!slices.Contains(mc.Status.ForbiddenNamespaces, wc.Spec.Cluster.Namespace)
 }

@@ -37,6 +37,8 @@ type viewJudge struct {
 	seenNew int
 	// seenFailedRollouts counts the ended rollouts with a failure whose pages were compared.
 	seenFailedRollouts int
+	// seenConditions counts the samples of policies with each condition.
+	seenConditions map[string]int
 }
 
 type clusterRow struct {
@@ -45,7 +47,7 @@ type clusterRow struct {
 }
 
 func newViewJudge(f *fleet) *viewJudge {
-	return &viewJudge{fleet: f, dashboard: clitest.NewDashboard(f.Env), seen: map[status.Figure]int{}}
+	return &viewJudge{fleet: f, dashboard: clitest.NewDashboard(f.Env), seen: map[status.Figure]int{}, seenConditions: map[string]int{}}
 }
 
 // visit takes a sample if one is due and the hub has settled. A broken cluster gets one each day.
@@ -80,6 +82,7 @@ func (j *viewJudge) visit() {
 	j.judgeTotals(list.Totals)
 	j.judgeRollouts()
 	j.judgeStates(list.Clusters)
+	j.judgeConditions(list.Clusters)
 	j.judgeNextUpgrades(list.Clusters)
 }
 

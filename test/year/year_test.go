@@ -138,6 +138,7 @@ func live(t *testing.T, s spec) *year {
 		t.Error("no sample of the views has had a cluster that was created during the minor upgrade")
 	}
 	t.Logf("samples of the views by the figures that they had: %v; pages of ended rollouts with a failure: %d", y.views.seen, y.views.seenFailedRollouts)
+	t.Logf("samples of policies by their conditions: %v", y.views.seenConditions)
 	t.Logf("%d upgrades, %d commands %v, %d calls %v", f.upgrades, total(y.user.commands), y.user.commands, total(y.calls.byReason), y.calls.byReason)
 	return y
 }

@@ -187,22 +187,23 @@ func TestTheKubectlCommandOfTheManualWaitsForARelease(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	condition := regexp.MustCompile(`--for=jsonpath='(.*)'=(\w+)`).FindStringSubmatch(string(page))
+	condition := regexp.MustCompile(`--for=jsonpath='(.*)'=v1.35.6`).FindStringSubmatch(string(page))
 	path := jsonpath.New("wait").AllowMissingKeys(true)
-	if err := path.Parse(strings.ReplaceAll(condition[1], "v1.35.6", "v1.33.4")); err != nil {
+	if err := path.Parse(condition[1]); err != nil {
 		t.Fatal(err)
 	}
 	f := newImageFleet(t, virtual.Image{}, "eu")
+	virtual.Edit(f.Env, "k8s", func(c *fleetv1.VersionCatalog) { c.Spec.Versions[0].Version = "v1.33.5" })
 	f.addPolicy("prod", "minAge: 1h", "Manual", "eu")
 	var got []bool
-	for _, d := range []time.Duration{time.Minute, 90 * time.Minute, 2 * time.Hour} { // before, during and after the rollout
+	for _, d := range []time.Duration{time.Minute, 61 * time.Minute, 2 * time.Hour} { // before, during and after the rollout
 		f.Run(d)
 		var printed strings.Builder
 		object, err := runtime.DefaultUnstructuredConverter.ToUnstructured(virtual.List[*fleetv1.RolloutPolicy](f.Env)[0])
 		if err = errors.Join(err, path.Execute(&printed, object)); err != nil {
 			t.Fatal(err)
 		}
-		got = append(got, printed.String() == condition[2])
+		got = append(got, printed.String() == "v1.33.5")
 	}
 	if diff := cmp.Diff([]bool{false, false, true}, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

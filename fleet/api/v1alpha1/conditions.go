@@ -11,8 +11,12 @@ const (
 	ReadyCondition = "Ready"
 	// ReconcilingCondition is True while a Rollout or ClusterUpgrade progresses.
 	ReconcilingCondition = "Reconciling"
-	// StalledCondition is True if a Rollout or ClusterUpgrade requires action.
+	// StalledCondition is True if a Rollout or ClusterUpgrade requires action. A RolloutPolicy has it only while a halt or a broken
+	// cluster requires action, and not in the first minute after an edit, so that a GitOps tool can apply the correction.
 	StalledCondition = "Stalled"
+	// UpToDateCondition reports whether every cluster of a RolloutPolicy runs its usable release. kstatus ignores it. A policy is never
+	// Reconciling, since a GitOps tool would wait for days.
+	UpToDateCondition = "UpToDate"
 
 	// ReachableCondition reports whether a management cluster is reachable.
 	ReachableCondition = "Reachable"
@@ -169,6 +173,12 @@ const (
 const (
 	// PlannedReason means that the policy is valid and has a plan.
 	PlannedReason = "Planned"
+	// UpToDateReason means that every cluster runs the usable release.
+	UpToDateReason = "UpToDate"
+	// ClustersBehindReason means that clusters lack a release, even if that still waits for minAge or staging, or has failed.
+	ClustersBehindReason = "ClustersBehind"
+	// UpgradeUnfinishedReason means that the clusters run the release, but an upgrade has yet to succeed.
+	UpgradeUnfinishedReason = "UpgradeUnfinished"
 	// InvalidReason means that the object is invalid. The message names the field, the value and an accepted form.
 	InvalidReason = "Invalid"
 )

@@ -10,7 +10,8 @@ import (
 
 // RolloutPolicyStatus is the observed state of a policy.
 type RolloutPolicyStatus struct {
-	// conditions contains Ready, which is True if the policy is valid, its references resolve, and it is planned.
+	// conditions contains Ready, which is True if the policy is valid, its references resolve, and it is planned, and UpToDate, which
+	// is True if every selected cluster runs the usable release. Stalled exists only while a halt or a broken cluster requires action.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -49,6 +50,10 @@ type RolloutPolicyStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Outdated *int32 `json:"outdated,omitempty"`
+	// oldestVersion is the oldest kubelet version among the selected clusters. At most a minute old.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	OldestVersion string `json:"oldestVersion,omitempty"`
 	// waves are the effective values of each wave, in order.
 	// +optional
 	// +listType=map
@@ -88,8 +93,8 @@ type RolloutPolicyStatus struct {
 	// +optional
 	ObservedSince *metav1.Time `json:"observedSince,omitempty"`
 
-	// actionRequired is the first action that windlass status lists for the policy, once that has lasted one to two minutes. Health
-	// checks of GitOps tools can read it.
+	// actionRequired is the first action that windlass status lists for the policy, once that has lasted one to two minutes. The cause of
+	// the condition Stalled takes precedence.
 	// +optional
 	ActionRequired *RequiredAction `json:"actionRequired,omitempty"`
 
@@ -231,8 +236,31 @@ type RequiredAction struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message"`
+	// since is when the problem started, if that is known.
+	// +optional
+	Since *metav1.Time `json:"since,omitempty"`
+	// steps are the commands that windlass status prints for it.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	Steps []RequiredStep `json:"steps,omitempty"`
 	// observedGeneration is the generation of the policy for which it was found.
 	// +required
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration"`
+}
+
+// MaxRequiredSteps bounds the steps of a RequiredAction.
+const MaxRequiredSteps = 10
+
+// RequiredStep is a command that helps to resolve a RequiredAction.
+type RequiredStep struct {
+	// advice says when the command applies, and what it does.
+	// +required
+	// +kubebuilder:validation:MaxLength=1024
+	Advice string `json:"advice"`
+	// command is for a shell. It is absent if it is too long; windlass status prints it.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Command string `json:"command,omitempty"`
 }

@@ -179,9 +179,10 @@ func (r *PolicyReconciler) reportProblem(ctx context.Context, p *fleetv1.Rollout
 	return client.IgnoreNotFound(r.writeStatus(ctx, p, nil, outcome.NotReady(model.NewSnapshot(p.Namespace, r.HubNamespace).Series(p), why, r.Clock.Now())))
 }
 
+// writeStatus uses a lock, because a patch replaces all conditions, and notify.RequiredActions writes Stalled.
 func (r *PolicyReconciler) writeStatus(ctx context.Context, p *fleetv1.RolloutPolicy, current *fleetv1.Rollout, s fleetv1.RolloutPolicyStatus) error {
 	before := readyCondition(p.Status.Conditions)
-	wrote, err := kube.WriteStatus(ctx, r.Hub, p, &p.Status, s)
+	wrote, err := kube.WriteStatus(ctx, r.Hub, p, &p.Status, s, client.MergeFromWithOptimisticLock{})
 	if wrote {
 		logPolicyWait(ctx, before, p, current)
 	}

@@ -6,6 +6,7 @@ package outcome
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -22,44 +23,56 @@ import (
 
 // Policy returns the status of a policy after a decision that leaves no Rollout to create. Progress is reported on the Rollouts.
 func Policy(series model.Series, d model.Decision, now time.Time) fleetv1.RolloutPolicyStatus {
+	var s fleetv1.RolloutPolicyStatus
 	if series.Policy.Spec.Target.HasSteps() {
-		s := steps(series, d.Next, now)
-		series.RecordLags(&s, now)
-		s.Deferrals = series.Deferrals(now)
-		s.Expedited = series.Policy.Status.Expedited
-		s.Yielding = d.Yielding
-		return s
+		s = steps(series, d.Next, now)
+	} else {
+		s = oneVersion(series, d, now)
 	}
-	p, ro := series.Policy, d.Current
-	why := cmp.Or(d.Next.Problem, d.Withheld, whyNotPlanned(p, ro))
+	if series.Policy.Spec.Target.HasSteps() || d.Current != nil {
+		s.Yielding = d.Yielding
+		s.Verified = series.VerifiedForFollowers(now)
+		s.Unverified = series.Unverified()
+		s.Artifacts = series.Artifacts()
+		s.Deferrals = series.Deferrals(now)
+		series.RecordLags(&s, now)
+	}
+	setUpToDate(&s, series, now)
+	return s
+}
+
+// oneVersion returns the status of a policy whose target has one version.
+func oneVersion(series model.Series, d model.Decision, now time.Time) fleetv1.RolloutPolicyStatus {
+	ro := d.Current
+	why := cmp.Or(d.Next.Problem, d.Withheld, whyNotPlanned(series.Policy, ro))
 	if ro == nil {
-		return NotReady(series, why, now)
+		return withReady(series, notReady(why), now)
 	}
 	ready := notReady(why)
 	if why.Reason == "" {
-		ready = metav1.Condition{Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason, Message: planSummary(ro)}
+		ready = planned(planSummary(ro))
 	}
 	s := withReady(series, ready, now)
 	setEffectiveValues(&s, ro)
 	s.Behind = d.Behind
-	s.Yielding = d.Yielding
-	s.Verified = series.VerifiedForFollowers(now)
-	s.Unverified = series.Unverified()
-	s.Artifacts = series.Artifacts()
 	s.Steps = nil
 	s.Ineligible = nil
-	series.RecordLags(&s, now)
-	s.Deferrals = series.Deferrals(now)
 	return s
 }
 
 // NotReady returns the status of a policy that cannot continue. It keeps what the policy has recorded about its Rollouts.
 func NotReady(series model.Series, why policy.Waiting, now time.Time) fleetv1.RolloutPolicyStatus {
-	return withReady(series, notReady(why), now)
+	s := withReady(series, notReady(why), now)
+	setCondition(&s, fleetv1.UpToDateCondition, unknown(why.Reason, why.Message), now)
+	return s
+}
+
+func planned(message string) metav1.Condition {
+	return metav1.Condition{Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason, Message: message}
 }
 
 func notReady(why policy.Waiting) metav1.Condition {
-	return metav1.Condition{Status: metav1.ConditionFalse, Reason: why.Reason, Message: fleetv1.Bound(why.Message)}
+	return metav1.Condition{Status: metav1.ConditionFalse, Reason: why.Reason, Message: why.Message}
 }
 
 func withReady(series model.Series, ready metav1.Condition, now time.Time) fleetv1.RolloutPolicyStatus {
@@ -68,14 +81,23 @@ func withReady(series model.Series, ready metav1.Condition, now time.Time) fleet
 	s.ObservedGeneration = p.Generation
 	s.Excluded = series.Excluded()
 	s.ClusterNames = RecordClusterNames(series)
-	ready.Type = fleetv1.ReadyCondition
-	ready.ObservedGeneration = p.Generation
-	ready.LastTransitionTime = metav1.NewTime(now)
 	if notes := p.Spec.Deprecations(); len(notes) > 0 {
-		ready.Message = fleetv1.Bound(strings.TrimPrefix(ready.Message+"; "+strings.Join(notes, "; "), "; "))
+		ready.Message = strings.TrimPrefix(ready.Message+"; "+strings.Join(notes, "; "), "; ")
 	}
-	meta.SetStatusCondition(&s.Conditions, ready)
+	setCondition(&s, fleetv1.ReadyCondition, ready, now)
+	// An edit may be the correction, and a GitOps tool must be able to finish its sync. notify.RequiredActions sets Stalled again.
+	s.Conditions = slices.DeleteFunc(s.Conditions, func(c metav1.Condition) bool {
+		return c.Type == fleetv1.StalledCondition && c.ObservedGeneration != p.Generation
+	})
 	return s
+}
+
+func setCondition(s *fleetv1.RolloutPolicyStatus, kind string, c metav1.Condition, now time.Time) {
+	c.Type = kind
+	c.Message = fleetv1.Bound(c.Message)
+	c.ObservedGeneration = s.ObservedGeneration
+	c.LastTransitionTime = metav1.NewTime(now)
+	meta.SetStatusCondition(&s.Conditions, c)
 }
 
 // whyNotPlanned has no reason if the Rollout of a policy with one version has a plan, and was neither cancelled nor deleted.

@@ -25,21 +25,19 @@ const catalogGrace = 24 * time.Hour
 // steps returns the status of a policy with several versions.
 func steps(series model.Series, d model.Steps, now time.Time) fleetv1.RolloutPolicyStatus {
 	p := series.Policy
-	s := fleetv1.RolloutPolicyStatus{
-		Conditions: slices.Clone(p.Status.Conditions), ObservedGeneration: p.Generation, Target: "versions=" + strings.Join(p.Spec.Target.Versions, ","),
-		Number: series.NextNumber() - 1, Selected: int32(d.Selected), Canaries: int32(d.Canaries), Steps: d.Steps,
-		Verified:       series.VerifiedForFollowers(now),
-		Unverified:     series.Unverified(),
-		Artifacts:      series.Artifacts(),
-		Fixes:          p.Status.Fixes,
-		Suspensions:    p.Status.Suspensions,
-		Episodes:       p.Status.Episodes,
-		Incidents:      p.Status.Incidents,
-		ObservedSince:  p.Status.ObservedSince,
-		ActionRequired: p.Status.ActionRequired,
-		ClusterNames:   RecordClusterNames(series),
-		Behind:         &fleetv1.ClustersBehind{}, Excluded: series.Excluded(),
+	ready := planned(fmt.Sprintf("%s in %s", text.Count(d.Selected, "cluster"), text.Count(len(d.Steps), "step")))
+	if why := cmp.Or(d.Problem, stalled(series, d, now)); why.Reason != "" {
+		ready = notReady(why)
 	}
+	s := withReady(series, ready, now)
+	s.Number = series.NextNumber() - 1
+	s.Selected = int32(d.Selected)
+	s.Canaries = int32(d.Canaries)
+	s.Steps = d.Steps
+	s.Waves = nil
+	s.Rollout = ""
+	s.Behind = &fleetv1.ClustersBehind{}
+	s.Target = "versions=" + strings.Join(p.Spec.Target.Versions, ",")
 	if f := p.Spec.Target.Follow; f != nil {
 		s.Target = "follow=" + f.Catalog
 	}
@@ -58,21 +56,15 @@ func steps(series model.Series, d model.Steps, now time.Time) fleetv1.RolloutPol
 		}
 	}
 	if minorUpgradeRunning(series) { // The next step cannot evaluate clusters that are between two minor versions.
-		s.Ineligible, d.Ineligible = p.Status.Ineligible, nil
-	} else if len(d.Ineligible) > 0 {
+		return s
+	}
+	s.Ineligible = nil
+	if len(d.Ineligible) > 0 {
 		s.Ineligible = &fleetv1.IneligibleClusters{Count: int32(len(d.Ineligible))}
 		for _, message := range d.Ineligible[:min(len(d.Ineligible), 10)] {
 			s.Ineligible.Messages = append(s.Ineligible.Messages, fleetv1.Bound(message))
 		}
 	}
-	ready := metav1.Condition{
-		Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason, ObservedGeneration: p.Generation,
-		LastTransitionTime: metav1.NewTime(now), Message: fmt.Sprintf("%s in %s", text.Count(d.Selected, "cluster"), text.Count(len(d.Steps), "step")),
-	}
-	if why := cmp.Or(d.Problem, stalled(series, d, now)); why.Reason != "" {
-		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, why.Reason, fleetv1.Bound(why.Message)
-	}
-	meta.SetStatusCondition(&s.Conditions, ready)
 	return s
 }
 
@@ -94,7 +86,7 @@ func stalled(s model.Series, d model.Steps, now time.Time) policy.Waiting {
 			return policy.Waiting{Reason: policy.ReasonPlanning, Message: fmt.Sprintf("VersionCatalog %s has not been read yet", s.Catalog.Name)}
 		}
 	}
-	if d.Selected > 0 && len(d.Ineligible) == d.Selected && !awaitsNextImage(s, d) {
+	if d.Selected > 0 && len(d.Ineligible) == d.Selected && !minorUpgradeRunning(s) && !awaitsNextImage(s, d) {
 		return policy.Waiting{Reason: policy.ReasonNoClusters, Message: "no version can be applied to any selected cluster: " + d.Ineligible[0]}
 	}
 	for _, step := range d.Steps {

@@ -70,7 +70,5 @@ func Kubelets(wc *fleetv1.WorkloadCluster, order policy.Order) (all []string) {
 
 // IsReachable reports whether the hub can read a cluster.
 func (s *State) IsReachable(wc *fleetv1.WorkloadCluster) bool {
-	mc := s.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster)
-	return mc != nil && meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReachableCondition) &&
-		!slices.Contains(mc.Status.ForbiddenNamespaces, wc.Spec.Cluster.Namespace)
+	return model.IsReachable(wc, s.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster))
 }

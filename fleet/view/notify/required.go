@@ -38,14 +38,14 @@ type RequiredActions struct {
 	Hub    client.Reader
 	Events events.EventRecorder
 	Clock  clock.Clock
-	// Writer stores status.actionRequired of the policies. It may be nil.
+	// Writer stores status.actionRequired and the condition Stalled of the policies. It may be nil.
 	Writer client.Client
 
 	// previous has the causes of the last poll.
 	previous map[cause]bool
 	reported reportedCauses
-	// pending has the generation of each policy that required action in the last poll.
-	pending map[types.UID]int64
+	// pending has each policy that required action in the last poll.
+	pending map[types.UID]pendingAction
 }
 
 // Start polls until ctx ends.
@@ -94,7 +94,7 @@ func (r *RequiredActions) Poll(ctx context.Context) error {
 	}
 	r.previous = listed
 	r.reported.forget(now)
-	return r.storeInPolicies(ctx, s.Policies, items)
+	return r.storeInPolicies(ctx, s, items, now)
 }
 
 // report records one event for the new causes of an item.

@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strings"
 
 	"github.com/google/cel-go/cel"
 	. "github.com/onsi/ginkgo/v2"
@@ -18,12 +19,17 @@ import (
 	"github.com/windlass-dev/windlass/test/argocd"
 )
 
-var _ = DescribeTable("The documented health checks of a policy", func(ctx SpecContext, foundFor int, want string) {
+var _ = DescribeTable("The documented health checks of a policy", func(ctx SpecContext, foundFor int, stalled bool, want string) {
 	page, err := os.ReadFile("../../../docs/operations/keep-windlass-in-git.md")
 	Expect(err).NotTo(HaveOccurred())
 	status := "{}"
 	if foundFor > 0 {
-		status = fmt.Sprintf(`{"actionRequired": {"reason": "CanaryFailed", "message": "halted", "observedGeneration": %d}}`, foundFor)
+		kind := "UpToDate"
+		if stalled {
+			kind = "Stalled"
+		}
+		status = fmt.Sprintf(`{"actionRequired": {"reason": "CanaryFailed", "message": "halted", "observedGeneration": %d},
+			"conditions": [{"type": %q, "status": "True", "message": "see this", "observedGeneration": %[1]d}]}`, foundFor, kind)
 	}
 	manifest := []byte(`{"apiVersion": "fleet.windlass.dev/v1alpha1", "kind": "RolloutPolicy", "metadata": {"name": "p", "generation": 2}, "status": ` + status + `}`)
 
@@ -36,6 +42,7 @@ var _ = DescribeTable("The documented health checks of a policy", func(ctx SpecC
 	Expect(os.WriteFile(filepath.Join(command.Dir, "cm.yaml"), regexp.MustCompile("apiVersion: v1\nkind: ConfigMap[^`]+").Find(page), 0o600)).To(Succeed())
 	out, err := command.CombinedOutput()
 	Expect(string(out)).To(ContainSubstring("STATUS: "+want), "error: %v", err)
+	Expect(strings.Contains(string(out), "MESSAGE: see this")).To(Equal(foundFor == 2))
 
 	By("evaluating the expression for Flux")
 	object := &unstructured.Unstructured{}
@@ -48,9 +55,10 @@ var _ = DescribeTable("The documented health checks of a policy", func(ctx SpecC
 	Expect(err).NotTo(HaveOccurred())
 	failed, _, err := program.Eval(object.Object)
 	Expect(err).NotTo(HaveOccurred())
-	Expect(failed.Value()).To(Equal(want == "Degraded"))
+	Expect(failed.Value()).To(Equal(foundFor == 2))
 },
-	Entry("pass without a required action", 0, "Healthy"),
-	Entry("fail with one", 2, "Degraded"),
-	Entry("pass for the sync of a correction", 1, "Healthy"),
+	Entry("pass without a required action", 0, false, "Healthy"),
+	Entry("fail with a halt", 2, true, "Degraded"),
+	Entry("fail with another action only in the expression for Flux", 2, false, "Healthy"),
+	Entry("pass for the sync of a correction", 1, true, "Healthy"),
 )
