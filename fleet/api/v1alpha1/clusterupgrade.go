@@ -25,13 +25,16 @@ import (
 // +kubebuilder:printcolumn:name="Cluster",type=string,JSONPath=`.status.summary.cluster`
 // +kubebuilder:printcolumn:name="Wave",type=string,JSONPath=`.spec.wave`
 // +kubebuilder:printcolumn:name="Phase",type=string,JSONPath=`.status.phase`
-// +kubebuilder:printcolumn:name="CP",type=string,JSONPath=`.status.summary.cp`
+// +kubebuilder:printcolumn:name="Control-Plane",type=string,JSONPath=`.status.summary.cp`
 // +kubebuilder:printcolumn:name="Workers",type=string,JSONPath=`.status.summary.workers`
-// +kubebuilder:printcolumn:name="Tries",type=string,JSONPath=`.status.summary.tries`
+// +kubebuilder:printcolumn:name="Attempts",type=string,JSONPath=`.status.summary.tries`
 // +kubebuilder:printcolumn:name="Why",type=string,JSONPath=`.status.reason`
-// +kubebuilder:printcolumn:name="Until",type=string,JSONPath=`.status.until`
+// +kubebuilder:printcolumn:name="Since",type=date,JSONPath=`.status.since`
+// +kubebuilder:printcolumn:name="Until",type=string,JSONPath=`.status.summary.until`
+// +kubebuilder:printcolumn:name="Action-Required",type=string,JSONPath=`.status.conditions[?(@.type=="Stalled")].status`
 // +kubebuilder:printcolumn:name="Machine",type=string,JSONPath=`.status.currentMachine`
 // +kubebuilder:printcolumn:name="Last-Error",type=string,JSONPath=`.status.lastError`
+// +kubebuilder:printcolumn:name="Message",type=string,JSONPath=`.status.message`,priority=1
 type ClusterUpgrade struct {
 	metav1.TypeMeta `json:",inline"`
 	// metadata is the standard object metadata.

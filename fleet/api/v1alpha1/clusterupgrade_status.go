@@ -205,6 +205,10 @@ type UpgradeSummary struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Tries string `json:"tries,omitempty"`
+	// until is status.until if that is a time.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	Until string `json:"until,omitempty"`
 }
 
 // OwnerProgress is the progress of a node group.

@@ -82,10 +82,10 @@ const (
 	AllowSingleControlPlaneAnnotation = "fleet.windlass.dev/allow-single-control-plane"
 )
 
-// UntilAct is shown in the UNTIL column if action is required.
+// UntilAct is the value of status.until if action is required.
 const UntilAct = "act"
 
-// UntilEvent is shown in the UNTIL column if another event ends the wait.
+// UntilEvent is the value of status.until if another event ends the wait.
 const UntilEvent = "event"
 
 // LocalRef identifies an object in the same namespace by name and UID.

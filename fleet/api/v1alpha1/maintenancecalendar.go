@@ -16,8 +16,8 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:printcolumn:name="Zone",type=string,JSONPath=`.status.zone`
 // +kubebuilder:printcolumn:name="Open",type=string,JSONPath=`.status.open`
-// +kubebuilder:printcolumn:name="Until",type=string,JSONPath=`.status.until`
-// +kubebuilder:printcolumn:name="Next",type=string,JSONPath=`.status.zones[0].next[0].local`
+// +kubebuilder:printcolumn:name="Closes",type=string,JSONPath=`.status.zones[0].closesAt`
+// +kubebuilder:printcolumn:name="Next-Window",type=string,JSONPath=`.status.zones[0].next[0].local`
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Why",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].reason`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`

@@ -16,6 +16,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:selectablefield:JSONPath=`.spec.policy.name`
 // +kubebuilder:selectablefield:JSONPath=`.status.phase`
+// +kubebuilder:printcolumn:name="Version",type=string,JSONPath=`.spec.target.version`
 // +kubebuilder:printcolumn:name="Phase",type=string,JSONPath=`.status.phase`
 // +kubebuilder:printcolumn:name="Wave",type=string,JSONPath=`.status.wave`
 // +kubebuilder:printcolumn:name="Done",type=string,JSONPath=`.status.progress`
@@ -24,7 +25,10 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:printcolumn:name="Deferred",type=integer,JSONPath=`.status.deferred`
 // +kubebuilder:printcolumn:name="Why",type=string,JSONPath=`.status.waiting.reason`
 // +kubebuilder:printcolumn:name="Since",type=date,JSONPath=`.status.waiting.since`
-// +kubebuilder:printcolumn:name="Until",type=string,JSONPath=`.status.until`
+// +kubebuilder:printcolumn:name="Until",type=string,JSONPath=`.status.waiting.until`
+// +kubebuilder:printcolumn:name="Action-Required",type=string,JSONPath=`.status.conditions[?(@.type=="Stalled")].status`
+// +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Message",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].message`,priority=1
 type Rollout struct {
 	metav1.TypeMeta `json:",inline"`
 	// metadata is the standard object metadata.

@@ -19,12 +19,17 @@ import (
 // +kubebuilder:printcolumn:name="Target",type=string,JSONPath=`.status.target`
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Why",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].reason`
-// +kubebuilder:printcolumn:name="Rollout",type=string,JSONPath=`.status.rollout`
+// +kubebuilder:printcolumn:name="Stalled",type=string,JSONPath=`.status.conditions[?(@.type=="Stalled")].status`
+// +kubebuilder:printcolumn:name="Action-Required",type=string,JSONPath=`.status.actionRequired.reason`
+// +kubebuilder:printcolumn:name="Up-To-Date",type=string,JSONPath=`.status.conditions[?(@.type=="UpToDate")].status`
+// +kubebuilder:printcolumn:name="Oldest-Version",type=string,JSONPath=`.status.oldestVersion`
 // +kubebuilder:printcolumn:name="Selected",type=integer,JSONPath=`.status.selected`
-// +kubebuilder:printcolumn:name="Canaries",type=integer,JSONPath=`.status.canaries`
 // +kubebuilder:printcolumn:name="Behind",type=integer,JSONPath=`.status.outdated`
 // +kubebuilder:printcolumn:name="Paused",type=boolean,JSONPath=`.spec.paused`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Rollout",type=string,JSONPath=`.status.rollout`,priority=1
+// +kubebuilder:printcolumn:name="Canaries",type=integer,JSONPath=`.status.canaries`,priority=1
+// +kubebuilder:printcolumn:name="Problem",type=string,JSONPath=`.status.actionRequired.message`,priority=1
 // +kubebuilder:validation:XValidation:rule=`size(self.metadata.name) <= 40`,message="metadata.name: must be at most 40 characters, for example k8s-1-33",fieldPath=".metadata"
 // +kubebuilder:validation:XValidation:rule=`!has(self.spec.target) || !has(self.spec.target.follow) || !has(self.spec.target.follow.after) || self.spec.target.follow.after != self.metadata.name`,message="spec.target.follow.after: must name another policy, for example staging",fieldPath=".spec.target.follow.after"
 type RolloutPolicy struct {

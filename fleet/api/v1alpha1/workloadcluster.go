@@ -19,13 +19,15 @@ import (
 // +kubebuilder:selectablefield:JSONPath=`.spec.managementCluster`
 // +kubebuilder:printcolumn:name="Cluster",type=string,JSONPath=`.status.path`
 // +kubebuilder:printcolumn:name="Kubelets",type=string,JSONPath=`.status.kubelets`
-// +kubebuilder:printcolumn:name="Template",type=string,JSONPath=`.status.template`
+// +kubebuilder:printcolumn:name="New-Machines",type=string,JSONPath=`.status.template`
 // +kubebuilder:printcolumn:name="Machines",type=integer,JSONPath=`.status.machines`
 // +kubebuilder:printcolumn:name="Healthy",type=string,JSONPath=`.status.conditions[?(@.type=="Healthy")].status`
 // +kubebuilder:printcolumn:name="Why",type=string,JSONPath=`.status.conditions[?(@.type=="Healthy")].reason`
+// +kubebuilder:printcolumn:name="Since",type=date,JSONPath=`.status.conditions[?(@.type=="Healthy")].lastTransitionTime`
 // +kubebuilder:printcolumn:name="Paused",type=string,JSONPath=`.status.conditions[?(@.type=="Paused")].status`
 // +kubebuilder:printcolumn:name="Claimed-By",type=string,JSONPath=`.status.claimedBy`
-// +kubebuilder:printcolumn:name="Seen",type=date,JSONPath=`.status.observedTime`
+// +kubebuilder:printcolumn:name="Last-Seen",type=date,JSONPath=`.status.observedTime`
+// +kubebuilder:printcolumn:name="Message",type=string,JSONPath=`.status.conditions[?(@.type=="Healthy")].message`,priority=1
 type WorkloadCluster struct {
 	metav1.TypeMeta `json:",inline"`
 	// metadata has the labels of the Cluster, except those of deployment tools.

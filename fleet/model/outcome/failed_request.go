@@ -61,6 +61,9 @@ func WithFailure(s, stored fleetv1.ClusterUpgradeStatus, r *fleetv1.FailedReques
 	if s.Until = fleetv1.UntilEvent; FailureRequiresAction(r) {
 		s.Until = fleetv1.UntilAct
 	}
+	if s.Summary = s.Summary.DeepCopy(); s.Summary != nil {
+		s.Summary.Until = ""
+	}
 	s.Conditions = slices.Clone(stored.Conditions)
 	setConditions(&s.Conditions, metav1.Condition{
 		Reason: r.Reason, Message: r.Message, ObservedGeneration: s.ObservedGeneration, LastTransitionTime: r.LastSeen,

@@ -376,6 +376,9 @@ func setSummary(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus) {
 		Cluster: cu.Path(), CP: of(fleetv1.RoleControlPlane), Workers: of(fleetv1.RoleWorkers),
 		Tries: fmt.Sprintf("%d/%d", s.Attempts, s.MaxAttempts),
 	}
+	if s.Until != fleetv1.UntilAct && s.Until != fleetv1.UntilEvent {
+		s.Summary.Until = s.Until
+	}
 }
 
 func versions(of map[string]string) []fleetv1.ProvenVersion {

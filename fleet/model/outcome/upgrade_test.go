@@ -86,7 +86,7 @@ func TestUpgradeShowsNodeGroupsAndMachines(t *testing.T) {
 		ObservedGeneration: 2, Phase: fleetv1.UpgradeProgressing, Reason: "Upgrading", Message: "m", Since: at(0),
 		Until: "2026-11-30T02:30:00Z", CurrentMachine: "cp-2", Claimed: true, Attempts: 1, MaxAttempts: 3,
 		LastProgressAt: at(0), Windows: 1,
-		Summary: &fleetv1.UpgradeSummary{Cluster: "mgmt-a/shop/eu-1", CP: "1/3", Workers: "0/1", Tries: "1/3"},
+		Summary: &fleetv1.UpgradeSummary{Cluster: "mgmt-a/shop/eu-1", CP: "1/3", Workers: "0/1", Tries: "1/3", Until: "2026-11-30T02:30:00Z"},
 		Owners: []fleetv1.OwnerProgress{
 			{
 				Kind: "CK8sControlPlane", Name: "cp", Role: fleetv1.RoleControlPlane, Total: 3, Done: 1,
@@ -251,6 +251,7 @@ func TestAnUnreachableClusterKeepsItsLastStatus(t *testing.T) {
 	if diff := cmp.Diff(before.Machines, got.Machines); diff != "" {
 		t.Errorf("machines (-before +after):\n%s", diff)
 	}
+	before.Summary.Until = "" // The deadline of the machine does not count meanwhile.
 	if diff := cmp.Diff(before.Summary, got.Summary); diff != "" || got.Reason != policy.ReasonMemberUnreachable {
 		t.Errorf("%s, summary (-before +after):\n%s", got.Reason, diff)
 	}

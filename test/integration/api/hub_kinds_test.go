@@ -193,18 +193,20 @@ var _ = DescribeTable("kubectl get shows", func(ctx SpecContext, resource string
 	Expect(names).To(Equal(columns))
 },
 	Entry(nil, "managementclusters",
-		"NAME", "ENGINE", "REFRESH", "ACCESS", "READY", "WHY", "CLUSTERS", "MACHINES", "SEEN", "TOKEN"),
+		"NAME", "ENGINE", "REFRESH", "ACCESS", "READY", "WHY", "CLUSTERS", "MACHINES", "LAST-SEEN", "CREDENTIAL-EXPIRES"),
 	Entry(nil, "workloadclusters",
-		"NAME", "CLUSTER", "KUBELETS", "TEMPLATE", "MACHINES", "HEALTHY", "WHY", "PAUSED", "CLAIMED-BY", "SEEN"),
+		"NAME", "CLUSTER", "KUBELETS", "NEW-MACHINES", "MACHINES", "HEALTHY", "WHY", "SINCE", "PAUSED", "CLAIMED-BY", "LAST-SEEN", "MESSAGE"),
 	Entry(nil, "rolloutpolicies",
-		"NAME", "TARGET", "READY", "WHY", "ROLLOUT", "SELECTED", "CANARIES", "BEHIND", "PAUSED", "AGE"),
+		"NAME", "TARGET", "READY", "WHY", "STALLED", "ACTION-REQUIRED", "UP-TO-DATE", "OLDEST-VERSION", "SELECTED", "BEHIND", "PAUSED", "AGE",
+		"ROLLOUT", "CANARIES", "PROBLEM"),
 	Entry(nil, "rollouts",
-		"NAME", "PHASE", "WAVE", "DONE", "ACTIVE", "FAILED", "DEFERRED", "WHY", "SINCE", "UNTIL"),
+		"NAME", "VERSION", "PHASE", "WAVE", "DONE", "ACTIVE", "FAILED", "DEFERRED", "WHY", "SINCE", "UNTIL", "ACTION-REQUIRED", "AGE", "MESSAGE"),
 	Entry(nil, "clusterupgrades",
-		"NAME", "CLUSTER", "WAVE", "PHASE", "CP", "WORKERS", "TRIES", "WHY", "UNTIL", "MACHINE", "LAST-ERROR"),
-	Entry(nil, "maintenancecalendars", "NAME", "ZONE", "OPEN", "UNTIL", "NEXT", "READY", "WHY", "AGE"),
+		"NAME", "CLUSTER", "WAVE", "PHASE", "CONTROL-PLANE", "WORKERS", "ATTEMPTS", "WHY", "SINCE", "UNTIL", "ACTION-REQUIRED", "MACHINE",
+		"LAST-ERROR", "MESSAGE"),
+	Entry(nil, "maintenancecalendars", "NAME", "ZONE", "OPEN", "CLOSES", "NEXT-WINDOW", "READY", "WHY", "AGE"),
 	Entry(nil, "freezes",
-		"NAME", "ACTIVE", "WHY", "EFFECT", "SCOPE", "CLUSTERS", "UNTIL", "BY", "REASON", "AGE", "START", "END"),
+		"NAME", "ACTIVE", "WHY", "EFFECT", "SCOPE", "CLUSTERS", "BY", "REASON", "AGE", "START", "END"),
 	Entry(nil, "approvals",
 		"NAME", "ROLLOUT", "WAVE", "DECISION", "VALID", "WHY", "BY", "EXPIRES", "REASON", "AGE"),
 	Entry(nil, "rolloutactions", "NAME", "ROLLOUT", "VERB", "RESULT", "MESSAGE", "BY", "AGE"),
@@ -217,6 +219,9 @@ var _ = It("prints the table row of a ClusterUpgrade", func(ctx SpecContext) {
 		Phase: fleetv1.UpgradeFailed, Reason: "MachineQuarantined", Until: fleetv1.UntilText(nil),
 		Summary:        &fleetv1.UpgradeSummary{Cluster: cu.Path(), CP: "1/3", Workers: "0/5", Tries: "3/3"},
 		CurrentMachine: "eu-1-cp-2", LastError: "Download snap k8s: refused",
+		Conditions: []metav1.Condition{{
+			Type: fleetv1.StalledCondition, Status: metav1.ConditionTrue, Reason: "MachineQuarantined", LastTransitionTime: metav1.Unix(1, 0),
+		}},
 	}
 	Expect(hub.Status().Update(ctx, cu)).To(Succeed())
 	table, err := tableOf(ctx, "clusterupgrades")
@@ -226,8 +231,8 @@ var _ = It("prints the table row of a ClusterUpgrade", func(ctx SpecContext) {
 		rows = append(rows, row.Cells)
 	}
 	Expect(rows).To(ContainElement([]any{
-		"printed", "mgmt-a/shop/eu-1", "canaries", "Failed", "1/3", "0/5", "3/3", "MachineQuarantined", "act", "eu-1-cp-2",
-		"Download snap k8s: refused",
+		"printed", "mgmt-a/shop/eu-1", "canaries", "Failed", "1/3", "0/5", "3/3", "MachineQuarantined", nil, nil, "True", "eu-1-cp-2",
+		"Download snap k8s: refused", nil,
 	}))
 })
 
@@ -261,9 +266,9 @@ var _ = It("prints the table rows of calendars, Freezes and Approvals", func(ctx
 
 	for resource, row := range map[string][]any{
 		"maintenancecalendars": {
-			"printed", "Europe/Berlin", "Closed", "2026-12-05T01:00:00Z", "Sat 2026-12-05 02:00 CET – 06:00 CET", "True", "Accepted",
+			"printed", "Europe/Berlin", "Closed", nil, "Sat 2026-12-05 02:00 CET – 06:00 CET", "True", "Accepted",
 		},
-		"freezes": {"printed", "True", "Accepted", "NoNewMachines", "all", int64(500), "act", admin, "Christmas holidays", "2026-12-18T16:00:00Z", "2027-01-07T06:00:00Z"},
+		"freezes": {"printed", "True", "Accepted", "NoNewMachines", "all", int64(500), admin, "Christmas holidays", "2026-12-18T16:00:00Z", "2027-01-07T06:00:00Z"},
 		"approvals": {
 			"printed", "k8s-1-33-7c2f1", "early", "Approved", "True", "Accepted", admin, "2027-01-07T06:00:00Z", "canaries checked",
 		},

@@ -33,25 +33,35 @@ spec:
       name: Phase
       type: string
     - jsonPath: .status.summary.cp
-      name: CP
+      name: Control-Plane
       type: string
     - jsonPath: .status.summary.workers
       name: Workers
       type: string
     - jsonPath: .status.summary.tries
-      name: Tries
+      name: Attempts
       type: string
     - jsonPath: .status.reason
       name: Why
       type: string
-    - jsonPath: .status.until
+    - jsonPath: .status.since
+      name: Since
+      type: date
+    - jsonPath: .status.summary.until
       name: Until
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Stalled")].status
+      name: Action-Required
       type: string
     - jsonPath: .status.currentMachine
       name: Machine
       type: string
     - jsonPath: .status.lastError
       name: Last-Error
+      type: string
+    - jsonPath: .status.message
+      name: Message
+      priority: 1
       type: string
     name: v1alpha1
     schema:
@@ -2016,6 +2026,10 @@ spec:
                     type: string
                   tries:
                     description: tries is attempts and maxAttempts, such as 3/3.
+                    maxLength: 32
+                    type: string
+                  until:
+                    description: until is status.until if that is a time.
                     maxLength: 32
                     type: string
                   workers:

@@ -38,9 +38,6 @@ spec:
     - jsonPath: .status.clusters
       name: Clusters
       type: integer
-    - jsonPath: .status.until
-      name: Until
-      type: string
     - jsonPath: .spec.by
       name: By
       type: string

@@ -29,11 +29,11 @@ spec:
     - jsonPath: .status.open
       name: Open
       type: string
-    - jsonPath: .status.until
-      name: Until
+    - jsonPath: .status.zones[0].closesAt
+      name: Closes
       type: string
     - jsonPath: .status.zones[0].next[0].local
-      name: Next
+      name: Next-Window
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready

@@ -45,10 +45,10 @@ spec:
       name: Machines
       type: integer
     - jsonPath: .status.lastProbeTime
-      name: Seen
+      name: Last-Seen
       type: date
     - jsonPath: .status.credentialExpiry
-      name: Token
+      name: Credential-Expires
       type: string
     name: v1alpha1
     schema:

@@ -32,14 +32,20 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="Ready")].reason
       name: Why
       type: string
-    - jsonPath: .status.rollout
-      name: Rollout
+    - jsonPath: .status.conditions[?(@.type=="Stalled")].status
+      name: Stalled
+      type: string
+    - jsonPath: .status.actionRequired.reason
+      name: Action-Required
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="UpToDate")].status
+      name: Up-To-Date
+      type: string
+    - jsonPath: .status.oldestVersion
+      name: Oldest-Version
       type: string
     - jsonPath: .status.selected
       name: Selected
-      type: integer
-    - jsonPath: .status.canaries
-      name: Canaries
       type: integer
     - jsonPath: .status.outdated
       name: Behind
@@ -50,6 +56,18 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.rollout
+      name: Rollout
+      priority: 1
+      type: string
+    - jsonPath: .status.canaries
+      name: Canaries
+      priority: 1
+      type: integer
+    - jsonPath: .status.actionRequired.message
+      name: Problem
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -1862,8 +1880,8 @@ spec:
             properties:
               actionRequired:
                 description: |-
-                  actionRequired is the first action that windlass status lists for the policy, once that has lasted one to two minutes. Health
-                  checks of GitOps tools can read it.
+                  actionRequired is the first action that windlass status lists for the policy, once that has lasted one to two minutes. The cause of
+                  the condition Stalled takes precedence.
                 properties:
                   message:
                     description: message states the problem.
@@ -1879,6 +1897,33 @@ spec:
                     description: reason is one of docs/status.md.
                     maxLength: 64
                     type: string
+                  since:
+                    description: since is when the problem started, if that is known.
+                    format: date-time
+                    type: string
+                  steps:
+                    description: steps are the commands that windlass status prints
+                      for it.
+                    items:
+                      description: RequiredStep is a command that helps to resolve
+                        a RequiredAction.
+                      properties:
+                        advice:
+                          description: advice says when the command applies, and what
+                            it does.
+                          maxLength: 1024
+                          type: string
+                        command:
+                          description: command is for a shell. It is absent if it
+                            is too long; windlass status prints it.
+                          maxLength: 1024
+                          type: string
+                      required:
+                      - advice
+                      type: object
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-type: atomic
                 required:
                 - message
                 - observedGeneration
@@ -2017,8 +2062,9 @@ spec:
                     x-kubernetes-list-type: atomic
                 type: object
               conditions:
-                description: conditions contains Ready, which is True if the policy
-                  is valid, its references resolve, and it is planned.
+                description: |-
+                  conditions contains Ready, which is True if the policy is valid, its references resolve, and it is planned, and UpToDate, which
+                  is True if every selected cluster runs the usable release. Stalled exists only while a halt or a broken cluster requires action.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -2488,6 +2534,11 @@ spec:
                 description: observedSince is when the hub started to record incidents.
                   An earlier upgrade is not observed after its soak, except for followers.
                 format: date-time
+                type: string
+              oldestVersion:
+                description: oldestVersion is the oldest kubelet version among the
+                  selected clusters. At most a minute old.
+                maxLength: 64
                 type: string
               outdated:
                 description: |-

@@ -23,6 +23,9 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: .spec.target.version
+      name: Version
+      type: string
     - jsonPath: .status.phase
       name: Phase
       type: string
@@ -47,8 +50,18 @@ spec:
     - jsonPath: .status.waiting.since
       name: Since
       type: date
-    - jsonPath: .status.until
+    - jsonPath: .status.waiting.until
       name: Until
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Stalled")].status
+      name: Action-Required
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
       type: string
     name: v1alpha1
     schema:
@@ -1361,6 +1374,76 @@ spec:
                 description: endedAt is when the rollout reached its end.
                 format: date-time
                 type: string
+              episodes:
+                description: episodes is a copy of those of the policy, so that the
+                  record has them even if the policy is deleted. It is removed at
+                  the end.
+                items:
+                  description: Episode is a period that a report has to know, and
+                    that leaves no other trace once it is over. No decision reads
+                    it.
+                  properties:
+                    by:
+                      description: by is the client that has reverted the cluster,
+                        if that is known.
+                      maxLength: 200
+                      type: string
+                    cluster:
+                      description: cluster as <management cluster>/<namespace>/<name>.
+                        It is absent for a pause of the policy.
+                      maxLength: 512
+                      type: string
+                    from:
+                      description: from is when the hub saw it start.
+                      format: date-time
+                      type: string
+                    has:
+                      description: has is the version that the deleted cluster ran.
+                      maxLength: 64
+                      type: string
+                    kind:
+                      description: kind is Broken, Reverted, Hold, Pause, or Behind
+                        for a cluster that lacked a release until it was deleted.
+                      maxLength: 32
+                      type: string
+                    message:
+                      description: message is the fault, the reverted values, or the
+                        owner's reason.
+                      maxLength: 200
+                      type: string
+                    rollout:
+                      description: rollout is the name of the Rollout after whose
+                        upgrade the cluster broke.
+                      maxLength: 253
+                      type: string
+                    suspended:
+                      description: suspended is true if the fault has lasted long
+                        enough for the hub to act.
+                      type: boolean
+                    uid:
+                      description: uid identifies the deleted Cluster, since another
+                        one may get its name.
+                      maxLength: 128
+                      type: string
+                    unrelated:
+                      description: unrelated is true if a user or a rollback has shown
+                        that the release was not the cause.
+                      type: boolean
+                    until:
+                      description: until is absent while it lasts.
+                      format: date-time
+                      type: string
+                    wants:
+                      description: wants is the version that it lacked.
+                      maxLength: 64
+                      type: string
+                  required:
+                  - from
+                  - kind
+                  type: object
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
               eta:
                 description: eta is the expected completion of the last wave, if it
                   is known.

@@ -30,7 +30,7 @@ spec:
       name: Kubelets
       type: string
     - jsonPath: .status.template
-      name: Template
+      name: New-Machines
       type: string
     - jsonPath: .status.machines
       name: Machines
@@ -41,6 +41,9 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="Healthy")].reason
       name: Why
       type: string
+    - jsonPath: .status.conditions[?(@.type=="Healthy")].lastTransitionTime
+      name: Since
+      type: date
     - jsonPath: .status.conditions[?(@.type=="Paused")].status
       name: Paused
       type: string
@@ -48,8 +51,12 @@ spec:
       name: Claimed-By
       type: string
     - jsonPath: .status.observedTime
-      name: Seen
+      name: Last-Seen
       type: date
+    - jsonPath: .status.conditions[?(@.type=="Healthy")].message
+      name: Message
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
