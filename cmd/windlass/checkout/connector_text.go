@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
@@ -54,7 +55,7 @@ func (r *Connection) Text() string {
 	}
 	for _, c := range r.omitted {
 		b.WriteString(wrappedLine("", c.Cluster.Path()+" is not connected: "+strings.TrimSuffix(c.Problem, ".")+"."))
-		if c.Cluster.Status.NotInPlace == "" {
+		if c.Cluster.Status.ControlPlane != nil && model.SupportsInPlace(c.Cluster) {
 			b.WriteString(wrappedLine("  ", "A policy that upgrades it in place makes no commit, and works without this step."))
 		}
 		b.WriteString(doubts(c))
