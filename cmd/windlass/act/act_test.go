@@ -181,7 +181,7 @@ func TestAnUnprocessedRequestIsReported(t *testing.T) {
 	p, _ := w.person(act.Options{Timeout: time.Millisecond})
 	err := p.Do(t.Context(), act.Action{Verb: fleetv1.VerbCancel, Rollout: "k8s-1-33"})
 	want := "the hub has not processed the request (--timeout 1ms). RolloutAction cancel-k8s-1-33-bd968-x7k2p exists"
-	if err == nil || !strings.Contains(err.Error(), want) {
+	if _, unconfirmed := errors.AsType[act.UnconfirmedError](err); !unconfirmed || !strings.Contains(err.Error(), want) {
 		t.Errorf("said %v", err)
 	}
 }
