@@ -89,7 +89,7 @@ func (s *rolloutSnapshot) catchUpEnds() time.Time {
 // catchUpOver returns a wait if the catch-up period has expired, and nil otherwise.
 func (s *rolloutSnapshot) catchUpOver() *Waiting {
 	if (exemptions{s}).yieldsToCatchUp() {
-		return wait(ReasonCatchingUp, "only exempt clusters are left; the next rollout includes them, and the clusters that were selected since")
+		return wait(ReasonCatchingUp, "only deferred clusters are left; the next rollout includes them, and the clusters that were selected since")
 	}
 	ends := s.catchUpEnds()
 	s.recheckAt(ends)

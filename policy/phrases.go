@@ -4,8 +4,10 @@
 package policy
 
 import (
-	"regexp"
+	"cmp"
 	"strings"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Phrase returns what people read instead of a reason or a phase: a clause that follows the name of a cluster, a rollout or
@@ -17,10 +19,23 @@ func Phrase(reason string) string {
 	if phrase, found := otherPhrases[reason]; found {
 		return phrase
 	}
-	return strings.ToLower(wordStart.ReplaceAllString(reason, "$1 $2"))
+	return strings.ToLower(text.Words(reason))
 }
 
-var wordStart = regexp.MustCompile(`([a-z])([A-Z])`)
+// Cause returns what people read about a reason that may have a message. A message states its cause by itself, so the phrase beside it
+// would only repeat that.
+func Cause(reason, message string) string { return cmp.Or(message, Phrase(reason)) }
+
+// Standstill completes a sentence about a rollout that starts nothing: "is halted: the canary has failed", or only "is paused".
+func Standstill(phase Phase, reason string) string {
+	switch {
+	case reason == ReasonPaused, reason == ReasonFrozen, reason == ReasonCancelled, reason == ReasonSuperseded:
+		return Phrase(reason) // It says what the phase would.
+	case phase == PhaseHalted, phase == PhasePaused:
+		return Phrase(string(phase)) + ": " + Phrase(reason)
+	}
+	return "cannot continue: " + Phrase(reason)
+}
 
 // otherPhrases has the phrases of the names that no decision depends on, and that reasons.go therefore does not declare.
 var otherPhrases = map[string]string{
@@ -30,7 +45,7 @@ var otherPhrases = map[string]string{
 	"Empty":                 "has no cluster to upgrade",
 	"Pending":               "has not started",
 	"Verifying":             "is being verified",
-	"Holding":               "is on hold",
+	"Holding":               "is paused",
 	"Failed":                "has failed",
 	"Deferred":              "is deferred",
 	"Ineligible":            "cannot get this release",
@@ -40,12 +55,12 @@ var otherPhrases = map[string]string{
 	"NoLeader":            "the hub is down",
 	"Undecodable":         "the hub cannot decode it",
 	"MachinePoolsUnread":  "the hub may not read its MachinePools",
-	"PoolHeld":            "a pool is still on hold",
+	"PoolHeld":            "a pool still has a hold",
 	"ClusterFailed":       "an upgrade has failed",
 	"ClusterBroken":       "an upgrade has broken a cluster",
 	"ClusterOmitted":      "a tool would undo its upgrade",
 	"LeftBehind":          "a release was missed",
-	"PartiallyUpgraded":   "an upgrade has stopped halfway",
+	"PartiallyUpgraded":   "an upgrade is unfinished",
 	"PatchOverdue":        "a patch is overdue",
 	"ImagesTooFrequent":   "new images come too often to finish",
 	"ValuesNotVerified":   "its images have not passed staging",
@@ -99,7 +114,7 @@ var otherPhrases = map[string]string{
 	"NotBegun":      "has not started",
 	"InForce":       "is in effect",
 	"Stopping":      "waits for machines in progress",
-	"Stopped":       "has stopped all upgrades",
+	"Stopped":       "no machine is in progress",
 	"ProposalsOpen": "proposed commits can still be merged",
 	"Over":          "has ended",
 

@@ -117,7 +117,7 @@ var (
 		"the policy in `patchedBy` that selects the cluster has `paused: true`", Idle, UserStop, HoldsRollout)
 	ReasonWaitingForSoak = declare(OfRollout, "WaitingForSoak", "waits for the soak of another rollout", AtInstant,
 		"the cluster soaks for the rollout of another policy, which needs that result", Idle, Routine)
-	ReasonVersionSuspended = declare(OfRollout, "VersionSuspended", "the release is suspended", ByAction,
+	ReasonVersionSuspended = declare(OfRollout, "VersionSuspended", "the release is halted", ByAction,
 		"paused, or not started: the release [has broken a canary or a staging cluster](reference/recovery-rules.md#when-a-cluster-breaks), or was cancelled in staging. "+
 			"With automatic recovery, only the broken cluster requires action",
 		Idle, LostRelease)
@@ -201,7 +201,7 @@ var (
 		"the upgrade is known to fail; the message names the object, the field and the fix", ReleasesSlot)
 	ReasonControlPlaneStuck = declare(OfCluster, "ControlPlaneStuck", "a control plane machine does not join", ByAction,
 		"a machine of an earlier version does not join the control plane, so Cluster API would not start another version", ReleasesSlot)
-	ReasonEarlierUpgradeUnfinished = declare(OfCluster, "EarlierUpgradeUnfinished", "an earlier upgrade has stopped halfway", ByEvent,
+	ReasonEarlierUpgradeUnfinished = declare(OfCluster, "EarlierUpgradeUnfinished", "an earlier upgrade is unfinished", ByEvent,
 		"it has a ClusterClass and an earlier upgrade has stopped halfway, so its minor upgrade waits; the required action is that of the earlier upgrade",
 		event("its turn"), ReleasesSlot, Covered, NamesEffect)
 	ReasonCommitRefused = declare(OfCluster, "CommitRefused", "its files in Git cannot be updated", ByAction,
@@ -362,7 +362,7 @@ var (
 	ReasonCheckFailed = declare(OfUpgrade, "CheckFailed", "a check has failed", ByAction,
 		"an `AfterMachine` or `AfterCluster` check has failed; fix the cause, then retry",
 		AgainstArtifact, CausedByCheck)
-	ReasonOnHold = declare(OfUpgrade, "OnHold", "is on hold", ByEvent,
+	ReasonOnHold = declare(OfUpgrade, "OnHold", "is paused", ByEvent,
 		"the rollout has stopped it. Usually the cause appears instead, such as `WindowClosed`, `Frozen` or `Paused`", event("unblocked"), Covered)
 	ReasonWindowEnded = declare(OfUpgrade, "WindowEnded", "its maintenance window has ended", ByEvent,
 		"the time in which machines may start is over", event("window"), Covered, ForWindow)
@@ -373,7 +373,7 @@ var (
 			"hub's own API server denies a write", event("next try"), Brief)
 	ReasonStopFailed = declare(OfUpgrade, "StopFailed", "the hub cannot stop its upgrade", ByAction,
 		"the hub cannot write a stop, such as that of a Freeze, so machines may still start; the message has the error")
-	ReasonWithdrawn = declare(OfUpgrade, "Withdrawn", "its upgrade was stopped halfway", NoWait,
+	ReasonWithdrawn = declare(OfUpgrade, "Withdrawn", "its upgrade has ended halfway", NoWait,
 		"the upgrade was stopped before it finished", NamesEffect)
 	ReasonSkipped = declare(OfUpgrade, "Skipped", "was skipped", NoWait,
 		"a user skipped it; the message names the action")
@@ -384,7 +384,7 @@ var (
 		"Failed: all attempts on a machine failed; LAST-ERROR has the last error from k8sd", AgainstArtifact)
 	ReasonProgressDeadlineExceeded = declare(OfUpgrade, "ProgressDeadlineExceeded", "a machine was not ready in time", NoWait,
 		"Failed: no machine finished within `progressDeadline`, or Cluster API made no progress for `machine.timeout`", AgainstArtifact)
-	ReasonRollbackRequested = declare(OfUpgrade, "RollbackRequested", "was stopped for a rollback", NoWait,
+	ReasonRollbackRequested = declare(OfUpgrade, "RollbackRequested", "has made way for a rollback", NoWait,
 		"Failed: the rollback of the cluster was requested before its upgrade had ended: by a user, or by the hub because its artifact has failed elsewhere", AgainstArtifact)
 	ReasonDrainBlocked = declare(OfUpgrade, "DrainBlocked", "a node cannot be drained", ByEvent,
 		"Deferred: a node cannot be drained, although the new nodes work", event("unblocked"), Local, ReleasesSlot, Covered)

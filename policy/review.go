@@ -10,7 +10,7 @@ import (
 
 // The hub proposes the upgrade of eu-1 on a branch on Monday, and the rollout halts on Tuesday. Holding the cluster stops nothing: anyone
 // could still merge the branch, and the GitOps tool would then upgrade the control plane. This file therefore decides when a proposal is
-// withdrawn, which deletes its branch: after a halt, at the end of the rollout, and when the release is suspended or no longer offered.
+// withdrawn, which deletes its branch: after a halt, at the end of the rollout, and when the release is halted or no longer offered.
 // For a pause or a Freeze, it keeps the branch and reports why that must not be merged.
 
 // Review is the state of a cluster whose commit people merge. They decide when its control plane changes, so no maintenance window
@@ -43,7 +43,7 @@ func (status state) withdrawal() *Waiting {
 	case status.phase == PhaseHalted:
 		return wait(ReasonProposalWithdrawn, "the rollout is halted"+again)
 	case status.reason == ReasonVersionSuspended:
-		return wait(ReasonProposalWithdrawn, "the release is suspended"+again)
+		return wait(ReasonProposalWithdrawn, "the release is halted"+again)
 	case status.reason == ReasonVersionWithdrawn:
 		return wait(ReasonProposalWithdrawn, "the catalog no longer offers the release"+again)
 	case status.reason == ReasonVersionAboveMax:

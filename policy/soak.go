@@ -266,7 +266,7 @@ func (s *soak) waiting(subject, clusters string, length time.Duration, check Che
 		why.RequiresAction = true
 		return why
 	default:
-		why = wait(ReasonSoakStopped, "the health of %s is not known: the soak of %s is suspended until it is",
+		why = wait(ReasonSoakStopped, "the health of %s is not known: the soak of %s is paused until it is",
 			s.stoppedBy.Path, subject)
 	}
 	why.Since = s.since

@@ -4,7 +4,6 @@
 package policy
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -26,7 +25,7 @@ func (f *Fleet) unreachable(c *Cluster) *Waiting {
 	case m.Ready:
 		return nil
 	}
-	why := wait(ReasonMemberUnreachable, "management cluster %s is not ready: %s", c.Member, cmp.Or(m.Message, m.Reason))
+	why := wait(ReasonMemberUnreachable, "management cluster %s is not ready: %s", c.Member, Cause(m.Reason, m.Message))
 	why.Since = m.Since
 	return why
 }

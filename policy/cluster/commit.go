@@ -193,7 +193,7 @@ func (s *clusterSnapshot) describeCommit() Step {
 		step.Message = "waiting for the GitOps tool to apply " + c.name()
 	}
 	if step.Message += c.toolText(); s.Intent != policy.Run {
-		step.Message += "; the pools stay on hold, but the control plane is upgraded when it is applied"
+		step.Message += "; the pools keep their hold, but the control plane is upgraded when it is applied"
 	}
 	return step
 }

@@ -94,7 +94,7 @@ func (d Deferral) wait(now time.Time, waveOpen bool) policy.Waiting {
 	message := "the cluster owner deferred it until " + d.DeferUntil.Format(time.RFC3339)
 	why, until := d.DeferReason, d.DeferUntil
 	if d.Hold || d.Problem != "" {
-		message, why, until = "the cluster owner put it on hold", d.HoldReason, d.end()
+		message, why, until = "the cluster owner deferred it without a date", d.HoldReason, d.end()
 	}
 	if !d.Hold {
 		why = cmp.Or(d.Problem, why)

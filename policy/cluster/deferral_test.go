@@ -127,17 +127,17 @@ func TestDeferralReportsItsExpiryOrRequiresAction(t *testing.T) {
 		},
 		"a hold": {
 			[]edit{ownerRequests(cluster.OwnerRequest{Hold: true, HoldReason: "audit"}), honoredSince(noon)},
-			"the cluster owner put it on hold: audit; the deferral applies until 2026-12-08T12:00:00Z (deferral.max: 168h)", noon.Add(week), true,
+			"the cluster owner deferred it without a date: audit; the deferral applies until 2026-12-08T12:00:00Z (deferral.max: 168h)", noon.Add(week), true,
 		},
 		"a hold in a wave that is not open": {
 			[]edit{ownerRequests(cluster.OwnerRequest{Hold: true, HoldReason: "audit"})},
-			"the cluster owner put it on hold: audit; the deferral applies for at most 168h from the start of its wave (deferral.max)",
+			"the cluster owner deferred it without a date: audit; the deferral applies for at most 168h from the start of its wave (deferral.max)",
 			time.Time{},
 			false,
 		},
 		"an invalid annotation": {
 			[]edit{ownerRequests(cluster.OwnerRequest{Problem: "names no instant", DeferReason: "sale"}), honoredSince(noon)},
-			"the cluster owner put it on hold: names no instant; the deferral applies until 2026-12-08T12:00:00Z (deferral.max: 168h)",
+			"the cluster owner deferred it without a date: names no instant; the deferral applies until 2026-12-08T12:00:00Z (deferral.max: 168h)",
 			noon.Add(week), true,
 		},
 	} {

@@ -221,7 +221,7 @@ func (s *State) whyClockStops(minor int, now time.Time) string {
 		for _, r := range stage.Rollouts {
 			awaited := MinorNumber(r.Version) == minor || slices.ContainsFunc(stage.Status.Steps, awaitsOtherStep)
 			if r.Running && awaited && policy.ReasonIs(r.Reason, policy.HoldsRollout) {
-				return fmt.Sprintf("rollout %s is stopped (%s)", r.Name, r.Reason)
+				return "rollout " + r.Name + " " + policy.Standstill(r.Phase, r.Reason)
 			}
 		}
 	}

@@ -100,7 +100,7 @@ func (p *Policy) ineligible(steps []*step) (messages []string) {
 		if message := rejected[c.Path]; message != "" {
 			messages = append(messages, message)
 		} else if reason, message := withoutStep(c, steps); reason != "" {
-			messages = append(messages, reason+": "+c.Path+": "+message)
+			messages = append(messages, c.Path+": "+message)
 		}
 	}
 	slices.Sort(messages)
@@ -117,7 +117,7 @@ func (p *Policy) rejections(steps []*step) map[string]string {
 			continue
 		}
 		for _, c := range s.ineligible {
-			messages[c.Path] = c.Reason + ": " + c.Message
+			messages[c.Path] = c.Message
 		}
 	}
 	return messages

@@ -141,7 +141,7 @@ func (f Finding) Predicate() string {
 	case FoundCancelled:
 		return "was cancelled"
 	case FoundSuspended:
-		return "is suspended because of " + f.Cluster
+		return "is halted because of " + f.Cluster
 	case FoundRolledBack:
 		return "was rolled back in " + f.Cluster
 	case FoundFailed, FoundUndecided:

@@ -12,14 +12,14 @@ import (
 // A rollout of v1.35.6 has halted, and v1.35.7 is published. If the new release waited for the end of that rollout, the fleet would get
 // no patch until a user cancels it. This file decides when a stopped rollout gives way.
 
-// WhyStopped returns why a newer release may supersede a rollout, such as "was halted (CanaryFailed)". It is
+// WhyStopped returns why a newer release may supersede a rollout, such as "was halted (the canary has failed)". It is
 // empty if that release must wait for its end.
 func (p *Policy) WhyStopped(r Rollout) string {
 	switch {
 	case p.Paused, !r.Running, !r.Planned, r.Deleting:
 		return ""
 	case r.lostChannel(): // Nothing has failed, so that needs no recovery.
-		return "could not continue (" + r.Reason + ")"
+		return "could not continue (" + policy.Phrase(r.Reason) + ")"
 	case r.hasYielded():
 		return "has made way for an expedited release"
 	case !p.recovers(r):
@@ -37,9 +37,9 @@ func (r Rollout) whyStopped() string {
 	case r.Reason == policy.ReasonRolledBack:
 		return "had an image that broke a cluster"
 	case r.Phase == policy.PhaseHalted && !isRetried:
-		return "was halted (" + r.Reason + ")"
+		return "was halted (" + policy.Phrase(r.Reason) + ")"
 	case r.Phase == policy.PhasePaused && policy.ReasonIs(r.Reason, policy.LostRelease):
-		return "could not continue (" + r.Reason + ")"
+		return "could not continue (" + policy.Phrase(r.Reason) + ")"
 	case r.Reason == policy.ReasonFrozen && r.FrozenByName > 0 && r.onlyDeferredLeft():
 		return "had only frozen or deferred clusters left"
 	case !r.isWorking(), policy.ReasonIs(r.Reason, policy.HoldsRollout):
@@ -49,7 +49,7 @@ func (r Rollout) whyStopped() string {
 	case !r.SupersedableUntil.IsZero(), r.finishesLate():
 		return "had only clusters with a distant maintenance window left"
 	case r.RequiresAction, policy.ReasonIs(r.Reason, policy.FailedTrial) && r.WaitingUntil.IsZero():
-		return "could not continue (" + r.Reason + ")"
+		return "could not continue (" + policy.Phrase(r.Reason) + ")"
 	}
 	return ""
 }

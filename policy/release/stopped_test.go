@@ -19,10 +19,10 @@ func TestOnlyAUserStopOfSingleClustersGivesWayToANewerRelease(t *testing.T) {
 		policy.ReasonFrozen:                     "",
 		policy.ReasonAwaitingApproval:           "",
 		policy.ReasonApprovalRejected:           "",
-		policy.ReasonClusterPaused:              "could not continue (ClusterPaused)",
-		policy.ReasonOwnerPaused:                "could not continue (OwnerPaused)",
-		policy.ReasonDeferredByOwner:            "could not continue (DeferredByOwner)",
-		policy.ReasonWouldNotFinishBeforeFreeze: "could not continue (WouldNotFinishBeforeFreeze)",
+		policy.ReasonClusterPaused:              "could not continue (is paused in Cluster API)",
+		policy.ReasonOwnerPaused:                "could not continue (a node group or a machine is paused)",
+		policy.ReasonDeferredByOwner:            "could not continue (is deferred by its cluster owner)",
+		policy.ReasonWouldNotFinishBeforeFreeze: "could not continue (would not finish before a Freeze)",
 	}
 	got, p := map[string]string{}, &release.Policy{Recovers: true}
 	for _, r := range policy.Reasons() {

@@ -199,8 +199,11 @@ func logIfChanged(before *string, now string, log func(string)) {
 	}
 }
 
-func (r *rollout) formatWaiting(w policy.Waiting) string {
-	text := w.Reason + ": " + w.Message
+func (r *rollout) formatWaiting(w policy.Waiting) string { return w.Reason + ": " + r.withEnd(w) }
+
+// withEnd returns the message of a wait, and how that ends.
+func (r *rollout) withEnd(w policy.Waiting) string {
+	text := w.Message
 	switch {
 	case !w.Until.IsZero():
 		text += " (until " + r.formatTime(w.Until) + ")"

@@ -72,7 +72,7 @@ func TestAFaultThatLastsAcrossReleasesCallsOnce(t *testing.T) {
 		want  []string
 	}{
 		"a blocked drain":      {func(f *fixture) { f.setBudget("web", "eu2-md-1") }, []string{"status DrainBlocked eu2", "ActionRequired DrainBlocked eu2"}},
-		"an unhealthy cluster": {func(f *fixture) { f.breakWorkers("eu2") }, []string{"status ClusterUnhealthy eu2", "Stalled Deciding eu2"}},
+		"an unhealthy cluster": {func(f *fixture) { f.breakWorkers("eu2") }, []string{"status ClusterUnhealthy eu2", "Stalled ClusterUnhealthy eu2"}},
 	} {
 		for end, catchUp := range map[string]time.Duration{"superseded": 0, "ended": 28 * time.Hour} {
 			t.Run(name+", "+end, func(t *testing.T) {
@@ -100,10 +100,10 @@ func TestEachFurtherFaultCalls(t *testing.T) {
 	f := withCalls(trialFleet(t, "eu1", "eu2", "eu3", "eu4"))
 	f.breakWorkers("eu2")
 	f.setImages("a")
-	f.wantCalls(6*time.Hour, "status ClusterUnhealthy eu2", "Stalled Deciding eu2")
+	f.wantCalls(6*time.Hour, "status ClusterUnhealthy eu2", "Stalled ClusterUnhealthy eu2")
 	f.breakWorkers("eu3")
 	f.setImages("b")
-	f.wantCalls(6*time.Hour, "status ClusterUnhealthy eu3", "Stalled Deciding eu3")
+	f.wantCalls(6*time.Hour, "status ClusterUnhealthy eu3", "Stalled ClusterUnhealthy eu3")
 
 	f.EditNode("eu2-md-1", func(n *virtual.Node) { n.NotReady = false })
 	f.wantCalls(2 * time.Hour)
@@ -111,7 +111,7 @@ func TestEachFurtherFaultCalls(t *testing.T) {
 	f.breakWorkers("eu2")
 	f.setImages("c")
 	f.wantCalls(3 * time.Hour)
-	f.wantCalls(3*time.Hour, "status ClusterUnhealthy eu2", "Stalled Deciding eu2")
+	f.wantCalls(3*time.Hour, "status ClusterUnhealthy eu2", "Stalled ClusterUnhealthy eu2")
 }
 
 func TestAFailureThatEachAttemptRepeatsCallsOnce(t *testing.T) {
@@ -223,7 +223,7 @@ func TestAFaultDoesNotHideThePauseOfAnotherCluster(t *testing.T) {
 	f.Owner(mgmt, "eu2").SetPaused(true)
 	f.breakWorkers("eu3")
 	f.setImages("a")
-	f.wantCalls(6*day, "status ClusterUnhealthy eu3", "Stalled Deciding eu3")
+	f.wantCalls(6*day, "status ClusterUnhealthy eu3", "Stalled ClusterUnhealthy eu3")
 	f.wantCalls(2*day, "status PatchOverdue eu2", "ActionRequired PatchOverdue eu2")
 }
 
@@ -308,7 +308,7 @@ func TestAHoldThatTheHubEndsCallsNobody(t *testing.T) {
 	virtual.Edit(f.Env, "upstream", func(c *fleetv1.VersionCatalog) { c.Spec.Source = fleetv1.SourceK3s })
 	f.wantCalls(time.Hour)
 	f.await(time.Second, "a", "^Holding CatalogNotRead")
-	f.wantCalls(2*time.Hour, "status CatalogNotRead", "Stalled Deciding")
+	f.wantCalls(2*time.Hour, "status CatalogNotRead", "Stalled CatalogNotRead")
 }
 
 func TestAHaltThatHoldsAPoolIsPostedOnce(t *testing.T) {

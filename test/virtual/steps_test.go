@@ -90,12 +90,12 @@ func TestEachClusterGetsItsVersions(t *testing.T) {
 	}{
 		fleetv1.MinorUpgradeRefuse: {
 			map[string]string{"a": "v1.33.7", "b": "v1.32.11", "c": "v1.34.2"},
-			[]string{"NoVersion: mgmt/shop/old: the policy has no version of v1.31", "NoVersion: mgmt/shop/older: the policy has no version of v1.30"},
+			[]string{"mgmt/shop/old: the policy has no version of v1.31", "mgmt/shop/older: the policy has no version of v1.30"},
 			3,
 		},
 		fleetv1.MinorUpgradeAllow: {
 			map[string]string{"a": "v1.33.7 v1.34.2", "b": "v1.32.11 v1.33.7 v1.34.2", "c": "v1.34.2", "ahead": "v1.34.2", "old": "v1.32.11 v1.33.7 v1.34.2"},
-			[]string{"SkewTooWide: mgmt/shop/older: it runs v1.30, and the policy has no version of v1.31"},
+			[]string{"mgmt/shop/older: it runs v1.30, and the policy has no version of v1.31"},
 			1,
 		},
 	} {

@@ -146,7 +146,7 @@ func (v *preview) add(s *scope, f policyForecast) {
 	why := "policy " + p.Name + " starts no rollout of " + s.version
 	for _, line := range f.Waiting {
 		if wait, found := strings.CutPrefix(line, p.Name+", "+s.version+": "); found {
-			why = "policy " + p.Name + " does not start it: " + term.PlainText(wait)
+			why = "policy " + p.Name + " does not start it: " + wait
 		}
 	}
 	for _, step := range f.Steps {
@@ -181,13 +181,13 @@ func (v *preview) addRollout(step forecast.StepSummary) {
 			last = policy.Later(last, c.Ended)
 			v.fixedAt[c.Path] = c.Ended
 		case c.Message != "" && !policy.ReasonIs(c.Reason, policy.Routine):
-			v.whyNot[c.Path] = term.PlainCause(c.Reason, c.Message)
+			v.whyNot[c.Path] = policy.Cause(c.Reason, c.Message)
 		default:
-			v.whyNot[c.Path] = "its rollout stops: " + term.PlainText(step.Message)
+			v.whyNot[c.Path] = "its rollout stops: " + step.Message
 		}
 	}
 	for _, c := range step.Rollout.Plan.Ineligible {
-		v.whyNot[c.Path] = term.PlainCause(c.Reason, text.WithoutSubject(c.Message, c.Path))
+		v.whyNot[c.Path] = policy.Cause(c.Reason, text.WithoutSubject(c.Message, c.Path))
 	}
 	if fixed > 0 {
 		v.rows = append(v.rows, term.Row{Cells: []string{

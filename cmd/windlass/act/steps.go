@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // currentOf names the Rollout that the name of a policy stands for: the only one of its steps that has not ended, or the only one that
@@ -30,7 +30,7 @@ func (p *Commands) currentOf(ctx context.Context, of *fleetv1.RolloutPolicy, nam
 	prefer(func(s fleetv1.PolicyStep) bool { return s.Phase != fleetv1.RolloutSucceeded })
 	var names []string
 	for _, s := range steps {
-		names = append(names, fmt.Sprintf("%s (%s, %s)", s.Rollout, s.Version, term.PlainWords(string(s.Phase))))
+		names = append(names, fmt.Sprintf("%s (%s, %s)", s.Rollout, s.Version, text.Words(string(s.Phase))))
 	}
 	switch len(steps) {
 	case 0:

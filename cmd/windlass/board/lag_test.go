@@ -61,7 +61,7 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 		{"/", "Longest patch lag 20 days Clusters that lack a patch 7 Overdue 2"},
 		{"/", "v1.33.22 ami-2"},
 		{"/versions", "v1.33.22 ami-2"},
-		{"/versions", "v1.33.22 next Suspended 0 of"},
+		{"/versions", "v1.33.22 next Halted 0 of"},
 		{"/versions", "<b>check</b> fails"},
 	}...)
 }

@@ -50,7 +50,7 @@ func TestPages(t *testing.T) {
 		rolloutPath: {
 			".heading .button":                           {"Freeze", "Cancel rollout"},
 			".problem:first-of-type dt":                  {"Cluster", "Machine", "Cause", "Next step"},
-			".problem:first-of-type div:not(.step) > dd": {"mgmt-a/shop/failed", "failed-1", "A machine has failed every attempt: it failed 3 times Runbook: MachineQuarantined Last error: disk <b>full</b>"},
+			".problem:first-of-type div:not(.step) > dd": {"mgmt-a/shop/failed", "failed-1", "it failed 3 times Runbook: MachineQuarantined Last error: disk <b>full</b>"},
 			".problem code": {
 				`windlass retry prod-1 mgmt-a/shop/failed -n fleet --reason="…"`, `windlass skip prod-1 mgmt-a/shop/failed -n fleet --reason="…"`,
 				`windlass skip prod-1 mgmt-a/shop/held -n fleet --reason="…"`, "kubectl describe rollout prod-1 -n fleet", // its reason has no row
@@ -78,7 +78,7 @@ func TestPages(t *testing.T) {
 			"[aria-labelledby=groups] tbody tr":   {"cp CK8sControlPlane Control plane 3 × v1.33.4 0 of 3"},
 			"[aria-labelledby=machines] tbody th": {"failed-1", "failed-2", "failed-10"},
 			"[aria-labelledby=history] tbody tr": {
-				"prod-1 v1.33.4 v1.33.9 Failed Tue 1 Dec 2026 10:00 UTC Tue 1 Dec 2026 11:00 UTC A machine has failed every attempt: it failed 3 times",
+				"prod-1 v1.33.4 v1.33.9 Failed Tue 1 Dec 2026 10:00 UTC Tue 1 Dec 2026 11:00 UTC it failed 3 times",
 				"prod-0 v1.33.4 Succeeded Sat 21 Nov 2026 11:00 UTC Sat 21 Nov 2026 12:00 UTC errors: Passed " +
 					"An earlier hub has started it, and has not recorded its approvers or what the cluster ran then",
 			},

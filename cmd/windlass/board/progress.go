@@ -34,7 +34,7 @@ func (p progress) Label() string {
 	case progressAction:
 		return status.StateNeedsAction.Label()
 	case progress(status.StageHolding):
-		return "Stopped midway"
+		return "Paused midway"
 	}
 	return text.Capitalize(strings.ReplaceAll(string(p), "-", " "))
 }

@@ -4,7 +4,6 @@
 package board
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -23,7 +22,8 @@ func phraseOf(reason string) string {
 var otherLabels = map[string]string{
 	"CompletedWithFailures": "Partly upgraded",
 	"Progressing":           "In progress",
-	"Holding":               "On hold",
+	"Holding":               "Paused",
+	"Suspended":             "Halted",
 	"BeforeCluster":         "Before the upgrade",
 	"AfterMachine":          "After each machine",
 	"AfterCluster":          "After the upgrade",
@@ -31,12 +31,10 @@ var otherLabels = map[string]string{
 	"Manual":                "On request",
 }
 
-var wordStart = regexp.MustCompile(`([a-z])([A-Z])`)
-
 // labelOf spells a phase, a role or a check point for a tag or a cell: "Awaiting approval" for AwaitingApproval.
 func labelOf(name string) string {
 	if label, found := otherLabels[name]; found {
 		return label
 	}
-	return text.Capitalize(strings.ToLower(wordStart.ReplaceAllString(name, "$1 $2")))
+	return text.Words(name)
 }

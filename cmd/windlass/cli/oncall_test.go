@@ -41,7 +41,7 @@ var situations = map[string]func(*situation){
 		q.wantNodes("eu-1", guidePatch, patchImage+"-2")
 		q.wantNodes("eu-2", guideVersion, previousImage)
 	},
-	"A release is suspended": func(s *situation) {
+	"A release is halted": func(s *situation) {
 		q := s.useDraft()
 		s.Run(time.Hour)
 		s.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsBroken)

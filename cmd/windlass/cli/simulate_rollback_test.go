@@ -82,11 +82,11 @@ func TestASimulationShowsARollback(t *testing.T) {
 		},
 		"the canary breaks after its soak": {
 			policy: strings.Replace(stagingPolicy, "rollback: Images", "rollback: Patches", 1), events: badImage + lateFault,
-			want: []string{"the hub may suspend the release of mgmt/shop/test-eu", "the hub may roll back mgmt/shop/test-eu"},
+			want: []string{"the hub may halt the release of mgmt/shop/test-eu", "the hub may roll back mgmt/shop/test-eu"},
 		},
 		"the canary breaks after its soak, with rollback: Images": {
 			events: badImage + lateFault,
-			want:   []string{"the hub may suspend the release of mgmt/shop/test-eu"}, lacks: "may roll back",
+			want:   []string{"the hub may halt the release of mgmt/shop/test-eu"}, lacks: "may roll back",
 		},
 		"rollback: Patches": {
 			policy: strings.Replace(stagingPolicy, "rollback: Images", "rollback: Patches", 1), events: badImage + canaryFails,

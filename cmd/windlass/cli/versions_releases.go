@@ -77,7 +77,7 @@ func (r releaseReport) releasesText(now time.Time) string {
 
 // resultInWords returns the state of an artifact, with the cluster that has shown it.
 func resultInWords(p show.ReleaseProgress) string {
-	state, hasWords := map[string]string{"Untested": "not tried yet", "OnTrial": "being tried"}[p.State]
+	state, hasWords := map[string]string{"Untested": "not tried yet", "OnTrial": "being tried", "Suspended": "halted"}[p.State]
 	if !hasWords {
 		state = strings.ToLower(p.State)
 	}

@@ -206,8 +206,8 @@ var viewFacts = map[string][]string{
 	"blocked":                {"1 cluster runs a blocked release (v1.33.6)", "v1.33.6, which is blocked", "!v1.33.5, published"},
 	"catch-up":               {"Gets v1.33.5 at 11:10 UTC", "Waits to catch up", "!not planned"},
 	"young-version":          {"Next upgrade: v1.33.5", `"release":"v1.33.5"`, "!v1.33.4 was first seen"},
-	"freezes":                {"b Exempt Frozen until Sun 17 Jan: product launch", "Freeze sale will stop 2 clusters from Wed 20 Jan until Sat 23 Jan", "!Freeze past"},
-	"one-frozen":             {"0 of 3 upgraded, 1 in progress CLUSTER", "1 upgrading, 2 exempt", "{delayed} 2", "!Frozen: mgmt/shop/a: frozen", "!minutes ago. "},
+	"freezes":                {"b Deferred Frozen until Sun 17 Jan: product launch", "Freeze sale will stop 2 clusters from Wed 20 Jan until Sat 23 Jan", "!Freeze past"},
+	"one-frozen":             {"0 of 3 upgraded, 1 in progress CLUSTER", "1 upgrading, 2 deferred", "{delayed} 2", "!Frozen: mgmt/shop/a: frozen", "!minutes ago. "},
 	"past-an-abort":          {"2 up to date", "!1 failed", "!{prod failed"},
 	"caught-up":              {"{prod succeeded catch-up} 1", "!{prod deferred"},
 }

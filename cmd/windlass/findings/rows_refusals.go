@@ -124,7 +124,7 @@ func ineligible(in *Input) (all List) {
 		why := u.Upgrade.Spec.Ineligible
 		cause := text.WithoutSubject(why.Message, u.Cluster.Path())
 		f := Finding{Object: u.Cluster.Path(), Message: withRelease(u) + "the plan omits it (" + policy.Phrase(why.Reason) + "): " + cause}
-		f.Obstacle.Finding = fleetv1.Finding{Object: "Cluster/" + u.Cluster.Spec.Cluster.Name, Problem: "is refused with " + why.Reason + ": " + why.Message}
+		f.Obstacle.Finding = fleetv1.Finding{Object: "Cluster/" + u.Cluster.Spec.Cluster.Name, Problem: "is refused: " + cause}
 		all = append(all, f)
 	}
 	return all

@@ -296,7 +296,7 @@ func TestWindowsThatAreTooShortEndTheSimulationAtOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := summary.Steps[0].Result; !strings.HasPrefix(got.Stopped, "WindowTooShort: ") || got.Decisions > 5 {
+	if got := summary.Steps[0].Result; !strings.Contains(got.Stopped, "no window within a year is long enough") || got.Decisions > 5 {
 		t.Errorf("stopped after %d decisions: %s", got.Decisions, got.Stopped)
 	}
 }

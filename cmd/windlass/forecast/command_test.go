@@ -103,7 +103,7 @@ func TestTimesAreShownInTheRequestedZone(t *testing.T) {
 func TestMissingApprovalsAreReportedWithTheApproveFlag(t *testing.T) {
 	out := simulated(t, forecast.SimulateCommand{CommonOptions: common(fleet)})
 	for _, want := range []string{
-		"The rollout does not end: waits for approval: wave rest has 0 of 1 approvals", "--approve", "NOT STARTED (3): 3 of rest",
+		"The rollout does not end: wave rest has 0 of 1 approvals", "--approve", "NOT STARTED (3): 3 of rest",
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in:\n%s", want, out)

@@ -67,7 +67,7 @@ func (s *Series) omittedDamage(step *seriesStep) (all []string) {
 			continue
 		}
 		if s.isWitness(step, c) {
-			all = append(all, "the forecast omits that the hub may suspend the release of "+c.Path+" if that breaks after its upgrade")
+			all = append(all, "the forecast omits that the hub may halt the release of "+c.Path+" if that breaks after its upgrade")
 		}
 		if s.mayRollBack(step, c, e) {
 			all = append(all, "the forecast omits that the hub may roll back "+c.Path+" if it stays broken after its upgrade")
@@ -158,7 +158,7 @@ func (s *Series) omittedHold(step *seriesStep) (all []string) {
 	for _, x := range after.Status.Suspensions {
 		installs := slices.ContainsFunc(step.Fleet.Clusters, func(c policy.Cluster) bool { return c.Artifact == x.Artifact })
 		if installs && step.runsAt(x.Since.Time) {
-			all = append(all, fmt.Sprintf("the forecast omits that Rollout %s waits while policy %s suspends %s", step.Hub.Rollout.Name, after.Name, x.Artifact))
+			all = append(all, fmt.Sprintf("the forecast omits that Rollout %s waits while policy %s halts %s", step.Hub.Rollout.Name, after.Name, x.Artifact))
 		}
 	}
 	return all

@@ -88,8 +88,7 @@ func (s *seriesStep) applyLaterStatus() {
 	hasWaited := status.EndedAt == nil || s.rolledBackAt.Before(status.EndedAt.Time)
 	if w := status.Waiting; w != nil && w.Reason == policy.ReasonRolledBack && hasWaited {
 		t.Reason = w.Reason
-		t.rolledBack = w.Message
-		t.Message = w.Reason + ": " + w.Message
+		t.Message = w.Message
 		if t.Stopped != "" {
 			t.Stopped = t.Message
 		}

@@ -5,7 +5,6 @@ package forecast
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -72,7 +71,7 @@ type NodeGroup struct {
 func (r *Rollout) previewOf(t *Simulation) Preview {
 	p := Preview{Overview: r.overviewOf(t), From: r.At, Stopped: t.Stopped, AtTarget: r.Plan.AtTarget}
 	if t.Stopped == "" && t.Phase == policy.PhaseHalted {
-		p.Stopped = fmt.Sprintf("%s(%s): %s", t.Phase, t.Reason, cmp.Or(t.rolledBack, t.Message))
+		p.Stopped = "it halts: " + policy.Cause(t.Reason, t.Message)
 	}
 	recorded, index := model.ByName(r.Hub.WorkloadClusters), make(map[string]int, len(t.Clusters))
 	for i, cu := range r.Hub.ClusterUpgrades { // the upgrades, the fleet and the simulation all list clusters in plan order

@@ -124,8 +124,6 @@ type Simulation struct {
 	waits *waitLog
 	// reviewTime is how long the input assumes that a pull request stays open.
 	reviewTime time.Duration
-	// rolledBack is the message of the wait RolledBack, without its reason.
-	rolledBack string
 	// recording is nil unless the simulation is replayed.
 	recording *Recording
 }

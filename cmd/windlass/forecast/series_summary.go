@@ -19,6 +19,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -115,7 +116,7 @@ func (s *Series) isPatched(p *fleetv1.RolloutPolicy) bool {
 // addStatus adds the reasons for which a policy starts no further rollout.
 func (o *SeriesSummary) addStatus(p *fleetv1.RolloutPolicy) {
 	for _, step := range p.Status.Steps {
-		line := fmt.Sprintf("%s, %s: %s: %s", p.Name, cmp.Or(step.Next, step.Minor), step.Reason, step.Message)
+		line := fmt.Sprintf("%s, %s: %s", p.Name, cmp.Or(step.Next, step.Minor), policy.Cause(step.Reason, step.Message))
 		pending := step.Next != "" || step.Reason == policy.ReasonStepCancelled
 		if pending || step.Rollout == "" && step.Reason != policy.ReasonNoVersion || !o.hasRollout(p.Name) {
 			o.Waiting = append(o.Waiting, line)
@@ -194,7 +195,7 @@ func (s StepSummary) Text(w io.Writer, zone *time.Location) error {
 func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	p, rows := &printer{zone: zone, from: o.From}, [][]any{{"STEP", "POLICY", "VERSION", "UPGRADED", "START", "END", "RESULT"}}
 	for i, s := range o.Steps {
-		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.cell(s.StartedAt), p.cell(s.EndedAt), term.PlainWords(s.Phase)})
+		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.cell(s.StartedAt), p.cell(s.EndedAt), text.Words(s.Phase)})
 		if s.Plan == nil && s.Simulation == nil {
 			continue
 		}
@@ -234,6 +235,6 @@ func (p *printer) list(title string, lines []string) {
 		p.line("\n%s", title)
 	}
 	for _, line := range lines {
-		p.wrapped("  ", "    ", term.Line(term.PlainText(line)))
+		p.wrapped("  ", "    ", term.Line(line))
 	}
 }

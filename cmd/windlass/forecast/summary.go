@@ -97,7 +97,7 @@ func (t *Simulation) wave(w simulate.WaveResult) Wave {
 		Deferred: w.State.Deferred, Ends: w.Complete, Soaked: w.SoakedUntil,
 	}
 	if w.State.Waiting != nil && w.Complete.IsZero() {
-		wave.Waiting = w.State.Waiting.Reason + ": " + w.State.Waiting.Message
+		wave.Waiting = policy.Cause(w.State.Waiting.Reason, w.State.Waiting.Message)
 	}
 	nights := map[string]bool{}
 	for _, c := range t.Clusters {

@@ -49,7 +49,7 @@ func (p *printer) waves(o Summary) {
 	p.table(rows)
 	for _, w := range o.Waves {
 		if w.Waiting != "" {
-			p.wrapped("", "  ", "Wave "+w.Name+": "+term.PlainText(w.Waiting))
+			p.wrapped("", "  ", "Wave "+w.Name+": "+w.Waiting)
 		}
 	}
 	p.line("")
@@ -97,14 +97,14 @@ func (w Wait) text() string {
 
 func (p *printer) end(o Summary) {
 	if o.EndedAt.IsZero() {
-		p.wrapped("", "  ", "The rollout does not end: "+term.PlainText(o.Stopped))
+		p.wrapped("", "  ", "The rollout does not end: "+o.Stopped)
 		if o.Reason == policy.ReasonAwaitingApproval {
 			p.line("  Use --approve to approve every wave automatically.")
 		}
 		return
 	}
-	p.wrapped("", "  ", fmt.Sprintf("%s on %s, after %s, at most %s at once: %s", term.PlainWords(o.Phase), p.formatTime(o.EndedAt),
-		days(o.EndedAt.Sub(o.From)), text.Count(o.Peak, "cluster"), term.PlainText(o.Message)))
+	p.wrapped("", "  ", fmt.Sprintf("%s on %s, after %s, at most %s at once: %s", text.Words(o.Phase), p.formatTime(o.EndedAt),
+		days(o.EndedAt.Sub(o.From)), text.Count(o.Peak, "cluster"), o.Message))
 }
 
 // printer builds the human-readable output.

@@ -54,7 +54,7 @@ func (p *printer) previewEnd(v Preview) {
 		p.line("The time of %s is not known: WINDOW shows the reason.", term.Plural(v.Untold, "cluster"))
 	}
 	if v.Stopped != "" {
-		p.wrapped("", "  ", "The rollout does not end: "+term.PlainText(v.Stopped))
+		p.wrapped("", "  ", "The rollout does not end: "+v.Stopped)
 	}
 }
 

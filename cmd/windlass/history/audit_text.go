@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // indent prefixes the lines below a title.
@@ -64,7 +65,7 @@ func (p *page) row(name, text string) {
 func (p *page) title(format string, args ...any) { fmt.Fprintf(&p.text, "\n"+format+"\n", args...) }
 
 func (p *page) head(r RolloutReport) {
-	p.wrap("", indent, fmt.Sprintf("Rollout %s of policy %s: %s", r.Rollout.Name, r.Policy, Words(r.Phase)))
+	p.wrap("", indent, fmt.Sprintf("Rollout %s of policy %s: %s", r.Rollout.Name, r.Policy, text.Words(r.Phase)))
 	if r.Message != "" {
 		p.wrap(indent, indent, recordedMessage(r.Message))
 	}
@@ -140,7 +141,7 @@ func whyInvalid(a fleetv1.RecordedApproval) string {
 		"": "it was not checked", fleetv1.DigestChangedReason: "the plan had changed", fleetv1.RequestedBySelfReason: "its author had requested the change",
 		fleetv1.ReplacedReason: "its author had decided again", fleetv1.AuthorUnverifiedReason: "its author was not verified",
 	}
-	return cmp.Or(phrases[a.Valid], strings.ToLower(Words(a.Valid)))
+	return cmp.Or(phrases[a.Valid], strings.ToLower(text.Words(a.Valid)))
 }
 
 func (p *page) actions(all []fleetv1.RecordedAction) {
@@ -148,7 +149,7 @@ func (p *page) actions(all []fleetv1.RecordedAction) {
 		p.title("ACTIONS")
 	}
 	for _, a := range all {
-		p.dated(&a.At, fmt.Sprintf("%s, %s (%s): %s; %s", a.By, Words(a.Verb), a.Name, reason(a.Reason, a.Reference), recordedMessage(a.Message)))
+		p.dated(&a.At, fmt.Sprintf("%s, %s (%s): %s; %s", a.By, text.Words(a.Verb), a.Name, reason(a.Reason, a.Reference), recordedMessage(a.Message)))
 	}
 }
 
@@ -164,7 +165,7 @@ func (p *page) freezes(all []fleetv1.RecordedFreeze) {
 		if fz.LiftedBy != "" {
 			until += ", ended by " + fz.LiftedBy
 		}
-		p.dated(fz.From, fmt.Sprintf("%s stopped %s %s (%s): %s", fz.By, cmp.Or(fz.Scope, "clusters"), until, fz.Name,
+		p.dated(fz.From, fmt.Sprintf("%s froze %s %s (%s): %s", fz.By, cmp.Or(fz.Scope, "clusters"), until, fz.Name,
 			reason(fz.Reason, fz.Reference)))
 	}
 }

@@ -5,7 +5,6 @@ package history
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 	"time"
 
@@ -17,13 +16,6 @@ import (
 )
 
 // Records have the names of the API, such as AfterCluster, and RFC 3339 times in their messages. This file words them for people.
-
-var wordStart = regexp.MustCompile(`([a-z])([A-Z])`)
-
-// Words spells a phase, a verb or a kind as words, such as "Completed with failures".
-func Words[T ~string](name T) string {
-	return text.Capitalize(strings.ToLower(wordStart.ReplaceAllString(string(name), "$1 $2")))
-}
 
 // recordedTime formats a time in UTC for a report, which may be read much later. It is empty for nil.
 func recordedTime(t *metav1.Time) string {
@@ -38,14 +30,14 @@ func recordedMessage(message string) string { return text.WithTimes(message, tim
 
 // RecordedReason returns a message, or else the phrase of its reason.
 func RecordedReason(reason, message string) string {
-	return cmp.Or(recordedMessage(message), policy.Phrase(reason))
+	return policy.Cause(reason, recordedMessage(message))
 }
 
 // bypassed lists what an upgrade has not waited for, such as "calendar, wave order".
 func bypassed(all []fleetv1.Bypass) string {
 	var words []string
 	for _, b := range all {
-		words = append(words, strings.ToLower(Words(b)))
+		words = append(words, strings.ToLower(text.Words(b)))
 	}
 	return text.List(words)
 }
@@ -56,7 +48,7 @@ func CheckPoint(at fleetv1.CheckPoint) string {
 		fleetv1.BeforeCluster: "before the upgrade", fleetv1.AfterMachine: "after each machine", fleetv1.AfterCluster: "after the upgrade",
 		fleetv1.BeforeWave: "before the wave", fleetv1.Soak: "during the soak", fleetv1.Finally: "at the end", fleetv1.Manual: "on request",
 	}
-	return cmp.Or(phrases[at], strings.ToLower(Words(at)))
+	return cmp.Or(phrases[at], strings.ToLower(text.Words(at)))
 }
 
 // describeCheck describes a result without its message, such as "check errors passed during the soak".

@@ -211,7 +211,7 @@ func (h ClusterHistory) Text(w io.Writer) error {
 	lines("", h.Cluster+" has been in "+text.Count(len(h.Upgrades), "rollout")+" that the hub has a record of.")
 	for _, e := range h.Upgrades {
 		b.WriteString("\n")
-		lines("", e.title()+": "+Words(e.Result))
+		lines("", e.title()+": "+text.Words(e.Result))
 		lines("  ", append(e.facts(), e.Notes()...)...)
 	}
 	if len(h.Events) > 0 {

@@ -120,7 +120,7 @@ func (r *recordedRollout) actions() (all []Event) {
 // label returns the kind in words.
 func (e Event) label() string {
 	labels := map[string]string{outsideWindow: "Outside a window", caveatKind: "Warning"}
-	return cmp.Or(labels[e.Kind], Words(e.Kind))
+	return cmp.Or(labels[e.Kind], text.Words(e.Kind))
 }
 
 // brief returns an event without its subject and its message.

@@ -167,7 +167,7 @@ func (b *builder) fixOf(c *cluster, fix Fix) FixedCluster {
 	case u == nil:
 		row.Why = "no recorded upgrade has brought it"
 	case !u.succeeded():
-		row.Why = "the result of that upgrade is: " + strings.ToLower(Words(u.result()))
+		row.Why = "the result of that upgrade is: " + strings.ToLower(text.Words(u.result()))
 	}
 	return row
 }

@@ -75,7 +75,7 @@ func (w RestorePrinter) Text(p *RestorePlan) string {
 		sections = append(sections, w.omissions(p)...)
 	}
 	if len(p.stops) > 0 {
-		sections = append(sections, "These stay stopped, each until you run its command:\n"+w.steps(stopSteps(p.stops)...))
+		sections = append(sections, "Each of these waits until you run its command:\n"+w.steps(stopSteps(p.stops)...))
 	}
 	if len(p.expired) > 0 {
 		sections = append(sections, "The hub cannot reach these management clusters until you register them again:\n"+w.steps(registerSteps(p.expired)...))

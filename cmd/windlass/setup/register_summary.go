@@ -14,9 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/utils/ptr"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -53,7 +53,7 @@ func summarize(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1
 	}
 	for _, kind := range []string{fleetv1.ReadyCondition, fleetv1.WriteConfinedCondition} {
 		if c := meta.FindStatusCondition(s.Conditions, kind); c != nil && c.Message != "" {
-			lines = append(lines, "Warning: "+term.PlainCause(c.Reason, c.Message))
+			lines = append(lines, "Warning: "+policy.Cause(c.Reason, c.Message))
 		}
 	}
 	return append(lines, describeToken(r, mc, expires), describeNextStep(r, mc, program))
@@ -84,7 +84,7 @@ func describeToken(r Registration, mc *fleetv1.ManagementCluster, expires time.T
 	c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.CredentialExpiresCondition)
 	switch {
 	case c != nil && c.Reason == fleetv1.RenewalFailedReason:
-		return "Warning: " + term.PlainCause(c.Reason, c.Message)
+		return "Warning: " + policy.Cause(c.Reason, c.Message)
 	case r.Spec.RenewToken:
 		return "The hub renews its token automatically."
 	}

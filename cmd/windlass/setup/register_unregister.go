@@ -119,7 +119,7 @@ func (p *Registrar) listHolds(ctx context.Context, mc *fleetv1.ManagementCluster
 	for _, wc := range clusters {
 		for _, h := range advice.HoldsOf(wc, nil) {
 			if wc.Spec.ManagementCluster == mc.Name {
-				p.printf("In cluster %s an upgrade has stopped, and %s. To release that hold, run this against the management cluster:", h.Cluster, h.Describe())
+				p.printf("In cluster %s an upgrade is unfinished, and %s. To release that hold, run this against the management cluster:", h.Cluster, h.Describe())
 				_, _ = io.WriteString(p.Out, term.Command("  ", h.Command))
 				if h.PendingCommit {
 					p.printf("%s.", h.Effect())

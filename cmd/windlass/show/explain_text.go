@@ -69,7 +69,7 @@ func (p *explanationPage) head() {
 	// The sentence has only the most important fact.
 	unsaid := func(fact string) string { return text.Unrepeated(strings.ToLower(own.Now()), strings.ToLower(fact)) }
 	if stop := own.Stop(); unsaid(stop) != "" {
-		p.row("exempt", term.Line(stop))
+		p.row("delay", term.Line(stop))
 	}
 	upgradeSaysWhy := own.State() == status.StateUpgrading || own.Progress.Activity == status.Failed
 	if fault := own.Fault; fault != nil && !upgradeSaysWhy && unsaid(text.WithTimes(fault.Message, p.now.UTC())) != "" {

@@ -136,7 +136,7 @@ func (p *explanationPage) wait(w *policy.Waiting) string {
 // phases describe the upgrade of a cluster by its phase.
 var phases = map[fleetv1.UpgradePhase]string{
 	fleetv1.UpgradeProgressing: "It is being upgraded", fleetv1.UpgradeVerifying: "Its upgrade is being verified",
-	fleetv1.UpgradeHolding: "Its upgrade has stopped midway", fleetv1.UpgradeDeferred: "It is deferred", fleetv1.UpgradeFailed: "Its upgrade has failed",
+	fleetv1.UpgradeHolding: "Its upgrade is paused midway", fleetv1.UpgradeDeferred: "It is deferred", fleetv1.UpgradeFailed: "Its upgrade has failed",
 	fleetv1.UpgradeSucceeded: "Its upgrade has succeeded", fleetv1.UpgradeSkipped: "It was skipped", fleetv1.UpgradeRemoved: "It was removed",
 }
 

@@ -248,7 +248,10 @@ func (p *page) line(why *advice.Why) string {
 		return ""
 	}
 	worded := *why
-	worded.Reason = p.reason(why.Reason)
+	if !p.all {
+		worded.Reason = policy.Cause(why.Reason, term.Line(why.Message))
+		worded.Message = ""
+	}
 	return reasonLine(&worded)
 }
 

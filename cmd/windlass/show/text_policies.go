@@ -42,7 +42,7 @@ func (p summary) policyRows() (rows []term.Row) {
 			}
 		}
 		if name != "" {
-			add(none, text.Capitalize(cmp.Or(p.line(entry.Why), "has nothing to install")))
+			add(none, cmp.Or(p.line(entry.Why), "Has nothing to install"))
 		}
 	}
 	return rows
@@ -74,7 +74,7 @@ func (p summary) progressOf(ro Rollout) string {
 	if ro.Image != "" && strings.HasPrefix(ro.Target, "clusterAPI") { // In place, it is only a snap revision.
 		progress += " to image " + ro.Image
 	}
-	progress = join(progress, counted(tally{"in progress", u.Running()}, tally{"stopped midway", u.Holding},
+	progress = join(progress, counted(tally{"in progress", u.Running()}, tally{"paused midway", u.Holding},
 		tally{"awaiting a merge", u.Proposed}, tally{"failed", u.Failed}, tally{"skipped", u.Skipped}))
 	switch {
 	case ro.RollbackOf != "" && u.Active > 0:

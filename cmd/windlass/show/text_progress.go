@@ -89,7 +89,7 @@ func (p *page) countsInProgress(ro Rollout) bool {
 
 // progressLine formats the counts of upgrades, which are of clusters unless one is counted twice.
 func progressLine(u status.Upgrades, noun string) string {
-	more := counted(tally{"in progress", u.Running()}, tally{"stopped midway", u.Holding}, tally{"awaiting a merge", u.Proposed},
+	more := counted(tally{"in progress", u.Running()}, tally{"paused midway", u.Holding}, tally{"awaiting a merge", u.Proposed},
 		tally{"failed", u.Failed}, tally{"deferred", u.Deferred}, tally{"skipped", u.Skipped})
 	return join(fmt.Sprintf("%d of %s done", u.Done, term.Plural(u.Total, noun)), more)
 }

@@ -71,3 +71,6 @@ func Clip(line string, width int) string {
 	}
 	return strings.TrimRight(head, " .,:;") + "…"
 }
+
+// StartTime formats a time for a schedule, in which each entry has its day and its time of day: "Sat 9 Jan 00:00 UTC".
+func StartTime(t, now time.Time) string { return text.Day(t, now) + t.Format(" 15:04 MST") }

@@ -263,7 +263,7 @@ func TestAWindowMissedWhileTheHubWasDownIsReportedOnce(t *testing.T) {
 	h.restart()
 	h.settle(name)
 	told := h.newEvents()
-	if len(told) != 1 || !strings.HasPrefix(told[0], "Warning WindowMissed") || !strings.Contains(told[0], "HubDown") ||
+	if len(told) != 1 || !strings.HasPrefix(told[0], "Warning WindowMissed") || !strings.Contains(told[0], "the hub was not running") ||
 		!strings.Contains(told[0], "2026-11-30T02:00:00Z to 2026-11-30T06:00:00Z") {
 		t.Errorf("told %q", told)
 	}

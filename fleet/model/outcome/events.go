@@ -34,12 +34,7 @@ type Event struct {
 
 // WindowMissed reports a maintenance window in which no cluster started.
 func WindowMissed(m policy.Missed) Event {
-	text := fmt.Sprintf("no upgrade started from %s to %s: %s", m.Span.Start.UTC().Format(time.RFC3339),
-		m.Span.End.UTC().Format(time.RFC3339), m.Reason)
-	if m.Message != "" {
-		text += ": " + m.Message
-	}
-	return Event{Type: eventWarning, What: "WindowMissed", Action: "Deciding", Message: fleetv1.Bound(text)}
+	return Event{Type: eventWarning, What: "WindowMissed", Action: m.Reason, Message: fleetv1.Bound(m.Message)}
 }
 
 // AnyTime reports that the last calendar was removed from a policy while clusters were still waiting to start.

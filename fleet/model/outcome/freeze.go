@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -102,7 +103,7 @@ func whyNotHolding(cu *fleetv1.ClusterUpgrade) string {
 	case cu.Status.ObservedGeneration != cu.Generation:
 		return "the hub is stopping it"
 	}
-	return fleetv1.Bound(cu.Status.Reason + ": " + cu.Status.Message)
+	return fleetv1.Bound(policy.Cause(cu.Status.Reason, cu.Status.Message))
 }
 
 func inForceText(fz *fleetv1.Freeze, effect fleetv1.FreezeEffect, until time.Time) string {

@@ -10,7 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// IncidentChanges returns an event for each witness that has suspended or failed an artifact, or no longer suspends it. None requires action.
+// IncidentChanges returns an event for each witness that has suspended or failed an artifact, or no longer halts it. None requires action.
 func IncidentChanges(before, after []release.Incident) (all []Event) {
 	for _, x := range after {
 		var previous release.Incident
@@ -27,12 +27,12 @@ func IncidentChanges(before, after []release.Incident) (all []Event) {
 		switch {
 		case x.State == release.IncidentSuspended && x.Suspensions > previous.Suspensions:
 			e.What = "Suspended"
-			e.Message = x.Artifact + " is suspended, because of " + x.Cluster + ": " + x.Summary()
+			e.Message = x.Artifact + " is halted, because of " + x.Cluster + ": " + x.Summary()
 		case x.State == release.IncidentFailed:
 			e.What = "ReleaseFailed"
 			e.Message = x.Artifact + " has failed in " + x.Cluster + ", and is not installed again: " + x.Summary()
 		case x.State == release.IncidentEnded && x.Suspensions > 0:
-			all = append(all, continued(e.Action, fleetv1.Bound(x.Cluster+" no longer suspends "+x.Artifact)))
+			all = append(all, continued(e.Action, fleetv1.Bound(x.Cluster+" no longer halts "+x.Artifact)))
 			continue
 		default:
 			continue

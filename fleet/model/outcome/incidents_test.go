@@ -16,7 +16,7 @@ func TestTheEndOfASuspensionIsRecordedAsContinued(t *testing.T) {
 	suspended := release.Incident{Cluster: "m/shop/eu-1", Artifact: "v1.35.9", Witness: true, State: release.IncidentSuspended, Suspensions: 1}
 	ended := suspended
 	ended.State = release.IncidentEnded
-	const message = "m/shop/eu-1 no longer suspends v1.35.9"
+	const message = "m/shop/eu-1 no longer halts v1.35.9"
 	want := []outcome.Event{
 		{Type: "Normal", What: "Continued", Action: "Observing", Message: message},
 	}

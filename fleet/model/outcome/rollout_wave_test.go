@@ -15,7 +15,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/window"
 )
 
 // early returns the status of the second wave after a decision.
@@ -211,11 +210,10 @@ func TestDeferredClustersAreListed(t *testing.T) {
 
 func TestEventsDescribeMissedWindowsAndRemovedCalendars(t *testing.T) {
 	missed := outcome.WindowMissed(policy.Missed{
-		Span:   window.Span{Start: minute(0), End: minute(60)},
 		Reason: policy.ReasonHubDown, Message: strings.Repeat("m", 2000),
 	})
-	if missed.Type != "Warning" || missed.What != "WindowMissed" || missed.Action == "" || len([]rune(missed.Message)) > 1024 ||
-		!strings.HasPrefix(missed.Message, "no upgrade started from 2026-11-30T02:00:00Z to 2026-11-30T03:00:00Z: HubDown: m") {
+	if missed.Type != "Warning" || missed.What != "WindowMissed" || missed.Action != policy.ReasonHubDown || len([]rune(missed.Message)) > 1024 ||
+		!strings.HasPrefix(missed.Message, "mmm") {
 		t.Errorf("%+v", missed)
 	}
 	if free := outcome.AnyTime(2); free.What != "AnyTime" || free.Action == "" || !strings.Contains(free.Message, "2 pending clusters") {

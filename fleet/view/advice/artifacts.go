@@ -22,7 +22,7 @@ func (s subject) failedSoaks(ro *fleetv1.Rollout) (items []Item) {
 		return cu.Spec.Trial && cu.Status.Phase == fleetv1.UpgradeSucceeded
 	}) {
 		if why := artifactFailure(ro, cu, policy.ReasonSoakCheckFailed); why != nil {
-			items = append(items, s.item(why.Reason, "rollout "+s.label()+" has stopped "+cu.Spec.Artifact, Cause{cu.Path(), why}))
+			items = append(items, s.item(why.Reason, "rollout "+s.label()+" has halted "+cu.Spec.Artifact, Cause{cu.Path(), why}))
 		}
 	}
 	return items

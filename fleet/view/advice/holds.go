@@ -54,7 +54,7 @@ func (h Hold) Effect() string {
 	if h.BlockedBy != "" {
 		return "WARNING: releasing the hold installs " + h.Version + ", which VersionCatalog " + h.BlockedBy + " blocks"
 	}
-	effect := "Releasing the hold installs " + cmp.Or(h.Version, "the version of the stopped upgrade")
+	effect := "Releasing the hold installs " + cmp.Or(h.Version, "the version of the unfinished upgrade")
 	if h.Variables != "" {
 		effect += " with " + h.Variables
 	}
@@ -189,7 +189,7 @@ func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
 			s.release.When = "release the hold. "
 		}
 		s.release.When += h.Effect()
-		item := s.item(poolHeld, "cluster "+s.label()+" is held by an upgrade that has stopped: "+h.Describe()+a.shortageUnder(wc, wc.Status.Holds[i]))
+		item := s.item(poolHeld, "cluster "+s.label()+" has a hold from an unfinished upgrade: "+h.Describe()+a.shortageUnder(wc, wc.Status.Holds[i]))
 		if i == 0 {
 			item.Causes = s.causeOfHolds(wc)
 		}

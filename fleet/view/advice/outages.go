@@ -42,7 +42,7 @@ func (a advisor) isBriefOutage(item Item) bool {
 	return false
 }
 
-// withSuspendedSoaks returns the items of management clusters, followed by those of rollouts. A soak that only an outage has suspended is
+// withSuspendedSoaks returns the items of management clusters, followed by those of rollouts. A soak that only an outage has paused is
 // no cause of its own, so the item of that outage gets the step that ends it.
 func (a advisor) withSuspendedSoaks(members, rollouts []Item) []Item {
 	var others []Item
@@ -52,7 +52,7 @@ func (a advisor) withSuspendedSoaks(members, rollouts []Item) []Item {
 			others = append(others, item)
 			continue
 		}
-		end := act("end the soak of rollout "+item.Name+", which the outage has suspended", "promote")
+		end := act("end the soak of rollout "+item.Name+", which the outage has paused", "promote")
 		members[i].Steps = a.rolloutSubject(a.Rollout(item.Namespace, item.Name)).offer(members[i].Steps, end)
 	}
 	return append(members, others...)

@@ -67,7 +67,7 @@ func (s subject) ownerStop(wc *fleetv1.WorkloadCluster) *Why {
 		since := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.PausedCondition).LastTransitionTime
 		parts := []string{"the cluster is paused"}
 		for _, h := range HoldsOf(wc, nil) {
-			parts = append(parts, "the stopped upgrade keeps its hold: "+h.Describe())
+			parts = append(parts, "the unfinished upgrade keeps its hold: "+h.Describe())
 		}
 		return action(policy.ReasonClusterPaused, strings.Join(parts, "; "), &since)
 	}

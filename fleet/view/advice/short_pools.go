@@ -80,7 +80,7 @@ func (a advisor) shortageUnder(wc *fleetv1.WorkloadCluster, h fleetv1.Hold) (sho
 func (a advisor) shortPool(wc *fleetv1.WorkloadCluster, pool fleetv1.ShortPool) Item {
 	s := a.subjectOf(wc)
 	s.name = wc.Path()
-	why := "an upgrade that has stopped holds it"
+	why := "an unfinished upgrade holds it"
 	if cu := a.lastStarted(wc); cu != nil {
 		s = s.with(cu)
 		s.rollout = cu.Spec.Rollout.Name

@@ -170,7 +170,7 @@ func (p *promise) ended(t topic, upgrades hubstate.ClusterHistory) upgradeResult
 			return upgradeResult{verb: "is done"}
 		}
 		if cu.Status.Phase == fleetv1.UpgradeFailed {
-			return upgradeResult{"has failed", " (" + cu.Status.Reason + ")"}
+			return upgradeResult{"has failed", " (" + policy.Phrase(cu.Status.Reason) + ")"}
 		}
 	}
 	return upgradeResult{}
@@ -179,7 +179,7 @@ func (p *promise) ended(t topic, upgrades hubstate.ClusterHistory) upgradeResult
 func deferral(u *next.Upgrade) upgradeResult {
 	r := upgradeResult{verb: "is deferred"}
 	if u.Continues {
-		r.verb = "has stopped midway"
+		r.verb = "is paused midway"
 	}
 	if u.When() != "" {
 		r.detail = ", and is now expected on " + u.When()

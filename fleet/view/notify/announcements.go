@@ -48,7 +48,7 @@ func (c chat) partOf(m message) (message, error) {
 	}
 	if c.isTeam {
 		m.text = m.announcement.For(selector)
-		m.plain = plainWords(m.text, m.at)
+		m.plain = withPlainTimes(m.text, m.at)
 	}
 	if a, is := m.announcement.(linked); is {
 		m.page = a.Page(selector)

@@ -15,7 +15,6 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -119,7 +118,7 @@ func newMessage(regarding runtime.Object, about object, kind, reason, note strin
 			}
 		}
 	}
-	m.plain = plainWords(note, now)
+	m.plain = withPlainTimes(note, now)
 	if about.title != "" {
 		m.plain = about.title + ": " + m.plain
 	}
@@ -162,21 +161,11 @@ func result(s *fleetv1.RolloutStatus) string {
 	return "finished: " + ready.Message
 }
 
-// quotedReason matches a word where notes have a reason: "Frozen: …" or "… (Frozen)".
-var quotedReason = regexp.MustCompile(`(^|: | \()([A-Z][A-Za-z0-9]+)(: |\))`)
-
 // windowDay matches the day in the description of a window, as the annotation windlass.dev/next-upgrade has it.
 var windowDay = regexp.MustCompile(`\b[A-Z][a-z]{2} \d{4}-\d\d-\d\d\b`)
 
-// plainWords replaces the reasons in a note with their phrases, and formats its times for people.
-func plainWords(note string, now time.Time) string {
-	note = quotedReason.ReplaceAllStringFunc(note, func(match string) string {
-		parts := quotedReason.FindStringSubmatch(match)
-		if policy.LookupReason(parts[2]).Name == "" {
-			return match
-		}
-		return parts[1] + policy.Phrase(parts[2]) + parts[3]
-	})
+// withPlainTimes formats the times in a note for people.
+func withPlainTimes(note string, now time.Time) string {
 	note = windowDay.ReplaceAllStringFunc(note, func(match string) string {
 		day, err := time.Parse("Mon 2006-01-02", match)
 		if err != nil {

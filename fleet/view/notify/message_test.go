@@ -14,7 +14,6 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
-	"github.com/windlass-dev/windlass/policy"
 )
 
 func TestPeopleGetPlainWords(t *testing.T) {
@@ -30,9 +29,9 @@ func TestPeopleGetPlainWords(t *testing.T) {
 			"Ended", "CompletedWithFailures: …",
 			title + "finished: 4 of 6 upgraded; mgmt/shop/eu-3 was frozen",
 		},
-		"a reason": {
-			"Stalled", "action required: MemberUnreachable: MachineDeployment: no answer",
-			"Action required. " + title + policy.Phrase(policy.ReasonMemberUnreachable) + ": MachineDeployment: no answer",
+		"a required action": {
+			"Stalled", "action required: MachineDeployment: no answer",
+			"Action required. " + title + "MachineDeployment: no answer",
 		},
 		"an approval": {"ApprovalWanted", "v1.35.9: wave rest needs 1 approval", "Approval required. " + title + "wave rest needs 1 approval"},
 		"times, but not those in a command": {

@@ -119,8 +119,8 @@ func (r *RequiredActions) report(s *hubstate.State, item advice.Item, causes []c
 	switch {
 	case len(due) == 0:
 	case stalled:
-		r.Events.Eventf(s.Rollout(item.Namespace, item.Name), nil, corev1.EventTypeWarning, "Stalled", "Deciding",
-			"action required: %s: %s. For the next steps, run windlass status %s -n %s", item.Reason, problem{item, due}, item.Policy, item.Namespace)
+		r.Events.Eventf(s.Rollout(item.Namespace, item.Name), nil, corev1.EventTypeWarning, "Stalled", item.Reason,
+			"action required: %s. For the next steps, run windlass status %s -n %s", problem{item, due}, item.Policy, item.Namespace)
 	default:
 		r.Events.Eventf(referenceTo(s, item), nil, corev1.EventTypeWarning, "ActionRequired", item.Reason,
 			actionNote, problem{item, due}, item.Namespace)

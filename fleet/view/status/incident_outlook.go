@@ -84,7 +84,7 @@ func rollbackOutlook(ro *fleetv1.Rollout) string {
 	case ro.Status.Phase == fleetv1.RolloutSucceeded:
 		return rollback + " has finished, and its checks have not passed yet"
 	case ro.Status.Phase == fleetv1.RolloutHalted, outcome.Ended(ro.Status.Phase):
-		return rollback + " has stopped: " + policy.Phrase(waitOf(ro))
+		return rollback + " " + policy.Standstill(policy.Phase(ro.Status.Phase), waitOf(ro))
 	case ro.Status.Active+ro.Status.Done > 0 && ro.Status.Waiting == nil:
 		return rollback + " is in progress"
 	}
@@ -104,7 +104,7 @@ func ownFaultOutlook(x release.Incident, repair string) string {
 	case x.Dismissed:
 		return "a user has declared that unrelated; other clusters go first until it recovers"
 	case x.IsOpen() && x.Witness:
-		return "a " + repair + " has not repaired it; " + x.Artifact + " is suspended until it recovers, " +
+		return "a " + repair + " has not repaired it; " + x.Artifact + " is halted until it recovers, " +
 			"or until that passes in another canary or staging cluster"
 	}
 	return "a " + repair + " has not repaired it; other clusters go first until it recovers"
@@ -120,7 +120,7 @@ func recoveryOutlook(x release.Incident, repair string) (outlook string, at time
 	case x.State == release.IncidentSoaking:
 		return "it has recovered, and soaks again with " + x.Artifact, x.DueAt
 	case x.Result == "":
-		return fmt.Sprintf("it has recovered, but has broken %d times, so %s stays suspended", x.Suspensions, x.Artifact), at
+		return fmt.Sprintf("it has recovered, but has broken %d times, so %s stays halted", x.Suspensions, x.Artifact), at
 	}
 	return "it works again after its " + repair + ", and waits until " + x.Artifact + " passes in a canary or in staging", at
 }

@@ -21,7 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Each state comes with one sentence, which all views print: "Exempt" with "Frozen until Mon 18 Jan: product launch". A sentence starts
+// Each state comes with one sentence, which all views print: "Deferred" with "Frozen until Mon 18 Jan: product launch". A sentence starts
 // with a word and never with a name, so that it can be capitalized, and has the most important fact first, because a list may cut it.
 // Its times are in the zone of Fleet.Time.
 
@@ -165,7 +165,7 @@ func (c wording) halfUpgraded() string {
 	if !release.SameMinor(ro.Spec.Target.Version, c.Release.Compared.Version) {
 		kind = "the minor upgrade"
 	}
-	end := " has stopped"
+	end := " is unfinished"
 	if ro.Status.Phase == fleetv1.RolloutCancelled {
 		end = " was cancelled"
 	}
@@ -233,7 +233,7 @@ func (c wording) afterSomeMachines(cause string) string {
 	if c.Progress.Activity != Holding {
 		return cause
 	}
-	return "stopped after " + machinesDone(c.Progress.Current()) + ": " + cause
+	return machinesDone(c.Progress.Current()) + " upgraded; " + cause
 }
 
 // failure is empty unless the last upgrade has failed.
@@ -257,9 +257,9 @@ func (c *Cluster) Stop() string {
 	case freeze != nil:
 		return withReason("frozen until "+text.When(freeze.Until.In(now.Location()), now), freeze.Reason)
 	case s.Hold != "":
-		return withReason("deferred by its owner", s.Hold)
+		return withReason("its owner has deferred it", s.Hold)
 	case model.OwnerDefers(c.Object, now):
-		return withReason("deferred until "+text.When(s.DeferUntil.In(now.Location()), now), s.DeferReason)
+		return withReason("its owner has deferred it until "+text.When(s.DeferUntil.In(now.Location()), now), s.DeferReason)
 	}
 	return ""
 }
@@ -323,7 +323,7 @@ func (c wording) waitInRollout(cu *fleetv1.ClusterUpgrade) string {
 		return policy.Phrase(reason)
 	}
 	if hasStopped(ro) && !awaitsApproval(ro) {
-		return "its rollout has stopped: " + policy.Phrase(waitOf(ro))
+		return "its rollout " + policy.Standstill(policy.Phase(ro.Status.Phase), waitOf(ro))
 	}
 	awaitsCanary := false
 	for _, w := range ro.Status.Waves {

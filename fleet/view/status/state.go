@@ -47,7 +47,7 @@ var States = []State{
 
 // Label returns the state in words, such as "Up to date".
 func (s State) Label() string {
-	labels := map[State]string{StateNotManaged: "Not managed", StateNeedsAction: "Needs action", StateUpToDate: "Up to date"}
+	labels := map[State]string{StateNotManaged: "Not managed", StateNeedsAction: "Needs action", StateExempt: "Deferred", StateUpToDate: "Up to date"}
 	if label, found := labels[s]; found {
 		return label
 	}

@@ -68,7 +68,7 @@ func (c *Cluster) patchOutlook(u *next.Upgrade) string {
 func (c *Cluster) whyUnplanned() string {
 	if last := c.lastPatch(); last != nil && last.Status.Phase != fleetv1.UpgradeSucceeded {
 		if ro := c.rolloutOf(last); ro.Status.EndedAt == nil && ro.Status.Waiting != nil {
-			return "rollout " + ro.Name + " has stopped (" + policy.Phrase(ro.Status.Waiting.Reason) + ")"
+			return "rollout " + ro.Name + " " + policy.Standstill(policy.Phase(ro.Status.Phase), ro.Status.Waiting.Reason)
 		}
 	}
 	if c.Release.State == AwaitingCorrection {

@@ -25,7 +25,7 @@ func exemptACluster(ctx SpecContext) {
 	page.next("windlass explain").await(ctx)
 	Eventually(ctx, output).WithArguments("windlass explain us-2").Should(MatchRegexp(`its\s+owner\s+to\s+remove\s+the\s+hold`))
 	run(ctx, "windlass promote exempting --reason test")
-	awaitStatus(ctx, "No action required.", "2 of 3 upgraded; the rest is deferred by its cluster owner", "us-2 Exempt")
+	awaitStatus(ctx, "No action required.", "2 of 3 upgraded; the rest is deferred by its cluster owner", "us-2 Deferred")
 	Expect(refreshesSince(start)).To(Equal(oneUpgradeOf("eu-1", "ap-1")))
 
 	By("ending the hold")

@@ -33,7 +33,7 @@ func pauseEverything(ctx SpecContext) {
 	freeze := generatedName.FindString(page.next("windlass freeze").run(ctx))
 	close(frozen)
 	page.next("windlass status").await(ctx)
-	awaitStatus(ctx, "eu-1 Exempt Stopped after 1 of 4 machines")
+	awaitStatus(ctx, "eu-1 Deferred 1 of 4 machines upgraded")
 	Consistently(ctx, refreshesSince, 10*time.Second, time.Second).WithArguments(start).Should(oneMachine)
 
 	By("continuing")
