@@ -113,7 +113,7 @@ func etcdFix(f fleetv1.RemovedFlag, place string) string {
 func removedEtcdFlags(s subject) (all []match) {
 	tag := s.group.Settings.EtcdTag
 	for _, f := range s.removedByTarget(isOfEtcd) {
-		m := match{object: f.Object, text: describeEtcdFlag(f), unless: s.mayLoseFlags(), fix: etcdFix(f, s.placeOfFlags())}
+		m := match{object: f.Object, text: describeEtcdFlag(f), unless: s.mayLoseFlags(), fix: etcdFix(f, s.placeOfFlags()), namesSource: true}
 		if pinAvoids(tag, f) {
 			if m.unless == "" {
 				continue

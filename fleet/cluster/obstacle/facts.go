@@ -26,6 +26,8 @@ type match struct {
 	unless string
 	// fix completes the advice of the rule.
 	fix string
+	// namesSource means that the match says where to make the edit if a ClusterClass generates the node group.
+	namesSource bool
 	// unknown is set if the fact could not be read, and describes how to provide it. That makes this a note.
 	unknown string
 	// complete means that the finding has only the text and the fix of the match.

@@ -103,7 +103,7 @@ func removedGatesOfKubeadm(s subject) []match { return s.matchRemoved(isGateOfKu
 
 func (s subject) matchRemoved(selected func(fleetv1.RemovedFlag) bool) (all []match) {
 	for _, f := range s.removedByTarget(selected) {
-		m := match{object: f.Object, text: describeFlag(f), unless: s.mayLoseFlags(), fix: s.placeOfFlags()}
+		m := match{object: f.Object, text: describeFlag(f), unless: s.mayLoseFlags(), fix: s.placeOfFlags(), namesSource: true}
 		if version.LaterMinor(f.RemovedIn, newestKnown) {
 			m.unless = "that has changed since the pre-release of " + f.RemovedIn + " that Windlass knows"
 		}

@@ -221,7 +221,7 @@ func (s subject) describe(m match) fleetv1.Finding {
 	fill := strings.NewReplacer("${target}", s.Target, "${fix}", m.fix, "${releases}", strings.Join(s.rule.releases, ", ")+" or later").Replace
 	f := fleetv1.Finding{Object: m.object, Problem: strings.TrimSuffix(m.text+", "+fill(s.rule.effect), ", "), Fix: fill(s.rule.fix)}
 	if s.rule.fixEdits || s.rule.fixReplaces {
-		f.Fix += s.origin(f)
+		f.Fix += s.origin(m)
 	}
 	if s.rule.fixReplaces && s.followsConfig() {
 		f.Fix += "; that edit can replace machines at once, outside any window"
@@ -236,10 +236,9 @@ func (s subject) describe(m match) fleetv1.Finding {
 }
 
 // origin completes the advice to edit an object. If a ClusterClass or a chart generates that object, a direct edit would be reverted.
-func (s subject) origin(f fleetv1.Finding) (advice string) {
+func (s subject) origin(m match) (advice string) {
 	class := s.Cluster.ClusterClass
-	namesSource := strings.Contains(f.Fix, "ClusterClass "+class) || strings.Contains(f.Object+f.Fix, "spec.topology")
-	if class != "" && !namesSource && !s.rule.ofCluster {
+	if class != "" && !m.namesSource && !s.rule.ofCluster {
 		advice = "; ClusterClass " + class + " generates the node groups, so make that edit in its templates, or in spec.topology of the Cluster"
 	}
 	switch tool := cmp.Or(s.Cluster.GitOps, &fleetv1.GitOpsStatus{}).Object; {

@@ -112,7 +112,7 @@ func pinnedVersion(s subject) []match {
 	}
 	object := cmp.Or(settings.PinnedBy, s.id())
 	problem, fix := DescribePin(object)
-	return []match{{object: settings.PinnedField + " of " + object, text: problem, fix: fix}}
+	return []match{{object: settings.PinnedField + " of " + object, text: problem, fix: fix, namesSource: settings.PinnedBy == "Cluster/"+s.Name}}
 }
 
 // DescribePin returns what a field that pins the version does in a kind, or in an object given as Kind/name.
