@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
@@ -42,6 +43,8 @@ type clusterRow struct {
 	status.Row
 
 	Next *next.Upgrade `json:"next,omitempty"`
+	// Image lists its node images, if they are known.
+	Image string `json:"image,omitempty"`
 	// Labels are those that --label-columns names.
 	Labels map[string]string `json:"labels,omitempty"`
 
@@ -54,7 +57,7 @@ func clustersCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use: "clusters", Short: "List each cluster with its version, state, patch lag and next upgrade",
 		Long: "LAG is how long a cluster has lacked a release of its minor version. DETAILS is cut to the width of the terminal;\n" +
-			"-o wide has all of it, and the path of each cluster. windlass explain has more about one cluster.",
+			"-o wide has all of it, and the path and node image of each cluster. windlass explain has more about one cluster.",
 		Example: "  windlass clusters\n  windlass clusters -l tier=production -L region\n  windlass clusters --sort-by lag\n  windlass clusters -o csv",
 		Args:    flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -77,6 +80,9 @@ func clustersCommand(o *options) *cobra.Command {
 			warn(c.ErrOrStderr(), s.ReadErrors())
 			list := listClusters(status.Of(s, o.Now()), matches)
 			list.addLabels(labelColumns)
+			if output != "table" {
+				list.addImages()
+			}
 			slices.SortStableFunc(list.Clusters, order)
 			if output == "csv" {
 				return list.csv(c.OutOrStdout())
@@ -116,6 +122,13 @@ func (l *clustersOutput) addLabels(keys []string) {
 	}
 }
 
+func (l *clustersOutput) addImages() {
+	images := findings.CompareImage(&l.state.Snapshot)
+	for i, row := range l.Clusters {
+		l.Clusters[i].Image = images[row.status.Object].Image
+	}
+}
+
 // table prints one line for each cluster, so that grep and wc work.
 func (l clustersOutput) table(w io.Writer, wide bool) error {
 	if len(l.Clusters) == 0 {
@@ -123,6 +136,9 @@ func (l clustersOutput) table(w io.Writer, wide bool) error {
 		return err
 	}
 	header := []string{"CLUSTER", "VERSION", "STATE", "LAG"}
+	if wide {
+		header = append(header, "IMAGE")
+	}
 	for _, key := range l.labelColumns {
 		header = append(header, term.Line(strings.ToUpper(path.Base(key)))) // as in kubectl
 	}
@@ -159,6 +175,9 @@ func (l clustersOutput) cells(c clusterRow, wide bool) []string {
 		lag = shortAge(c.BehindSince, l.Time)
 	}
 	cells := []string{name, term.Line(c.Version), term.StateLabel(c.State), lag}
+	if wide {
+		cells = append(cells, cmp.Or(term.Line(c.Image), none))
+	}
 	for _, key := range l.labelColumns {
 		cells = append(cells, cmp.Or(term.Line(c.Labels[key]), none))
 	}
@@ -172,13 +191,13 @@ func (l clustersOutput) csv(w io.Writer) error {
 		}
 		return t.UTC().Format(time.RFC3339)
 	}
-	rows := [][]string{{"namespace", "cluster", "version", "health", "release", "behindSince", "next", "nextExpected", "now", "state", "contact"}}
+	rows := [][]string{{"namespace", "cluster", "version", "health", "release", "behindSince", "next", "nextExpected", "now", "state", "contact", "image"}}
 	rows[0] = append(rows[0], l.labelColumns...)
 	for _, c := range l.Clusters {
 		u := cmp.Or(c.Next, &next.Upgrade{})
 		row := []string{
 			c.Namespace, c.Cluster, c.Version, string(c.Health), string(c.Release), instant(c.BehindSince), u.Release, instant(u.Expected), c.Now,
-			string(c.State), c.Contact,
+			string(c.State), c.Contact, c.Image,
 		}
 		for _, key := range l.labelColumns {
 			row = append(row, c.Labels[key])
