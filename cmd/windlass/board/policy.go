@@ -90,7 +90,7 @@ func policyPage(r *http.Request, s *hubView) (string, any, error) {
 
 // waysOf returns the releases that the clusters of a policy run or lack, the newest first.
 func (s *hubView) waysOf(p *fleetv1.RolloutPolicy) (all []way) {
-	rows, shown := s.releaseRows(s.report.Time.Time), map[*fleetv1.Rollout]bool{}
+	rows, shown := s.releaseRows(s.State, s.report.Time.Time), map[*fleetv1.Rollout]bool{}
 	for _, row := range rows {
 		if row.Namespace == p.Namespace && row.Name == p.Name {
 			ro := s.rolloutWith(p, row)

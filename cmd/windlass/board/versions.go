@@ -16,7 +16,10 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/controller/load"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -50,15 +53,16 @@ type minor struct {
 	// Near includes Past.
 	Near, Past bool
 	Clusters   int
-	Patches    truncatedList[patch]
+	Patches    truncatedList[*patch]
 }
 
 // patch is the clusters with one version. The newest release is listed even without any.
 type patch struct {
 	model.FleetVersion
 	Class, Link string
-	// OldImages counts its clusters with an old node image.
-	OldImages int
+	// OldImages counts its clusters with an old node image, and Behind those with a patch lag. That includes a release that has
+	// failed, unlike PatchesBehind.
+	OldImages, Behind int
 }
 
 // nextVersion is the next step of a policy. A policy with several versions has one for each minor version.
@@ -95,7 +99,11 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 		catalogs = append(catalogs, row)
 	}
 	page.Catalogs = first(catalogs, pageSize/2)
-	page.Releases = first(s.releaseRows(b.Now()), maxReleases)
+	recorded := s.WhatIf(s.Snapshot)
+	if s.simulated == nil {
+		page.Unread.add(load.Into(r.Context(), s.hub, &recorded.Snapshot, model.KindRecord))
+	}
+	page.Releases = first(s.releaseRows(recorded, b.Now()), maxReleases)
 	var err error
 	page.Policies, page.Pager, err = paged(r, s.nextVersions(), pageSize)
 	return "Versions", page, err
@@ -115,8 +123,8 @@ type releaseRow struct {
 // releaseTones has the class of each state that is not neutral.
 var releaseTones = map[string]string{"OnTrial": "busy", "Passed": "good", "Suspended": "warn", "Cancelled": "warn", "Failed": "bad", "Blocked": "bad"}
 
-func (s *hubView) releaseRows(now time.Time) (all []releaseRow) {
-	for _, p := range show.WithoutSuperseded(s.State, show.ListReleases(s.State, "", now)) {
+func (s *hubView) releaseRows(state *hubstate.State, now time.Time) (all []releaseRow) {
+	for _, p := range show.WithoutSuperseded(state, show.ListReleases(state, "", now)) {
 		row := releaseRow{ReleaseProgress: p, Name: p.Policy, Tone: releaseTones[p.State]}
 		row.Policy = s.Qualify(p.Namespace, p.Policy)
 		_, row.Values = release.SplitArtifact(p.Artifact)
@@ -131,12 +139,19 @@ func (s *hubView) releaseRows(now time.Time) (all []releaseRow) {
 // minors returns the minor versions of the fleet, the newest first.
 func (s *hubView) minors(now time.Time) (all []minor) {
 	type key struct{ namespace, minor, catalog string }
-	groups, seen, byVersion := map[key][]patch{}, map[*model.FleetVersion]bool{}, s.fleet().byVersion()
-	old := s.fleet().oldImages()
+	groups, seen, byVersion := map[key][]*patch{}, map[*model.FleetVersion]*patch{}, s.fleet().byVersion()
 	for _, c := range s.fleet().clusters {
-		if v := c.Release; !seen[v] {
+		v := c.Release
+		if seen[v] == nil {
+			seen[v] = &patch{FleetVersion: *v, Class: byVersion(c).Class, Link: link("/clusters", nil, "version", v.Version)}
 			k := key{v.Namespace, cmp.Or(version.MinorOf(v.Version), v.Version), v.Catalog}
-			seen[v], groups[k] = true, append(groups[k], patch{*v, byVersion(c).Class, link("/clusters", nil, "version", v.Version), old[v]})
+			groups[k] = append(groups[k], seen[v])
+		}
+		if c.Image.Old {
+			seen[v].OldImages++
+		}
+		if c.is(status.FigureBehind) {
+			seen[v].Behind++
 		}
 	}
 	for _, k := range slices.SortedFunc(maps.Keys(groups), func(a, b key) int {
@@ -154,10 +169,10 @@ func (s *hubView) minors(now time.Time) (all []minor) {
 		}
 		m.Near = !m.EndOfLife.IsZero() && m.EndOfLife.Sub(now) <= endOfLifeWarning
 		m.Past = m.Near && m.EndOfLife.Before(now)
-		if m.Newest != "" && !slices.ContainsFunc(patches, func(p patch) bool { return p.Version == m.Newest }) {
-			patches = append(patches, patch{Version: m.Newest, Newest: m.Newest})
+		if m.Newest != "" && !slices.ContainsFunc(patches, func(p *patch) bool { return p.Version == m.Newest }) {
+			patches = append(patches, &patch{Version: m.Newest, Newest: m.Newest})
 		}
-		slices.SortFunc(patches, func(a, b patch) int { return newestFirst(a.Version, b.Version) })
+		slices.SortFunc(patches, func(a, b *patch) int { return newestFirst(a.Version, b.Version) })
 		m.Patches = first(patches, maxPatches)
 		all = append(all, m)
 	}
@@ -165,7 +180,7 @@ func (s *hubView) minors(now time.Time) (all []minor) {
 }
 
 // commonNewest returns the oldest release with which a cluster is compared. A canary that runs a suspended release has a newer one.
-func commonNewest(patches []patch) (newest string) {
+func commonNewest(patches []*patch) (newest string) {
 	for _, p := range patches {
 		if p.Newest == "" {
 			continue
@@ -175,16 +190,6 @@ func commonNewest(patches []patch) (newest string) {
 		}
 	}
 	return newest
-}
-
-func (f *fleet) oldImages() map[*model.FleetVersion]int {
-	counts := map[*model.FleetVersion]int{}
-	for _, c := range f.clusters {
-		if c.Image.Old {
-			counts[c.Release]++
-		}
-	}
-	return counts
 }
 
 // nextVersions has a row for each step of a policy with several versions, and one for any other policy.

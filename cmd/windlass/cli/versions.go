@@ -88,7 +88,7 @@ func (v *versionsOptions) throughHub(c *cobra.Command, objects *model.Snapshot, 
 		return err
 	}
 	namespace = cmp.Or(namespace, given)
-	s, err := hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace, With: hubstate.Rollouts})
+	s, err := hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace, With: hubstate.Rollouts | model.KindRecord})
 	if apierrors.IsForbidden(err) { // The statuses of the policies have most of the evidence.
 		s, err = hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace})
 	}
@@ -128,12 +128,13 @@ func (v *versionsOptions) print(c *cobra.Command, objects *model.Snapshot, onHub
 		return errors.New("--catalog " + v.catalog + " does not exist; " + ifMissing)
 	}
 	objects.Catalogs = catalogs
+	fleet := status.Of(hubstate.New(*objects), v.Now())
 	all := struct {
 		releaseReport
 
 		Versions []fleetVersion `json:"versions"`
 		Totals   status.Totals  `json:"totals"`
-	}{onHub, fleetVersions(objects, v.Now()), totalsOf(objects, v.Now())}
+	}{onHub, fleetVersions(fleet), totalsOf(fleet)}
 	warn(c.ErrOrStderr(), append(catalogWarnings(catalogs, v.Now()), unmaintained(catalogs, all.Versions, v.Now())...))
 	if len(v.below) > 0 {
 		all.Versions = slices.DeleteFunc(all.Versions, func(f fleetVersion) bool { return !mayBeBelow(f.Version, v.below) })
@@ -153,8 +154,8 @@ func (v *versionsOptions) print(c *cobra.Command, objects *model.Snapshot, onHub
 }
 
 // totalsOf counts the clusters of a hub or of files.
-func totalsOf(objects *model.Snapshot, now time.Time) status.Totals {
-	all := status.TotalsOf(status.Of(hubstate.New(*objects), now).Clusters)
+func totalsOf(fleet *status.Fleet) status.Totals {
+	all := status.TotalsOf(fleet.Clusters)
 	totals := status.Totals{}
 	for _, figure := range []status.Figure{status.FigureClusters, status.FigureBehind, status.FigureAwaitingCorrection, status.FigureBlocked} {
 		totals[figure] = all[figure] // The others need objects that this command does not read.
@@ -162,7 +163,7 @@ func totalsOf(objects *model.Snapshot, now time.Time) status.Totals {
 	return totals
 }
 
-// behindLine counts clusters. The column BEHIND counts patches, and omits those that have failed.
+// behindLine counts clusters. The column BEHIND counts patches.
 func behindLine(totals status.Totals) string {
 	if totals[status.FigureBehind] == 0 {
 		return ""

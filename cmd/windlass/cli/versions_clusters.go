@@ -83,11 +83,11 @@ func versionsCSV(w io.Writer, versions []fleetVersion) error {
 // only omits the images and revisions of all clusters but one.
 func (v fleetVersion) only(path string) fleetVersion {
 	v.Images = slices.DeleteFunc(slices.Clone(v.Images), func(g imageGroup) bool { return !slices.Contains(g.Clusters, path) })
-	if !slices.Contains(v.OldRevision, path) {
-		v.OldRevision = nil
+	own := func(paths []string) []string {
+		return slices.DeleteFunc(slices.Clone(paths), func(other string) bool { return other != path })
 	}
-	if !slices.Contains(v.UnknownRevision, path) {
-		v.UnknownRevision = nil
-	}
+	v.OldRevision = own(v.OldRevision)
+	v.UnknownRevision = own(v.UnknownRevision)
+	v.Behind = own(v.Behind)
 	return v
 }

@@ -7,11 +7,11 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -20,6 +20,8 @@ type fleetVersion struct {
 	model.FleetVersion
 
 	Images []imageGroup `json:"images,omitempty"`
+	// Behind has the clusters with a patch lag. That includes a release that has failed, unlike PatchesBehind.
+	Behind []string `json:"behind,omitempty"`
 }
 
 // imageGroup holds the clusters of one version that have the same images.
@@ -30,30 +32,36 @@ type imageGroup struct {
 }
 
 // fleetVersions groups the clusters of one namespace by version, and then by image.
-func fleetVersions(objects *model.Snapshot, now time.Time) (all []fleetVersion) {
-	byPath := map[string]findings.ImageStatus{}
-	for wc, status := range findings.CompareImage(objects) {
-		byPath[wc.Path()] = status
+func fleetVersions(fleet *status.Fleet) (all []fleetVersion) {
+	objects := &fleet.State.Snapshot
+	images, byPath := findings.CompareImage(objects), map[string]*status.Cluster{}
+	for _, c := range fleet.Clusters {
+		byPath[c.Name] = c
 	}
-	for _, v := range model.FleetVersionsWith(objects.WorkloadClusters, objects.Catalogs, objects.Outlooks(), now) {
+	for _, v := range model.FleetVersionsWith(objects.WorkloadClusters, objects.Catalogs, objects.Outlooks(), fleet.Time) {
 		var groups []imageGroup
+		var behind []string
 		index := map[findings.ImageStatus]int{}
 		for _, path := range v.Clusters {
-			status := byPath[path]
-			if _, found := index[status]; !found {
-				index[status], groups = len(groups), append(groups, imageGroup{ImageStatus: status})
+			image := images[byPath[path].Object]
+			if _, found := index[image]; !found {
+				index[image] = len(groups)
+				groups = append(groups, imageGroup{ImageStatus: image})
 			}
-			groups[index[status]].Clusters = append(groups[index[status]].Clusters, path)
+			groups[index[image]].Clusters = append(groups[index[image]].Clusters, path)
+			if status.FigureBehind.Counts(byPath[path]) {
+				behind = append(behind, path)
+			}
 		}
 		if len(groups) == 1 && groups[0].ImageStatus == (findings.ImageStatus{}) {
 			groups = nil
 		}
-		all = append(all, fleetVersion{v, groups})
+		all = append(all, fleetVersion{v, groups, behind})
 	}
 	return all
 }
 
-// behind returns the cell BEHIND: the number of patches, or else whether an image or a snap revision is old.
+// behind returns the cell BEHIND: the number of patches, or else whether an image or a snap revision is old, or clusters have another lag.
 func (v fleetVersion) behind() string {
 	switch {
 	case v.PatchesBehind > 0:
@@ -62,6 +70,8 @@ func (v fleetVersion) behind() string {
 		return "image"
 	case len(v.OldRevision) > 0:
 		return "revision"
+	case len(v.Behind) > 0:
+		return "yes"
 	case v.Newest == "", len(v.UnknownRevision) > 0, slices.ContainsFunc(v.Images, func(g imageGroup) bool { return g.Unknown }):
 		return "unknown"
 	}

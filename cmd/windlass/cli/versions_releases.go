@@ -66,7 +66,11 @@ func (r releaseReport) releasesText(now time.Time) string {
 			lines = append(lines, term.Wrap(term.DefaultWidth, "  ", "      ", term.Line(heading)))
 		}
 		previous = heading
-		line := fmt.Sprintf("%s: %d of %s, %s", p.Policy, p.Installed, term.Plural(p.Clusters, "cluster"), resultInWords(p))
+		clusters := fmt.Sprintf("%d of %s", p.Installed, term.Plural(p.Clusters, "cluster"))
+		if p.Received > 0 {
+			clusters = fmt.Sprintf("%s got it, %d still on it", term.Plural(p.Received, "cluster"), p.Installed)
+		}
+		line := p.Policy + ": " + clusters + ", " + resultInWords(p)
 		if p.Message != "" {
 			line += ": " + text.WithTimes(p.Message, now.UTC())
 		}

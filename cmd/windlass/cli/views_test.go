@@ -228,6 +228,18 @@ func TestAllViewsOfAFleet(t *testing.T) {
 	}
 }
 
+func TestAClusterThatLacksAFailedReleaseIsBehindInTheVersions(t *testing.T) {
+	v := viewSituations["worker-not-ready"](t)
+	for view, tc := range map[string]struct{ got, want string }{
+		"the command": {v.windlass("versions"), "v1.33.4 1 v1.33.4 yes"},
+		"the page":    {v.dashboard.Text(t, "/versions"), "1 cluster behind"},
+	} {
+		if !strings.Contains(strings.Join(strings.Fields(tc.got), " "), tc.want) {
+			t.Errorf("%s lacks %q:\n%s", view, tc.want, tc.got)
+		}
+	}
+}
+
 func TestClustersHasSelectorsAndFormats(t *testing.T) {
 	v := newViews(t, "a")
 	v.env.AddCluster(mgmt, virtual.Cluster{Name: "b", Kind: virtual.Kubeadm, ControlPlane: 1, Labels: map[string]string{"tier": "test"}})

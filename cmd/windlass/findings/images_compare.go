@@ -14,6 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/next"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -54,7 +55,8 @@ func CompareImage(o *model.Snapshot) map[*fleetv1.WorkloadCluster]ImageStatus {
 		clusters, outlook := series.Selected(), series.Outlook()
 		declared := model.Declarations(series.Repositories, clusters)
 		for _, wc := range clusters {
-			if t, found := targetOf(p, wc, outlook, declared[wc.Name].Repository != nil); found && !all[wc].Old {
+			t, found := status.WantedTarget(p, outlook, wc, next.ClusterVersion(wc), declared[wc.Name].Repository != nil)
+			if found && !all[wc].Old {
 				all[wc] = byTarget(wc, t)
 			}
 		}
@@ -65,25 +67,6 @@ func CompareImage(o *model.Snapshot) map[*fleetv1.WorkloadCluster]ImageStatus {
 // inNamespace reports whether an object is in a namespace. Files may omit either.
 func inNamespace(o metav1.Object, namespace string) bool {
 	return o.GetNamespace() == "" || namespace == "" || o.GetNamespace() == namespace
-}
-
-// targetOf returns the target that a policy has for the current version of a cluster.
-func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, outlook model.Outlook, inGit bool) (fleetv1.Target, bool) {
-	own, v := p.Spec.Target, next.ClusterVersion(wc)
-	hasVersion := own.Follow != nil || own.Version == v || slices.Contains(own.Versions, v)
-	if v == "" || !hasVersion {
-		return fleetv1.Target{}, false
-	}
-	wanted, found := outlook.Wanted(wc, v)
-	if !found {
-		return fleetv1.Target{}, false
-	}
-	forCluster := model.ClusterTarget
-	if inGit {
-		forCluster = model.DeclaredTarget
-	}
-	filled, missing := forCluster(wanted, wc)
-	return filled, len(missing) == 0
 }
 
 func byTarget(wc *fleetv1.WorkloadCluster, t fleetv1.Target) ImageStatus {

@@ -23,6 +23,8 @@ type ReleaseProgress struct {
 
 	Namespace string `json:"namespace"`
 	Policy    string `json:"policy"`
+	// Received counts the clusters that the records show to have got it. It is zero if as many still run it.
+	Received int `json:"received,omitempty"`
 }
 
 // Following returns the policies that follow a catalog, or any catalog if the name is empty. Staging comes before production.
@@ -45,11 +47,11 @@ func stage(s *hubstate.State, p *fleetv1.RolloutPolicy) (n int) {
 	return n
 }
 
-// ListReleases returns the artifacts of the policies in Following, the newest first.
+// ListReleases returns the artifacts of the policies in Following, the newest first. It uses the records if the state has them.
 func ListReleases(s *hubstate.State, catalog string, now time.Time) (all []ReleaseProgress) {
 	for _, p := range Following(s, catalog) {
 		for _, progress := range s.Series(p).Progress(now) {
-			all = append(all, ReleaseProgress{progress, p.Namespace, p.Name})
+			all = append(all, ReleaseProgress{ArtifactProgress: progress, Namespace: p.Namespace, Policy: p.Name}.WithRecords(s.Records))
 		}
 	}
 	slices.SortStableFunc(all, func(a, b ReleaseProgress) int {

@@ -176,19 +176,12 @@ func (all *comparison) hasAbandoned(c *Cluster) bool {
 // imagesOf compares a cluster with the node images that its policies want for the version that it runs.
 func (all *comparison) imagesOf(c *Cluster) release.Standing {
 	for _, p := range c.Policies {
-		if !installsImages(p) || !offers(p, c.Release.Compared.Version) {
+		if !installsImages(p) {
 			continue
 		}
-		wanted, found := all.outlooks[p].Wanted(c.Object, c.Release.Compared.Version)
+		inGit := len(all.State.Repositories) > 0 && all.State.RepositoryOf(c.Object) != nil
+		filled, found := WantedTarget(p, all.outlooks[p], c.Object, c.Release.Compared.Version, inGit)
 		if !found {
-			continue
-		}
-		forCluster := model.ClusterTarget
-		if len(all.State.Repositories) > 0 && all.State.RepositoryOf(c.Object) != nil {
-			forCluster = model.DeclaredTarget
-		}
-		filled, missing := forCluster(wanted, c.Object)
-		if len(missing) > 0 {
 			continue
 		}
 		shown, committed := model.ImageStanding(filled, c.Object)
@@ -229,10 +222,23 @@ func installsImages(p *fleetv1.RolloutPolicy) bool {
 	return len(api.ValueNames())+len(api.VariableList())+len(api.ImageList()) > 0
 }
 
-// offers reports whether a policy can have a release of a version.
-func offers(p *fleetv1.RolloutPolicy, v string) bool {
-	t := p.Spec.Target
-	return t.Follow != nil || t.Version == v || slices.Contains(t.Versions, v)
+// WantedTarget returns the target that a policy has for a version, with the values of a cluster. It is false if it has none, or lacks a value.
+func WantedTarget(p *fleetv1.RolloutPolicy, outlook model.Outlook, wc *fleetv1.WorkloadCluster, v string, inGit bool) (fleetv1.Target, bool) {
+	own := p.Spec.Target
+	hasVersion := own.Follow != nil || own.Version == v || slices.Contains(own.Versions, v)
+	if v == "" || !hasVersion {
+		return fleetv1.Target{}, false
+	}
+	wanted, found := outlook.Wanted(wc, v)
+	if !found {
+		return fleetv1.Target{}, false
+	}
+	forCluster := model.ClusterTarget
+	if inGit {
+		forCluster = model.DeclaredTarget
+	}
+	filled, missing := forCluster(wanted, wc)
+	return filled, len(missing) == 0
 }
 
 // blockedIn returns Release.Blocked. A catalog may block only the image or the snap revision with which a cluster was last upgraded.
