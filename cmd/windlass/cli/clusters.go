@@ -185,19 +185,13 @@ func (l clustersOutput) cells(c clusterRow, wide bool) []string {
 }
 
 func (l clustersOutput) csv(w io.Writer) error {
-	instant := func(t time.Time) string {
-		if t.IsZero() {
-			return ""
-		}
-		return t.UTC().Format(time.RFC3339)
-	}
 	rows := [][]string{{"namespace", "cluster", "version", "health", "release", "behindSince", "next", "nextExpected", "now", "state", "contact", "image"}}
 	rows[0] = append(rows[0], l.labelColumns...)
 	for _, c := range l.Clusters {
 		u := cmp.Or(c.Next, &next.Upgrade{})
 		row := []string{
-			c.Namespace, c.Cluster, c.Version, string(c.Health), string(c.Release), instant(c.BehindSince), u.Release, instant(u.Expected), c.Now,
-			string(c.State), c.Contact, c.Image,
+			c.Namespace, c.Cluster, c.Version, string(c.Health), string(c.Release), term.Stamp(c.BehindSince, time.RFC3339),
+			u.Release, term.Stamp(u.Expected, time.RFC3339), c.Now, string(c.State), c.Contact, c.Image,
 		}
 		for _, key := range l.labelColumns {
 			row = append(row, c.Labels[key])

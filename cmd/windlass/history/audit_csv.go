@@ -10,8 +10,6 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -41,7 +39,8 @@ func (r RolloutReport) CSV(w io.Writer) error {
 	for _, c := range r.Clusters {
 		row := []string{
 			r.Rollout.Name, c.Name, string(c.UID), c.Wave, string(c.Result), c.Reason, text.List(asStarted(c).From), text.List(c.To),
-			stamp(c.StartedAt), stamp(c.EndedAt), fmt.Sprint(c.Attempts), fmt.Sprint(c.Windows), c.OutsideWindow, c.Action,
+			term.Stamp(fleetv1.Instant(c.StartedAt), time.RFC3339), term.Stamp(fleetv1.Instant(c.EndedAt), time.RFC3339),
+			fmt.Sprint(c.Attempts), fmt.Sprint(c.Windows), c.OutsideWindow, c.Action,
 			text.List(c.Bypass), c.Message,
 		}
 		if hasImages {
@@ -56,11 +55,4 @@ func (r RolloutReport) CSV(w io.Writer) error {
 		rows = append(rows, row)
 	}
 	return term.WriteCSV(w, rows)
-}
-
-func stamp(t *metav1.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return t.UTC().Format(time.RFC3339)
 }

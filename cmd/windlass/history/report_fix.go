@@ -12,6 +12,8 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -183,18 +185,10 @@ func (r FixReport) Print(w io.Writer, output string) error {
 	return term.Print(w, output, r, r.text)
 }
 
-func (c FixedCluster) fixedAt(format func(time.Time) string) string {
-	if c.FixedAt.IsZero() {
-		return ""
-	}
-	return format(c.FixedAt)
-}
-
 func (r FixReport) table(timeFormat string) [][]string {
-	stamp := func(t time.Time) string { return t.Format(timeFormat) }
 	lines := [][]string{{"cluster", "state", "version", "fixedAt", "rollout", "why"}}
 	for _, c := range r.Clusters {
-		lines = append(lines, []string{c.Cluster, string(c.State), c.Version, c.fixedAt(stamp), c.Rollout, c.Why})
+		lines = append(lines, []string{c.Cluster, string(c.State), c.Version, term.Stamp(c.FixedAt, timeFormat), c.Rollout, c.Why})
 	}
 	return lines
 }
@@ -207,7 +201,8 @@ func (r FixReport) text(w io.Writer) error {
 		if c.State == Fixed {
 			fixed++
 		}
-		rows = append(rows, term.Row{Cells: []string{c.Cluster, string(c.State), cmp.Or(c.Version, "-"), cmp.Or(c.fixedAt(text.Time), "-"), cmp.Or(c.Rollout, "-")}})
+		fixedAt := recordedTime(&metav1.Time{Time: c.FixedAt})
+		rows = append(rows, term.Row{Cells: []string{c.Cluster, string(c.State), cmp.Or(c.Version, "-"), cmp.Or(fixedAt, "-"), cmp.Or(c.Rollout, "-")}})
 		if c.Why != "" {
 			notes.WriteString(term.Wrap(term.DefaultWidth, "", "  ", term.Line(c.Cluster+": "+recordedMessage(c.Why))))
 		}

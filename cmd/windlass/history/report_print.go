@@ -88,12 +88,6 @@ func (s section) rowsText() string {
 
 // table returns the rows below a header, with their times in UTC.
 func (r Report) table(timeFormat string) [][]string {
-	stamp := func(t time.Time) string {
-		if t.IsZero() {
-			return ""
-		}
-		return t.Format(timeFormat)
-	}
 	lines := [][]string{{"cluster", "group", "policy", "rollout", "from", "to", "behindSince", "patchedAt", "behindSeconds", "result", "missed", "why", "approvedBy"}}
 	for _, row := range r.Rows {
 		behind := strconv.FormatInt(int64(row.Behind), 10)
@@ -101,7 +95,7 @@ func (r Report) table(timeFormat string) [][]string {
 			behind = ""
 		}
 		lines = append(lines, []string{
-			row.Cluster, row.Group, row.Policy, row.Rollout, row.From, row.To, stamp(row.Since), stamp(row.PatchedAt), behind,
+			row.Cluster, row.Group, row.Policy, row.Rollout, row.From, row.To, term.Stamp(row.Since, timeFormat), term.Stamp(row.PatchedAt, timeFormat), behind,
 			string(row.Result), strconv.FormatBool(row.Missed), row.Why, strings.Join(row.ApprovedBy, ", "),
 		})
 	}

@@ -8,6 +8,7 @@ import (
 	"io"
 	"regexp"
 	"strings"
+	"time"
 )
 
 // The code in sheet*.go writes CSV for spreadsheets.
@@ -20,6 +21,14 @@ func WriteCSV(w io.Writer, rows [][]string) error {
 		}
 	}
 	return csv.NewWriter(w).WriteAll(rows)
+}
+
+// Stamp formats a time in UTC for a cell. It is empty for the zero time.
+func Stamp(t time.Time, layout string) string {
+	if t.IsZero() {
+		return ""
+	}
+	return t.UTC().Format(layout)
 }
 
 // punctuation keeps the messages of Windlass readable in any encoding.

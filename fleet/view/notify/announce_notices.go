@@ -147,10 +147,7 @@ func namesOf(clusters []*fleetv1.WorkloadCluster) string {
 		paths = append(paths, wc.Path())
 	}
 	slices.Sort(paths)
-	if len(paths) > maxNames {
-		return fmt.Sprintf("%s and %d more", strings.Join(paths[:maxNames], ", "), len(paths)-maxNames)
-	}
-	return strings.Join(paths, ", ")
+	return text.Abbreviate(paths, maxNames)
 }
 
 func pageOf(clusters []*fleetv1.WorkloadCluster) string {
