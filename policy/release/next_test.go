@@ -217,9 +217,9 @@ func TestClustersWithoutAStepAreIneligible(t *testing.T) {
 		p.Clusters = []release.Cluster{{Path: "a", Minor: -1}, {Path: "b", Minor: 31}, {Path: "c", Minor: 32}, {Path: "d", Minor: 33}, {Path: "e", Minor: 34}}
 	})
 	want := []string{
-		"NoVersion: e: the policy has no version of v1.34",
-		"SkewTooWide: b: it runs v1.31, and the policy has no version of v1.32",
-		"Unsupported: a: its versions have not been read",
+		"a: its versions have not been read",
+		"b: it runs v1.31, and the policy has no version of v1.32",
+		"e: the policy has no version of v1.34",
 	}
 	if diff := cmp.Diff(want, release.Next(p, noon).Ineligible); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

@@ -151,7 +151,7 @@ func TestAnOwnersStopCallsWhenTheLagIsOverdue(t *testing.T) {
 				f.setImages("first")
 				f.afterControlPlane("eu2", pause)
 			},
-			names: "the cluster is paused; the stopped upgrade keeps its hold", quick: true,
+			names: "the cluster is paused; the unfinished upgrade keeps its hold", quick: true,
 		},
 		"a paused canary": {stop: func(f *fixture) {
 			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Canaries.Names = []string{path("eu2")} })

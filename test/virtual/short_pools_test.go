@@ -112,7 +112,7 @@ func TestAHeldPoolThatLacksAMachineRequiresAction(t *testing.T) {
 			f.awaitStart("-cp")
 			f.cancel()
 			f.Run(time.Hour)
-			f.scaleHeldPool("held by an upgrade that has stopped", "restart", "cleanup")
+			f.scaleHeldPool("has a hold from an unfinished upgrade", "restart", "cleanup")
 		},
 	})
 }

@@ -128,11 +128,11 @@ func TestASimulationThatMustSucceedIsAGate(t *testing.T) {
 		says  string
 	}{
 		"it succeeds":                {[]string{"--approve", "--must-succeed"}, exitOK, ""},
-		"it requires action":         {[]string{"--must-succeed"}, exitFinding, "unfinished: AwaitingApproval: "},
+		"it requires action":         {[]string{"--must-succeed"}, exitFinding, "unfinished: wave rest has 0 of 1 approvals"},
 		"a cluster fails":            {[]string{"--must-succeed", "--events=../forecast/testdata/events.yaml"}, exitFinding, "the rollout ends CompletedWithFailures: 4 of 5"},
 		"not requested":              {nil, exitOK, ""},
 		"the events file is missing": {[]string{"--must-succeed", "--events=nowhere.yaml"}, exitError, "nowhere.yaml"},
-		"another output format":      {[]string{"--must-succeed", "-o", "json"}, exitFinding, "AwaitingApproval"},
+		"another output format":      {[]string{"--must-succeed", "-o", "json"}, exitFinding, "unfinished: wave rest has 0 of 1 approvals"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			code, out, errs := windlass(t, append([]string{"simulate", "-f", small, "--from", "2026-12-28"}, tc.flags...)...)

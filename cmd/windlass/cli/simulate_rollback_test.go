@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
@@ -58,7 +57,7 @@ func TestASimulationShowsARollback(t *testing.T) {
 			events: badImage + `
 - {at: 2026-09-03T03:00:00Z, kind: CheckFails, cluster: mgmt/shop/test-eu, name: apps}
 - {at: 2026-09-03T06:00:00Z, kind: CheckPasses, cluster: mgmt/shop/test-eu, name: apps}`,
-			want: []string{"check apps failed during its soak", policy.Phrase(policy.ReasonRolledBack) + ": ", "ami-eu0 (rollback) 1 of 1 Thu 3 Sep 05:00"},
+			want: []string{"check apps failed during its soak", "which is rolled back to ami-eu0", "ami-eu0 (rollback) 1 of 1 Thu 3 Sep 05:00"},
 		},
 		"the event precedes the rollout": {
 			events: badImage + strings.Replace(canaryFails, "09-03", "09-02", 1),
@@ -90,7 +89,7 @@ func TestASimulationShowsARollback(t *testing.T) {
 		},
 		"rollback: Patches": {
 			policy: strings.Replace(stagingPolicy, "rollback: Images", "rollback: Patches", 1), events: badImage + canaryFails,
-			want: []string{policy.Phrase(policy.ReasonRolledBack) + ": ", "ami-eu0 (rollback) 1 of 1"},
+			want: []string{"which is rolled back to ami-eu0", "ami-eu0 (rollback) 1 of 1"},
 		},
 		"a rollback does not repair the canary": {
 			events: badImage + soakFails,
@@ -123,7 +122,7 @@ func TestASimulationShowsARollback(t *testing.T) {
 		},
 		"one version": {
 			policy: fixed.Replace(stagingPolicy), events: strings.Replace(canaryFails, "09-03", "09-02", 1), flags: " -o json",
-			want: []string{`"message": "RolledBack: `, `"otherRollouts": [`, `"rollbackOf": "staging-1"`},
+			want: []string{`"reason": "RolledBack"`, `"otherRollouts": [`, `"rollbackOf": "staging-1"`},
 		},
 	} {
 		s.write("policy.yaml", cmp.Or(c.policy, stagingPolicy))

@@ -85,7 +85,7 @@ var (
 		},
 		"a halted step blocks the next": {
 			objects: rolloutPolicy("p", twoVersions, noCanaries), events: "- {at: 2026-12-28, kind: MachineFails, cluster: m/shop/b}",
-			want: "v1.36.2: waits for an earlier rollout to end", wantFailure: true,
+			want: "v1.36.2: the step to v1.35 must end first", wantFailure: true,
 		},
 		"a patched fleet that follows a catalog": {
 			objects: rolloutPolicy("p", following, noCanaries) + object("VersionCatalog", "releases", "spec: {versions: [{version: v1.35.1}]}"),

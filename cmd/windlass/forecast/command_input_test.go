@@ -88,7 +88,7 @@ func TestPolicyNamespaceDefaultsToTheInventoryNamespace(t *testing.T) {
 func TestMissingCalendarIsReportedAndClosed(t *testing.T) {
 	path := changed(t, "calendars: [nights]", "calendars: [night]")
 	out := simulated(t, forecast.SimulateCommand{CommonOptions: common(path), Approve: true})
-	for _, want := range []string{"Calendar night applies to 5 clusters; closed: ", "The rollout does not end: its calendar is missing or invalid"} {
+	for _, want := range []string{"Calendar night applies to 5 clusters; closed: ", "The rollout does not end: calendar night is closed"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in:\n%s", want, out)
 		}

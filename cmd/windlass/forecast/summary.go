@@ -20,7 +20,7 @@ type Summary struct {
 	From    time.Time `json:"from"`
 	EndedAt time.Time `json:"endedAt,omitzero"`
 	Phase   string    `json:"phase"`
-	Reason  string    `json:"-"`
+	Reason  string    `json:"reason,omitempty"`
 	Message string    `json:"message"`
 	Stopped string    `json:"stopped,omitempty"`
 	// Peak is the highest number of clusters in progress at once.

@@ -301,7 +301,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		Eventually(text(".headline [data-dialog]")).Should(BeEmpty())
 
 		open(clusterPath("lab-1"))
-		Eventually(text(".lead")).Should(MatchRegexp(`^Stopped after [12] of 5 machines: frozen`))
+		Eventually(text(".lead")).Should(MatchRegexp(`^[12] of 5 machines upgraded; frozen`))
 		Expect(text(".freeze-list")()).To(MatchRegexp(`Freeze freeze-all-\w+ stops 6 clusters until it is thawed. By vera@example.com: nodes lose their disks`))
 		f.World.Sim().Default(k8sd.Done(200 * time.Millisecond))
 		confirm("Thaw", "disks replaced")
