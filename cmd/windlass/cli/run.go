@@ -38,7 +38,7 @@ const (
 	exitError = 1
 	// exitFinding means that the command ran, and doctor, a check, --fail-on, --until-done or --must-succeed found a problem.
 	exitFinding = 2
-	// exitExempt means that only exempt clusters lack the release of watch --release.
+	// exitExempt means that only deferred clusters lack the release of watch --release.
 	exitExempt = 3
 )
 

@@ -31,7 +31,7 @@ func watchCommand(o *options) *cobra.Command {
 			"state. It ends with Ctrl-C or after --timeout. With --until-done it ends when the rollouts end, prints the\n" +
 			"report, and exits with code 2 if one did not succeed, or with code 1 if it is interrupted or times out.\n" +
 			"A release that waits for minAge or for staging has no rollout yet: name it with --release. That waits\n" +
-			"until the clusters run it, and exits with code 3 if only exempt ones remain.",
+			"until the clusters run it, and exits with code 3 if only deferred ones remain.",
 		Example: "  windlass watch production\n  windlass watch production --until-done | tee rollout.log",
 		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {

@@ -30,7 +30,7 @@ type ExemptError struct {
 
 // Error lists the clusters.
 func (e *ExemptError) Error() string {
-	return "only exempt clusters lack " + e.Release + ": " + strings.Join(e.Clusters, "; ")
+	return "only deferred clusters lack " + e.Release + ": " + strings.Join(e.Clusters, "; ")
 }
 
 // raisesTo reports whether a policy takes clusters to the minor version of a release.

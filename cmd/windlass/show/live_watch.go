@@ -67,7 +67,7 @@ type screen interface {
 
 // Watch shows the hub's progress until the context is canceled or, with UntilDone, the rollouts finish. It fails
 // immediately if the hub cannot be read or the policy does not exist (*UnknownPolicyError). With UntilDone it
-// returns an *EndedError if a rollout did not succeed, and an *ExemptError if only exempt clusters lack Release. It
+// returns an *EndedError if a rollout did not succeed, and an *ExemptError if only deferred clusters lack Release. It
 // reports a lost connection and reconnects.
 func Watch(ctx context.Context, hub client.WithWatch, o WatchOptions) error {
 	if o.Now == nil {

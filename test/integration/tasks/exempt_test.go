@@ -30,7 +30,7 @@ func exemptACluster(ctx SpecContext) {
 
 	By("ending the hold")
 	page.next("kubectl annotate").run(ctx)
-	Eventually(ctx, output).WithArguments("windlass clusters").ShouldNot(MatchRegexp(`us-2 .*Exempt`))
+	Eventually(ctx, output).WithArguments("windlass clusters").ShouldNot(MatchRegexp(`us-2 .*Deferred`))
 	Expect(run(ctx, "windlass watch exempting --release "+version)).To(MatchRegexp(`catch-up +1/1 `))
 	Expect(fleet.Running(version)).To(Equal(smallFleet))
 	Expect(refreshesSince(start)).To(Equal(oneUpgradeOf(smallFleet...)))
