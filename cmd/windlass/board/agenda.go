@@ -63,7 +63,7 @@ func agendaPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	now := s.status.Time
 	page.addUpgrades(upgrades, now)
-	page.Freezes = s.freezesIn(clusters)
+	page.Freezes = freezesIn(s.status, clusters)
 	page.countFrozen(clusters, now)
 	return "Agenda", page, err
 }

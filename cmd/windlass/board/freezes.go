@@ -29,20 +29,20 @@ func thawStep(f *status.Freeze) advice.Step {
 }
 
 // freezesIn returns the Freezes that cover some of the clusters.
-func (s *hubView) freezesIn(clusters []*status.Cluster) []*status.Freeze {
+func freezesIn(fleet *status.Fleet, clusters []*status.Cluster) []*status.Freeze {
 	covers := map[*status.Freeze]bool{}
 	for _, c := range clusters {
 		for _, f := range c.Progress.Freezes {
 			covers[f] = true
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(s.status.Freezes), func(f *status.Freeze) bool { return !covers[f] })
+	return slices.DeleteFunc(slices.Clone(fleet.Freezes), func(f *status.Freeze) bool { return !covers[f] })
 }
 
 // freezesOf returns the Freezes that stop a policy in some of its clusters. The policy is nil once it is deleted.
 func (s *hubView) freezesOf(p *fleetv1.RolloutPolicy) []*status.Freeze {
 	selected := slices.DeleteFunc(slices.Clone(s.status.Clusters), func(c *status.Cluster) bool { return !slices.Contains(c.Policies, p) })
-	return slices.DeleteFunc(s.freezesIn(selected), func(f *status.Freeze) bool { return len(f.Policies) > 0 && !slices.Contains(f.Policies, p.Name) })
+	return slices.DeleteFunc(freezesIn(s.status, selected), func(f *status.Freeze) bool { return len(f.Policies) > 0 && !slices.Contains(f.Policies, p.Name) })
 }
 
 // repeatsFreeze reports whether a step would create a Freeze like one that already lasts until it is thawed.
