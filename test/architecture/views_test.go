@@ -24,9 +24,9 @@ var sourcesOfStatus = map[string][]string{
 	"NextReleases":     nil,
 	"LagGrace":         nil,
 	"Abandons":         nil,
-	"HealthyCondition": {"cmd/windlass/show/cluster.go", "cmd/windlass/show/inventory.go"}, // The JSON key healthy; an inventory has no hub.
-	"Lags":             {"cmd/windlass/cli/versions_releases.go"},                          // It groups them by policy.
-	"NewFinder":        {"cmd/windlass/show/next_upgrades.go"},                             // AddNextUpgrades takes only the objects.
+	"HealthyCondition": {"cmd/windlass/show/inventory.go"},        // An inventory has no hub.
+	"Lags":             {"cmd/windlass/cli/versions_releases.go"}, // It groups them by policy.
+	"NewFinder":        {"cmd/windlass/show/next_upgrades.go"},    // AddNextUpgrades takes only the objects.
 }
 
 func TestViewsDeriveNoStatusOfTheirOwn(t *testing.T) {

@@ -30,10 +30,10 @@ var progressOrder = []progress{
 
 // Label is the progress in words.
 func (p progress) Label() string {
-	switch p {
-	case progressAction:
+	if p == progressAction {
 		return status.StateNeedsAction.Label()
-	case progress(status.StageHolding):
+	}
+	if p == progress(status.StageHolding) {
 		return "Paused midway"
 	}
 	return text.Capitalize(strings.ReplaceAll(string(p), "-", " "))
