@@ -29,7 +29,7 @@ func Cause(reason, message string) string { return cmp.Or(message, Phrase(reason
 // Standstill completes a sentence about a rollout that starts nothing: "is halted: the canary has failed", or only "is paused".
 func Standstill(phase Phase, reason string) string {
 	switch {
-	case reason == ReasonPaused, reason == ReasonFrozen, reason == ReasonCancelled, reason == ReasonSuperseded:
+	case reason == string(phase), reason == ReasonFrozen:
 		return Phrase(reason) // It says what the phase would.
 	case phase == PhaseHalted, phase == PhasePaused:
 		return Phrase(string(phase)) + ": " + Phrase(reason)
@@ -106,6 +106,9 @@ var otherPhrases = map[string]string{
 
 	// Conditions of policies, catalogs, calendars and checks.
 	"Planned":             "is planned",
+	"UpToDate":            "its clusters are up to date",
+	"ClustersBehind":      "some clusters lack its release",
+	"UpgradeUnfinished":   "an upgrade is not finished",
 	"Accepted":            "is valid",
 	"SourceUnavailable":   "its source of releases is unavailable",
 	"SourceWentBackwards": "its source has lost a release",

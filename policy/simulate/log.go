@@ -199,14 +199,16 @@ func logIfChanged(before *string, now string, log func(string)) {
 	}
 }
 
-func (r *rollout) formatWaiting(w policy.Waiting) string { return w.Reason + ": " + r.withEnd(w) }
+func (r *rollout) formatWaiting(w policy.Waiting) string {
+	return w.Reason + ": " + withEnd(w, r.formatTime)
+}
 
 // withEnd returns the message of a wait, and how that ends.
-func (r *rollout) withEnd(w policy.Waiting) string {
+func withEnd(w policy.Waiting, formatTime func(time.Time) string) string {
 	text := w.Message
 	switch {
 	case !w.Until.IsZero():
-		text += " (until " + r.formatTime(w.Until) + ")"
+		text += " (until " + formatTime(w.Until) + ")"
 	case w.RequiresAction:
 		text += " (action required)"
 	}

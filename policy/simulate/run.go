@@ -55,9 +55,9 @@ func (r *rollout) stopped() string {
 	case r.limitReached():
 		return "it reached the limit of " + strconv.Itoa(r.decisions) + " decisions"
 	case d.Waiting != nil:
-		return r.withEnd(*d.Waiting)
+		return withEnd(*d.Waiting, r.formatTime)
 	case len(d.ClusterWaits) > 0:
-		return d.ClusterWaits[0].Path + ": " + r.withEnd(d.ClusterWaits[0].Waiting)
+		return d.ClusterWaits[0].Path + ": " + withEnd(d.ClusterWaits[0].Waiting, r.formatTime)
 	default:
 		return describeStalledClusters(r.fleet)
 	}
