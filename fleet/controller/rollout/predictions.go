@@ -114,6 +114,9 @@ func predictionInputs(ro *fleetv1.Rollout, f policy.Fleet) string {
 			fmt.Fprintln(&inputs, w.Promoted, w.SoakClock.Since.Unix())
 		}
 	}
+	for _, w := range ro.Status.Waves {
+		fmt.Fprintln(&inputs, w.Rejections)
+	}
 	for i := range f.Clusters {
 		c := &f.Clusters[i]
 		if isBlocked(c) {

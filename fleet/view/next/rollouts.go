@@ -113,6 +113,8 @@ func whyStopped(ro *fleetv1.Rollout) string {
 	why := cmp.Or(ro.Status.Waiting, &fleetv1.Waiting{Reason: string(ro.Status.Phase)})
 	switch {
 	case ro.Status.Phase == fleetv1.RolloutHalted, ro.Status.Phase == fleetv1.RolloutPaused:
+	case why.Reason == policy.ReasonApprovalRejected: // Each cluster names the wave.
+		return ""
 	case policy.ReasonIs(why.Reason, policy.ReleasesSlot), policy.ReasonIs(why.Reason, policy.Foreseen):
 		return ""
 	case why.Reason != policy.ReasonSoakStopped && ro.Status.Until != fleetv1.UntilAct:

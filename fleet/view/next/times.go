@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
@@ -57,10 +59,16 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	}
 	u.ValidUntil = policy.Earlier(u.ValidUntil, r.timetable.Window(c, u.NotBefore).End)
 	u.Delays = r.openEndedWaits(c)
+	rejected, unapproved := r.closedGates(c)
+	if rejected != "" {
+		u.Stop = "wave " + rejected + " is rejected"
+		u.Delays = append(u.Delays, "the rejection of wave "+rejected+" to be withdrawn")
+	}
 	if r.isHeld(cu, wc) {
+		u.Stop = cmp.Or(u.Stop, "its owner has deferred it")
 		u.Delays = append(u.Delays, "its owner to remove the hold")
 	}
-	u.stopped = r.stopped
+	u.stopped = r.stopped || rejected != ""
 	if !r.likelyFrom.IsZero() {
 		u.likely = r.timetable.NotBefore(c, policy.Later(u.NotBefore, r.likelyFrom))
 	}
@@ -70,7 +78,7 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 		// The hub updates a prediction only once a minute, and only if it moves by several minutes.
 		r.expect(u, c, r.timetable.NotBefore(c, policy.Later(u.NotBefore, cmp.Or(p.EarlierStartAt, p.StartAt).Time)))
 	}
-	u.unapproved = r.unapprovedWaves(c)
+	u.unapproved = unapproved
 	for _, wave := range u.unapproved {
 		u.Delays = append(u.Delays, "the approval of wave "+wave)
 	}
@@ -135,7 +143,7 @@ func (r *rollout) windowAt(c *policy.Cluster, at time.Time) (opens time.Time, de
 
 // mayOpen returns Upgrade.MayOpen. A wait clears by itself if the rollout is progressing, and neither it nor the cluster requires action.
 func (r *rollout) mayOpen(u *Upgrade, c *policy.Cluster) (opens time.Time) {
-	requiresAction := r.Status.Until == fleetv1.UntilAct || r.upgrades[c.ID].Status.Until == fleetv1.UntilAct
+	requiresAction := u.Stop != "" || r.Status.Until == fleetv1.UntilAct || r.upgrades[c.ID].Status.Until == fleetv1.UntilAct
 	if len(u.Delays) > 0 && r.Status.Phase == fleetv1.RolloutProgressing && !requiresAction {
 		opens, _ = r.windowAt(c, u.NotBefore)
 	}
@@ -170,18 +178,20 @@ func (r *rollout) openEndedWaits(c *policy.Cluster) (all []string) {
 	return all
 }
 
-// unapprovedWaves returns the waves up to that of a cluster that have yet to be approved.
-func (r *rollout) unapprovedWaves(c *policy.Cluster) (all []string) {
+// closedGates returns the first rejected wave up to that of a cluster, if there is one, and the others that have yet to be approved.
+func (r *rollout) closedGates(c *policy.Cluster) (rejected string, unapproved []string) {
 	for i, w := range r.fleet.Waves[:c.Wave+1] {
-		isApproved := slices.ContainsFunc(r.Status.Waves, func(s fleetv1.WaveStatus) bool {
-			return s.Name == w.Name && s.Approvals != nil && int(s.Approvals.Given) >= w.ApprovalsNeeded()
-		})
+		stored := policy.First(r.Status.Waves, func(s fleetv1.WaveStatus) bool { return s.Name == w.Name })
 		isAhead := i == c.Wave || w.ClosedAt.IsZero()
-		if isAhead && w.Planned > 0 && w.ApprovalsNeeded() > 0 && !isApproved {
-			all = append(all, w.Name)
+		switch {
+		case !isAhead, w.Planned == 0:
+		case len(stored.Rejections) > 0:
+			rejected = cmp.Or(rejected, w.Name)
+		case int(ptr.Deref(stored.Approvals, fleetv1.WaveApprovals{}).Given) < w.ApprovalsNeeded():
+			unapproved = append(unapproved, w.Name)
 		}
 	}
-	return all
+	return rejected, unapproved
 }
 
 // pausedUntil returns when the pools continue that are paused between two windows, or are expected to be; otherwise zero.

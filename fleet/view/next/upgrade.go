@@ -46,6 +46,8 @@ type Upgrade struct {
 	Planned Planned  `json:"-"`
 	Overlap *Overlap `json:"-"`
 
+	// Stop is a user's refusal that has no end, such as "wave rest is rejected". It is empty if the upgrade has none.
+	Stop string `json:"-"`
 	// Version is the target of its first node group.
 	Version string `json:"-"`
 	// Opens is the start of Window, or else of the day of Expected in UTC.
@@ -128,6 +130,8 @@ func (u *Upgrade) Brief(now time.Time) string {
 	switch {
 	case u.Started:
 		return u.Release + ", now"
+	case u.Stop != "":
+		return u.Release + ", but " + u.Stop
 	case !u.Expected.IsZero():
 		return u.Release + ", " + text.When(u.Expected.In(now.Location()), now)
 	case u.NotBefore.After(now):

@@ -39,6 +39,9 @@ func (c *Cluster) Sentence() string {
 	if u.Release == c.Release.Compared.Version && !c.Release.IsBehind() { // Its rollout has yet to verify it.
 		return strings.TrimSuffix("Already runs "+u.Release+". "+now, ". ")
 	}
+	if u.Stop != "" {
+		return text.Capitalize(u.Stop) + ", so it does not get " + u.Release
+	}
 	gets := "Gets " + u.Release
 	if u.Expected.IsZero() {
 		return strings.TrimSuffix(gets+". "+now, ". ")
@@ -250,18 +253,14 @@ func (c wording) failure() string {
 
 // Stop describes the Freeze or the request of the cluster owner that applies now. It is empty if none does.
 func (c *Cluster) Stop() string {
-	s, now := &c.Object.Status, c.fleet.Time
+	now := c.fleet.Time
 	switch freeze := c.Progress.activeFreeze(); {
 	case freeze != nil && freeze.Until.IsZero():
 		return withReason("frozen", freeze.Reason)
 	case freeze != nil:
 		return withReason("frozen until "+text.When(freeze.Until.In(now.Location()), now), freeze.Reason)
-	case s.Hold != "":
-		return withReason("its owner has deferred it", s.Hold)
-	case model.OwnerDefers(c.Object, now):
-		return withReason("its owner has deferred it until "+text.When(s.DeferUntil.In(now.Location()), now), s.DeferReason)
 	}
-	return ""
+	return c.deferral()
 }
 
 func withReason(what, reason string) string {
