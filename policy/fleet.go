@@ -248,6 +248,8 @@ type Cluster struct {
 	ChannelMoved string
 	// Trial means that it was started to try its artifact, so that it also has the gates of the canaries.
 	Trial bool
+	// Repair means that the upgrade is meant to end a fault of the cluster, so it starts although that is unhealthy. Only predictions read it.
+	Repair bool
 	// Changed means that a node group may have been given the target.
 	Changed bool
 	// Failures counts its failures in the policy's earlier rollouts since its last success.

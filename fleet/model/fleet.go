@@ -214,6 +214,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others 
 	for _, cu := range b.ownUpgrades {
 		wc := b.recorded(cu)
 		c := clusterOf(cu, slices.IndexFunc(waves, func(w policy.Wave) bool { return w.Name == cu.Spec.Wave }))
+		c.Repair = cu.Spec.Repair
 		c.Changed = stored.FirstWrite(&cu.Status).Started()
 		c.ByRevision = value(cu.Spec.Snap).ByRevision || b.hub.Rollout.Spec.Target.Revision != nil
 		if !c.ByRevision {

@@ -111,10 +111,12 @@ func (r *rollout) addCluster(i int) {
 	r.queue.schedule(r.now, rc.reconcile)
 }
 
-// unhealthyFromUpgrade reports whether a cluster is unhealthy because a machine is being upgraded, which clears without an event.
+// unhealthyFromUpgrade reports whether a cluster is unhealthy because a machine is being upgraded, or has a fault that its upgrade
+// repairs. Both clear without an event.
 func (r *rollout) unhealthyFromUpgrade(c *policy.Cluster) bool {
 	working := c.Phase == policy.Progressing || c.Phase == policy.Verifying || c.Phase == policy.Holding && r.in.Details[c.ID].Running > 0
-	return c.Health == policy.Unhealthy && working && c.Reason != policy.ReasonClusterUnhealthy && !c.RequiresAction
+	clears := working || c.Repair && !c.Phase.Ended()
+	return c.Health == policy.Unhealthy && clears && c.Reason != policy.ReasonClusterUnhealthy && !c.RequiresAction
 }
 
 // clone copies the parts that a simulation changes.
