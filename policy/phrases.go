@@ -53,6 +53,7 @@ var otherPhrases = map[string]string{
 
 	// Required actions.
 	"NoLeader":            "the hub is down",
+	"RestoreUnfinished":   "the restore has not finished",
 	"Undecodable":         "the hub cannot decode it",
 	"MachinePoolsUnread":  "the hub may not read its MachinePools",
 	"PoolHeld":            "a pool still has a hold",

@@ -54,7 +54,7 @@ func count(kinds []string) string {
 }
 
 func paragraph(pattern string, args ...any) string {
-	return term.Wrap(term.DefaultWidth, "", "", fmt.Sprintf(pattern, args...))
+	return term.Wrap(term.Width(), "", "", fmt.Sprintf(pattern, args...))
 }
 
 // RestorePrinter formats the result of a restore.

@@ -50,7 +50,7 @@ type Installer struct {
 
 func (h Installer) printf(text string, args ...any) {
 	if h.Out != nil {
-		_, _ = io.WriteString(h.Out, term.Wrap(term.DefaultWidth, "", "  ", fmt.Sprintf(text, args...))) // output is best effort
+		_, _ = io.WriteString(h.Out, term.Wrap(term.Width(), "", "  ", fmt.Sprintf(text, args...))) // output is best effort
 	}
 }
 

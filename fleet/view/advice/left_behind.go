@@ -10,9 +10,11 @@ import (
 	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // leftBehind returns the item of a rollout that has ended. After a cancellation, only half-upgraded clusters require action.
@@ -45,6 +47,26 @@ func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 // isTakenCareOf reports whether another rollout is going to upgrade a cluster, or its minor upgrade has an item of its own.
 func isTakenCareOf(s subject, path string) bool {
 	return s.planned(s.namespace, path) || s.isInMinorUpgrade(s.namespace, path)
+}
+
+// heir returns another policy that is going to patch each cluster that the subject's rollout has not finished, or an empty string.
+func (s subject) heir() string {
+	ro := s.ownRollout()
+	remaining := s.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Status.Phase != fleetv1.UpgradeSucceeded && s.ClusterOf(cu) != nil
+	})
+	for _, p := range s.Policies {
+		// A policy with a fixed version does not start again by itself once its rollout has ended.
+		followsPatches := p.Spec.Target.Follow != nil && !p.HasPatchPolicies() && !p.Spec.Paused
+		isLeftOut := func(cu *fleetv1.ClusterUpgrade) bool {
+			wc := s.ClusterOf(cu)
+			return !s.Selects(p, wc) || version.LaterMinor(ro.Spec.Target.Version, model.OldestKubelet(wc))
+		}
+		if p.Name != s.policyName && followsPatches && len(remaining) > 0 && !slices.ContainsFunc(remaining, isLeftOut) {
+			return p.Name
+		}
+	}
+	return ""
 }
 
 // awaitsNextRelease reports whether a cluster was not part of a rollout, and the next release that its policy follows includes it.

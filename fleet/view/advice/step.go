@@ -154,7 +154,7 @@ func (s subject) steps(reason string) (steps []Step) {
 // offer appends the accepted steps of a remedy. An introduction in lower case is an alternative to the earlier steps.
 func (s subject) offer(steps []Step, r remedy) []Step {
 	for _, step := range r(s) {
-		if !slices.Contains([]Tool{MemberKubectl, WorkloadShell, Git}, step.Tool) && step.Verb != "cleanup" {
+		if !slices.Contains([]Tool{MemberKubectl, WorkloadShell, Git}, step.Tool) && step.Verb != "cleanup" && step.Verb != "restore" {
 			step.Namespace = cmp.Or(step.Namespace, s.namespace)
 		}
 		if len(steps) > 0 && unicode.IsLower(rune(step.When[0])) {

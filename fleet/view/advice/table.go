@@ -13,6 +13,7 @@ import (
 // Reasons that no status reports.
 const (
 	noLeader           = "NoLeader"
+	restoreUnfinished  = "RestoreUnfinished"
 	notDecoded         = "Undecodable"
 	poolsUnread        = "MachinePoolsUnread"
 	workloadsUnchecked = "WorkloadsUnchecked"
@@ -35,6 +36,7 @@ const (
 var table = byReason(
 	// The hub and management clusters.
 	on(noLeader).offer(pods, diagnose),
+	on(restoreUnfinished).offer(repeatRestore),
 	on(fleetv1.UnreachableReason).offer(hubLog, describe,
 		register("if its CA or address has changed, register it again. If flags have set them, repeat those with the new values")),
 	on(fleetv1.KubeconfigInvalidReason, fleetv1.UnauthorizedReason, fleetv1.UpgradeNotPermittedReason, fleetv1.NotConfinedReason, poolsUnread, policy.ReasonEngineAbsent).offer(

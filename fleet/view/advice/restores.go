@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// windlass restore writes a Freeze first and the policies last, and turns each rejection into a Freeze. This file finds a restore that
+// has stopped halfway, and the rejection behind a new Rollout that seems to need only an approval.
+
+// RejectionFreezePrefix starts the name of a Freeze with which windlass restore keeps the rejection of a lost Rollout.
+const RejectionFreezePrefix = "rejected-"
+
+// unfinishedRestore returns one item, whichever objects a restore has yet to finish.
+func (a advisor) unfinishedRestore() []Item {
+	var unfinished []metav1.Object
+	for _, p := range a.Policies {
+		unfinished = append(unfinished, p)
+	}
+	for _, c := range a.Catalogs {
+		unfinished = append(unfinished, c)
+	}
+	unfinished = slices.DeleteFunc(unfinished, func(o metav1.Object) bool { return !isRestoring(o) })
+	for _, f := range a.Freezes {
+		if len(a.Policies) == 0 && f.Spec.Until == nil && strings.HasPrefix(f.Name, fleetv1.RestoreFreezePrefix) {
+			unfinished = append(unfinished, f)
+		}
+	}
+	if len(unfinished) == 0 {
+		return nil
+	}
+	return []Item{a.subjectOf(unfinished[0]).item(restoreUnfinished, "the restore from a backup has not finished, so no policy upgrades its clusters")}
+}
+
+func isRestoring(o metav1.Object) bool {
+	_, found := o.GetAnnotations()[fleetv1.RestoringAnnotation]
+	return found
+}
+
+func repeatRestore(subject) []Step {
+	return []Step{{When: "unless it is still running, repeat it with the same file", Verb: "restore", Args: []string{"…"}}}
+}
+
+// restoredRejection returns the item of a rollout that a rejection from before a restore stops. It replaces the request for an
+// approval, which would not lift that Freeze.
+func (s subject) restoredRejection(ro *fleetv1.Rollout) (item Item, found bool) {
+	f := policy.First(s.Fleet(ro).Freezes, func(f policy.Freeze) bool {
+		isActive := f.Until.IsZero() || s.now.Before(f.Until)
+		return f.All && isActive && strings.HasPrefix(f.Name, RejectionFreezePrefix)
+	})
+	if f.Name == "" {
+		return item, false
+	}
+	why := action(policy.ReasonApprovalRejected, f.Reason, nil)
+	why.Freeze = f.Name
+	item = s.item(why.Reason, "rollout "+s.label()+" waits", Cause{Why: why})
+	item.Steps = s.withCancel(s.offer(nil, func(subject) []Step {
+		return []Step{{When: "if the rejection no longer stands, " + f.By + " must lift its Freeze", Verb: "thaw", Args: []string{f.Name}}}
+	}))
+	return item, true
+}
