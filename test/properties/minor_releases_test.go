@@ -70,7 +70,7 @@ func TestAMinorUpgradeRemovesNoExpeditedFix(t *testing.T) {
 
 		f.publish(newerMinor)
 		f.Run(6 * time.Minute)
-		f.want("expedite " + newerMinor + " --reason=CVE --timeout=1ms")
+		f.want("expedite "+newerMinor+" --reason=CVE --timeout=1ms", "This releases the minor upgrade", "!will not get it")
 		f.wantOnly(time.Hour, newerMinor, "s1")
 		f.approveMinor()
 		f.wantOnly(2*longSoak, newerMinor, f.clusters...)

@@ -87,7 +87,7 @@ func (o Options) asText() bool { return o.Output == "" || o.Output == "text" }
 func (p *Commands) printf(layout string, args ...any) {
 	if p.asText() {
 		// A closed output stream must not fail the action.
-		_, _ = io.WriteString(p.Out, term.Wrap(term.DefaultWidth, "", "  ", text.WithTimes(fmt.Sprintf(layout, args...), p.Now)))
+		_, _ = io.WriteString(p.Out, term.Wrap(term.Width(), "", "  ", text.WithTimes(fmt.Sprintf(layout, args...), p.Now)))
 	}
 }
 
@@ -101,7 +101,7 @@ func (p *Commands) suggest(introduction, command string) {
 // item prints an item of a list.
 func (p *Commands) item(layout string, args ...any) {
 	if p.asText() {
-		_, _ = io.WriteString(p.Out, term.Wrap(term.DefaultWidth, "  ", "    ", text.WithTimes(fmt.Sprintf(layout, args...), p.Now)))
+		_, _ = io.WriteString(p.Out, term.Wrap(term.Width(), "  ", "    ", text.WithTimes(fmt.Sprintf(layout, args...), p.Now)))
 	}
 }
 

@@ -39,7 +39,7 @@ func (v *preview) delaysText(hubFlags string) string {
 	var b strings.Builder
 	b.WriteString("These delay it:\n")
 	for _, d := range v.delays {
-		b.WriteString(term.Wrap(term.DefaultWidth, "  ", "    ", term.Line(d.message)) + term.Steps("    ", "", d.steps, hubFlags))
+		b.WriteString(term.Wrap(term.Width(), "  ", "    ", term.Line(d.message)) + term.Steps("    ", "", d.steps, hubFlags))
 	}
 	return b.String() + "\n"
 }
@@ -97,6 +97,7 @@ func (v *preview) addRolloutDelays(step forecast.StepSummary, unfrozen map[strin
 		// A deferral that ends before the cluster's window delays nothing.
 		earliest := policy.Later(step.StartedAt, timetable.NotBefore(c, step.StartedAt))
 		if wc := clusters[hub.ClusterUpgrades[i].Spec.WorkloadCluster.Name]; f.DeferralMax > 0 && model.OwnerDefers(wc, earliest) {
+			v.exempt[c.Path] = true
 			v.addDelay("the owner of "+c.Path+" defers it", advice.Step{
 				When: "To overrule that, once the canaries have soaked:", Verb: "upgrade-now", Args: []string{step.Policy}, Clusters: []string{c.Path},
 				Flags: []string{"--bypass=deferral"}, Namespace: namespace,
@@ -136,6 +137,7 @@ func (v *preview) addFreezes(step forecast.StepSummary, unfrozen map[string]simu
 			covers := f.All || f.Clusters[c.ID]
 			if covers && isDelayedBy(f, c, unfrozen[c.Path]) {
 				delayed = append(delayed, c.Path)
+				v.exempt[c.Path] = true
 			}
 		}
 		if len(delayed) == 0 {

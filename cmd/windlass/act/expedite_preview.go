@@ -31,12 +31,14 @@ type preview struct {
 	// fixedAt has when each cluster will have its release, and whyNot the cause for those that will not. Both are by path.
 	fixedAt map[string]time.Time
 	whyNot  map[string]string
-	delays  []delay
+	// exempt has the paths of the clusters that a Freeze or their owner delays, and inMinorUpgrade of those that one is released for.
+	exempt, inMinorUpgrade map[string]bool
+	delays                 []delay
 }
 
 // Preview returns when the clusters get the releases, what delays them, and which do not get them. Its commands have the hubFlags.
 func (p *ExpeditePlan) Preview(hubFlags string) string {
-	v := &preview{ExpeditePlan: p, fixedAt: map[string]time.Time{}, whyNot: map[string]string{}}
+	v := &preview{ExpeditePlan: p, fixedAt: map[string]time.Time{}, whyNot: map[string]string{}, exempt: map[string]bool{}, inMinorUpgrade: map[string]bool{}}
 	accepted, forecasts := p.accepted(), map[string]policyForecast{}
 	for _, s := range p.scopes {
 		name := s.series.Policy.Name
@@ -53,7 +55,8 @@ func (p *ExpeditePlan) Preview(hubFlags string) string {
 			v.addDelay(s.obstacle, s.steps...)
 		}
 	}
-	return v.schedule() + v.leftOut() + v.delaysText(hubFlags) + p.minorUpgrades(accepted, hubFlags)
+	released := v.released()
+	return v.schedule() + released + v.leftOut() + v.delaysText(hubFlags) + p.minorUpgrades(accepted, hubFlags)
 }
 
 // minorUpgrades describes what the actions mean for present and future minor upgrades.
@@ -215,19 +218,53 @@ func (v *preview) schedule() string {
 	if len(v.rows) == 0 {
 		return ""
 	}
-	var last time.Time
-	var late []string
+	var last, lastExempt time.Time
+	var exempt, late []string
 	for _, path := range slices.Sorted(maps.Keys(v.fixedAt)) {
-		last = policy.Later(last, v.fixedAt[path])
+		if v.exempt[path] {
+			exempt = append(exempt, path)
+			lastExempt = policy.Later(lastExempt, v.fixedAt[path])
+		} else {
+			last = policy.Later(last, v.fixedAt[path])
+		}
 		if v.fixedAt[path].After(v.request.Until) {
 			late = append(late, path)
 		}
 	}
-	summary := fmt.Sprintf("%s will have the fix by about %s.", term.Plural(len(v.fixedAt), "more cluster"), term.StartTime(last.UTC(), v.now))
+	var summary string
+	if others := len(v.fixedAt) - len(exempt); others > 0 {
+		summary = fmt.Sprintf("%s will have the fix by about %s. ", term.Plural(others, "more cluster"), term.StartTime(last.UTC(), v.now))
+	}
+	if len(exempt) > 0 {
+		summary += fmt.Sprintf("%s will have it by about %s: %s.",
+			term.Plural(len(exempt), "exempt cluster"), term.StartTime(lastExempt.UTC(), v.now), policy.JoinNames(exempt))
+	}
 	if len(late) > 0 {
 		summary += " The action expires before these have it: " + policy.JoinNames(late) + "."
 	}
-	return term.Table("", "POLICY VERSION CLUSTERS START END", v.rows) + term.Wrap(term.DefaultWidth, "\n", "", summary) + "\n"
+	return term.Table("", "POLICY VERSION CLUSTERS START END", v.rows) + term.Wrap(term.Width(), "\n", "", summary) + "\n"
+}
+
+// released names the minor upgrades that have waited for the request, and notes their clusters. Those get the fix at the pace of the
+// minor upgrade, so they have no row in the schedule.
+func (v *preview) released() (out string) {
+	for _, p := range v.objects.Policies {
+		series := v.objects.Series(p)
+		i := slices.IndexFunc(v.ahead, func(s *scope) bool {
+			return slices.Contains(p.Spec.PatchedBy, s.series.Policy.Name) && s.canBeNamed() &&
+				release.SameMinor(p.Spec.Target.Follow.UpTo, s.version) && model.AsksForFix(series, s.version)
+		})
+		if i < 0 {
+			continue
+		}
+		waiting := model.AwaitingMinorUpgrade(series)
+		for _, wc := range waiting {
+			v.inMinorUpgrade[wc.Path()] = true
+		}
+		out += term.Wrap(term.Width(), "", "", fmt.Sprintf("This releases the minor upgrade %s, which takes %s to %s at its usual pace.",
+			p.Name, term.Plural(len(waiting), "cluster"), version.MinorOf(v.ahead[i].version))) + "\n"
+	}
+	return out
 }
 
 // leftOut lists every cluster of the namespace that neither has a requested release nor gets one.
@@ -246,7 +283,7 @@ func (v *preview) leftOut() string {
 	var b strings.Builder
 	b.WriteString(term.Plural(count, "cluster") + " will not get it this way:\n")
 	for _, line := range found.Lines(func(names []string) string { return strings.Join(names, ", ") }) {
-		b.WriteString(term.Wrap(term.DefaultWidth, "  ", "    ", line))
+		b.WriteString(term.Wrap(term.Width(), "  ", "    ", line))
 	}
 	return b.String() + "\n"
 }
@@ -261,7 +298,7 @@ func (v *preview) whyLeftOut(wc *fleetv1.WorkloadCluster) string {
 		return v.whyNot[wc.Path()]
 	case kubelet == "":
 		return "its version is not known"
-	case wanted == "" && v.hasEarlierFix(wc):
+	case wanted == "" && v.inMinorUpgrade[wc.Path()], wanted == "" && v.hasEarlierFix(wc):
 		return ""
 	case wanted == "":
 		return "you have named no release of " + version.MinorOf(kubelet)

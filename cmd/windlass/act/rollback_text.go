@@ -36,6 +36,10 @@ func (p rollbackCommand) describeRollback(state *hubstate.State, wc *fleetv1.Wor
 		p.printf("It cannot go back, so it is corrected to %s. The snap is refreshed on its running Nodes.", undo.To)
 	case undo.Correction:
 		p.printf("It cannot go back, so it is corrected to %s. Machines that lack that are replaced, also those with running Nodes.", undo.To)
+	case len(undo.NodeGroups) == 0 && wc.Status.ClusterClass != "":
+		// The topology controller never returns to an earlier template, so no machine can be spared.
+		p.printf("It returns to the image %s, and keeps its version. Its ClusterClass creates new machine templates for that, so up to %s "+
+			"will be replaced, also healthy ones that still have that image.", undo.To, term.Plural(machinesOf(wc), "machine"))
 	case len(undo.NodeGroups) == 0:
 		p.printf("It returns to the image %s, and keeps its version. Machines with the newer image are replaced, also those with running Nodes.", undo.To)
 	default:
@@ -49,6 +53,13 @@ func (p rollbackCommand) describeRollback(state *hubstate.State, wc *fleetv1.Wor
 	if p.isDryRun() {
 		p.printf("A rollback waits for maintenance windows, Freezes, approvals and the policy's Jobs.")
 	}
+}
+
+func machinesOf(wc *fleetv1.WorkloadCluster) (count int) {
+	for _, group := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
+		count += int(group.Replicas)
+	}
+	return count
 }
 
 // describeOthers prints whether the other clusters of a rollout still get the release that one is rolled back from.
