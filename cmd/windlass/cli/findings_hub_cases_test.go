@@ -34,6 +34,12 @@ var hubCases = map[string]findingCase{
 			addCheck("storage", "objects: {apiVersion: apps/v1, kind: DaemonSet, expression: 'object.status.numberAvailable == 3'}")),
 		want: "check storage is ignored between its machines", fix: setDaemonPods(3),
 	}),
+	"PendingEdit": {
+		setup: addCalendar("noon", atNoon), windows: "calendars: [noon]",
+		then: inOrder(runHub(time.Minute), patchPolicy("upgrade: {machine: {timeout: 77m}}")),
+		want: "the edit of upgrade.machine.timeout applies from the next rollout on",
+		fix:  inOrder(runCommand("cancel prod --reason=edit"), runHub(time.Minute), runCommand("restart prod --reason=edit")),
+	},
 	"EndOfLife": {
 		setup: inOrder(addCalendar("noon", atNoon), addCatalog("versions: [{version: v1.33.4}], minors: [{minor: v1.33, endOfLife: '2027-01-31'}]"),
 			addOtherPolicy("patches", followsReleases, "clusters: {all: true}", oneWave)),

@@ -196,5 +196,5 @@ func (s Style) paragraph(g *group) string {
 }
 
 func (s Style) wrap(indent, text string) string {
-	return term.Wrap(term.DefaultWidth, s.Prefix+indent, s.Prefix+"  ", text)
+	return term.Wrap(term.Width(), s.Prefix+indent, s.Prefix+"  ", text)
 }

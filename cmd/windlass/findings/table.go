@@ -148,6 +148,7 @@ var rows = []Row{
 
 	// The hub.
 	{"IgnoredCheck", Warning, Status, ignoredChecks, "A check holds no machine, because it has failed since before the upgrade"},
+	{"PendingEdit", Note, Status, ofPolicy(pendingEdits), "An edit of the policy does not apply to its running rollout"},
 	{"EndOfLife", Warning, Doctor | Status, endOfLife, "A minor version is near its end of life, and its upgrade is under way"},
 	{"EndOfLifeDates", Warning, Doctor, unreadDates, "The hub could not read the end-of-life dates of a catalog"},
 	{"BriefOutage", Warning, Doctor, briefOutages, "A management cluster or the source of a catalog has just become unreachable"},
