@@ -4,7 +4,9 @@
 package simulate
 
 import (
+	"cmp"
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
 
@@ -104,9 +106,9 @@ func (rc *rolloutCluster) logPhase(c policy.Cluster) {
 	case policy.Failed:
 		rc.addEntry(ClusterEntry, rc.path, "failed after %s: %s", progress, c.LastError)
 	case policy.Holding:
-		rc.logAction(ClusterEntry, rc.path, toStop, " after %s (%s: %s)", progress, c.Reason, c.Message)
+		rc.logAction(ClusterEntry, rc.path, toStop, " after %s: %s", progress, cause(c.Reason, c.Message))
 	case policy.Deferred:
-		rc.logAction(ClusterEntry, rc.path, toBe, " deferred (%s: %s)", c.Reason, c.Message)
+		rc.logAction(ClusterEntry, rc.path, toBe, " deferred: %s", cause(c.Reason, c.Message))
 	case policy.Skipped:
 		rc.logAction(ClusterEntry, rc.path, toBe, " withdrawn after %s", progress)
 	case policy.Removed:
@@ -122,7 +124,7 @@ func (rc *rolloutCluster) logPhase(c policy.Cluster) {
 func (rc *rolloutCluster) logPending(c policy.Cluster) {
 	switch {
 	case c.Reason != policy.ReasonWaiting:
-		rc.addEntry(ClusterEntry, rc.path, "cannot start (%s: %s)", c.Reason, c.Message)
+		rc.addEntry(ClusterEntry, rc.path, "cannot start: %s", cause(c.Reason, c.Message))
 	case rc.status.Reason != "" && rc.status.Reason != policy.ReasonWaiting:
 		rc.addEntry(ClusterEntry, rc.path, "may start again")
 	}
@@ -152,11 +154,9 @@ func (r *rollout) logChanges() {
 		return
 	}
 	d := r.lastDecision
-	phase := string(d.Phase)
-	if d.Reason != phase {
-		phase += "(" + d.Reason + ")"
-	}
-	logIfChanged(&r.logged.phase, phase, func(phase string) { r.addEntry(RolloutEntry, "", "%s: %s", phase, d.Message) })
+	logIfChanged(&r.logged.phase, string(d.Phase)+" "+d.Reason, func(string) {
+		r.addEntry(RolloutEntry, "", "%s: %s", phaseWords(string(d.Phase)), cause(d.Reason, d.Message))
+	})
 	logIfChanged(&r.logged.waves, waveCounts(r.fleet, r.lastDecision), func(counts string) { r.addEntry(RolloutEntry, "", "%s", counts) })
 	if m := r.missed; m != nil && m.Span != r.logged.missed {
 		r.logged.missed = m.Span
@@ -192,6 +192,16 @@ func (r *rollout) logClusterWaits() {
 	r.logged.clusterWaits = clusterWaits
 }
 
+// cause prefers the message, which usually repeats the phrase of its reason.
+func cause(reason, message string) string { return cmp.Or(message, policy.Phrase(reason)) }
+
+// phaseWords spells a phase such as AwaitingApproval as words.
+func phaseWords(phase string) string {
+	return phase[:min(1, len(phase))] + strings.ToLower(wordStart.ReplaceAllString(phase[min(1, len(phase)):], " $0"))
+}
+
+var wordStart = regexp.MustCompile(`[A-Z]`)
+
 func logIfChanged(before *string, now string, log func(string)) {
 	if *before != now {
 		*before = now
@@ -199,16 +209,12 @@ func logIfChanged(before *string, now string, log func(string)) {
 	}
 }
 
+// formatWaiting returns the cause of a wait, and how that ends.
 func (r *rollout) formatWaiting(w policy.Waiting) string {
-	return w.Reason + ": " + withEnd(w, r.formatTime)
-}
-
-// withEnd returns the message of a wait, and how that ends.
-func withEnd(w policy.Waiting, formatTime func(time.Time) string) string {
-	text := w.Message
+	text := cause(w.Reason, w.Message)
 	switch {
 	case !w.Until.IsZero():
-		text += " (until " + formatTime(w.Until) + ")"
+		text += " (until " + r.formatTime(w.Until) + ")"
 	case w.RequiresAction:
 		text += " (action required)"
 	}
@@ -222,7 +228,7 @@ func waveCounts(f policy.Fleet, d policy.Decision) string {
 		if f.Waves[i].CatchUp && w.Planned+w.Succeeded+w.Active+w.Pending+w.Failed+w.Deferred == 0 {
 			continue
 		}
-		part := fmt.Sprintf("%s %s %d/%d", w.Name, w.Phase, w.Succeeded, w.Planned)
+		part := fmt.Sprintf("%s %s %d/%d", w.Name, phaseWords(string(w.Phase)), w.Succeeded, w.Planned)
 		var others []string
 		for _, count := range []struct {
 			n    int

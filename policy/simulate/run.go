@@ -55,9 +55,9 @@ func (r *rollout) stopped() string {
 	case r.limitReached():
 		return "it reached the limit of " + strconv.Itoa(r.decisions) + " decisions"
 	case d.Waiting != nil:
-		return withEnd(*d.Waiting, r.formatTime)
+		return r.formatWaiting(*d.Waiting)
 	case len(d.ClusterWaits) > 0:
-		return d.ClusterWaits[0].Path + ": " + withEnd(d.ClusterWaits[0].Waiting, r.formatTime)
+		return d.ClusterWaits[0].Path + ": " + r.formatWaiting(d.ClusterWaits[0].Waiting)
 	default:
 		return describeStalledClusters(r.fleet)
 	}
