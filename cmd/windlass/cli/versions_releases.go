@@ -60,7 +60,7 @@ func (r releaseReport) releasesText(now time.Time) string {
 	for _, p := range r.relevant {
 		heading := p.Artifact + ", no longer in the catalog"
 		if !p.Published.IsZero() {
-			heading = p.Artifact + ", published " + shortAge(p.Published, now) + " ago"
+			heading = p.Artifact + ", published " + term.Ago(p.Published, now)
 		}
 		if heading != previous {
 			lines = append(lines, term.Wrap(term.DefaultWidth, "  ", "      ", term.Line(heading)))

@@ -10,8 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/duration"
-
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -141,7 +139,7 @@ func (p summary) ago(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	return " " + duration.ShortHumanDuration(max(0, p.Time.Sub(t))) + " ago"
+	return " " + term.Ago(t, p.Time.Time)
 }
 
 // outlookOf says when a next version starts.

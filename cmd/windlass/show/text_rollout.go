@@ -119,7 +119,7 @@ func (p *page) lastReachable(c status.RolloutCluster) string {
 	mc := p.ManagementClusters[at]
 	text := "management cluster " + mc.Name + " is unreachable"
 	if !mc.Seen.IsZero() {
-		text += ", last seen " + p.age(mc.Seen) + " ago"
+		text += ", last seen " + term.Ago(mc.Seen.Time, p.Time.Time)
 	}
 	return text
 }
