@@ -6,11 +6,11 @@ package simulate
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -155,7 +155,7 @@ func (r *rollout) logChanges() {
 	}
 	d := r.lastDecision
 	logIfChanged(&r.logged.phase, string(d.Phase)+" "+d.Reason, func(string) {
-		r.addEntry(RolloutEntry, "", "%s: %s", phaseWords(string(d.Phase)), cause(d.Reason, d.Message))
+		r.addEntry(RolloutEntry, "", "%s: %s", text.Words(string(d.Phase)), cause(d.Reason, d.Message))
 	})
 	logIfChanged(&r.logged.waves, waveCounts(r.fleet, r.lastDecision), func(counts string) { r.addEntry(RolloutEntry, "", "%s", counts) })
 	if m := r.missed; m != nil && m.Span != r.logged.missed {
@@ -195,13 +195,6 @@ func (r *rollout) logClusterWaits() {
 // cause prefers the message, which usually repeats the phrase of its reason.
 func cause(reason, message string) string { return cmp.Or(message, policy.Phrase(reason)) }
 
-// phaseWords spells a phase such as AwaitingApproval as words.
-func phaseWords(phase string) string {
-	return phase[:min(1, len(phase))] + strings.ToLower(wordStart.ReplaceAllString(phase[min(1, len(phase)):], " $0"))
-}
-
-var wordStart = regexp.MustCompile(`[A-Z]`)
-
 func logIfChanged(before *string, now string, log func(string)) {
 	if *before != now {
 		*before = now
@@ -228,7 +221,7 @@ func waveCounts(f policy.Fleet, d policy.Decision) string {
 		if f.Waves[i].CatchUp && w.Planned+w.Succeeded+w.Active+w.Pending+w.Failed+w.Deferred == 0 {
 			continue
 		}
-		part := fmt.Sprintf("%s %s %d/%d", w.Name, phaseWords(string(w.Phase)), w.Succeeded, w.Planned)
+		part := fmt.Sprintf("%s %s %d/%d", w.Name, text.Words(string(w.Phase)), w.Succeeded, w.Planned)
 		var others []string
 		for _, count := range []struct {
 			n    int

@@ -395,9 +395,9 @@ func TestTheForecastOfADraftAgreesWithTheHub(t *testing.T) {
 // endOfMinor returns when the last rollout of the minor upgrade succeeds in a forecast.
 func (f *stagedFleet) endOfMinor(command string) time.Time {
 	f.t.Helper()
-	row := regexp.MustCompile(`(?m)^\d+ +minor-1-34 .* (\d+ \w+ [\d:]+) UTC +Succeeded$`).FindStringSubmatch(f.windlass(command))
+	row := regexp.MustCompile(`(?m)^\d+ +minor-1-34 .* (\d+ \w+) (?:[\d:]+ +)?([\d:]+) +Succeeded$`).FindStringSubmatch(f.windlass(command))
 	f.require(row != nil, "it does not succeed")
-	end, err := time.Parse("2006 2 Jan 15:04", f.Clock.Now().Format("2006 ")+row[1])
+	end, err := time.Parse("2006 2 Jan 15:04", f.Clock.Now().Format("2006 ")+row[1]+" "+row[2]) // END omits the day of START.
 	f.require(err == nil, fmt.Sprint(err))
 	return end
 }

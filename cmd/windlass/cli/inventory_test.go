@@ -55,7 +55,7 @@ func TestTheManualPlansWithoutAHub(t *testing.T) {
 		"RolloutPolicy fleet/kubeadm-patches: upgrade to clusterAPI=v1.33.5", "mgmt-eu/shop/eu-3", "this plan",
 		"Expected end: ",
 	} {
-		if !strings.Contains(last, want) {
+		if !strings.Contains(strings.Join(strings.Fields(last), " "), want) {
 			t.Errorf("the plan lacks %q:\n%s", want, last)
 		}
 	}

@@ -150,7 +150,7 @@ func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, 
 		})
 	}
 	for _, warning := range s.Warnings() {
-		_, err = io.WriteString(warnings, term.Wrap(term.DefaultWidth, "", "  ", "Note: "+warning))
+		_, err = io.WriteString(warnings, term.Wrap(term.Width(), "", "  ", "Note: "+warning))
 	}
 	return &s.Snapshot, err
 }

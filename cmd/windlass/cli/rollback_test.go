@@ -256,7 +256,7 @@ func TestTheClusterOfARollbackIsCompletedAndUnique(t *testing.T) {
 func TestASimulationShowsTheRepairOfAPatch(t *testing.T) {
 	const (
 		aborted   = "(rollback) 1 of 1"
-		corrected = "v1.33.9 good (correction) 1 of 1 Sun 6 Sep 00:00 UTC"
+		corrected = "v1.33.9 good (correction) 1 of 1 Sun 6 Sep 00:00 02:30"
 	)
 	for name, c := range map[string]struct {
 		withClass, withoutFlag bool

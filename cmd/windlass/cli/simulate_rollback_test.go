@@ -73,7 +73,7 @@ func TestASimulationShowsARollback(t *testing.T) {
 		},
 		"a correction comes during the rollback": {
 			events: badImage + canaryFails + strings.Replace(goodImage, "2026-09-05", "2026-09-03T02:10:00Z", 1),
-			want:   []string{"Thu 3 Sep 02:10 UTC Superseded", "ami-eu0 (rollback) 1 of 1", "good 2 of 2"},
+			want:   []string{"Thu 3 Sep 00:00 02:10 Superseded", "ami-eu0 (rollback) 1 of 1", "good 2 of 2"},
 		},
 		"an unhealthy cluster": {
 			events: badImage + "- {at: 2026-09-03T03:00:00Z, kind: ClusterSick, cluster: mgmt/shop/test-eu}",

@@ -27,7 +27,7 @@ func (d Diagnosis) Summary() string {
 func (d Diagnosis) Text(w io.Writer) error {
 	var b strings.Builder
 	say := func(text, command string) {
-		b.WriteString(term.Wrap(term.DefaultWidth, "  ", "    ", text))
+		b.WriteString(term.Wrap(term.Width(), "  ", "    ", text))
 		if command != "" {
 			b.WriteString(term.Command("      ", command))
 		}

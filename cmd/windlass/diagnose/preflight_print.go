@@ -39,7 +39,7 @@ func NewPreflightReport(to string, runs []*CheckRun) PreflightReport {
 func (r PreflightReport) Text(out io.Writer) error {
 	var b strings.Builder
 	line := func(indent, text string) {
-		b.WriteString(term.Wrap(term.DefaultWidth, indent, indent+"  ", term.Line(text)))
+		b.WriteString(term.Wrap(term.Width(), indent, indent+"  ", term.Line(text)))
 	}
 	for i, run := range r.Runs {
 		if i == 0 || r.Runs[i-1].Cluster != run.Cluster {

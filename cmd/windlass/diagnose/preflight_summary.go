@@ -128,7 +128,7 @@ const maxNamed = 6
 func (r PreflightReport) Summary(out io.Writer) error {
 	var b strings.Builder
 	line := func(first, others, words string) {
-		b.WriteString(term.Wrap(term.DefaultWidth, first, others, term.Line(words)))
+		b.WriteString(term.Wrap(term.Width(), first, others, term.Line(words)))
 	}
 	groups, results := r.groups()
 	for i, g := range groups {

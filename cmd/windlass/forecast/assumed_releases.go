@@ -56,7 +56,7 @@ func assumption(c *fleetv1.VersionCatalog, hubFlags string) string {
 		add.Flags = append(add.Flags, "--value", value.Name+"=…")
 		duty = " The values are made up too. A real release waits until you add them:"
 	}
-	note := term.Wrap(term.DefaultWidth, "", "", cause+". As an example, this plan assumes "+strings.Join(versions, ", ")+"."+duty)
+	note := term.Wrap(term.Width(), "", "", cause+". As an example, this plan assumes "+strings.Join(versions, ", ")+"."+duty)
 	if duty == "" {
 		return note
 	}

@@ -58,8 +58,12 @@ func (c CommonOptions) forecast(r request) (o SeriesSummary, err error) {
 	} else {
 		o, err = s.Simulate(r.in, r.zone)
 	}
+	if err != nil {
+		o.Findings = s.refusals()
+		return o, err
+	}
 	var committed map[string]findings.Committed
-	if err == nil && r.repositories != nil {
+	if r.repositories != nil {
 		committed, err = s.addCommits(&o, r.repositories)
 	}
 	if err == nil {

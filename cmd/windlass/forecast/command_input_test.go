@@ -181,7 +181,7 @@ func TestPlanReportsClustersWithoutAnExpectedTime(t *testing.T) {
 		"status:\n  conditions: [{type: Ready, status: \"False\", reason: Unreachable")
 	out := planned(t, forecast.PlanCommand{CommonOptions: common(unreachable)})
 	for _, want := range []string{
-		"  4    mgmt-b/shop/b-1  cp 3 + md 9  -                     -                     its management cluster is unreachable\n",
+		"  4    mgmt-b/shop/b-1  cp 3 + md 9  -                 -      its management cluster is unreachable\n",
 		"Expected end: Tue 29 Dec 2026 22:40 UTC, after 46h40m", "The time of 2 clusters is not known",
 	} {
 		if !strings.Contains(out, want) {

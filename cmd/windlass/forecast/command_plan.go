@@ -163,11 +163,11 @@ func (p PlanCommand) printText(out io.Writer, r request, o SeriesSummary, planne
 			o.Steps[i].Plan = nil
 		}
 	}
-	if err := p.printForecast(out, r, o); err != nil {
-		return err
-	}
+	// The settings come first, so that the result stands at the end, next to the warnings.
 	spec := &model.ByName(r.objects.Policies)[o.Policy].Spec
 	inForce := findings.PolicySpec{RolloutPolicySpec: spec, Policies: r.objects.Policies, Catalogs: r.objects.Catalogs}
-	_, err := io.WriteString(out, "\n"+inForce.Text(o.Policy))
-	return err
+	if _, err := io.WriteString(out, inForce.Text(o.Policy)+"\n"); err != nil {
+		return err
+	}
+	return p.printForecast(out, r, o)
 }

@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/golden"
 )
@@ -194,6 +195,28 @@ func TestTheLogComesFirstAndNamesClusters(t *testing.T) {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in:\n%s", want, out)
 		}
+	}
+	if reason := regexp.MustCompile(`\b[A-Z][a-z]+[A-Z][a-z]\w*[:)]`).FindString(out); reason != "" {
+		t.Errorf("it prints the reason %s in:\n%s", reason, out)
+	}
+}
+
+func TestThePlanFitsTheTerminalAndEndsWithItsResult(t *testing.T) {
+	const width = 100
+	defer term.UseScreen(term.UseScreen(term.Screen{Width: width}))
+	out := planned(t, forecast.PlanCommand{CommonOptions: common(fleet)})
+	golden.Fits(t, width, out)
+	if strings.Index(out, "Settings in force") > strings.Index(out, "Expected end") {
+		t.Errorf("the settings follow the result:\n%s", out)
+	}
+}
+
+func TestAStepWithARefusedCommitIsNoSuccess(t *testing.T) {
+	plan := &forecast.Preview{Repositories: []forecast.Repository{{Commits: []forecast.Commit{{Reason: "CommitRefused"}, {}}}}}
+	var out strings.Builder
+	err := forecast.SeriesSummary{Steps: []forecast.StepSummary{{Phase: "Succeeded", Plan: plan}}}.Text(&out, time.UTC)
+	if err != nil || strings.Contains(out.String(), "Succeeded") || !strings.Contains(out.String(), "1 refused") {
+		t.Errorf("error %v, and the output:\n%s", err, &out)
 	}
 }
 

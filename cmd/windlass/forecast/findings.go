@@ -25,15 +25,30 @@ import (
 
 // This file describes a simulated Series to the table of findings, which words what the user has to know.
 
-// addFindings completes the result of Simulate. committed may be nil.
-func (s *Series) addFindings(o *SeriesSummary, committed map[string]findings.Committed) {
-	in := findings.Input{Now: s.in.From, Chosen: s.given, Committed: committed, Durations: map[*fleetv1.Rollout]time.Duration{}}
+// findingsInput has the objects as they are before the first step, and no upgrades.
+func (s *Series) findingsInput() findings.Input {
 	objects := *s.objects
 	objects.Catalogs = catalogsAt(s.objects, s.in.From)
 	for _, p := range s.given {
 		objects.Policies = model.With(objects.Policies, p)
 	}
-	in.State = hubstate.New(objects)
+	return findings.Input{State: hubstate.New(objects), Now: s.in.From, Chosen: s.given, Durations: map[*fleetv1.Rollout]time.Duration{}}
+}
+
+// refusals returns what else keeps clusters from starting, for a policy that cannot be planned. Its error has only the first cause.
+func (s *Series) refusals() findings.List {
+	in := s.findingsInput()
+	for _, p := range s.given {
+		in.AssumeNext(p)
+	}
+	return findings.Find(in, findings.Plan).Where(func(f findings.Finding) bool { return f.Severity == findings.Refusal && f.Obstacle.Rule != "" })
+}
+
+// addFindings completes the result of Simulate. committed may be nil.
+func (s *Series) addFindings(o *SeriesSummary, committed map[string]findings.Committed) {
+	in := s.findingsInput()
+	in.Committed = committed
+	objects := in.Snapshot
 	selected := model.ByName(objects.Series(s.given[len(s.given)-1]).Selected())
 	for _, step := range s.steps {
 		for _, u := range step.Upgrades(step.simulation) {

@@ -88,7 +88,7 @@ func (p progress) apply(wc *fleetv1.WorkloadCluster, batches []simulate.Batch, p
 	}
 	groups, next := make([]*fleetv1.OwnerStatus, len(p.cu.Spec.Owners)), planned
 	for i, o := range p.cu.Spec.Owners {
-		groups[i] = exactNodeGroup(wc, o)
+		groups[i] = nodeGroup(wc, o)
 		next -= int(groups[i].Replicas)
 	}
 	next = min(next, 0)
@@ -133,17 +133,6 @@ func (p progress) addMachine(n int, starts []simulate.Batch, o fleetv1.UpgradeOw
 	}
 	s.Machines = append(s.Machines, m)
 	return done
-}
-
-// exactNodeGroup returns the status of a node group, or an empty one if the cluster does not have it.
-func exactNodeGroup(wc *fleetv1.WorkloadCluster, o fleetv1.UpgradeOwner) *fleetv1.OwnerStatus {
-	if cp := wc.Status.ControlPlane; cp != nil && cp.Kind == o.Kind && cp.Name == o.Name {
-		return cp
-	}
-	if i := slices.IndexFunc(wc.Status.Pools, func(pool fleetv1.OwnerStatus) bool { return pool.Kind == o.Kind && pool.Name == o.Name }); i >= 0 {
-		return &wc.Status.Pools[i]
-	}
-	return &fleetv1.OwnerStatus{}
 }
 
 // move returns the counts in which at least n machines have the name. The others keep theirs.

@@ -180,6 +180,22 @@ func (s StepSummary) release() string {
 	return name
 }
 
+// result returns the phase in words. The simulation assumes that refused commits are fixed, so a step with one is no success yet.
+func (s StepSummary) result() string {
+	refused := 0
+	for _, repo := range cmp.Or(s.Plan, &Preview{}).Repositories {
+		for _, c := range repo.Commits {
+			if c.Reason != "" {
+				refused++
+			}
+		}
+	}
+	if refused > 0 && s.Phase == string(fleetv1.RolloutSucceeded) {
+		return fmt.Sprintf("%d refused", refused)
+	}
+	return text.Words(s.Phase)
+}
+
 // Text writes the plan or the simulation of a step.
 func (s StepSummary) Text(w io.Writer, zone *time.Location) error {
 	switch {
@@ -195,7 +211,7 @@ func (s StepSummary) Text(w io.Writer, zone *time.Location) error {
 func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	p, rows := &printer{zone: zone, from: o.From}, [][]any{{"STEP", "POLICY", "VERSION", "UPGRADED", "START", "END", "RESULT"}}
 	for i, s := range o.Steps {
-		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.cell(s.StartedAt), p.cell(s.EndedAt), text.Words(s.Phase)})
+		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.shortCell(s.StartedAt, time.Time{}), p.shortCell(s.EndedAt, s.StartedAt), s.result()})
 		if s.Plan == nil && s.Simulation == nil {
 			continue
 		}
@@ -207,7 +223,7 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 		_ = s.Text(&p.b, zone) // A strings.Builder does not fail.
 		p.line("")
 	}
-	p.line("RolloutPolicy %s: %s from %s; all times are in %s.", o.Policy, term.Plural(len(o.Steps), "rollout"), p.formatTime(o.From), zone)
+	p.sentence("RolloutPolicy %s: %s from %s; all times are in %s.", o.Policy, term.Plural(len(o.Steps), "rollout"), p.formatTime(o.From), zone)
 	if len(o.Steps) > 0 {
 		p.line("")
 		p.table(rows)

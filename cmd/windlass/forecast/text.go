@@ -148,8 +148,13 @@ func (p *printer) table(rows [][]any) {
 
 // wrapped breaks a text into lines, with one indent for the first line and another for the others.
 func (p *printer) wrapped(first, others, line string) {
-	const widest = 118
-	p.b.WriteString(term.Wrap(widest, first, others, text.WithTimes(line, p.from.In(cmp.Or(p.zone, time.UTC)))))
+	p.b.WriteString(term.Wrap(term.Width(), first, others, text.WithTimes(line, p.from.In(cmp.Or(p.zone, time.UTC)))))
+}
+
+// sentence is line for prose, which is wrapped. Its indent is that of the format.
+func (p *printer) sentence(format string, args ...any) {
+	indent := format[:len(format)-len(strings.TrimLeft(format, " "))]
+	p.wrapped(indent, indent+"  ", fmt.Sprintf(format, args...))
 }
 
 // clusters prints a list of clusters with their reasons and messages.
@@ -157,7 +162,7 @@ func (p *printer) clusters(title, about string, list []Cluster) {
 	if len(list) == 0 {
 		return
 	}
-	p.line("%s (%d): %s", title, len(list), about)
+	p.sentence("%s (%d): %s", title, len(list), about)
 	for _, c := range list[:min(len(list), maxListed)] {
 		p.wrapped("  ", "    ", c.text())
 	}

@@ -19,14 +19,14 @@ func (p *printer) overview(h Overview) {
 		name = h.Namespace + "/" + name
 	}
 	if h.Repair != "" {
-		p.line("RolloutPolicy %s: %s.", name, term.Line(h.Repair))
+		p.sentence("RolloutPolicy %s: %s.", name, term.Line(h.Repair))
 	} else {
-		p.line("RolloutPolicy %s: upgrade to %s; the minimum kubelet version is %s.", name, findings.DescribeTarget(h.Target, h.Values), h.Version)
+		p.sentence("RolloutPolicy %s: upgrade to %s; the minimum kubelet version is %s.", name, findings.DescribeTarget(h.Target, h.Values), h.Version)
 	}
 	p.wrapped("", "  ", fmt.Sprintf("It selects %s in %s: %d to upgrade (%d patch, %d minor), %d at the target, %d ineligible.",
 		term.Plural(h.Selected, "cluster"), term.Plural(h.Members, "management cluster"), h.Planned, h.Patch, h.Minor, h.AtTarget, h.Ineligible))
 	if h.Continues != "" {
-		p.line("The forecast continues Rollout %s with its committed plan.", term.Line(h.Continues))
+		p.sentence("The forecast continues Rollout %s with its committed plan.", term.Line(h.Continues))
 	}
 	rows := make([][]any, 0, len(h.Terms))
 	for _, t := range h.Terms {
@@ -35,7 +35,7 @@ func (p *printer) overview(h Overview) {
 	p.table(rows)
 	for _, t := range h.Terms {
 		if t.TakenBefore > 0 {
-			p.line("  Wave %s also matches %s that an earlier wave already contains.", t.Name,
+			p.sentence("  Wave %s also matches %s that an earlier wave already contains.", t.Name,
 				term.Plural(t.TakenBefore, "cluster"))
 		}
 	}
@@ -95,13 +95,13 @@ func (p *printer) limits(h Overview) {
 		words = append(words, fmt.Sprintf("%d per %s", l.Max, group))
 	}
 	if len(words) > 0 {
-		p.line("  Over all waves at most %s at once.", strings.Join(words, ", and "))
+		p.sentence("  Over all waves at most %s at once.", strings.Join(words, ", and "))
 	}
 	if h.ReserveBudget {
-		p.line("  Clusters in progress count as failures until they are done (failureBudget: Reserved).")
+		p.sentence("  Clusters in progress count as failures until they are done (failureBudget: Reserved).")
 	}
 	if len(h.Calendars) == 0 {
-		p.line("  No calendar applies: clusters are upgraded at any time.")
+		p.sentence("  No calendar applies: clusters are upgraded at any time.")
 	}
 }
 

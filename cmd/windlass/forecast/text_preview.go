@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Text prints the plan as text, with times in a time zone.
@@ -48,10 +49,10 @@ func (v Preview) Text(w io.Writer, zone *time.Location) error {
 
 func (p *printer) previewEnd(v Preview) {
 	if !v.EndsAt.Before(v.From) {
-		p.line("Expected end: %s, after %s. Nothing was created.", p.formatTime(v.EndsAt), days(v.EndsAt.Sub(v.From)))
+		p.sentence("Expected end: %s, after %s. Nothing was created.", p.formatTime(v.EndsAt), days(v.EndsAt.Sub(v.From)))
 	}
 	if v.Untold > 0 {
-		p.line("The time of %s is not known: WINDOW shows the reason.", term.Plural(v.Untold, "cluster"))
+		p.sentence("The time of %s is not known: WINDOW shows the reason.", term.Plural(v.Untold, "cluster"))
 	}
 	if v.Stopped != "" {
 		p.wrapped("", "  ", "The rollout does not end: "+v.Stopped)
@@ -71,11 +72,23 @@ func (p *printer) previewWave(wave PreviewWave) {
 	rows := [][]any{{"  POS", "CLUSTER", "MACHINES", "START", "END", "WINDOW"}}
 	for _, c := range wave.Clusters {
 		rows = append(rows, []any{
-			fmt.Sprintf("  %d", c.Position), c.Path, c.machines(), p.cell(c.Start), p.cell(c.End),
+			fmt.Sprintf("  %d", c.Position), c.Path, c.machines(), p.shortCell(c.Start, time.Time{}), p.shortCell(c.End, c.Start),
 			cmp.Or(term.Line(policy.Phrase(c.Reason)), c.window()),
 		})
 	}
 	p.table(rows)
+}
+
+// shortCell is cell without the time zone, which the plan names once. It also omits the day if that is the day of start.
+func (p *printer) shortCell(t, start time.Time) string {
+	if t.IsZero() {
+		return "-"
+	}
+	t = t.In(p.zone)
+	if text.Date(t) == text.Date(start.In(p.zone)) {
+		return t.Format("15:04")
+	}
+	return text.Day(t, p.from) + t.Format(" 15:04")
 }
 
 // machines counts the machines by node group, in the order of the upgrade.
@@ -96,9 +109,9 @@ func (c PreviewCluster) window() string {
 	if c.WindowStart == nil {
 		return "any time"
 	}
-	text := c.WindowStart.Format("Mon 15:04") + "–" + c.WindowEnd.Format("15:04 MST")
+	span := c.WindowStart.Format("Mon 15:04") + "–" + c.WindowEnd.Format("15:04 MST")
 	if c.Windows > 1 {
-		text += fmt.Sprintf(" (+%d)", c.Windows-1)
+		span += fmt.Sprintf(" (+%d)", c.Windows-1)
 	}
-	return text
+	return span
 }
