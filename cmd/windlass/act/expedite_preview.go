@@ -237,7 +237,7 @@ func (v *preview) schedule() string {
 	}
 	if len(exempt) > 0 {
 		summary += fmt.Sprintf("%s will have it by about %s: %s.",
-			term.Plural(len(exempt), "exempt cluster"), term.StartTime(lastExempt.UTC(), v.now), policy.JoinNames(exempt))
+			term.Plural(len(exempt), "frozen or deferred cluster"), term.StartTime(lastExempt.UTC(), v.now), policy.JoinNames(exempt))
 	}
 	if len(late) > 0 {
 		summary += " The action expires before these have it: " + policy.JoinNames(late) + "."

@@ -50,7 +50,7 @@ func TestNoForecastPassesAHold(t *testing.T) {
 	v.await("prod", "a", fleetv1.UpgradeSucceeded)
 	v.env.Annotate(mgmt, "Cluster", "b", map[string]string{fleetv1.HoldAnnotation: "sale"})
 	v.env.Run(time.Minute)
-	v.says("clusters", "Exempt", "!Gets")
+	v.says("clusters", "Deferred", "!Gets")
 	v.agendaSays("!will be upgraded", "its owner to remove the hold")
 }
 
@@ -71,7 +71,7 @@ func TestExpediteCountsExemptClustersSeparately(t *testing.T) {
 	v.freezeNamed("launch", "mgmt/shop/c", "until: '2027-01-12T00:00:00Z'")
 	v.publish("v1.33.5")
 	v.says("expedite v1.33.5 --reason=fix --dry-run=server",
-		"2 more clusters will have the fix by about Mon 11 Jan", "1 exempt cluster will have it by about Tue 12 Jan")
+		"2 more clusters will have the fix by about Mon 11 Jan", "1 frozen or deferred cluster will have it by about Tue 12 Jan")
 }
 
 func TestAnotherPolicyFinishesTheClustersOfADeletedOne(t *testing.T) {
