@@ -211,7 +211,7 @@ func TestFleetTotalsCountTheObservedState(t *testing.T) {
 		}},
 		"a management cluster is unreachable": {unreachableMember(), show.Fleet{
 			ManagementClusters: 2, Reachable: 1, Machines: 20,
-			Upgrades:  status.Upgrades{Done: 1, Total: 4, Active: 1},
+			Upgrades:  status.Upgrades{Done: 1, Total: 4, Active: 1, Holding: 1},
 			ByRelease: counts(oldRelease, 12, status.Count{Name: newRelease, Count: 8}),
 			ByKubelet: counts(oldKubelet, 12, status.Count{Name: newKubelet, Count: 8}),
 		}},
