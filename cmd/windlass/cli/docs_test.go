@@ -126,7 +126,7 @@ func TestEveryReasonIsExplainedAndNoOther(t *testing.T) {
 
 func TestEveryStateOfAMachineIsExplained(t *testing.T) {
 	states := constants(sources(t, "engine/protocol"), func(_, kind string) bool { return kind == "State" })
-	words := []string{status.MachineDone, status.MachineQuarantined, status.MachineWaiting, status.MachineUnknown}
+	words := []string{status.MachineDone, status.MachineQuarantined, status.MachineFailed, status.MachineWaiting, status.MachineUnknown}
 	for _, value := range states {
 		words = append(words, value)
 	}

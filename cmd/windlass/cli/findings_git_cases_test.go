@@ -130,6 +130,10 @@ var gitCases = map[string]findingCase{
 	}),
 	"ToolSettings": inClone(findingCase{
 		setup: configureTool("Kustomization", "wait: true, timeout: 200h"), want: "spec.wait", fix: configureTool("Kustomization", "wait: false"),
+		blind: map[findings.Command]string{findings.Connect: "it changes that setting, or prints the command that does"},
+	}),
+	"ToolSettings that only a user can choose": inClone(findingCase{
+		setup: configureTool("GitRepository", "interval: 200h"), want: "spec.interval", fix: configureTool("GitRepository", "interval: 1m"),
 	}),
 	"ToolNotRead": {
 		cluster: appliedBy(virtual.HelmRelease), setup: func(f *findingsFleet) { f.env.Owner(mgmt, "eu").HideTool() },

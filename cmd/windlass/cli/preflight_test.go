@@ -70,15 +70,15 @@ func TestPreflightChecksThePublishedImage(t *testing.T) {
 
 func TestPreflightRefusesWhatAPlanOmits(t *testing.T) {
 	v := newViews(t, "a")
-	v.preflight("--to v1.35.3", "SkewTooWide", "v1.34", "[exit code 2]")
+	v.preflight("--to v1.35.3", "cannot skip a minor version", "v1.34", "[exit code 2]")
 	v.preflight("--to v1.32.3", "!STOPS", "!add-ons")
 	v.env.AddCluster(mgmt, virtual.Cluster{Name: "b", Kind: virtual.Kubeadm, Version: "v1.34.1", ControlPlane: 1})
 	v.env.Run(time.Minute)
 	v.addPolicy("far", "target: {version: v1.35.3, minorUpgrade: Allow, clusterAPI: {}}, clusters: {all: true}", oneWave)
-	v.preflight("far", "SkewTooWide", "v1.34", "[exit code 2]")
+	v.preflight("far", "cannot skip a minor version", "v1.34", "[exit code 2]")
 	v.says("plan far", "cannot skip a minor version")
 	v.env.Run(time.Minute)
-	v.says("explain a --all", "SkewTooWide")
+	v.says("explain a --all", "cannot skip a minor version")
 }
 
 func TestAMinorUpgradeWaitsForTheNetworkAddOnWhilePatchesContinue(t *testing.T) {
