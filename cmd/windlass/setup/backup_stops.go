@@ -22,15 +22,15 @@ import (
 
 // The next Rollout of a restored policy knows nothing of the last one. This file finds each "no" that it would pass over.
 
-// stopKind starts the name of a stop's Freeze.
+// stopKind is the first word in the name of a stop's Freeze.
 type stopKind string
 
 const (
-	rejected   stopKind = advice.RejectionFreezePrefix
-	halted     stopKind = "halted-"
-	cancelled  stopKind = "cancelled-"
-	skipped    stopKind = "skipped-"
-	rolledBack stopKind = "rolled-back-"
+	rejected   stopKind = advice.RejectionFreeze
+	halted     stopKind = "halted"
+	cancelled  stopKind = "cancelled"
+	skipped    stopKind = "skipped"
+	rolledBack stopKind = "rolled-back"
 )
 
 // stop keeps a policy from upgrading.
@@ -167,7 +167,7 @@ func (s stop) freeze(namespace, backup, user string) *fleetv1.Freeze {
 	about = strings.TrimRight(about[:min(len(about), 40)], "-.")
 	hash := sha256.Sum256([]byte(strings.Join([]string{backup, s.policy, s.cluster, s.why}, "\x00")))
 	return &fleetv1.Freeze{
-		Namespace: namespace, Name: fmt.Sprintf("%s%s-%x", s.kind, about, hash[:3]), Annotations: fleetv1.NotPruned(),
+		Namespace: namespace, Name: fmt.Sprintf("%s-%s-%x", s.kind, about, hash[:3]), Annotations: fleetv1.NotPruned(),
 		Spec: fleetv1.FreezeSpec{Scope: scope, Until: s.until, Reason: fleetv1.Bound("before the restore, " + s.why), By: cmp.Or(s.by, user)},
 	}
 }

@@ -16,8 +16,8 @@ import (
 // windlass restore writes a Freeze first and the policies last, and turns each rejection into a Freeze. This file finds a restore that
 // has stopped halfway, and the rejection behind a new Rollout that seems to need only an approval.
 
-// RejectionFreezePrefix starts the name of a Freeze with which windlass restore keeps the rejection of a lost Rollout.
-const RejectionFreezePrefix = "rejected-"
+// RejectionFreeze is the first word in the name of a Freeze with which windlass restore keeps the rejection of a lost Rollout.
+const RejectionFreeze = "rejected"
 
 // unfinishedRestore returns one item, whichever objects a restore has yet to finish.
 func (a advisor) unfinishedRestore() []Item {
@@ -45,8 +45,12 @@ func isRestoring(o metav1.Object) bool {
 	return found
 }
 
-func repeatRestore(subject) []Step {
-	return []Step{{When: "unless it is still running, repeat it with the same file", Verb: "restore", Args: []string{"…"}}}
+func repeatRestore(s subject) []Step {
+	steps := []Step{{When: "unless it is still running, repeat it with the same file", Verb: "restore", Args: []string{"…"}}}
+	if s.kind == "Freeze" { // Only the lack of policies suggests that it is unfinished.
+		steps = append(steps, Step{When: "if it has finished, and the backup has no policy for this namespace, lift its Freeze", Verb: "thaw", Args: []string{s.name}})
+	}
+	return steps
 }
 
 // restoredRejection returns the item of a rollout that a rejection from before a restore stops. It replaces the request for an
@@ -54,7 +58,7 @@ func repeatRestore(subject) []Step {
 func (s subject) restoredRejection(ro *fleetv1.Rollout) (item Item, found bool) {
 	f := policy.First(s.Fleet(ro).Freezes, func(f policy.Freeze) bool {
 		isActive := f.Until.IsZero() || s.now.Before(f.Until)
-		return f.All && isActive && strings.HasPrefix(f.Name, RejectionFreezePrefix)
+		return f.All && isActive && strings.HasPrefix(f.Name, RejectionFreeze+"-")
 	})
 	if f.Name == "" {
 		return item, false
