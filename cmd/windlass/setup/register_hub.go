@@ -18,7 +18,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -126,7 +125,7 @@ func (h Hub) notReady(mc *fleetv1.ManagementCluster, waited time.Duration) error
 		return fmt.Errorf("the hub has not reconciled ManagementCluster %s/%s within %s; check that windlass-hub is running with: %s",
 			mc.Namespace, mc.Name, text.Duration(waited), term.ForHub("kubectl get", h.Flags)+" pods -n windlass-system")
 	case ready.Status != metav1.ConditionTrue:
-		return errors.New("ManagementCluster " + mc.Namespace + "/" + mc.Name + " is not ready: " + policy.Cause(ready.Reason, ready.Message))
+		return errors.New("ManagementCluster " + mc.Namespace + "/" + mc.Name + " is not ready: " + text.Words(ready.Reason) + ": " + ready.Message)
 	}
 	return nil
 }

@@ -29,7 +29,7 @@ func TestAMissedWindowIsReportedOnceAcrossRestarts(t *testing.T) {
 			h.restart()
 		}
 		span := "2026-" + day + "T02:00:00Z to 2026-" + day + "T06:00:00Z"
-		if len(told) != 1 || !strings.Contains(told[0], span) || !strings.Contains(told[0], "Approval") {
+		if len(told) != 1 || !strings.Contains(told[0], span) || !strings.Contains(told[0], "has 0 of 1 approvals") {
 			t.Errorf("told %q", told)
 		}
 		m := h.status(name).Missed

@@ -49,8 +49,8 @@ func isTakenCareOf(s subject, path string) bool {
 	return s.planned(s.namespace, path) || s.isInMinorUpgrade(s.namespace, path)
 }
 
-// heir returns another policy that is going to patch each cluster that the subject's rollout has not finished, or an empty string.
-func (s subject) heir() string {
+// heirOf returns another policy that is going to patch each cluster that the subject's rollout has not finished, or an empty string.
+func heirOf(s subject) string {
 	ro := s.ownRollout()
 	remaining := s.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Status.Phase != fleetv1.UpgradeSucceeded && s.ClusterOf(cu) != nil

@@ -225,7 +225,7 @@ func restartOrNewPolicy(s subject) []Step {
 	if s.valuesReplaced(s.Rollout(s.namespace, s.rollout)) {
 		return awaitCurrentValues(s)
 	}
-	if heir := s.heir(); heir != "" {
+	if heir := heirOf(s); heir != "" {
 		return []Step{{When: "let policy " + heir + " finish the remaining clusters, which it also selects. See when", Verb: "clusters", ReadOnly: true}}
 	}
 	return []Step{{When: "it cannot be restarted. Draft a policy for the remaining clusters", Verb: "policy new"}}

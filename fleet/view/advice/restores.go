@@ -20,7 +20,7 @@ import (
 const RejectionFreeze = "rejected"
 
 // unfinishedRestore returns one item, whichever objects a restore has yet to finish.
-func (a advisor) unfinishedRestore() []Item {
+func unfinishedRestore(a advisor) []Item {
 	var unfinished []metav1.Object
 	for _, p := range a.Policies {
 		unfinished = append(unfinished, p)
@@ -55,7 +55,7 @@ func repeatRestore(s subject) []Step {
 
 // restoredRejection returns the item of a rollout that a rejection from before a restore stops. It replaces the request for an
 // approval, which would not lift that Freeze.
-func (s subject) restoredRejection(ro *fleetv1.Rollout) (item Item, found bool) {
+func restoredRejection(s subject, ro *fleetv1.Rollout) (item Item, found bool) {
 	f := policy.First(s.Fleet(ro).Freezes, func(f policy.Freeze) bool {
 		isActive := f.Until.IsZero() || s.now.Before(f.Until)
 		return f.All && isActive && strings.HasPrefix(f.Name, RejectionFreeze+"-")

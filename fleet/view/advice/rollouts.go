@@ -148,7 +148,7 @@ func (s subject) waitingItems(clusters []*fleetv1.ClusterUpgrade) (items []Item)
 // stop returns the item of a rollout that waits as a whole, and the reasons of clusters that it covers.
 func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUpgrade) (Item, []string) {
 	if why.Reason == policy.ReasonAwaitingApproval {
-		if item, found := s.restoredRejection(ro); found {
+		if item, found := restoredRejection(s, ro); found {
 			return item, []string{why.Reason}
 		}
 	}
