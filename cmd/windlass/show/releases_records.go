@@ -20,12 +20,7 @@ import (
 
 // WithRecords returns a release with the number of clusters that have got it, and with the result of a rollout that no longer exists.
 func (p ReleaseProgress) WithRecords(records []*fleetv1.RolloutRecord) ReleaseProgress {
-	own := map[string]*fleetv1.RolloutRecordSpec{}
-	for _, r := range records {
-		if r.Namespace == p.Namespace && r.Spec.Policy == p.Policy && r.Spec.Version == p.Version && r.Spec.Repair == "" {
-			own[r.Spec.Rollout.Name] = &r.Spec
-		}
-	}
+	own := p.rolloutsIn(records)
 	received, passedIn := sets.New[string](), ""
 	for _, part := range records {
 		ro := own[part.Spec.Rollout.Name]
@@ -50,6 +45,17 @@ func (p ReleaseProgress) WithRecords(records []*fleetv1.RolloutRecord) ReleasePr
 		p.TriedIn = passedIn
 	}
 	return p
+}
+
+// rolloutsIn returns the first part of each record of the release, by the name of its rollout.
+func (p ReleaseProgress) rolloutsIn(records []*fleetv1.RolloutRecord) map[string]*fleetv1.RolloutRecordSpec {
+	own := map[string]*fleetv1.RolloutRecordSpec{}
+	for _, r := range records {
+		if r.Namespace == p.Namespace && r.Spec.Policy == p.Policy && r.Spec.Version == p.Version && r.Spec.Repair == "" {
+			own[r.Spec.Rollout.Name] = &r.Spec
+		}
+	}
+	return own
 }
 
 // valuesFor returns the values of a release that a cluster has got, as NAME=VALUE. If a name has several, such as an image for each

@@ -91,8 +91,8 @@ func (a advisor) problems() []Item {
 			open = slices.Concat(open, a.unfinished(ro), a.skippedWindows(ro))
 		}
 	}
-	stops := slices.Concat(a.hub(), unfinishedRestore(a), failing, each(s.WorkloadClusters, a.failedCleanup), halted,
-		a.withSuspendedSoaks(each(s.ManagementClusters, a.managementCluster), open), a.withoutAwaitedValues(each(s.Policies, a.policy)))
+	stops := slices.Concat(a.hub(), restore{a}.unfinished(), failing, each(s.WorkloadClusters, a.failedCleanup), halted,
+		a.withSuspendedSoaks(each(s.ManagementClusters, a.managementCluster), open), a.withoutAwaitedValues(each(restore{a}.finishedPolicies(), a.policy)))
 	catalogs := each(s.Catalogs, func(c *fleetv1.VersionCatalog) []Item { return a.catalog(c, stops) })
 	holds := each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.heldPools(wc, open) })
 	listed := a.withReverts(slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, holds))

@@ -49,12 +49,8 @@ func isTakenCareOf(s subject, path string) bool {
 	return s.planned(s.namespace, path) || s.isInMinorUpgrade(s.namespace, path)
 }
 
-// heirOf returns another policy that is going to patch each cluster that the subject's rollout has not finished, or an empty string.
-func heirOf(s subject) string {
-	ro := s.ownRollout()
-	remaining := s.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Status.Phase != fleetv1.UpgradeSucceeded && s.ClusterOf(cu) != nil
-	})
+// heirOf returns another policy that is going to patch each cluster of some upgrades that a rollout has left, or an empty string.
+func heirOf(s *hubstate.State, ro *fleetv1.Rollout, remaining []*fleetv1.ClusterUpgrade) string {
 	for _, p := range s.Policies {
 		// A policy with a fixed version does not start again by itself once its rollout has ended.
 		followsPatches := p.Spec.Target.Follow != nil && !p.HasPatchPolicies() && !p.Spec.Paused
@@ -62,7 +58,7 @@ func heirOf(s subject) string {
 			wc := s.ClusterOf(cu)
 			return !s.Selects(p, wc) || version.LaterMinor(ro.Spec.Target.Version, model.OldestKubelet(wc))
 		}
-		if p.Name != s.policyName && followsPatches && len(remaining) > 0 && !slices.ContainsFunc(remaining, isLeftOut) {
+		if p.Name != ro.Spec.Policy.Name && followsPatches && len(remaining) > 0 && !slices.ContainsFunc(remaining, isLeftOut) {
 			return p.Name
 		}
 	}

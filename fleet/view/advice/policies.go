@@ -21,8 +21,6 @@ func (a advisor) policy(p *fleetv1.RolloutPolicy) (items []Item) {
 	s.policyName = p.Name
 	name, why := "policy "+s.label(), conditionProblem(p.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue)
 	switch catalog, ro := s.catalogName(), a.Latest(p.Namespace, p.Name); {
-	case isRestoring(p): // The restore has one item for all its objects.
-		return nil
 	case catalog != "" && a.Catalog(p.Namespace, catalog) == nil && !a.Lacks(model.KindCatalog):
 		return []Item{s.item(policy.ReasonCatalogUnavailable, name+" starts nothing, because VersionCatalog "+catalog+" does not exist")}
 	case why == nil, !policy.RequiresAction(why.Reason) && !a.outlasted(why.Reason, why.Since.Time):

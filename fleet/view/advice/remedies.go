@@ -225,7 +225,10 @@ func restartOrNewPolicy(s subject) []Step {
 	if s.valuesReplaced(s.Rollout(s.namespace, s.rollout)) {
 		return awaitCurrentValues(s)
 	}
-	if heir := heirOf(s); heir != "" {
+	remaining := s.unsettled(s.ownRollout(), func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Status.Phase != fleetv1.UpgradeSucceeded && s.ClusterOf(cu) != nil
+	})
+	if heir := heirOf(s.State, s.ownRollout(), remaining); heir != "" {
 		return []Step{{When: "let policy " + heir + " finish the remaining clusters, which it also selects. See when", Verb: "clusters", ReadOnly: true}}
 	}
 	return []Step{{When: "it cannot be restarted. Draft a policy for the remaining clusters", Verb: "policy new"}}

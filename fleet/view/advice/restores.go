@@ -19,8 +19,11 @@ import (
 // RejectionFreeze is the first word in the name of a Freeze with which windlass restore keeps the rejection of a lost Rollout.
 const RejectionFreeze = "rejected"
 
-// unfinishedRestore returns one item, whichever objects a restore has yet to finish.
-func unfinishedRestore(a advisor) []Item {
+// restore finds what windlass restore has left for a user.
+type restore struct{ advisor }
+
+// unfinished returns one item, whichever objects a restore has yet to finish.
+func (a restore) unfinished() []Item {
 	var unfinished []metav1.Object
 	for _, p := range a.Policies {
 		unfinished = append(unfinished, p)
@@ -40,6 +43,11 @@ func unfinishedRestore(a advisor) []Item {
 	return []Item{a.subjectOf(unfinished[0]).item(restoreUnfinished, "the restore from a backup has not finished, so no policy upgrades its clusters")}
 }
 
+// finishedPolicies omits those for which the restore has its item.
+func (a restore) finishedPolicies() []*fleetv1.RolloutPolicy {
+	return slices.DeleteFunc(slices.Clone(a.Policies), func(p *fleetv1.RolloutPolicy) bool { return isRestoring(p) })
+}
+
 func isRestoring(o metav1.Object) bool {
 	_, found := o.GetAnnotations()[fleetv1.RestoringAnnotation]
 	return found
@@ -53,15 +61,19 @@ func repeatRestore(s subject) []Step {
 	return steps
 }
 
-// restoredRejection returns the item of a rollout that a rejection from before a restore stops. It replaces the request for an
-// approval, which would not lift that Freeze.
-func restoredRejection(s subject, ro *fleetv1.Rollout) (item Item, found bool) {
+// withRejection returns the item of a rollout that waits. If a rejection from before a restore stops it, that replaces the request for an
+// approval, which would not lift the Freeze.
+func (a restore) withRejection(ro *fleetv1.Rollout, item Item) Item {
+	if item.Reason != policy.ReasonAwaitingApproval {
+		return item
+	}
+	s := a.rolloutSubject(ro)
 	f := policy.First(s.Fleet(ro).Freezes, func(f policy.Freeze) bool {
 		isActive := f.Until.IsZero() || s.now.Before(f.Until)
 		return f.All && isActive && strings.HasPrefix(f.Name, RejectionFreeze+"-")
 	})
 	if f.Name == "" {
-		return item, false
+		return item
 	}
 	why := action(policy.ReasonApprovalRejected, f.Reason, nil)
 	why.Freeze = f.Name
@@ -69,5 +81,5 @@ func restoredRejection(s subject, ro *fleetv1.Rollout) (item Item, found bool) {
 	item.Steps = s.withCancel(s.offer(nil, func(subject) []Step {
 		return []Step{{When: "if the rejection no longer stands, " + f.By + " must lift its Freeze", Verb: "thaw", Args: []string{f.Name}}}
 	}))
-	return item, true
+	return item
 }

@@ -72,7 +72,7 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	case stopped && !isFailedRequest(why.Reason):
 		var item Item
 		item, covered = s.stop(ro, why, failed)
-		items = append(items, item)
+		items = append(items, restore{s.advisor}.withRejection(ro, item))
 	}
 	halted := stopped && stoppedByFailure(ro, why.Reason)
 	if !halted {
@@ -147,11 +147,6 @@ func (s subject) waitingItems(clusters []*fleetv1.ClusterUpgrade) (items []Item)
 
 // stop returns the item of a rollout that waits as a whole, and the reasons of clusters that it covers.
 func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUpgrade) (Item, []string) {
-	if why.Reason == policy.ReasonAwaitingApproval {
-		if item, found := restoredRejection(s, ro); found {
-			return item, []string{why.Reason}
-		}
-	}
 	what, all, reason := "rollout "+s.label()+" waits", []Cause{{Why: why}}, why.Reason
 	if ro.Status.Phase == fleetv1.RolloutHalted {
 		what = "rollout " + s.label() + " is halted"

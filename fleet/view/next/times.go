@@ -60,14 +60,7 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	u.ValidUntil = policy.Earlier(u.ValidUntil, r.timetable.Window(c, u.NotBefore).End)
 	u.Delays = r.openEndedWaits(c)
 	rejected, unapproved := r.closedGates(c)
-	if rejected != "" {
-		u.Stop = "wave " + rejected + " is rejected"
-		u.Delays = append(u.Delays, "the rejection of wave "+rejected+" to be withdrawn")
-	}
-	if r.isHeld(cu, wc) {
-		u.Stop = cmp.Or(u.Stop, "its owner has deferred it")
-		u.Delays = append(u.Delays, "its owner to remove the hold")
-	}
+	u.addStops(rejected, r.isHeld(cu, wc))
 	u.stopped = r.stopped || rejected != ""
 	if !r.likelyFrom.IsZero() {
 		u.likely = r.timetable.NotBefore(c, policy.Later(u.NotBefore, r.likelyFrom))
@@ -176,6 +169,18 @@ func (r *rollout) openEndedWaits(c *policy.Cluster) (all []string) {
 		all = append(all, "the cluster to be ready ("+policy.Phrase(c.Reason)+")")
 	}
 	return all
+}
+
+// addStops notes the refusals that have no end: a rejected wave, if there is one, and a hold of the cluster owner.
+func (u *Upgrade) addStops(rejected string, isHeld bool) {
+	if rejected != "" {
+		u.Stop = "wave " + rejected + " is rejected"
+		u.Delays = append(u.Delays, "the rejection of wave "+rejected+" to be withdrawn")
+	}
+	if isHeld {
+		u.Stop = cmp.Or(u.Stop, "its owner has deferred it")
+		u.Delays = append(u.Delays, "its owner to remove the hold")
+	}
 }
 
 // closedGates returns the first rejected wave up to that of a cluster, if there is one, and the others that have yet to be approved.
