@@ -51,7 +51,7 @@ var _ = Describe("500 clusters that follow releases", Ordered, Label("pictures")
 	})
 
 	It("shows one release in production, and the next one in staging", func() {
-		inspect("releases-states", "/", someScreens, "12 clusters are being upgraded", "No action is required", "christmas stops 500 clusters from ")
+		inspect("releases-states", "/", someScreens, "12 clusters are being upgraded", "No action is required", "christmas will stop 500 clusters from ")
 		inspect("releases-policy", "/policy/fleet/production", someScreens, "Not started: policy staging has not verified v1.36.10", "v1.36.9 on 203 of 476")
 		inspect("releases-by-version", "/?color=version", someScreens, "202 of 476", "Waits for the soak to end (until Thu 17 Dec ", "policy staging has not verified v1.36.10")
 		Expect(text(".legend li")()).To(Equal("v1.36.10 24 | v1.36.9 203 | v1.36.4 273"))
