@@ -277,7 +277,7 @@ func TestADraftFromFiles(t *testing.T) {
 		f.want("policy new --minor v1.35.3"+fleet, "^Error.*Start with --minor v1.34$")
 		draft := " -f " + saved(t, f.want("policy new --minor 1.34"+fleet, "preflight --to v1.34.2"))
 		for _, command := range []string{"plan" + draft, "plan minor-1-34" + draft + fleet, f.simulateMinor() + draft + fleet} {
-			f.want(command, "5 of 5 Tue 1 Sep .* Fri 11 Sep \\S+ UTC Succeeded", "Calendar production applies to 3 clusters,", "!Error|WAITING AT|both select|drained")
+			f.want(command, "5 of 5 Tue 1 Sep .* Fri 11 Sep \\S+ Succeeded", "Calendar production applies to 3 clusters,", "!Error|WAITING AT|both select|drained")
 		}
 		f.want("preflight minor-1-34"+draft+fleet, "mgmt/shop/p3|5 clusters", "!Error")
 		f.want("plan minor-1-34"+draft+f.exported(t, func(s *hubstate.State) { s.Policies = nil }), "RolloutPolicy staging does not exist")
@@ -408,7 +408,7 @@ func TestAfterARestartThePlanAndPreflightOfADraftHaveTheRemainingClusters(t *tes
 		f.wantOnly(time.Hour, nextMinor, "s1")
 		f.want("cancel minor-1-34 --reason=doubts", "Done")
 		f.Run(time.Minute)
-		f.want("plan minor-1-34", "its last rollout was cancelled")
+		f.want("plan minor-1-34", `rollout minor-1-34-\S+ was cancelled`)
 		f.want("restart minor-1-34 --reason=ok", "Done")
 		f.Run(time.Minute)
 		f.want("plan minor-1-34", "3 of 3 .* Succeeded")
