@@ -16,13 +16,10 @@ import (
 
 // requiredAction is an entry of the list of required actions.
 type requiredAction struct {
-	What string
-	// Link leads to its rollout, if it has one.
-	Link   string
-	Causes truncatedList[problem]
-	Next   []advice.Step
-	// Contacts are those of the clusters that it names.
-	Contacts truncatedList[advice.Contact]
+	advice.Item
+	Problems truncatedList[problem]
+	// FirstContacts is the start of Contacts.
+	FirstContacts truncatedList[advice.Contact]
 	// Harm means that a cluster is broken, or that an upgrade has failed. Other actions, such as an approval, are routine.
 	Harm bool
 }
@@ -40,31 +37,15 @@ type problem struct {
 
 func problemOf(c *cluster) problem {
 	last := text.Unrepeated(cmp.Or(c.Report.Why, &advice.Why{}).Message, c.Report.LastError)
-	return problem{Cluster: c.Path, Link: c.Link(), Machine: c.Report.Machine, Why: c.Report.Why, LastError: last, Whole: true}
+	return problem{Cluster: c.Name, Link: clusterLink(c.Namespace, c.Name), Machine: c.Report.Machine, Why: c.Report.Why, LastError: last, Whole: true}
 }
 
-// requiredActions converts advice items for display, and limits the number of causes of each.
-func (s *hubView) requiredActions(needs []advice.Item, causes int) (all []requiredAction) {
-	for _, n := range needs {
-		a := requiredAction{What: n.What, Next: withoutDryRun(n.Steps), Contacts: first(n.Contacts, causes), Harm: s.isHarm(n)}
-		if n.Kind == "Rollout" {
-			a.Link = rolloutLink(n.Namespace, n.Name)
-		}
-		shown := first(n.Causes, causes)
-		a.Causes.More = shown.More + n.More
-		for _, cause := range shown.List {
-			p := problem{Cluster: cause.Cluster, Why: cause.Why}
-			p.Whole = len(a.Causes.List) == 0
-			if c := s.fleet().byKey[clusterKey{n.Namespace, cause.Cluster}]; c != nil {
-				if p.Link = c.Link(); c.Rollout != nil && c.Rollout.Name == n.Name {
-					p.Machine = c.Report.Machine
-				}
-			}
-			a.Causes.List = append(a.Causes.List, p)
-		}
-		all = append(all, s.withFailure(a, n))
-	}
-	return all
+// requiredActions converts the first items for display, and limits the number of causes of each.
+func (s *hubView) requiredActions(items []advice.Item, most, causes int) truncatedList[requiredAction] {
+	return convert(first(items, most), func(item advice.Item) requiredAction {
+		item.Steps = withoutDryRun(item.Steps)
+		return requiredAction{item, s.problemsIn(item, causes), first(item.Contacts, causes), s.isHarm(item)}
+	})
 }
 
 func (s *hubView) isHarm(item advice.Item) bool {
@@ -76,20 +57,28 @@ func (s *hubView) isHarm(item advice.Item) bool {
 	})
 }
 
-// withFailure adds the fields of the one failed cluster that has halted a rollout. They replace the message of the halt, which has the same facts.
-func (s *hubView) withFailure(a requiredAction, n advice.Item) requiredAction {
-	if len(n.Causes) != 1 || n.Causes[0].Cluster != "" || n.Causes[0].Why == nil ||
-		!policy.ReasonIs(n.Causes[0].Why.Reason, policy.NamesFailure) {
-		return a
+// problemsIn returns the first causes of an item. The fields of the one failed cluster that has halted a rollout replace the message
+// of the halt, which has the same facts.
+func (s *hubView) problemsIn(item advice.Item, most int) truncatedList[problem] {
+	halt := cmp.Or(item.Causes...)
+	isHalt := len(item.Causes) == 1 && halt.Cluster == "" && halt.Why != nil && policy.ReasonIs(halt.Why.Reason, policy.NamesFailure)
+	if ro, err := s.rollout(item.Namespace, item.Name); err == nil && isHalt {
+		if failed := slices.DeleteFunc(s.fleet().in(ro), func(c *cluster) bool { return c.Stage() != status.StageFailed }); len(failed) == 1 {
+			return truncatedList[problem]{[]problem{{Why: &advice.Why{Reason: halt.Why.Reason}}, problemOf(failed[0])}, item.More}
+		}
 	}
-	_, ro, err := s.rollout(n.Namespace, n.Name)
-	if err != nil {
-		return a
-	}
-	if failed := slices.DeleteFunc(s.fleet().in(ro), func(c *cluster) bool { return c.Progress != progressFailed }); len(failed) == 1 {
-		a.Causes.List = []problem{{Why: &advice.Why{Reason: n.Causes[0].Why.Reason}}, problemOf(failed[0])}
-	}
-	return a
+	problems := convert(first(item.Causes, most), func(cause advice.Cause) problem {
+		p := problem{Cluster: cause.Cluster, Why: cause.Why, Whole: cause == item.Causes[0]}
+		if c := s.fleet().byKey[clusterKey{item.Namespace, cause.Cluster}]; c != nil {
+			p.Link = clusterLink(c.Namespace, c.Name)
+			if rolloutName(c) == item.Name {
+				p.Machine = c.Report.Machine
+			}
+		}
+		return p
+	})
+	problems.More += item.More
+	return problems
 }
 
 // withoutDryRun omits the review before an approval, which its dialog shows.
@@ -104,5 +93,5 @@ func withoutDryRun(steps []advice.Step) []advice.Step {
 func (b *board) actionsPage(r *http.Request, s *hubView) (string, any, error) {
 	const size, causes = 12, 5
 	needs, p, err := paged(r, s.report.Required, size)
-	return "Required actions", listPage[requiredAction]{s.requiredActions(needs, causes), p}, err
+	return "Required actions", listPage[requiredAction]{s.requiredActions(needs, size, causes).List, p}, err
 }

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -22,9 +24,7 @@ type agenda struct {
 	Search, Label string
 	// Clusters counts those that match both, and Scheduled the part of them that Days has.
 	Clusters, Scheduled int
-	// IsStale means that the hub is not running, so that no cluster has a next upgrade.
-	IsStale bool
-	Days    []agendaDay
+	Days                []agendaDay
 	// Freezes cover some of those clusters.
 	Freezes   []*status.Freeze
 	Approvals truncatedList[awaitedApproval]
@@ -46,21 +46,18 @@ func agendaPage(r *http.Request, s *hubView) (string, any, error) {
 		return "", nil, notFound("A simulation has no agenda. The page of each rollout shows its forecast.")
 	}
 	q := r.URL.Query()
-	page := agenda{Search: q.Get("search"), Label: q.Get("label"), IsStale: s.report.Hub.Problem() != "", Unread: s.ReadErrors()}
+	page := agenda{Search: q.Get("search"), Label: q.Get("label"), Unread: s.ReadErrors()}
 	selected, err := s.selectClusters(url.Values{"search": {page.Search}, "label": {page.Label}})
 	var clusters []*status.Cluster
-	for _, c := range selected {
-		clusters = append(clusters, c.Status)
-	}
-	page.Clusters = len(clusters)
-	page.Approvals = first(s.awaitedApprovals(clusters), pageSize)
-
 	var upgrades []*next.Upgrade
-	for _, c := range clusters {
+	for _, c := range selected {
+		clusters = append(clusters, c.Cluster)
 		if u := c.NextInList(); u != nil {
 			upgrades = append(upgrades, u)
 		}
 	}
+	page.Clusters = len(clusters)
+	page.Approvals = first(s.awaitedApprovals(sets.New(clusters...)), pageSize)
 	now := s.status.Time
 	page.addUpgrades(upgrades, now)
 	page.Freezes = freezesIn(s.status, clusters)

@@ -42,9 +42,7 @@ type slot struct {
 	// When is the period in which its clusters start.
 	When     string
 	Clusters int
-	// Open are the first clusters, and Folded the others.
-	Open   []slotCluster
-	Folded truncatedList[slotCluster]
+	foldedList[slotCluster]
 }
 
 // slotCluster is a link to a cluster. Title has its path and its own expected start.
@@ -96,7 +94,7 @@ func (s slotter) group(upgrades []*next.Upgrade, byWindow bool, format func(time
 			Started: u.Started, Continues: u.Continues, Proposal: u.Proposal,
 		}
 		if byWindow {
-			key.Window = s.windowOf(u)
+			key.Window = windowOf(u, s.now)
 		}
 		if members[key] == nil {
 			order = append(order, key)
@@ -115,32 +113,22 @@ func (s slotter) group(upgrades []*next.Upgrade, byWindow bool, format func(time
 var windowDay = regexp.MustCompile(`\w{3} \d{4}-\d\d-\d\d`)
 
 // windowOf returns the window of an upgrade in the zone of its calendar, with its days as people read them.
-func (s slotter) windowOf(u *next.Upgrade) string {
+func windowOf(u *next.Upgrade, now time.Time) string {
 	return windowDay.ReplaceAllStringFunc(u.Window, func(match string) string {
 		day, err := time.Parse("Mon "+time.DateOnly, match)
 		if err != nil {
 			return match
 		}
-		return text.Day(day, s.now)
+		return text.Day(day, now)
 	})
 }
 
 // slot describes upgrades that are sorted by their starts.
 func (s slotter) slot(key slotKey, upgrades []*next.Upgrade, format func(time.Time) string) slot {
-	named := first(upgrades, max(1, len(upgrades)*namesOnPage/s.upgrades))
-	var clusters []slotCluster
-	for _, u := range named.List {
-		c := slotCluster{Name: path.Base(u.Cluster), Title: u.Cluster, Link: clusterLink(u.Namespace, u.Cluster)}
-		if !u.Started && !u.Expected.IsZero() {
-			c.Title += ", " + text.When(u.Expected.In(s.now.Location()), s.now)
-		}
-		clusters = append(clusters, c)
-	}
-	open := first(clusters, openNames).List
-	return slot{
-		slotKey: key, When: s.period(upgrades, format), Clusters: len(upgrades),
-		Open: open, Folded: truncatedList[slotCluster]{clusters[len(open):], named.More},
-	}
+	named := convert(first(upgrades, max(1, len(upgrades)*namesOnPage/s.upgrades)), func(u *next.Upgrade) slotCluster {
+		return slotCluster{path.Base(u.Cluster), u.Cluster + ": " + u.Brief(s.now), clusterLink(u.Namespace, u.Cluster)}
+	})
+	return slot{key, s.period(upgrades, format), len(upgrades), fold(named, openNames)}
 }
 
 // period describes the starts of sorted upgrades. Without an estimate, it has the earliest start that the hub has promised.

@@ -62,7 +62,7 @@ func TestTheAgendaGroupsUpgradesByDayAndWindow(t *testing.T) {
 }
 
 func TestAWindowHasTheDaysThatPeopleRead(t *testing.T) {
-	got := newSlotter(noon, 1).windowOf(&next.Upgrade{Window: "Sat 2026-12-05 22:00 CET – Sun 2026-12-06 04:00 CET"})
+	got := windowOf(&next.Upgrade{Window: "Sat 2026-12-05 22:00 CET – Sun 2026-12-06 04:00 CET"}, noon)
 	if want := "Sat 5 Dec 22:00 CET – Sun 6 Dec 04:00 CET"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -36,22 +38,12 @@ type approvalView struct {
 
 // awaitedApproval is a wave that lacks an approval.
 type awaitedApproval struct {
-	Rollout *fleetv1.Rollout
+	Rollout *show.Rollout
 	Wave    *fleetv1.WaveStatus
+	// IsDue means that the rollout already waits for it.
+	IsDue bool
 	// Clusters counts those of the agenda that cannot start without it.
 	Clusters int
-}
-
-// IsDue reports whether the rollout already waits for the approval.
-func (a awaitedApproval) IsDue() bool {
-	s := &a.Rollout.Status
-	waits := s.Waiting != nil && s.Waiting.Reason == policy.ReasonAwaitingApproval
-	return waits && s.Wave == a.Wave.Name
-}
-
-// Link leads to the page of the approval.
-func (a awaitedApproval) Link() string {
-	return approvalLink(a.Rollout.Namespace, a.Rollout.Name, a.Wave.Name)
 }
 
 // approvalLink leads to the page of an approval. Without a wave, that is the first one that lacks an approval.
@@ -72,96 +64,81 @@ func lacksApproval(w fleetv1.WaveStatus) bool {
 	return hasTooFew || len(w.Rejections) > 0
 }
 
-// hasYetToStart reports whether an approval can still start an upgrade.
-func hasYetToStart(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
-	waits := slices.Contains([]fleetv1.UpgradePhase{"", fleetv1.UpgradePending, fleetv1.UpgradeDeferred}, cu.Status.Phase)
-	return waits && ro.Status.EndedAt == nil && cu.Spec.Ineligible == nil
-}
-
-// awaitedApprovals returns the approvals without which some clusters cannot start. Those that are due come first.
-func (s *hubView) awaitedApprovals(clusters []*status.Cluster) (all []awaitedApproval) {
-	waiting := map[*fleetv1.WaveStatus]int{}
-	for _, c := range clusters {
-		for _, cu := range c.Progress.Upgrades {
-			ro := s.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
-			if i := waveIndex(ro, cu.Spec.Wave); i >= 0 && hasYetToStart(ro, cu) {
-				waiting[&ro.Status.Waves[i]]++
-			}
+// unstarted returns the clusters of a wave whose upgrade an approval can still start.
+func (s *hubView) unstarted(w status.Wave) (all []*status.Cluster) {
+	for _, in := range w.Clusters {
+		waits := in.Phase == string(fleetv1.UpgradePending) || in.Phase == string(fleetv1.UpgradeDeferred)
+		if c := s.status.Cluster(in.Namespace, in.Name); c != nil && waits && in.Stage.IsPlanned() {
+			all = append(all, c)
 		}
 	}
-	for _, ro := range s.Rollouts {
-		// A wave that has yet to close also holds the clusters of those after it.
-		held := 0
-		var own []awaitedApproval
-		for i := range slices.Backward(ro.Status.Waves) {
-			w := &ro.Status.Waves[i]
-			held += waiting[w]
-			a := awaitedApproval{Rollout: ro, Wave: w, Clusters: waiting[w]}
-			if w.ClosedAt == nil && w.Pending > 0 {
-				a.Clusters = held
-			}
-			if a.Clusters > 0 && lacksApproval(*w) {
-				own = slices.Insert(own, 0, a)
-			}
-		}
-		all = append(all, own...)
-	}
-	slices.SortStableFunc(all, func(a, b awaitedApproval) int { return policy.CompareBools(b.IsDue(), a.IsDue()) })
 	return all
 }
 
-func waveIndex(ro *fleetv1.Rollout, name string) int {
-	return slices.IndexFunc(ro.Status.Waves, func(w fleetv1.WaveStatus) bool { return w.Name == name })
+// awaitedApprovals returns the approvals without which some clusters cannot start. Those that are due come first.
+func (s *hubView) awaitedApprovals(clusters sets.Set[*status.Cluster]) (all []awaitedApproval) {
+	running, _ := s.rolloutsByEnd()
+	for _, ro := range slices.Backward(running) {
+		held := 0
+		for i, w := range slices.Backward(ro.Object.Status.Waves) {
+			isDue := ro.Why.Reason == policy.ReasonAwaitingApproval && ro.Wave == w.Name
+			a := awaitedApproval{ro, &w, isDue, clusters.Intersection(sets.New(s.unstarted(ro.Waves[i])...)).Len()}
+			held += a.Clusters
+			if w.ClosedAt == nil && w.Pending > 0 { // A wave that has yet to close also holds the clusters of those after it.
+				a.Clusters = held
+			}
+			if a.Clusters > 0 && lacksApproval(w) {
+				all = slices.Insert(all, 0, a)
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b awaitedApproval) int { return policy.CompareBools(b.IsDue, a.IsDue) })
+	return all
 }
 
-// waveUnderReview returns the index of a wave. Without a name, it is the first that lacks an approval, or else the first that needs one.
-func waveUnderReview(ro *fleetv1.Rollout, name string) (int, error) {
-	waves := ro.Status.Waves
-	if name != "" {
+// waveUnderReview returns a rollout and the index of its wave. Like the commands, it also accepts the name of a policy. Without a wave,
+// it takes the first that lacks an approval, or else the first that needs one.
+func (s *hubView) waveUnderReview(namespace, name, wave string) (*show.Rollout, int, error) {
+	if p := s.Policy(namespace, name); p != nil && s.Rollout(namespace, name) == nil {
+		name = cmp.Or(p.Status.Rollout, name)
+	}
+	ro, err := s.rollout(namespace, name)
+	if err != nil {
+		return nil, 0, err
+	}
+	waves := ro.Object.Status.Waves
+	if wave != "" {
 		var names []string
 		for _, w := range waves {
 			names = append(names, w.Name)
 		}
-		_, err := oneOf(url.Values{"wave": {name}}, "wave", names)
-		return waveIndex(ro, name), err
+		_, err := oneOf(url.Values{"wave": {wave}}, "wave", names)
+		return ro, slices.Index(names, wave), err
 	}
 	if i := slices.IndexFunc(waves, lacksApproval); i >= 0 {
-		return i, nil
+		return ro, i, nil
 	}
 	if i := slices.IndexFunc(waves, func(w fleetv1.WaveStatus) bool { return w.Approvals != nil }); i >= 0 {
-		return i, nil
+		return ro, i, nil
 	}
-	return -1, notFound("No wave of rollout %s needs an approval.", ro.Name)
-}
-
-// rolloutOrCurrent is like rollout, but also accepts the name of a policy, as the commands do.
-func (s *hubView) rolloutOrCurrent(namespace, name string) (*fleetv1.Rollout, *show.Rollout, error) {
-	if p := s.Policy(namespace, name); p != nil && s.Rollout(namespace, name) == nil {
-		name = cmp.Or(p.Status.Rollout, name)
-	}
-	return s.rollout(namespace, name)
+	return nil, 0, notFound("No wave of rollout %s needs an approval.", ro.Name)
 }
 
 func approvalPage(r *http.Request, s *hubView) (string, any, error) {
 	if s.simulated != nil {
 		return "", nil, notFound("A simulation has no page for an approval. Add approvals with --events.")
 	}
-	ro, reported, err := s.rolloutOrCurrent(r.PathValue("namespace"), r.PathValue("name"))
+	ro, i, err := s.waveUnderReview(r.PathValue("namespace"), r.PathValue("name"), r.URL.Query().Get("wave"))
 	if err != nil {
 		return "", nil, err
 	}
-	i, err := waveUnderReview(ro, r.URL.Query().Get("wave"))
-	if err != nil {
-		return "", nil, err
-	}
-	page := approvalView{Rollout: reported, Wave: &ro.Status.Waves[i], Unread: s.ReadErrors()}
-	page.Findings = s.findingsBefore(r.Context(), ro, reported, i)
-	upgrades := s.startsIn(ro, page.Wave.Name)
+	page := approvalView{Rollout: ro, Wave: &ro.Object.Status.Waves[i], Findings: s.findingsBefore(r.Context(), ro, i), Unread: s.ReadErrors()}
+	upgrades := s.startsIn(ro, ro.Waves[i])
 	page.Starts = newSlotter(s.status.Time, len(upgrades)).byWindow(upgrades)
 	if len(upgrades) > 0 && lacksApproval(*page.Wave) {
 		args := []string{ro.Name, page.Wave.Name}
 		page.Steps = []advice.Step{
-			{When: "Approve exactly this plan", Verb: "approve", Args: args, Flags: []string{"--digest=" + policy.ShortDigest(ro.Status.Digest)}, Namespace: ro.Namespace},
+			{When: "Approve exactly this plan", Verb: "approve", Args: args, Flags: []string{"--digest=" + policy.ShortDigest(ro.Digest)}, Namespace: ro.Namespace},
 			{When: "Or object to it", Verb: "reject", Args: args, Namespace: ro.Namespace},
 		}
 	}
@@ -169,19 +146,15 @@ func approvalPage(r *http.Request, s *hubView) (string, any, error) {
 }
 
 // startsIn returns the upgrades of a wave that have yet to start. A cluster that gets another release first has only the stored forecast.
-func (s *hubView) startsIn(ro *fleetv1.Rollout, wave string) (all []*next.Upgrade) {
-	for _, cu := range s.UpgradesIn(ro) {
-		c := s.status.Cluster(cu.Namespace, cu.Path())
-		if c == nil || cu.Spec.Wave != wave || !hasYetToStart(ro, cu) {
-			continue
-		}
+func (s *hubView) startsIn(ro *show.Rollout, w status.Wave) (all []*next.Upgrade) {
+	for _, c := range s.unstarted(w) {
 		upcoming := c.NextInList()
 		if upcoming != nil && upcoming.Rollout == ro.Name {
 			all = append(all, upcoming)
 			continue
 		}
-		u := &next.Upgrade{Namespace: c.Namespace, Cluster: c.Name, Release: ro.Spec.Target.Version, Policy: ro.Spec.Policy.Name, Rollout: ro.Name}
-		if p := cu.Spec.Predicted; upcoming != nil && p != nil && hasForecast(ro) {
+		u := &next.Upgrade{Namespace: c.Namespace, Cluster: c.Name, Release: ro.Version, Policy: ro.Policy, Rollout: ro.Name}
+		if p := s.upgradeOf(ro, c.Name).Spec.Predicted; upcoming != nil && p != nil && !ro.IsOver() {
 			u.Expected = fleetv1.Instant(p.StartAt)
 			u.Window = p.Window
 		}
@@ -205,13 +178,12 @@ func (s *hubView) findingsOfCommand(ctx context.Context, words []string) (*appro
 		args = slices.Delete(args, i, i+2)
 	}
 	args = slices.DeleteFunc(args, func(word string) bool { return strings.HasPrefix(word, "-") })
-	ro, reported, err := s.rolloutOrCurrent(namespace, cmp.Or(args...))
+	if len(args) == 0 {
+		return nil, ""
+	}
+	ro, i, err := s.waveUnderReview(namespace, args[0], cmp.Or(args[1:]...))
 	if err != nil {
 		return nil, ""
 	}
-	i, err := waveUnderReview(ro, cmp.Or(args[1:]...))
-	if err != nil {
-		return nil, ""
-	}
-	return new(s.findingsBefore(ctx, ro, reported, i)), approvalLink(namespace, ro.Name, ro.Status.Waves[i].Name)
+	return new(s.findingsBefore(ctx, ro, i)), approvalLink(namespace, ro.Name, ro.Waves[i].Name)
 }

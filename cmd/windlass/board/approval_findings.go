@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/history"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/view/status"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -28,80 +28,43 @@ type approvalFindings struct {
 
 // waveFindings has the checks and the soak of a wave, as the page of its rollout counts them.
 type waveFindings struct {
-	stage
-	Results []checkFinding
+	gatedWave
 	// Healthy counts the upgraded clusters that are healthy now. Troubled describes the others, and those whose upgrade has failed.
 	Healthy  int
 	Troubled truncatedList[string]
 }
 
-// checkFinding is a check with the message of one result, which is a pass only if all are.
-type checkFinding struct {
-	checkTally
-	Point, Message string
-}
-
 // findingsBefore returns the findings of the waves before one, which is an index in the status.
-func (s *hubView) findingsBefore(ctx context.Context, ro *fleetv1.Rollout, reported *show.Rollout, wave int) (f approvalFindings) {
-	results, err := checkResults(ctx, s, ro)
+func (s *hubView) findingsBefore(ctx context.Context, ro *show.Rollout, wave int) (f approvalFindings) {
+	waves, err := s.gatedPipeline(ctx, ro)
 	f.Unread.add(err)
-	passes := s.latestPasses(ctx, ro)
-	stages := stagesOf(ro, reported, nil)
-	addGates(stages, ro, results, s.status.Time)
-	for _, earlier := range stages[:wave] {
-		if earlier.Planned == 0 {
-			continue
+	for _, earlier := range waves[:wave] {
+		if earlier.Planned > 0 {
+			f.Waves = append(f.Waves, s.findingsOf(earlier))
 		}
-		w := waveFindings{stage: earlier}
-		w.Healthy, w.Troubled = s.healthAfter(ro, w.Name)
-		for _, tally := range w.Checks {
-			message := tally.Example
-			if tally.Failed+tally.Unknown == 0 {
-				message = passes[checkKey{w.Name, tally.Name, tally.At}].Message
-			}
-			w.Results = append(w.Results, checkFinding{tally, history.CheckPoint(tally.At), message})
-		}
-		f.Waves = append(f.Waves, w)
 	}
-	f.Warnings = first(s.warningsFor(ro, &ro.Status.Waves[wave]), rolloutEntries)
-	f.Freezes = s.freezesOf(s.Policy(ro.Namespace, ro.Spec.Policy.Name))
+	f.Warnings = first(s.warningsFor(ro.Object, &ro.Object.Status.Waves[wave]), rolloutEntries)
+	f.Freezes = s.freezesOf(s.Policy(ro.Namespace, ro.Policy))
 	return f
 }
 
-// latestPasses returns the last passed result of each check, whose message has what it has measured.
-func (s *hubView) latestPasses(ctx context.Context, ro *fleetv1.Rollout) map[checkKey]fleetv1.CheckRunStatus {
-	runs, _ := kube.Shared[fleetv1.CheckRun](ctx, s.hub, ro.Namespace) // checkResults reports the error.
-	latest := map[checkKey]fleetv1.CheckRunStatus{}
-	for _, run := range runs {
-		spec := &run.Spec
-		if spec.Rollout == nil || spec.Rollout.UID != ro.UID || spec.RecordsBaseline || run.Status.Result != fleetv1.CheckPassed {
-			continue
-		}
-		if key := (checkKey{spec.Wave, spec.Check, spec.At}); !run.Status.ObservedAt.Before(latest[key].ObservedAt) {
-			latest[key] = run.Status
-		}
-	}
-	return latest
-}
-
-// healthAfter returns the present health of the clusters whose upgrade in a wave has ended.
-func (s *hubView) healthAfter(ro *fleetv1.Rollout, wave string) (int, truncatedList[string]) {
+// findingsOf adds the present health of the clusters whose upgrade in a wave has ended.
+func (s *hubView) findingsOf(w gatedWave) waveFindings {
 	healthy := 0
 	var troubled []string
-	for _, cu := range s.UpgradesIn(ro) {
-		c, phase := s.status.Cluster(cu.Namespace, cu.Path()), cu.Status.Phase
+	for _, c := range w.Clusters {
 		switch {
-		case c == nil, cu.Spec.Wave != wave:
-		case phase == fleetv1.UpgradeFailed:
-			troubled = append(troubled, c.Name+" has failed: "+history.RecordedReason(cu.Status.Reason, cu.Status.Message))
-		case phase != fleetv1.UpgradeSucceeded:
+		case c.Deleted:
+		case c.Stage == status.StageFailed:
+			troubled = append(troubled, c.Name+" has failed: "+policy.Cause(c.Why.Reason, c.Why.Message))
+		case c.Stage != status.StageUpgraded:
 		case c.Health == status.Healthy:
 			healthy++
 		default:
-			troubled = append(troubled, c.Name+": "+cmp.Or(c.Sentence(), "Its health is unknown"))
+			troubled = append(troubled, c.Name+": "+cmp.Or(s.status.Cluster(c.Namespace, c.Name).Sentence(), "Its health is unknown"))
 		}
 	}
-	return healthy, first(troubled, rolloutEntries)
+	return waveFindings{w, healthy, first(troubled, rolloutEntries)}
 }
 
 func (s *hubView) warningsFor(ro *fleetv1.Rollout, wave *fleetv1.WaveStatus) (all []string) {

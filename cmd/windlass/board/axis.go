@@ -31,9 +31,6 @@ type tick struct {
 	Text string
 }
 
-// Percent is the position in percent of the width.
-func (t tick) Percent() float64 { return math.Round(t.X) * 100 / width }
-
 // scale is a distance between ticks, in one unit.
 type scale struct {
 	step         time.Duration

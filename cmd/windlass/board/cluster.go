@@ -18,7 +18,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/next"
-	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -26,17 +25,11 @@ import (
 type clusterView struct {
 	*cluster
 
-	// Replacing means that its machines are being upgraded, which is no ill health.
-	Replacing bool
-	// Fault explains the health. It is empty for a healthy cluster, and beside an incident, which has it too.
-	Fault    string
-	Incident *advice.Why
 	// Pending is the next patch that its policy has yet to start.
 	Pending *nextVersion
 	// Actions are the required actions that concern the cluster, without the one in Problem. RequiresAction counts that too.
-	Actions        []requiredAction
+	Actions        truncatedList[requiredAction]
 	RequiresAction bool
-	Labels         map[string]string
 	Commands       []advice.Step
 	// Repository, Branch and Commit are empty unless Git declares the cluster.
 	Repository, Branch, Commit string
@@ -45,21 +38,17 @@ type clusterView struct {
 	// Problem is nil unless it has failed or requires action.
 	Problem   *problem
 	Predicted *fleetv1.Prediction
-	// NextUpgrade is nil in a simulation, and if no policy has a release for the cluster. Outlook describes it until it starts.
-	NextUpgrade *show.NextUpgrade
-	Outlook     string
+	// NextUpgrade is nil in a simulation, and if no policy has a release for the cluster. Until it starts, Outlook describes
+	// it, and Window its maintenance window.
+	NextUpgrade     *show.NextUpgrade
+	Outlook, Window string
 	// Conditions are the start conditions. They are empty once the upgrade has started.
 	Conditions []policy.Condition
-	// Page has the machines that are shown.
-	Page   []status.Machine
-	Pager  pager
-	Checks []*fleetv1.CheckRun
+	Checks     []*fleetv1.CheckRun
 	// Findings come from Checks and from the inventory. Preflight is the command that looks for more.
 	Findings  truncatedList[finding]
 	Preflight string
-	History   truncatedList[pastUpgrade]
-	Events    truncatedList[string]
-	Unread    unread
+	pastView
 }
 
 // finding is an obstacle to an upgrade, and the check that has found it.
@@ -71,103 +60,58 @@ type finding struct {
 func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	ctx, namespace := r.Context(), r.PathValue("namespace")
 	path := strings.Join([]string{r.PathValue("member"), r.PathValue("in"), r.PathValue("name")}, "/")
-	c := s.findCluster(namespace, path)
+	c := s.fleet().byKey[clusterKey{namespace, path}]
 	if c == nil {
 		return b.deletedClusterPage(ctx, s, namespace, path)
 	}
 	preflight := advice.Step{Verb: "preflight", Args: []string{"--cluster", path}, Namespace: namespace}
-	page := clusterView{cluster: c, Labels: c.labels(), Preflight: preflight.Command("", b.HubFlags), Unread: s.ReadErrors()}
-	page.Commands = append(s.stepsForCluster(c), s.rollbackSteps(c)...)
-	if c.Progress == progressFailed || c.Progress == progressAction {
-		page.Problem = &s.problemsOf([]*cluster{c}).List[0]
+	page := clusterView{
+		cluster: c, Preflight: preflight.Command("", b.HubFlags), Commands: append(s.stepsForCluster(c), s.rollbackSteps(c)...),
+		Repository: findings.Locate(s.State, c.Object), Declarer: findings.DescribeDeclarer(c.Object),
 	}
-	if c.Status != nil {
-		s.addStatus(&page)
+	s.addActions(&page)
+	if patch := c.Progress.NextPatch(); patch != nil {
+		page.Pending = &nextVersion{PolicyStep: show.WithEarliestStart(patch.PolicyStep), NextImage: s.imageOf(patch.Policy, patch.Next)}
 	}
 	runs, err := kube.List[fleetv1.CheckRun](ctx, s.hub, client.InNamespace(namespace))
+	page.pastView = b.pastOf(ctx, s, namespace, path, runs)
 	page.Unread.add(err)
-	if c.Object != nil {
-		page.Repository = findings.Locate(s.State, c.Object)
-		page.Declarer = findings.DescribeDeclarer(c.Object)
-	}
-	current := s.upgradeOf(c)
-	if current != nil {
+	if c.Rollout != nil {
+		current := s.upgradeOf(c.Rollout, path)
 		page.Branch = findings.DescribeProposal(current)
 		page.Commit = findings.DescribeCommit(current)
-		b.addStart(s, &page, current, runs)
+		page.Checks = model.Latest(c.Rollout.Object.Status.Checks, runs, current)
+		s.addStart(&page, current, runs)
 	}
-	known := b.addNextUpgrade(s, &page)
-	page.Checks = s.checksOf(c, current, runs)
+	known := s.addNextUpgrade(&page)
+	page.Checks = append(page.Checks, manualChecks(c.Object, runs)...)
 	page.Findings = first(page.findings(known, b.HubFlags), pageSize)
-	page.addHistory(ctx, b.Options, s, runs)
-	page.Page, page.Pager, err = paged(r, sortedMachines(c.Report), 2*pageSize)
-	return path, page, err
+	return path, page, nil
 }
 
-func (s *hubView) addStatus(page *clusterView) {
-	own := page.Status
-	page.Replacing = own.Progress.Activity == status.Upgrading && page.State != status.StateUnknown && own.Health != status.Broken
-	if own.Incident != nil {
-		page.Incident = own.Incident.Why
-	}
-	showsFault := own.Incident != nil && own.Incident.Broken
-	if own.Fault != nil && !showsFault {
-		page.Fault = own.Fault.Message
-	}
-	if patch := own.Progress.NextPatch(); patch != nil {
-		page.Pending = &nextVersion{PolicyStep: show.WithEarliestStart(patch.PolicyStep), Policy: patch.Policy.Name, NextImage: s.imageOf(patch.Policy, patch.Next)}
-	}
-	actions := own.Actions()
+// addActions adds the problem of a cluster in its rollout, and the other actions that concern it.
+func (s *hubView) addActions(page *clusterView) {
+	actions := page.Cluster.Actions()
 	page.RequiresAction = len(actions) > 0
-	isOfProblem := func(item advice.Item) bool {
-		return page.Problem != nil && item.Kind == "Rollout" && item.Name == page.Rollout.Name
+	if page.hasProblem() {
+		page.Problem = new(s.problemWithSteps(page.cluster))
+		actions = slices.DeleteFunc(actions, func(item advice.Item) bool { return item.Kind == "Rollout" && item.Name == page.Rollout.Name })
 	}
-	page.Actions = s.requiredActions(first(slices.DeleteFunc(actions, isOfProblem), overviewEntries).List, 2)
+	page.Actions = s.requiredActions(actions, overviewEntries, 2)
 }
 
-// sortedMachines returns the machines by node group, and then with machine-2 before machine-10.
-func sortedMachines(c *status.RolloutCluster) []status.Machine {
-	group := map[string]int{}
-	for i, o := range c.Groups {
-		group[o.Name] = i
-	}
-	return slices.SortedFunc(slices.Values(c.Machines), func(a, b status.Machine) int {
-		return cmp.Or(group[a.Group]-group[b.Group], compareNames(a.Name, b.Name))
-	})
-}
-
-// findCluster also finds a deleted cluster that a rollout still lists. It returns nil if there is none.
-func (s *hubView) findCluster(namespace, path string) *cluster {
-	if c := s.fleet().byKey[clusterKey{namespace, path}]; c != nil && c.Report != nil {
-		return c
-	}
-	for i := range s.report.Rollouts {
-		for _, c := range s.fleet().in(&s.report.Rollouts[i]) {
-			if c.Namespace == namespace && c.Path == path {
-				return c
-			}
-		}
-	}
-	return nil
-}
-
-// upgradeOf returns nil for a cluster that is in no rollout.
-func (s *hubView) upgradeOf(c *cluster) *fleetv1.ClusterUpgrade {
-	for _, cu := range s.UpgradesOf(c.Namespace, c.Path) {
-		if cu.Spec.Rollout.Name == rolloutName(c) {
-			return cu
-		}
-	}
-	return nil
+// upgradeOf returns the upgrade of a cluster that a rollout lists.
+func (s *hubView) upgradeOf(ro *show.Rollout, path string) *fleetv1.ClusterUpgrade {
+	return policy.First(s.UpgradesOf(ro.Namespace, path), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.Name == ro.Name })
 }
 
 // stepsForCluster returns the optional steps for a cluster that has not finished. Those for a problem are part of it.
 func (s *hubView) stepsForCluster(c *cluster) []advice.Step {
-	switch freeze := (advice.Step{Verb: "freeze", Flags: []string{"--cluster=" + c.Path}}); {
-	case c.Progress == progressAction:
+	switch freeze := (advice.Step{Verb: "freeze", Flags: []string{"--cluster=" + c.Name}}); {
+	case c.Stage() == stageAction:
 		return s.accepted(c.Namespace, freeze)
-	case c.Progress.planned():
-		return s.accepted(c.Namespace, advice.Step{Verb: "skip", Args: []string{c.Rollout.Name}, Clusters: []string{c.Path}}, freeze)
+	case c.Stage().IsPlanned():
+		return s.accepted(c.Namespace, advice.Step{Verb: "skip", Args: []string{c.Rollout.Name}, Clusters: []string{c.Name}}, freeze)
 	}
 	return nil
 }
@@ -181,61 +125,54 @@ func (s *hubView) rollbackSteps(c *cluster) []advice.Step {
 	if p == nil {
 		return nil
 	}
-	if _, refusal := s.Series(p).RequestedRollback(c.Path); refusal != "" {
+	if _, refusal := s.Series(p).RequestedRollback(c.Name); refusal != "" {
 		return nil
 	}
-	return []advice.Step{{Verb: "rollback", Clusters: []string{c.Path}, Namespace: c.Namespace}}
+	return []advice.Step{{Verb: "rollback", Clusters: []string{c.Name}, Namespace: c.Namespace}}
 }
 
 // addNextUpgrade replaces the stored prediction of a cluster that has not started. It returns what preflight would find for it.
-func (b *board) addNextUpgrade(s *hubView, page *clusterView) findings.List {
-	if s.simulated != nil || page.Status == nil {
+func (s *hubView) addNextUpgrade(page *clusterView) findings.List {
+	if s.simulated != nil {
 		return nil
 	}
-	planned := page.Status.Next()
-	u := show.NextUpgradeOf(s.State, planned, b.Now())
-	page.NextUpgrade = u
+	u, now := page.Next(), s.status.Time
+	page.NextUpgrade = show.NextUpgradeOf(s.State, u, now)
 	if u == nil || u.Started {
 		return nil
 	}
-	page.Outlook = u.Describe(b.Now())
+	page.Outlook = u.Describe(now)
+	page.Window = windowOf(u, now)
 	page.Predicted = nil
-	if !u.Expected.IsZero() {
-		page.Predicted = &fleetv1.Prediction{StartAt: fleetv1.WholeSeconds(u.Expected)}
-	}
-	return findings.Find(findings.Input{State: s.State, Now: b.Now(), Upgrades: []next.Planned{planned.Planned}}, findings.Preflight)
+	return findings.Find(findings.Input{State: s.State, Now: now, Upgrades: []next.Planned{u.Planned}}, findings.Preflight)
 }
 
 // addStart adds when an upgrade is expected, and its start conditions.
-func (b *board) addStart(s *hubView, page *clusterView, cu *fleetv1.ClusterUpgrade, runs []*fleetv1.CheckRun) {
-	phase := policy.ClusterPhase(page.Report.Phase)
-	if page.Rollout.EndedAt != nil || phase.Ended() && phase != policy.Deferred {
+func (s *hubView) addStart(page *clusterView, cu *fleetv1.ClusterUpgrade, runs []*fleetv1.CheckRun) {
+	if !page.Report.Stage.IsPlanned() {
 		return
 	}
 	if !page.Rollout.IsOver() {
 		page.Predicted = cu.Spec.Predicted
 	}
 	if s.simulated != nil {
-		page.Conditions = policy.Explain(s.simulated[page.Rollout.Name], cu.Name, b.Now())
+		page.Conditions = policy.Explain(s.simulated[page.Rollout.Name], cu.Name, s.status.Time)
 		return
 	}
 	withRuns := s.WhatIf(s.Snapshot)
 	withRuns.CheckRuns = runs
-	page.Conditions = policy.Explain(withRuns.Fleet(s.Rollout(cu.Namespace, page.Rollout.Name)), cu.Name, b.Now())
+	page.Conditions = policy.Explain(withRuns.Fleet(page.Rollout.Object), cu.Name, s.status.Time)
 }
 
-// checksOf returns the latest run of each check of a cluster's upgrade, which may be nil, and then of each check that a user has run.
-func (s *hubView) checksOf(c *cluster, cu *fleetv1.ClusterUpgrade, runs []*fleetv1.CheckRun) (checks []*fleetv1.CheckRun) {
-	if cu != nil {
-		checks = model.Latest(s.Rollout(c.Namespace, c.Rollout.Name).Status.Checks, runs, cu)
-	}
+// manualChecks returns the latest run of each check that a user has run in a cluster.
+func manualChecks(wc *fleetv1.WorkloadCluster, runs []*fleetv1.CheckRun) []*fleetv1.CheckRun {
 	manual := slices.DeleteFunc(slices.Clone(runs), func(run *fleetv1.CheckRun) bool {
-		return c.Object == nil || run.Spec.At != fleetv1.Manual || run.Spec.WorkloadCluster != c.Object.Name || run.Status.ObservedAt == nil
+		return run.Spec.At != fleetv1.Manual || run.Spec.WorkloadCluster != wc.Name || run.Status.ObservedAt == nil
 	})
 	slices.SortFunc(manual, func(a, b *fleetv1.CheckRun) int {
 		return cmp.Or(cmp.Compare(checkName(a), checkName(b)), b.Status.ObservedAt.Compare(a.Status.ObservedAt.Time))
 	})
-	return append(checks, slices.CompactFunc(manual, func(a, b *fleetv1.CheckRun) bool { return checkName(a) == checkName(b) })...)
+	return slices.CompactFunc(manual, func(a, b *fleetv1.CheckRun) bool { return checkName(a) == checkName(b) })
 }
 
 func checkName(run *fleetv1.CheckRun) string { return cmp.Or(run.Spec.Check, string(run.Spec.Builtin)) }
@@ -249,18 +186,16 @@ func (page *clusterView) findings(known findings.List, hubFlags string) (all []f
 		}
 	}
 	add := func(is bool, f fleetv1.Finding) {
-		if f.Object = cmp.Or(f.Object, "Cluster "+c.Name()); is {
+		if f.Object = cmp.Or(f.Object, "Cluster "+c.Base()); is {
 			all = append(all, finding{f, "Inventory"})
 		}
 	}
-	if c.Object != nil {
-		s := &c.Object.Status
-		add(s.Unsupported != "", fleetv1.Finding{Problem: "it cannot be upgraded: " + s.Unsupported})
-		add(c.Report.Paused, fleetv1.Finding{Problem: "it is paused", Fix: "set spec.paused to false"})
-		add(s.Hold != "", fleetv1.Finding{Problem: "its owner holds upgrades: " + s.Hold, Fix: "remove the annotation " + fleetv1.HoldAnnotation})
-		undone := findings.UndoneByDeclarer(c.Object)
-		add(undone != "" && page.Repository == "", fleetv1.Finding{Problem: undone, Warning: true})
-	}
+	s := &c.Object.Status
+	add(s.Unsupported != "", fleetv1.Finding{Problem: "it cannot be upgraded: " + s.Unsupported})
+	add(c.Report.Paused, fleetv1.Finding{Problem: "it is paused", Fix: "set spec.paused to false"})
+	add(s.Hold != "", fleetv1.Finding{Problem: "its owner holds upgrades: " + s.Hold, Fix: "remove the annotation " + fleetv1.HoldAnnotation})
+	undone := findings.UndoneByDeclarer(c.Object)
+	add(undone != "" && page.Repository == "", fleetv1.Finding{Problem: undone, Warning: true})
 	for _, f := range known {
 		add(f.Severity != findings.Note, f.AsResult(hubFlags))
 	}

@@ -14,39 +14,40 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 )
 
+// pastView is what windlass report --cluster prints.
+type pastView struct {
+	History truncatedList[pastUpgrade]
+	Events  truncatedList[string]
+	Unread  unread
+}
+
 // pastUpgrade is an entry in the history of a cluster.
 type pastUpgrade struct {
 	history.ClusterEntry
-	Link      string
-	Approvers []fleetv1.RecordedApproval
+	Link string
 }
 
-// addHistory adds what windlass report --cluster prints.
-func (page *clusterView) addHistory(ctx context.Context, o Options, s *hubView, runs []*fleetv1.CheckRun) {
-	state, err := o.stateWithRecords(ctx, s, page.Namespace)
+func (o Options) pastOf(ctx context.Context, s *hubView, namespace, path string, runs []*fleetv1.CheckRun) pastView {
+	page := pastView{Unread: s.ReadErrors()}
+	state, err := o.stateWithRecords(ctx, s, namespace)
 	if page.Unread.add(err); state == nil {
-		return
+		return page
 	}
 	state.CheckRuns = runs
-	history, recorded := history.ClusterHistoryOf(state, page.Path, s.status.Time), model.ByName(state.Records)
-	var upgrades []pastUpgrade
-	for _, e := range history.Upgrades {
-		link := rolloutLink(page.Namespace, e.Rollout)
+	past, recorded := history.ClusterHistoryOf(state, path, s.status.Time), model.ByName(state.Records)
+	page.Events = first(past.EventLines(), pageSize/2)
+	page.History = convert(first(past.Upgrades, pageSize/2), func(e history.ClusterEntry) pastUpgrade {
 		if recorded[rollout.RecordName(e.Rollout, 1)] != nil {
-			link = "/record/" + page.Namespace + "/" + e.Rollout
+			return pastUpgrade{e, "/record/" + namespace + "/" + e.Rollout}
 		}
-		past := pastUpgrade{ClusterEntry: e, Link: link, Approvers: e.Approvals}
-		past.Approvals = nil // Notes would repeat them in UTC.
-		upgrades = append(upgrades, past)
-	}
-	page.History = first(upgrades, pageSize/2)
-	page.Events = first(history.EventLines(), pageSize/2)
+		return pastUpgrade{e, rolloutLink(namespace, e.Rollout)}
+	})
+	return page
 }
 
 // deletedClusterPage has only the history, since records outlive their clusters.
 func (o Options) deletedClusterPage(ctx context.Context, s *hubView, namespace, path string) (string, any, error) {
-	page := clusterView{cluster: &cluster{Namespace: namespace, Path: path, State: stateRemoved}}
-	page.addHistory(ctx, o, s, nil)
+	page := clusterView{cluster: removedCluster(namespace, path), pastView: o.pastOf(ctx, s, namespace, path, nil)}
 	if len(page.History.List)+len(page.Events.List) == 0 {
 		return "", nil, notFound("There is no cluster %s in namespace %s.", path, namespace)
 	}
@@ -60,9 +61,9 @@ func (o Options) deletedClusters(ctx context.Context, s *hubView, search string)
 		if errs.add(err); state == nil {
 			continue
 		}
-		for _, path := range history.Paths(state) {
+		for _, path := range history.Paths(state, s.status.Time) {
 			if s.status.Cluster(namespace, path) == nil && hasWords(path, search) {
-				found = append(found, &cluster{Namespace: namespace, Path: path})
+				found = append(found, removedCluster(namespace, path))
 			}
 		}
 	}

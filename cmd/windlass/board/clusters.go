@@ -22,9 +22,10 @@ const pageSize = 50
 // noRollout is a value of the parameter rollout.
 const noRollout = "none"
 
-// nearEndOfLife is a value of the parameter patch. patchFilters has its other values, and healthFilters those of health.
+// nearEndOfLife is a value of the parameter patch that no figure counts.
 const nearEndOfLife = "near-end-of-life"
 
+// patchFilters are the values of the parameter patch, and healthFilters those of health.
 var (
 	patchFilters = map[string][]status.Figure{
 		"up-to-date": {status.FigureUpToDate}, "behind": {status.FigureBehind}, "unknown": {status.FigureReleaseUnknown},
@@ -52,13 +53,7 @@ type clusters struct {
 
 type clusterTable struct {
 	Columns []heading
-	Rows    []clusterRow
-}
-
-// clusterRow is a cluster with its next upgrade.
-type clusterRow struct {
-	*cluster
-	Next string
+	Rows    []*cluster
 }
 
 // heading is a column header. Link is empty if the table cannot be sorted. Sorted is a value of aria-sort, or empty.
@@ -69,41 +64,29 @@ var columns = []struct{ key, label string }{
 	{"name", "Cluster"}, {"state", "State"}, {"version", "Version"}, {"lag", "Lag"}, {"", "Next"}, {"", "Details"},
 }
 
-var healthOrder = []status.Health{status.Broken, status.Unhealthy, status.HealthUnknown, status.Healthy}
-
 // sortKeys are the values of the parameter sort.
 var sortKeys = map[string]func(a, b *cluster) int{
-	"name":    func(a, b *cluster) int { return cmp.Compare(a.Path, b.Path) },
-	"state":   byUrgency,
-	"version": func(a, b *cluster) int { return b.age - a.age },
-	"health": func(a, b *cluster) int {
-		return slices.Index(healthOrder, a.Health()) - slices.Index(healthOrder, b.Health())
-	},
+	"name":     func(a, b *cluster) int { return cmp.Compare(a.Name, b.Name) },
+	"state":    byUrgency,
+	"version":  func(a, b *cluster) int { return newestFirst(b.Version(), a.Version()) },
 	"lag":      func(a, b *cluster) int { return cmp.Compare(a.Lag(), b.Lag()) },
-	"machines": func(a, b *cluster) int { return a.Machines() - b.Machines() },
-	"rollout": func(a, b *cluster) int {
-		return cmp.Or(cmp.Compare(rolloutName(a), rolloutName(b)), a.Report.Position-b.Report.Position)
-	},
-	"progress": func(a, b *cluster) int { return a.Progress.rank() - b.Progress.rank() },
+	"progress": compareStages,
 }
 
 func byUrgency(a, b *cluster) int { return urgency(a.State) - urgency(b.State) }
 
-// rowsOf adds the texts that only the rows of one page need. A simulation has only the rollouts that it has recorded.
-func (s *hubView) rowsOf(clusters []*cluster) (rows []clusterRow) {
-	for _, c := range clusters {
-		row := clusterRow{cluster: c}
-		switch {
-		case s.simulated != nil && c.Progress.planned():
-			row.Next = c.Rollout.Version
-		case s.simulated == nil && c.Status != nil:
-			if u := c.Status.NextInList(); u != nil {
-				row.Next = u.Brief(s.status.Time)
-			}
-		}
-		rows = append(rows, row)
+// nextOf describes the next upgrade of a cluster for a table. A simulation has only the rollouts that it has recorded.
+func (b *board) nextOf(c *cluster) string {
+	if b.simulation != nil && c.Stage().IsPlanned() {
+		return c.Rollout.Version
 	}
-	return rows
+	if b.simulation != nil || c.State == stateRemoved {
+		return ""
+	}
+	if u := c.NextInList(); u != nil {
+		return u.Brief(b.Now())
+	}
+	return ""
 }
 
 func rolloutName(c *cluster) string {
@@ -133,15 +116,14 @@ func (b *board) clustersPage(r *http.Request, s *hubView) (string, any, error) {
 		deleted, errs := b.deletedClusters(r.Context(), s, page.Search)
 		page.Deleted, page.Unread = first(deleted, pageSize), errs
 	}
-	rows, page.Pager, err = paged(r, rows, pageSize)
-	page.Table.Rows = s.rowsOf(rows)
+	page.Table.Rows, page.Pager, err = paged(r, rows, pageSize)
 	return "Clusters", page, err
 }
 
 // selectClusters returns the clusters that match all parameters.
 func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
-	isInState, stateErr := stateFilter(q)
-	reached, progressErr := oneOf(q, "progress", progressOrder)
+	state, stateErr := oneOf(q, "state", status.States)
+	reached, progressErr := oneOf(q, "progress", stageOrder)
 	patch, patchErr := oneOf(q, "patch", slices.Sorted(maps.Keys(patchFilters)))
 	health, healthErr := oneOf(q, "health", slices.Sorted(maps.Keys(healthFilters)))
 	figure, figureErr := oneOf(q, "figure", slices.Sorted(maps.Keys(s.report.Totals)))
@@ -155,31 +137,26 @@ func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 	}
 	is := func(name, value string) bool { return cmp.Or(q.Get(name), value) == value }
 	return slices.DeleteFunc(all, func(c *cluster) bool {
+		counts := func(f status.Figure) bool { return c.State != stateRemoved && f.Counts(c.Cluster) }
 		endsSoon := patch == nearEndOfLife && c.NearEndOfLife
 		return slices.Contains([]bool{
-			isInState(c),
-			reached == "" || c.Progress == reached,
-			patch == "" || slices.ContainsFunc(patchFilters[patch], c.is) || endsSoon,
-			health == "" || slices.ContainsFunc(healthFilters[health], c.is),
-			figure == "" || c.is(figure),
-			is("version", c.Release.Version),
+			state == "" || c.State == state,
+			reached == "" || c.Stage() == reached,
+			patch == "" || slices.ContainsFunc(patchFilters[patch], counts) || endsSoon,
+			health == "" || slices.ContainsFunc(healthFilters[health], counts),
+			figure == "" || counts(figure),
+			is("version", c.Version()),
 			is("wave", c.Report.Wave),
 			is("management-cluster", c.Report.ManagementCluster) || is("management-cluster", c.Namespace+"/"+c.Report.ManagementCluster),
-			selector.Matches(labels.Set(c.labels())),
+			selector.Matches(labels.Set(c.Object.Labels)),
 			c.matches(q.Get("search")),
 		}, false)
 	}), nil
 }
 
-// stateFilter returns the test for the parameter state.
-func stateFilter(q url.Values) (func(*cluster) bool, error) {
-	wanted, err := oneOf(q, "state", status.States)
-	return func(c *cluster) bool { return wanted == "" || c.State == wanted }, err
-}
-
 // matches reports whether each word of a search is part of the path, the version, the image or the value of a label.
 func (c *cluster) matches(search string) bool {
-	return search == "" || hasWords(strings.Join(slices.AppendSeq([]string{c.Path, c.Release.Version, c.Image.Image}, maps.Values(c.labels())), " "), search)
+	return search == "" || hasWords(strings.Join(slices.AppendSeq([]string{c.Name, c.Version(), c.Image.Image}, maps.Values(c.Object.Labels)), " "), search)
 }
 
 func hasWords(text, search string) bool {
@@ -196,7 +173,7 @@ func (s *hubView) clustersOfRollout(value string) ([]*cluster, error) {
 	case !found:
 		return nil, badParameter("rollout", value, "<namespace>/<name>, or none")
 	}
-	_, ro, err := s.rollout(namespace, name)
+	ro, err := s.rollout(namespace, name)
 	if err != nil {
 		return nil, err
 	}
@@ -236,8 +213,8 @@ func sortClusters(rows []*cluster, q url.Values) (headings []heading, err error)
 }
 
 // plainTable is a table that cannot be sorted.
-func (s *hubView) plainTable(clusters []*cluster) clusterTable {
-	t := clusterTable{Rows: s.rowsOf(clusters)}
+func plainTable(clusters []*cluster) clusterTable {
+	t := clusterTable{Rows: clusters}
 	for _, c := range columns {
 		t.Columns = append(t.Columns, heading{Label: c.label})
 	}
@@ -245,16 +222,7 @@ func (s *hubView) plainTable(clusters []*cluster) clusterTable {
 }
 
 func (s *hubView) filterFields(q url.Values) []field {
-	var states, steps, versions, members, rollouts []option
-	for _, state := range status.States {
-		states = append(states, option{Value: string(state), Label: state.Label()})
-	}
-	for _, p := range progressOrder {
-		steps = append(steps, option{Value: string(p), Label: p.Label()})
-	}
-	for _, v := range s.fleet().versions {
-		versions = append(versions, option{Value: v, Label: v})
-	}
+	var members, rollouts []option
 	for _, mc := range s.report.ManagementClusters {
 		members = append(members, option{Value: s.Qualify(mc.Namespace, mc.Name), Label: s.Qualify(mc.Namespace, mc.Name)})
 	}
@@ -262,10 +230,10 @@ func (s *hubView) filterFields(q url.Values) []field {
 		rollouts = append(rollouts, option{Value: ro.Namespace + "/" + ro.Name, Label: s.Qualify(ro.Namespace, ro.Name)})
 	}
 	filter := func(name, label string, options []option) field {
-		return newField(name, label, q.Get(name), append([]option{{Label: "All"}}, first(options, maxOptions).List...))
+		return newField(name, label, q.Get(name), withDefault("All", options))
 	}
 	return []field{
-		filter("state", "State", states),
+		filter("state", "State", optionsOf(status.States, status.State.Label)),
 		filter("patch", "Patch level", []option{
 			{Value: "up-to-date", Label: "Has the newest patch"},
 			{Value: "behind", Label: "Lacks a patch"},
@@ -280,9 +248,9 @@ func (s *hubView) filterFields(q url.Values) []field {
 			{Value: "broken", Label: "Broken"},
 			{Value: "unknown", Label: "Unknown"},
 		}),
-		filter("version", "Version", versions),
+		filter("version", "Version", optionsOf(s.fleet().versions, verbatim)),
 		filter("management-cluster", "Management cluster", members),
 		filter("rollout", "Rollout", append([]option{{Value: noRollout, Label: "None"}}, rollouts...)),
-		filter("progress", "Progress", steps),
+		filter("progress", "Progress", optionsOf(stageOrder, stageLabel)),
 	}
 }

@@ -7,11 +7,9 @@ import (
 	"cmp"
 	"maps"
 	"net/url"
+	"path"
 	"slices"
-	"strings"
 	"time"
-
-	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
@@ -19,7 +17,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -31,7 +28,7 @@ const stateRemoved status.State = "Removed"
 
 // fleet holds all existing clusters and the data that pages derive from them.
 type fleet struct {
-	// clusters are sorted by path.
+	// clusters are sorted by namespace and path.
 	clusters []*cluster
 	byKey    map[clusterKey]*cluster
 	// versions are the oldest kubelets of the clusters, the newest first.
@@ -42,47 +39,37 @@ type clusterKey struct{ namespace, path string }
 
 // cluster is a workload cluster in a list or on a map.
 type cluster struct {
-	Namespace, Path string
-	// Object is nil for a deleted cluster, which only its rollout lists.
-	Object *fleetv1.WorkloadCluster
-	Report *status.RolloutCluster
-	// Rollout is nil, and Progress empty, if it is in no current rollout.
-	Rollout  *show.Rollout
-	Progress progress
-	State    status.State
-	// Status is nil for a deleted cluster.
-	Status *status.Cluster
-	// Release has its oldest kubelet version, compared with the newest known release.
-	Release       *model.FleetVersion
-	Image         findings.ImageStatus
+	*status.Cluster
+	State status.State
+	Image findings.ImageStatus
+	// Rollout is nil if it is in no current rollout. Report describes it in that rollout.
+	Rollout *show.Rollout
+	Report  *status.RolloutCluster
+	// NearEndOfLife includes a minor version that has ended.
 	NearEndOfLife bool
-	// age is the index of its version in those of the fleet.
-	age int
 }
 
-// Name is the last part of the path.
-func (c *cluster) Name() string { return c.Path[strings.LastIndex(c.Path, "/")+1:] }
-
-// Parent is the path without the name.
-func (c *cluster) Parent() string { return c.Path[:max(0, strings.LastIndex(c.Path, "/"))] }
-
-// Link leads to its page.
-func (c *cluster) Link() string { return clusterLink(c.Namespace, c.Path) }
-
-// Health is unknown for a deleted cluster.
-func (c *cluster) Health() status.Health {
-	if c.Status == nil {
-		return status.HealthUnknown
-	}
-	return c.Status.Health
+// removedCluster returns a deleted cluster, whose status has only its name.
+func removedCluster(namespace, name string) *cluster {
+	known := &status.Cluster{Namespace: namespace, Name: name, Object: &fleetv1.WorkloadCluster{}, Release: status.Release{Compared: &model.FleetVersion{}}}
+	return &cluster{Cluster: known, State: stateRemoved}
 }
+
+// Base is the last part of the path.
+func (c *cluster) Base() string { return path.Base(c.Name) }
+
+// Parent is the path without Base.
+func (c *cluster) Parent() string { return path.Dir(c.Name) }
+
+// Version is that of its oldest kubelet.
+func (c *cluster) Version() string { return c.Release.Compared.Version }
 
 // Sentence explains the state. It may simulate a rollout, so only a page that prints it calls it.
 func (c *cluster) Sentence() string {
-	if c.Status == nil {
+	if c.State == stateRemoved {
 		return ""
 	}
-	return c.Status.Sentence()
+	return c.Cluster.Sentence()
 }
 
 // urgency sorts the most urgent state first, and deleted clusters last.
@@ -93,94 +80,50 @@ func urgency(s status.State) int {
 	return slices.Index(status.States, s)
 }
 
-// Lag is zero unless the cluster is behind.
-func (c *cluster) Lag() lag {
-	if c.Status == nil {
-		return 0
-	}
-	return lag(c.Status.Lag())
-}
-
-// is reports whether a figure counts the cluster.
-func (c *cluster) is(figure status.Figure) bool { return c.Status != nil && figure.Counts(c.Status) }
-
-// lag is how long a cluster has been behind.
-type lag time.Duration
-
-func (l lag) String() string { return duration.ShortHumanDuration(time.Duration(l)) }
-
-// Words is String with the unit spelled out. It also rounds down, but not below a minute.
-func (l lag) Words() string {
-	const day = 24 * time.Hour
-	d := time.Duration(l)
-	switch {
-	case d >= day:
-		return text.Count(int(d/day), "day")
-	case d >= time.Hour:
-		return text.Count(int(d/time.Hour), "hour")
-	}
-	return text.Count(max(1, int(d/time.Minute)), "minute")
-}
-
-// Machines counts its machines.
-func (c *cluster) Machines() (n int) {
-	for _, o := range c.Report.Groups {
-		n += o.Total
-	}
-	return n
-}
-
-func (c *cluster) labels() map[string]string {
-	if c.Object == nil {
-		return nil
-	}
-	return c.Object.Labels
-}
-
-func clusterLink(namespace, path string) string {
-	return (&url.URL{Path: "/cluster/" + namespace + "/" + path}).EscapedPath()
+func clusterLink(namespace, name string) string {
+	return (&url.URL{Path: "/cluster/" + namespace + "/" + name}).EscapedPath()
 }
 
 func rolloutLink(namespace, name string) string {
 	return "/rollout/" + url.PathEscape(namespace) + "/" + url.PathEscape(name)
 }
 
-func newFleet(s *hubView, now time.Time) *fleet {
+func newFleet(s *hubView) *fleet {
 	f := &fleet{byKey: make(map[clusterKey]*cluster, len(s.WorkloadClusters))}
-	compared := findings.CompareImage(&s.Snapshot)
+	images, versions := findings.CompareImage(&s.Snapshot), map[string]bool{}
 	for _, own := range s.status.Clusters {
-		f.byKey[clusterKey{own.Namespace, own.Name}] = &cluster{
-			Namespace: own.Namespace, Path: own.Name, Object: own.Object, Status: own, Release: own.Release.Compared, Image: compared[own.Object],
-		}
-	}
-	f.addReports(&s.report)
-	for _, c := range f.byKey {
-		if c.Report == nil {
-			continue // its upgrade has found it deleted
-		}
-		c.State = c.Status.State()
-		c.NearEndOfLife = !c.Release.EndOfLife.IsZero() && c.Release.EndOfLife.Sub(now) <= endOfLifeWarning
+		c := &cluster{Cluster: own, State: own.State(), Image: images[own.Object], NearEndOfLife: s.isNear(own.Release.Compared.EndOfLife)}
 		f.clusters = append(f.clusters, c)
+		f.byKey[clusterKey{c.Namespace, c.Name}] = c
+		versions[c.Version()] = true
 	}
-	slices.SortFunc(f.clusters, func(a, b *cluster) int {
-		return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Namespace, b.Namespace))
-	})
-	f.rankVersions()
+	f.versions = slices.SortedFunc(maps.Keys(versions), newestFirst)
+
+	// If a cluster is in several rollouts, that of its current upgrade is used.
+	for i := range s.report.Rollouts {
+		ro := &s.report.Rollouts[i]
+		for in := range ro.Clusters {
+			c := f.byKey[clusterKey{in.Namespace, in.Name}]
+			if c == nil || in.Deleted {
+				continue
+			}
+			if current := cmp.Or(c.Progress.Current(), &fleetv1.ClusterUpgrade{}); c.Rollout == nil || current.Spec.Rollout.Name == ro.Name {
+				c.Report = in
+				c.Rollout = ro
+			}
+		}
+	}
+	for _, c := range f.clusters {
+		if c.Report == nil {
+			c.Report = new(c.OutsideRollouts())
+		}
+	}
 	return f
 }
 
-func (f *fleet) rankVersions() {
-	ages := map[string]int{}
-	for _, c := range f.clusters {
-		ages[c.Release.Version] = 0
-	}
-	f.versions = slices.SortedFunc(maps.Keys(ages), newestFirst)
-	for i, v := range f.versions {
-		ages[v] = i
-	}
-	for _, c := range f.clusters {
-		c.age = ages[c.Release.Version]
-	}
+// isNear reports whether an end of life is near or past. An unknown one is zero.
+func (s *hubView) isNear(endOfLife time.Time) bool {
+	return !endOfLife.IsZero() && endOfLife.Sub(s.status.Time) <= endOfLifeWarning
 }
 
 // newestFirst sorts versions in descending order, with invalid versions last.
@@ -190,36 +133,16 @@ func newestFirst(a, b string) int {
 	return cmp.Or(policy.CompareBools(errA != nil, errB != nil), version.CompareReleases(b, a), cmp.Compare(a, b))
 }
 
-// addReports attaches its report to each cluster. If a cluster is in several rollouts, that of its current upgrade is used.
-func (f *fleet) addReports(r *show.Report) {
-	for i := range r.OtherClusters {
-		f.byKey[clusterKey{r.OtherClusters[i].Namespace, r.OtherClusters[i].Name}].Report = &r.OtherClusters[i]
-	}
-	for i := range r.Rollouts {
-		ro := &r.Rollouts[i]
-		for in := range ro.Clusters {
-			c := f.byKey[clusterKey{in.Namespace, in.Name}]
-			if c == nil || in.Deleted {
-				continue
-			}
-			if current := cmp.Or(c.Status.Progress.Current(), &fleetv1.ClusterUpgrade{}); c.Rollout == nil || current.Spec.Rollout.Name == ro.Name {
-				c.Report = in
-				c.Rollout = ro
-				c.Progress = progressOf(in)
-			}
-		}
-	}
-}
-
-// in returns the clusters of a rollout in the order of its plan, each with its progress in that rollout.
+// in returns the clusters of a rollout in the order of its plan, each with its report in that rollout.
 func (f *fleet) in(ro *show.Rollout) (all []*cluster) {
 	for in := range ro.Clusters {
-		c := cluster{Namespace: in.Namespace, Path: in.Name, State: stateRemoved, Release: &model.FleetVersion{}}
+		c := removedCluster(in.Namespace, in.Name)
 		if known := f.byKey[clusterKey{in.Namespace, in.Name}]; known != nil && !in.Deleted {
-			c = *known
+			*c = *known
 		}
-		c.Report, c.Rollout, c.Progress = in, ro, progressOf(in)
-		all = append(all, &c)
+		c.Report = in
+		c.Rollout = ro
+		all = append(all, c)
 	}
 	return all
 }

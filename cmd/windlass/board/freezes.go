@@ -5,6 +5,7 @@ package board
 
 import (
 	"slices"
+	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -13,15 +14,8 @@ import (
 
 // Each page shows the Freezes that concern it with the template "freezes", which also offers to thaw them.
 
-// freezeList is the input of that template. A long list is folded, so that the page itself stays in view.
-type freezeList struct {
-	Open   []*status.Freeze
-	Folded truncatedList[*status.Freeze]
-}
-
-func foldFreezes(all []*status.Freeze) freezeList {
-	open := first(all, overviewEntries).List
-	return freezeList{open, first(all[len(open):], pageSize)}
+func foldFreezes(all []*status.Freeze) foldedList[*status.Freeze] {
+	return fold(first(all, pageSize), overviewEntries)
 }
 
 func thawStep(f *status.Freeze) advice.Step {
@@ -48,21 +42,10 @@ func (s *hubView) freezesOf(p *fleetv1.RolloutPolicy) []*status.Freeze {
 // repeatsFreeze reports whether a step would create a Freeze like one that already lasts until it is thawed.
 func (s *hubView) repeatsFreeze(step advice.Step) bool {
 	return step.Verb == "freeze" && slices.ContainsFunc(s.Freezes, func(f *fleetv1.Freeze) bool {
+		flag, name, _ := strings.Cut(step.Flags[0], "=")
+		scope := f.Spec.Scope
+		hasScope := map[string]bool{"--all": scope.All != nil, "--policy": slices.Contains(scope.Policies, name), "--cluster": slices.Contains(scope.Clusters, name)}
 		isOpenEnded := f.Spec.Until == nil && !fleetv1.Instant(f.Spec.From).After(s.status.Time)
-		return isOpenEnded && f.Namespace == step.Namespace && slices.Contains(scopeFlags(f.Spec.Scope), step.Flags[0])
+		return isOpenEnded && f.Namespace == step.Namespace && hasScope[flag]
 	})
-}
-
-// scopeFlags returns a scope as the flags of the dashboard's own Freeze buttons.
-func scopeFlags(scope fleetv1.FreezeScope) (flags []string) {
-	if scope.All != nil {
-		flags = append(flags, "--all")
-	}
-	for _, name := range scope.Policies {
-		flags = append(flags, "--policy="+name)
-	}
-	for _, path := range scope.Clusters {
-		flags = append(flags, "--cluster="+path)
-	}
-	return flags
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // frozenBoard is the sample with other Freezes than its own. Its policy selects the clusters in Europe.
@@ -28,7 +29,7 @@ func TestEachPageThatAFreezeConcernsOffersToThawIt(t *testing.T) {
 		"disks": {Scope: fleetv1.FreezeScope{Clusters: []string{"mgmt-a/shop/running"}}, Until: after(time.Hour), By: "carol", Reason: "bad disks"},
 	})
 	paths := []string{
-		"/", "/agenda", "/fleet", "/rollouts", rolloutPath, "/policy/fleet/prod", clusterPath("running"), "/approval/fleet/prod-1", "/act?w=approve&w=prod-1",
+		"/", "/agenda", "/fleet", "/policies", "/rollouts", rolloutPath, "/policy/fleet/prod", clusterPath("running"), "/approval/fleet/prod-1", "/act?w=approve&w=prod-1",
 	}
 	for _, path := range paths {
 		t.Run(path, func(t *testing.T) {
@@ -63,4 +64,12 @@ func TestAButtonCreatesNoSecondFreeze(t *testing.T) {
 			visit(t, lasting, path).expect(t, map[string][]string{freeze: nil})
 		})
 	}
+}
+
+func TestTheOverviewSaysWhatAFrozenRolloutWaitsFor(t *testing.T) {
+	in, others := sample()
+	in.Rollouts[0].Status.Waiting = &fleetv1.Waiting{Reason: policy.ReasonFrozen, Freeze: "launch"}
+	in.ClusterUpgrades[2].Status.Phase = fleetv1.UpgradeHolding
+	b, _ := newTest(t, in, others...)
+	wantTexts(t, b, [2]string{"/", "1 of 5 upgraded, 1 paused midway, 1 failed"}, [2]string{"/", "Waits for Freeze launch"})
 }

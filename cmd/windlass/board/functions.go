@@ -6,14 +6,18 @@ package board
 import (
 	"cmp"
 	"html/template"
-	"math"
 	"strconv"
 	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"golang.org/x/text/language"
+	"golang.org/x/text/message"
+	"k8s.io/apimachinery/pkg/util/duration"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
+	"github.com/windlass-dev/windlass/cmd/windlass/history"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
@@ -28,16 +32,22 @@ const briefMessage = 260
 func (b *board) functions() template.FuncMap {
 	return template.FuncMap{
 		"plural":    term.Plural,
-		"patches":   patches,
 		"image":     findings.ImageLabel,
 		"values":    findings.ImageValues,
 		"number":    number,
 		"line":      term.Line,
 		"clip":      clip,
-		"count":     countOf,
+		"bar":       progressBar,
+		"pipeline":  pipelineOf,
+		"next":      b.nextOf,
+		"age":       duration.ShortHumanDuration,
+		"point":     history.CheckPoint,
+		"capital":   text.Capitalize,
+		"cluster":   clusterLink,
+		"approval":  approvalLink,
 		"join":      strings.Join,
-		"whole":     func(message string) []phrase { return b.phrases(math.MaxInt, message) },
-		"brief":     func(message string) []phrase { return b.phrases(briefMessage, message) },
+		"whole":     func(s string) string { return text.WithTimes(term.Line(s), b.Now()) },
+		"brief":     func(s string) string { return text.WithTimes(term.Clip(term.Line(s), briefMessage), b.Now()) },
 		"at":        func(t *metav1.Time) *moment { return b.moment(fleetv1.Instant(t)) },
 		"instant":   b.moment,
 		"endOf":     endOf,
@@ -45,6 +55,7 @@ func (b *board) functions() template.FuncMap {
 		"ending":    ending,
 		"until":     b.until,
 		"command":   func(s advice.Step) string { return s.Command("", b.HubFlags) },
+		"qualified": func(namespace, name string) string { l, _ := b.current(); return l.Qualify(namespace, name) },
 		"hubFlags":  func() string { return b.HubFlags },
 		"button":    b.button,
 		"review":    reviewLink,
@@ -66,21 +77,8 @@ func (b *board) functions() template.FuncMap {
 	}
 }
 
-func patches(n int) string {
-	if n == 1 {
-		return "1 patch"
-	}
-	return number(n) + " patches"
-}
-
 // number groups thousands.
-func number(n int) string {
-	text := strconv.Itoa(n)
-	for i := len(text) - 3; i > 0; i -= 3 {
-		text = text[:i] + "," + text[i:]
-	}
-	return text
-}
+func number(n int) string { return message.NewPrinter(language.English).Sprint(n) }
 
 // endOf returns the end of a wait, or zero if the wait has no end time.
 func endOf(why *advice.Why) time.Time {
@@ -88,17 +86,20 @@ func endOf(why *advice.Why) time.Time {
 	return at
 }
 
-// ending is the verb for the time that until returns.
+// ending introduces the time that until returns.
 func ending(why *advice.Why) string {
-	if why != nil && (why.Reason == policy.ReasonWaitingForSync || why.Reason == policy.ReasonWaitingForMerge) {
+	switch {
+	case why.Reason == policy.ReasonWaitingForSync, why.Reason == policy.ReasonWaitingForMerge:
 		return "times out"
+	case policy.ReasonIs(why.Reason, policy.NamesFailure): // The halt may last longer, and then requires action.
+		return "the wait for a recovery ends"
 	}
 	return "ends"
 }
 
 // until returns the end of a wait, unless its message already contains that time.
 func (b *board) until(why *advice.Why) *moment {
-	if text.Unrepeated(clip(why.Message, briefMessage), why.Until) == "" {
+	if text.Unrepeated(term.Clip(why.Message, briefMessage), why.Until) == "" {
 		return nil
 	}
 	return b.moment(endOf(why))

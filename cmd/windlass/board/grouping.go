@@ -13,6 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -36,7 +37,7 @@ func (s *hubView) groups(by string) ([]group, error) {
 		return s.waveGroups(), nil
 	case isLabel && key != "":
 		return groupBy(s.fleet().clusters, func(c *cluster) (string, []string) {
-			if value, found := c.labels()[key]; found {
+			if value, found := c.Object.Labels[key]; found {
 				return cmp.Or(value, `""`), []string{"label", key + "=" + value}
 			}
 			return "Without this label", []string{"label", "!" + key}
@@ -100,8 +101,8 @@ func wavesOf(ro *show.Rollout, clusters []*cluster) (groups []group) {
 	}
 	for _, w := range ro.Waves {
 		g := group{w.Name, url.Values{"rollout": {ro.Namespace + "/" + ro.Name}, "wave": {w.Name}}, byWave[w.Name]}
-		if !slices.ContainsFunc(g.clusters, func(c *cluster) bool { return c.Progress != progressIneligible }) {
-			g.name = progressIneligible.Label()
+		if !slices.ContainsFunc(g.clusters, func(c *cluster) bool { return c.Stage() != status.StageIneligible }) {
+			g.name = stageLabel(status.StageIneligible)
 		}
 		if len(g.clusters) > 0 {
 			groups = append(groups, g)
@@ -114,7 +115,7 @@ func wavesOf(ro *show.Rollout, clusters []*cluster) (groups []group) {
 func (f *fleet) groupField(selected string, waves bool) field {
 	counts := map[string]int{}
 	for _, c := range f.clusters {
-		for key := range c.labels() {
+		for key := range c.Object.Labels {
 			if key == fleetv1.DistributionLabel || !strings.HasPrefix(key, fleetv1.GroupVersion.Group+"/") { // the hub's other labels are identifiers
 				counts[key]++
 			}
@@ -146,5 +147,5 @@ func (f *fleet) byVersion() categorize {
 		}
 		categories[v] = k
 	}
-	return func(c *cluster) category { return categories[c.Release.Version] }
+	return func(c *cluster) category { return categories[c.Version()] }
 }

@@ -4,8 +4,8 @@
 package board
 
 import (
-	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
@@ -17,152 +17,84 @@ import (
 type headline struct {
 	// State gives it its color and its symbol.
 	State status.State
-	// Detail may contain an RFC 3339 time, like a message.
-	Title, Detail string
+	// Title and Detail may contain an RFC 3339 time, like a message. Link leads to its subject, if it has one.
+	Title, Detail, Link string
 }
 
-// headlineOf picks the most urgent fact about a fleet, whose clusters are counted by state.
-func headlineOf(r *show.Report, counts map[status.State]int) headline {
-	total := 0
-	for _, n := range counts {
-		total += n
+// stateTitles are the headlines of a fleet that has no harm and requires no action. The first state that a cluster has counts.
+var stateTitles = []struct {
+	state status.State
+	words string
+	// isTrouble means that it comes before a Freeze of the whole fleet.
+	isTrouble bool
+}{
+	{status.StateUnhealthy, "unhealthy", true},
+	{status.StateUnknown, "in an unknown state", true},
+	{status.StateBehind, "behind, and no upgrade is planned", true},
+	{status.StateUpgrading, "being upgraded", false},
+	{status.StateWaiting, "waiting for a release", false},
+	{status.StateUpToDate, "up to date", false},
+	{status.StateExempt, "frozen or deferred", false},
+	{status.StateNotManaged, "without a policy", false},
+}
+
+// headlineOf picks the most urgent fact about a fleet. Harm and Freezes have the sentences of windlass status.
+func headlineOf(r *show.Report) headline {
+	actions := "No action is required"
+	if len(r.Required) > 0 {
+		actions = are(len(r.Required), text.Count(len(r.Required), "action")) + " required"
+	} else if len(r.Broken) > 0 {
+		actions += " yet"
 	}
-	actions := requiredText(len(r.Required)) + "."
+	sentences := strings.Join(append(r.Headline(func(t time.Time) string { return t.Format(time.RFC3339) }), actions+"."), " ")
+	harm, detail, _ := strings.Cut(sentences, ". ")
+
 	switch {
 	case r.Hub.Problem() != "":
-		return headline{status.StateUnknown, "The hub is not running", "The state of the clusters is unknown, and no upgrade starts."}
-	case len(r.Broken) > 0:
-		return brokenHeadline(r)
+		return headline{status.StateUnknown, "The hub is not running", "The state of the clusters is unknown, and no upgrade starts.", ""}
+	case len(r.Broken) == 1:
+		return headline{status.StateBroken, harm, detail, clusterLink(r.Broken[0].Namespace, r.Broken[0].Cluster)}
+	case len(r.Broken) > 1:
+		return headline{status.StateBroken, harm, detail, "/clusters?health=broken"}
 	case len(r.Blocked) > 0:
-		return headline{status.StateBroken, blockedText(r), actions}
+		return headline{status.StateBroken, harm, detail, "/clusters?patch=blocked"}
 	case len(r.Required) > 0:
-		return headline{status.StateNeedsAction, requiredText(len(r.Required)), upToDateText(counts, total) + "."}
-	case total == 0:
-		return headline{status.StateNotManaged, upToDateText(counts, total), actions}
-	}
-	for _, trouble := range []struct {
-		state status.State
-		words string
-	}{{status.StateUnhealthy, "unhealthy"}, {status.StateUnknown, "in an unknown state"}, {status.StateBehind, "behind, and no upgrade is planned"}} {
-		if n := counts[trouble.state]; n > 0 {
-			return headline{trouble.state, clustersThat(n, "is", "are") + " " + trouble.words, actions}
-		}
+		return headline{status.StateNeedsAction, actions, clustersIn(r, status.StateUpToDate) + " up to date.", "/actions"}
 	}
 	// A Freeze does not change the state of a cluster that is up to date.
-	coversAll := func(f status.Freeze) bool { return f.Active && len(f.Policies) == 0 && len(f.Clusters) == total }
-	if i := slices.IndexFunc(r.Freezes, coversAll); i >= 0 {
-		return frozenHeadline(r.Freezes[i], counts[status.StateUpgrading])
+	isFrozen := slices.ContainsFunc(r.Freezes, func(f status.Freeze) bool {
+		return f.Active && len(f.Policies) == 0 && len(f.Clusters) == len(r.Clusters)
+	})
+	for _, t := range stateTitles {
+		switch {
+		case r.States[t.state] == 0:
+		case t.isTrouble, !isFrozen:
+			return headline{t.state, clustersIn(r, t.state) + " " + t.words, actions + ".", link("/clusters", nil, "state", string(t.state))}
+		case t.state == status.StateUpgrading:
+			return headline{status.StateExempt, "The fleet is frozen", sentences + " " + clustersIn(r, t.state) + " still being upgraded.", ""}
+		default:
+			return headline{status.StateExempt, "The fleet is frozen", sentences, ""}
+		}
 	}
-	return calmHeadline(counts, total)
+	return headline{status.StateNotManaged, "There are no clusters yet", actions + ".", ""}
 }
 
-func frozenHeadline(f status.Freeze, upgrading int) headline {
-	detail := "Until it is thawed"
-	if !f.Until.IsZero() {
-		detail = "Until " + f.Until.Format(time.RFC3339)
-	}
-	if f.By != "" {
-		detail += ", by " + f.By
-	}
-	if upgrading > 0 {
-		detail += ". " + clustersThat(upgrading, "is", "are") + " still being upgraded"
-	}
-	return headline{status.StateExempt, "The fleet is frozen", detail + "."}
-}
-
-// link leads to the subject of a headline. It is empty if no cluster has its state.
-func (h headline) link(r *show.Report, counts map[status.State]int) string {
+// clustersIn counts the clusters in a state for the start of a sentence, such as "2 of 9 clusters are".
+func clustersIn(r *show.Report, state status.State) string {
+	n, total := r.States[state], len(r.Clusters)
 	switch {
-	case h.State == status.StateBroken && len(r.Broken) == 1:
-		return clusterLink(r.Broken[0].Namespace, r.Broken[0].Cluster)
-	case h.State == status.StateBroken && len(r.Broken) == 0:
-		return "/clusters?patch=blocked"
-	case h.State == status.StateNeedsAction:
-		return "/actions"
-	case counts[h.State] == 0:
-		return ""
-	}
-	return link("/clusters", nil, "state", string(h.State))
-}
-
-// brokenHeadline names the first broken cluster, with what the hub does about it.
-func brokenHeadline(r *show.Report) headline {
-	broken := r.Broken[0]
-	name := broken.Cluster
-	isBroken := func(c show.ClusterState) bool {
-		return c.Namespace == broken.Namespace && c.Cluster == broken.Cluster
-	}
-	if i := slices.IndexFunc(r.Clusters, isBroken); i >= 0 {
-		name = r.Clusters[i].ShortName
-	}
-	title, outlook := name+" is broken", text.Capitalize(broken.Outlook)
-	if len(r.Broken) > 1 {
-		title = clustersThat(len(r.Broken), "is", "are") + " broken"
-		outlook = "For " + name + ", " + broken.Outlook
-	}
-	detail := "No action is required yet."
-	if len(r.Required) > 0 {
-		detail = requiredText(len(r.Required)) + "."
-	} else if broken.Outlook != "" {
-		detail = outlook + "."
-	}
-	if len(r.Blocked) > 0 {
-		detail += " " + blockedText(r) + "."
-	}
-	return headline{status.StateBroken, title, detail}
-}
-
-func blockedText(r *show.Report) string {
-	return clustersThat(len(r.Blocked), "runs", "run") + " a blocked release"
-}
-
-// calmHeadline describes a fleet that has no trouble, and requires no action.
-func calmHeadline(counts map[status.State]int, total int) headline {
-	const noAction = "No action is required."
-	switch {
-	case counts[status.StateUpgrading] > 0:
-		return headline{status.StateUpgrading, clustersThat(counts[status.StateUpgrading], "is", "are") + " being upgraded", noAction}
-	case counts[status.StateWaiting] > 0:
-		return headline{status.StateWaiting, "A release is on its way to " + text.Count(counts[status.StateWaiting], "cluster"), noAction}
-	case counts[status.StateNotManaged] == total:
-		return headline{status.StateNotManaged, "No cluster is managed yet", "No policy selects a cluster."}
-	case counts[status.StateUpToDate] == 0:
-		return headline{status.StateExempt, clustersThat(counts[status.StateExempt], "is", "are") + " frozen or deferred", noAction}
-	}
-	return headline{status.StateUpToDate, upToDateText(counts, total), noAction}
-}
-
-func upToDateText(counts map[status.State]int, total int) string {
-	switch n := counts[status.StateUpToDate]; {
-	case total == 0:
-		return "There are no clusters yet"
-	case n == 0:
-		return "No cluster is up to date"
-	case total == 1:
-		return "The cluster is up to date"
+	case total <= 1:
+		return are(n, text.Count(n, "cluster"))
 	case n == total:
-		return "All " + number(total) + " clusters are up to date"
-	case n == 1:
-		return "1 of " + number(total) + " clusters is up to date"
-	default:
-		return fmt.Sprintf("%s of %s clusters are up to date", number(n), number(total))
+		return "All " + number(total) + " clusters are"
 	}
+	return are(n, number(n)+" of "+number(total)+" clusters")
 }
 
-func requiredText(actions int) string {
-	switch actions {
-	case 0:
-		return "No action is required"
-	case 1:
-		return "1 action is required"
-	}
-	return number(actions) + " actions are required"
-}
-
-// clustersThat returns a number of clusters with its verb, such as "2 clusters are".
-func clustersThat(n int, singular, plural string) string {
+// are adds the verb to a subject that counts n things.
+func are(n int, subject string) string {
 	if n == 1 {
-		return "1 cluster " + singular
+		return subject + " is"
 	}
-	return number(n) + " clusters " + plural
+	return subject + " are"
 }

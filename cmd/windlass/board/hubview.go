@@ -11,7 +11,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/status"
@@ -34,20 +33,20 @@ type hubView struct {
 func newHubView(state *hubstate.State, hub client.Reader, now time.Time) *hubView {
 	s := &hubView{State: state, status: status.Of(state, now), hub: hub}
 	s.report, _ = show.ReportFrom(s.status, "") // it fails only for a named policy
-	s.fleet = sync.OnceValue(func() *fleet { return newFleet(s, now) })
+	s.fleet = sync.OnceValue(func() *fleet { return newFleet(s) })
 	return s
 }
 
-// rollout returns a Rollout and its report, also if it is no longer the newest of its policy.
-func (s *hubView) rollout(namespace, name string) (*fleetv1.Rollout, *show.Rollout, error) {
+// rollout also finds one that is no longer the newest of its policy.
+func (s *hubView) rollout(namespace, name string) (*show.Rollout, error) {
 	ro := s.Rollout(namespace, name)
 	if ro == nil {
-		return nil, nil, notFound("There is no rollout %s in namespace %s. If it has ended, see its record.", name, namespace)
+		return nil, notFound("There is no rollout %s in namespace %s. If it has ended, see its record.", name, namespace)
 	}
-	if i := slices.IndexFunc(s.report.Rollouts, func(r show.Rollout) bool { return r.Namespace == namespace && r.Name == name }); i >= 0 {
-		return ro, &s.report.Rollouts[i], nil
+	if i := slices.IndexFunc(s.report.Rollouts, func(r show.Rollout) bool { return r.Object == ro }); i >= 0 {
+		return &s.report.Rollouts[i], nil
 	}
-	return ro, new(show.RolloutFrom(s.status, ro)), nil
+	return new(show.RolloutFrom(s.status, ro)), nil
 }
 
 // accepted filters steps in a namespace, and keeps only what the hub would carry out.

@@ -47,7 +47,7 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 	visit(t, b, byLag+"&order=ascending").expect(t, map[string][]string{"[aria-sort]@aria-sort": {"ascending"}, "[data-label=Lag]": {"5d", "20d", "20d"}})
 	wantTexts(t, b, [][2]string{
 		{clusterPath("done"), "Patch lag 5d"},
-		{clusterPath("done"), "v1.33.22 ami-2 starts in 3 days"},
+		{clusterPath("done"), "v1.33.22 ami-2 starts in 3d"},
 		{clusterPath("done"), "!not planned"},
 		{"/clusters?sort=lag", "20d"},
 		{"/clusters?state=Waiting", "shop/done"},
@@ -56,9 +56,9 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 		{"/clusters?patch=overdue", "!shop/waiting"},
 		{"/policies", "next Catalog images 9"},
 		{"/policy/fleet/next", "Catalog Published just now Canaries and waves Not started"},
-		{"/policy/fleet/prod", "canaries Succeeded 1 of 1 upgraded rest In progress 0 of 4 upgraded, 1 failed"},
+		{"/policy/fleet/prod", "canaries Succeeded 1 of 1 upgraded rest In progress 0 of 4 upgraded, 1 upgrading, 1 failed"},
 		{"/report", "20d, overdue"},
-		{"/", "Longest patch lag 20 days Clusters that lack a patch 7 Overdue 2"},
+		{"/", "Longest patch lag 20d Clusters that lack a patch 7 Overdue 2"},
 		{"/", "v1.33.22 ami-2"},
 		{"/versions", "v1.33.22 ami-2"},
 		{"/versions", "v1.33.22 next Halted 0 of"},
@@ -71,7 +71,7 @@ func TestACommitThatIsNotAppliedIsAWait(t *testing.T) {
 	s := &in.ClusterUpgrades[0].Status
 	s.Phase, s.Reason, s.Until, s.EndedAt = fleetv1.UpgradeProgressing, policy.ReasonWaitingForSync, noon.Add(2*time.Minute).Format(time.RFC3339), nil
 	b, _ := newTest(t, in, others...)
-	wantTexts(t, b, [][2]string{{"/clusters?progress=waiting", "Waits for Flux or Argo CD to sync"}, {clusterPath("done"), "times out in 2 minutes"}}...)
+	wantTexts(t, b, [][2]string{{"/clusters?progress=waiting", "Waits for Flux or Argo CD to sync"}, {clusterPath("done"), "times out in 2m"}}...)
 }
 
 func TestATenantIsToldOfUnreadFreezesOnlyWhereTheyAreListed(t *testing.T) {

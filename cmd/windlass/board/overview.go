@@ -9,8 +9,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -24,17 +23,16 @@ const overviewEntries = 3
 
 // overview is the first page.
 type overview struct {
-	Headline     headline
-	HeadlineLink string
-	Figures      figures
-	Actions      truncatedList[requiredAction]
+	Headline headline
+	Figures  figures
+	Actions  truncatedList[requiredAction]
 	// Rollouts have not ended.
-	Rollouts, Ended truncatedList[rolloutSummary]
+	Rollouts, Ended truncatedList[*show.Rollout]
 	Next            truncatedList[nextVersion]
 	// Commands freeze the fleet.
 	Commands  []advice.Step
 	Expedited []string
-	Proposals truncatedList[proposal]
+	Proposals truncatedList[show.Proposal]
 	Map       tileMap
 	Fields    []field
 	ByVersion bool
@@ -50,7 +48,7 @@ type figures struct {
 	// NearEndOfLife includes PastEndOfLife.
 	NearEndOfLife, PastEndOfLife int
 	// Lag is the longest of any cluster.
-	Lag lag
+	Lag time.Duration
 }
 
 // usualStates have a figure even if it is zero, so that a reader finds them in the same place every day.
@@ -76,21 +74,17 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 		return "", nil, err
 	}
 	running, ended := s.rolloutsByEnd()
-	needs := first(s.report.Required, overviewEntries)
-	counts := status.StatesOf(s.status.Clusters)
 	page := overview{
-		Headline: headlineOf(&s.report, counts), Figures: figuresOf(s, counts),
-		Actions: truncatedList[requiredAction]{s.requiredActions(needs.List, 2), needs.More}, ByVersion: colour == "version",
-		Rollouts: s.summaries(running, overviewEntries), Ended: s.summaries(ended, max(1, overviewEntries-len(running))),
+		Headline: headlineOf(&s.report), Figures: figuresOf(s), Actions: s.requiredActions(s.report.Required, overviewEntries, 2), ByVersion: colour == "version",
+		Rollouts: first(running, overviewEntries), Ended: first(ended, max(1, overviewEntries-len(running))),
 		Next:      first(slices.DeleteFunc(s.nextVersions(), nextVersion.isNone), overviewEntries),
 		Expedited: first(s.report.Expedited(), overviewEntries).List,
-		Proposals: s.proposals(nil, 2*overviewEntries),
+		Proposals: first(s.report.Proposals, 2*overviewEntries),
 		Fields: []field{
 			f.groupField(q.Get("group"), true),
 			newField("color", "Color by", strings.TrimPrefix(colour, "state"), []option{{Label: "State"}, {Value: "version", Label: "Version"}}),
 		},
 	}
-	page.HeadlineLink = page.Headline.link(&s.report, counts)
 	// A Freeze in the hub's own namespace applies to all others.
 	if namespace := cmp.Or(s.Namespace, b.HubNamespace); len(f.clusters) > 0 {
 		page.Commands = s.accepted(namespace, advice.Step{Verb: "freeze", Flags: []string{"--all"}})
@@ -107,11 +101,11 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 	return "Overview", page, nil
 }
 
-func figuresOf(s *hubView, counts map[status.State]int) figures {
+func figuresOf(s *hubView) figures {
 	f := figures{totals: totals(s.report.Totals)}
 	for _, state := range status.States {
-		if counts[state] > 0 || slices.Contains(usualStates, state) {
-			f.States = append(f.States, share{stateCategory(state), counts[state], link("/clusters", nil, "state", string(state))})
+		if s.report.States[state] > 0 || slices.Contains(usualStates, state) {
+			f.States = append(f.States, share{stateCategory(state), s.report.States[state], link("/clusters", nil, "state", string(state))})
 		}
 	}
 	for _, c := range s.fleet().clusters {
@@ -119,7 +113,7 @@ func figuresOf(s *hubView, counts map[status.State]int) figures {
 		if c.NearEndOfLife {
 			f.NearEndOfLife++
 		}
-		if c.NearEndOfLife && c.Release.EndOfLife.Before(s.report.Time.Time) {
+		if c.NearEndOfLife && c.Release.Compared.EndOfLife.Before(s.report.Time.Time) {
 			f.PastEndOfLife++
 		}
 	}
@@ -132,21 +126,14 @@ type listPage[T requiredAction | policyRow | *fleetv1.Rollout] struct {
 	Pager pager
 }
 
-// rolloutSummary is a rollout in a list.
-type rolloutSummary struct {
-	*show.Rollout
-	Label, Link string
-	Shares      []share
-	Stages      truncatedList[stage]
-	Object      *fleetv1.Rollout
-}
-
-// expectedEnd returns the forecast of a rollout, unless that time has passed, as it has while only deferred clusters are left.
-func (b *board) expectedEnd(eta *metav1.Time) *moment {
-	if !fleetv1.Instant(eta).After(b.Now()) {
+// expectedEnd returns the forecast of a rollout, which does not include the last soak. It is nil if that time has passed, as it has
+// while only deferred clusters are left.
+func (b *board) expectedEnd(ro *show.Rollout) *moment {
+	eta := fleetv1.Instant(ro.Object.Status.ETA)
+	if ro.IsOver() || ro.Upgrades.Done == ro.Upgrades.Total || !eta.After(b.Now()) {
 		return nil
 	}
-	return b.moment(eta.Time)
+	return b.moment(eta)
 }
 
 // rolloutsByEnd returns the current rollouts that have not ended, and the others with the latest first.
@@ -160,25 +147,6 @@ func (s *hubView) rolloutsByEnd() (running, ended []*show.Rollout) {
 	}
 	slices.SortStableFunc(ended, func(a, b *show.Rollout) int { return b.EndedAt.Compare(a.EndedAt.Time) })
 	return running, ended
-}
-
-func (s *hubView) summaries(rollouts []*show.Rollout, most int) truncatedList[rolloutSummary] {
-	shown := first(rollouts, most)
-	all := truncatedList[rolloutSummary]{More: shown.More}
-	for _, ro := range shown.List {
-		object := s.Rollout(ro.Namespace, ro.Name)
-		clusters := s.fleet().in(ro)
-		all.List = append(all.List, rolloutSummary{
-			Rollout: ro, Label: s.Qualify(ro.Namespace, ro.Policy), Link: rolloutLink(ro.Namespace, ro.Name), Object: object,
-			Shares: progressBar(clusters), Stages: first(stagesOf(object, ro, clusters), 2*overviewEntries),
-		})
-	}
-	return all
-}
-
-// progressBar counts the clusters of a plan by progress.
-func progressBar(clusters []*cluster) []share {
-	return slices.DeleteFunc(sharesOf(clusters, byProgress, nil), func(s share) bool { return s.value == string(progressIneligible) })
 }
 
 func (b *board) rolloutsPage(r *http.Request, s *hubView) (string, any, error) {

@@ -4,6 +4,7 @@
 package board
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -17,71 +18,76 @@ import (
 func TestTheHeadlineIsTheMostUrgentFact(t *testing.T) {
 	type counts = map[status.State]int
 	const noAction = "No action is required."
-	broken := show.BrokenCluster{Cluster: "mgmt/shop/eu-1", Outlook: "action is required from 2026-12-01T13:00:00Z, unless it recovers"}
+	broken := show.BrokenCluster{Namespace: "fleet", Cluster: "mgmt-a/shop/eu-1", WaitsUntil: noon, Outlook: "action is required from 2026-12-01T12:00:00Z, unless it recovers"}
+	blocked := []show.BlockedCluster{{Namespace: "fleet", Cluster: "c", Release: "v1.33.9"}}
+	states := func(s status.State) string { return "/clusters?state=" + string(s) }
 	for name, c := range map[string]struct {
 		report show.Report
-		counts counts
 		want   headline
 	}{
 		"a cluster may still recover": {
-			report: show.Report{Broken: []show.BrokenCluster{broken}, Clusters: []show.ClusterState{{Cluster: broken.Cluster, ShortName: "eu-1"}}},
-			want:   headline{status.StateBroken, "eu-1 is broken", "Action is required from 2026-12-01T13:00:00Z, unless it recovers."},
+			show.Report{Broken: []show.BrokenCluster{broken}, States: counts{status.StateBroken: 1}},
+			headline{status.StateBroken, "eu-1 is broken", "Action is required from 2026-12-01T12:00:00Z, unless it recovers. No action is required yet.", clusterPath("eu-1")},
 		},
 		"broken clusters come before blocked releases and actions": {
-			report: show.Report{Broken: []show.BrokenCluster{broken, broken}, Blocked: make([]show.BlockedCluster, 1), Required: make([]advice.Item, 2)},
-			want:   headline{status.StateBroken, "2 clusters are broken", "2 actions are required. 1 cluster runs a blocked release."},
+			show.Report{Broken: []show.BrokenCluster{{Namespace: "fleet", Cluster: "a"}, {Namespace: "fleet", Cluster: "b"}}, Blocked: blocked, Required: make([]advice.Item, 2)},
+			headline{status.StateBroken, "2 clusters are broken: a, b", "1 cluster runs a blocked release (v1.33.9): c. 2 actions are required.", "/clusters?health=broken"},
 		},
 		"a blocked release is harm": {
-			report: show.Report{Blocked: make([]show.BlockedCluster, 3)},
-			want:   headline{status.StateBroken, "3 clusters run a blocked release", noAction},
+			show.Report{Blocked: blocked},
+			headline{status.StateBroken, "1 cluster runs a blocked release (v1.33.9): c", noAction, "/clusters?patch=blocked"},
 		},
 		"an action is no harm": {
-			report: show.Report{Required: make([]advice.Item, 1)},
-			counts: counts{status.StateUpToDate: 2, status.StateUnhealthy: 1},
-			want:   headline{status.StateNeedsAction, "1 action is required", "2 of 3 clusters are up to date."},
+			show.Report{Required: make([]advice.Item, 1), States: counts{status.StateUpToDate: 2, status.StateUnhealthy: 1}},
+			headline{status.StateNeedsAction, "1 action is required", "2 of 3 clusters are up to date.", "/actions"},
 		},
 		"ill health comes before upgrades": {
-			counts: counts{status.StateUpgrading: 2, status.StateUnhealthy: 1},
-			want:   headline{status.StateUnhealthy, "1 cluster is unhealthy", noAction},
+			show.Report{States: counts{status.StateUpgrading: 2, status.StateUnhealthy: 1}},
+			headline{status.StateUnhealthy, "1 of 3 clusters is unhealthy", noAction, states(status.StateUnhealthy)},
+		},
+		"ill health comes before a Freeze": {
+			show.Report{Freezes: []status.Freeze{{Active: true, Clusters: []string{"a"}}}, States: counts{status.StateUnhealthy: 1}},
+			headline{status.StateUnhealthy, "1 cluster is unhealthy", noAction, states(status.StateUnhealthy)},
 		},
 		"nothing is planned": {
-			counts: counts{status.StateBehind: 2, status.StateUpToDate: 1},
-			want:   headline{status.StateBehind, "2 clusters are behind, and no upgrade is planned", noAction},
+			show.Report{States: counts{status.StateBehind: 2, status.StateUpToDate: 1}},
+			headline{status.StateBehind, "2 of 3 clusters are behind, and no upgrade is planned", noAction, states(status.StateBehind)},
 		},
 		"a release is on its way": {
-			counts: counts{status.StateWaiting: 2, status.StateExempt: 1},
-			want:   headline{status.StateWaiting, "A release is on its way to 2 clusters", noAction},
+			show.Report{States: counts{status.StateWaiting: 2, status.StateExempt: 1}},
+			headline{status.StateWaiting, "2 of 3 clusters are waiting for a release", noAction, states(status.StateWaiting)},
 		},
 		"a Freeze is no harm": {
-			report: show.Report{Freezes: []status.Freeze{{Active: true}}},
-			counts: counts{status.StateUpToDate: 8, status.StateExempt: 1},
-			want:   headline{status.StateUpToDate, "8 of 9 clusters are up to date", noAction},
+			show.Report{Freezes: []status.Freeze{{Active: true}}, States: counts{status.StateUpToDate: 8, status.StateExempt: 1}},
+			headline{status.StateUpToDate, "8 of 9 clusters are up to date", noAction, states(status.StateUpToDate)},
 		},
 		"a fleet that is up to date is frozen": {
-			report: show.Report{Freezes: []status.Freeze{{Active: true, Clusters: []string{"a", "b"}, By: "carol", Until: noon}}},
-			counts: counts{status.StateUpToDate: 2},
-			want:   headline{status.StateExempt, "The fleet is frozen", "Until 2026-12-01T12:00:00Z, by carol."},
+			show.Report{Freezes: []status.Freeze{{Name: "launch", Active: true, Clusters: []string{"a", "b"}, By: "carol", Until: noon}}, States: counts{status.StateUpToDate: 2}},
+			headline{status.StateExempt, "The fleet is frozen", "Freeze launch by carol stops all 2 clusters until 2026-12-01T12:00:00Z. " + noAction, ""},
 		},
 		"a machine finishes in a frozen fleet": {
-			report: show.Report{Freezes: []status.Freeze{{Active: true, Clusters: []string{"a", "b"}}}},
-			counts: counts{status.StateExempt: 1, status.StateUpgrading: 1},
-			want:   headline{status.StateExempt, "The fleet is frozen", "Until it is thawed. 1 cluster is still being upgraded."},
+			show.Report{Freezes: []status.Freeze{{Name: "launch", Active: true, Clusters: []string{"a", "b"}}}, States: counts{status.StateExempt: 1, status.StateUpgrading: 1}},
+			headline{status.StateExempt, "The fleet is frozen", "Freeze launch stops all 2 clusters until it is thawed. " + noAction + " 1 of 2 clusters is still being upgraded.", ""},
 		},
 		"all are frozen": {
-			counts: counts{status.StateExempt: 2},
-			want:   headline{status.StateExempt, "2 clusters are frozen or deferred", noAction},
+			show.Report{States: counts{status.StateExempt: 2}},
+			headline{status.StateExempt, "All 2 clusters are frozen or deferred", noAction, states(status.StateExempt)},
 		},
 		"all are up to date": {
-			counts: counts{status.StateUpToDate: 1200},
-			want:   headline{status.StateUpToDate, "All 1,200 clusters are up to date", noAction},
+			show.Report{States: counts{status.StateUpToDate: 1200}},
+			headline{status.StateUpToDate, "All 1,200 clusters are up to date", noAction, states(status.StateUpToDate)},
 		},
 		"there is no policy": {
-			counts: counts{status.StateNotManaged: 2},
-			want:   headline{status.StateNotManaged, "No cluster is managed yet", "No policy selects a cluster."},
+			show.Report{States: counts{status.StateNotManaged: 2}},
+			headline{status.StateNotManaged, "All 2 clusters are without a policy", noAction, states(status.StateNotManaged)},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(c.want, headlineOf(&c.report, c.counts)); diff != "" {
+			c.report.Namespace = "fleet"
+			for _, n := range c.report.States {
+				c.report.Clusters = append(c.report.Clusters, slices.Repeat([]show.ClusterState{{Namespace: "fleet", Cluster: broken.Cluster, ShortName: "eu-1"}}, n)...)
+			}
+			if diff := cmp.Diff(c.want, headlineOf(&c.report)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})

@@ -16,15 +16,15 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/controller/rollout"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// stage is a wave in the pipeline, with the gates before and after it.
-type stage struct {
+// gatedWave is a wave in the pipeline, with the gates before and after it.
+type gatedWave struct {
 	status.Wave
-
 	Shares   []share
 	Approval *fleetv1.WaveApprovals
 	Checks   []checkTally
@@ -48,18 +48,12 @@ const (
 	soakPromoted = "promoted"
 )
 
-// checkKey identifies a check in a wave.
-type checkKey struct {
-	wave, name string
-	at         fleetv1.CheckPoint
-}
-
 // checkTally counts the latest results of a check in the clusters of a wave.
 type checkTally struct {
 	Name                    string
 	At                      fleetv1.CheckPoint
 	Passed, Failed, Unknown int
-	// Example is the message of one result that has not passed, preferably a failure.
+	// Example is the message of one result, which has passed only if all have. A failure comes first.
 	Example string
 }
 
@@ -74,71 +68,53 @@ func (t checkTally) Text() string {
 	return strings.Join(parts, ", ")
 }
 
-// with adds a result. Example does not depend on their order.
-func (t checkTally) with(result fleetv1.CheckResult, message string) checkTally {
-	switch result {
-	case fleetv1.CheckPassed:
-		t.Passed++
-	case fleetv1.CheckFailed:
-		if t.Failed++; t.Failed == 1 || message < t.Example {
-			t.Example = message
-		}
-	case fleetv1.CheckUnknown:
-		if t.Unknown++; t.Failed == 0 && (t.Unknown == 1 || message < t.Example) {
-			t.Example = message
+// tallyOf counts the results of one check.
+func tallyOf(rule fleetv1.PolicyCheck, results []fleetv1.RecordedCheck) checkTally {
+	messages := map[fleetv1.CheckResult][]string{}
+	for _, r := range results {
+		if r.Name == rule.Name && r.At == rule.At {
+			messages[r.Result] = append(messages[r.Result], r.Message)
 		}
 	}
-	return t
+	passed, failed, unknown := messages[fleetv1.CheckPassed], messages[fleetv1.CheckFailed], messages[fleetv1.CheckUnknown]
+	return checkTally{rule.Name, rule.At, len(passed), len(failed), len(unknown), cmp.Or(slices.Concat(failed, unknown, passed)...)}
 }
 
-// stagesOf returns the waves that the status of a rollout has, without their soaks and checks.
-func stagesOf(ro *fleetv1.Rollout, reported *show.Rollout, clusters []*cluster) (stages []stage) {
-	for i := range ro.Status.Waves {
-		w := &ro.Status.Waves[i]
-		s := stage{Wave: reported.Waves[i], Approval: w.Approvals}
-		if ro.Status.EndedAt != nil && (w.Phase == fleetv1.WaveWaiting || w.Phase == fleetv1.WaveProgressing) {
-			s.Phase = "NotFinished"
+// pipelineOf returns the waves that the status of a rollout has, without their soaks and checks.
+func pipelineOf(ro *show.Rollout) (waves []gatedWave) {
+	for i, stored := range ro.Object.Status.Waves {
+		w := gatedWave{Wave: ro.Waves[i], Approval: stored.Approvals, Shares: progressBar(ro.Waves[i].Upgrades(), ro.EndedAt != nil)}
+		isOpen := stored.Phase == fleetv1.WaveWaiting || stored.Phase == fleetv1.WaveProgressing
+		if ro.EndedAt != nil && isOpen {
+			w.Phase = "NotFinished"
 		}
-		if s.Why != nil && (s.Why.Of != "" || s.Why.Reason == reported.Why.Reason) {
-			s.Why = nil // the top of the page has it
+		if w.Why.Own() == nil || w.Why.Reason == ro.Why.Reason {
+			w.Why = nil // the top of the page has it
 		}
-		s.Shares = progressBar(slices.DeleteFunc(slices.Clone(clusters), func(c *cluster) bool { return c.Report.Wave != w.Name }))
-		if len(s.Shares) == 0 { // The clusters of the catch-up wave are listed in those of the plan.
-			s.Shares = sharesOfCounts(s.Wave)
-		}
-		stages = append(stages, s)
+		waves = append(waves, w)
 	}
-	return stages
+	return waves
 }
 
-func sharesOfCounts(w status.Wave) []share {
-	of := func(stage status.Stage, count int) share {
-		return share{category: progressCategory(progress(stage)), Count: count}
-	}
-	return []share{
-		of(status.StageUpgraded, w.Succeeded), of(status.StageFailed, w.Failed), of(status.StageUpgrading, w.Active),
-		of(status.StageWaiting, w.Proposed+w.Pending+w.Deferred), of(status.StageSkipped, w.Skipped),
-	}
-}
-
-// addGates adds soaks and checks to the stages of a rollout.
-func addGates(stages []stage, ro *fleetv1.Rollout, results map[checkKey]checkTally, now time.Time) {
-	for i := range stages {
-		s, w := &stages[i], &ro.Status.Waves[i]
-		if w.SoakSeconds > 0 || w.Soak != nil {
-			s.Soak = soakOf(w, now)
-			if s.Soak.State == soakDone && waitsForSoak(&ro.Status, i) {
-				s.Soak.State = soakPending // its time has passed, but health or checks have not confirmed it
+// gatedPipeline is pipelineOf with soaks and checks. After an error, the checks have no results.
+func (s *hubView) gatedPipeline(ctx context.Context, ro *show.Rollout) ([]gatedWave, error) {
+	waves, stored := pipelineOf(ro), &ro.Object.Status
+	results, err := s.checkResults(ctx, ro.Object)
+	for i := range waves {
+		w := &waves[i]
+		if stored.Waves[i].SoakSeconds > 0 || stored.Waves[i].Soak != nil {
+			w.Soak = soakOf(&stored.Waves[i], s.status.Time)
+			if w.Soak.State == soakDone && waitsForSoak(stored, i) {
+				w.Soak.State = soakPending // its time has passed, but health or checks have not confirmed it
 			}
 		}
-		for _, rule := range ro.Status.Checks {
+		for _, rule := range stored.Checks {
 			if rule.AppliesTo(w.Name) && w.Name != fleetv1.WaveCatchUp {
-				tally := results[checkKey{w.Name, rule.Name, rule.At}]
-				tally.Name, tally.At = rule.Name, rule.At
-				s.Checks = append(s.Checks, tally)
+				w.Checks = append(w.Checks, tallyOf(rule, results[w.Name]))
 			}
 		}
 	}
+	return waves, err
 }
 
 // waitsForSoak reports whether a rollout waits for the soak of a wave: the last one with clusters that has started. A trial soaks
@@ -172,49 +148,25 @@ func soakOf(w *fleetv1.WaveStatus, now time.Time) *soak {
 	return s
 }
 
-// checkResults counts the latest results of the checks of a rollout. When it has ended they are in its record.
-func checkResults(ctx context.Context, s *hubView, ro *fleetv1.Rollout) (map[checkKey]checkTally, error) {
+// checkResults returns the results in the record of a rollout, by wave. For a running one, that is the record that it would get now.
+func (s *hubView) checkResults(ctx context.Context, ro *fleetv1.Rollout) (results map[string][]fleetv1.RecordedCheck, err error) {
 	if len(ro.Status.Checks) == 0 {
 		return nil, nil
 	}
+	h := s.Hub(ro)
 	if ro.Status.EndedAt != nil {
-		records, err := kube.List[fleetv1.RolloutRecord](ctx, s.hub, client.InNamespace(ro.Namespace))
-		return tallyRecords(ro, records), err
+		h.Records, err = kube.List[fleetv1.RolloutRecord](ctx, s.hub, client.InNamespace(ro.Namespace))
+	} else {
+		h.CheckRuns, err = kube.List[fleetv1.CheckRun](ctx, s.hub, client.InNamespace(ro.Namespace))
+		h.Records = rollout.RecordParts(h, ro.Status)
 	}
-	runs, err := kube.List[fleetv1.CheckRun](ctx, s.hub, client.InNamespace(ro.Namespace))
-	return tallyRuns(ro, runs), err
-}
-
-func tallyRuns(ro *fleetv1.Rollout, runs []*fleetv1.CheckRun) map[checkKey]checkTally {
-	type runKey struct {
-		checkKey
-		upgrade string
-	}
-	last := map[runKey]*fleetv1.CheckRunStatus{}
-	for _, run := range runs {
-		spec := &run.Spec
-		key := runKey{checkKey{spec.Wave, spec.Check, spec.At}, spec.ClusterUpgrade}
-		counts := spec.Rollout != nil && spec.Rollout.UID == ro.UID && !spec.RecordsBaseline && run.Status.ObservedAt != nil
-		if counts && (last[key] == nil || last[key].ObservedAt.Before(run.Status.ObservedAt)) {
-			last[key] = &run.Status
-		}
-	}
-	tallies := map[checkKey]checkTally{}
-	for key, status := range last {
-		tallies[key.checkKey] = tallies[key.checkKey].with(status.Result, status.Message)
-	}
-	return tallies
-}
-
-func tallyRecords(ro *fleetv1.Rollout, records []*fleetv1.RolloutRecord) map[checkKey]checkTally {
-	tallies := map[checkKey]checkTally{}
-	for _, part := range records {
-		for i := 0; part.Spec.Rollout.UID == ro.UID && i < len(part.Spec.Clusters); i++ {
-			for _, check := range part.Spec.Clusters[i].Checks {
-				key := checkKey{part.Spec.Clusters[i].Wave, check.Name, check.At}
-				tallies[key] = tallies[key].with(check.Result, check.Message)
+	results = map[string][]fleetv1.RecordedCheck{}
+	for _, part := range h.Records {
+		for _, c := range part.Spec.Clusters {
+			if part.Spec.Rollout.UID == ro.UID {
+				results[c.Wave] = append(results[c.Wave], c.Checks...)
 			}
 		}
 	}
-	return tallies
+	return results, err
 }

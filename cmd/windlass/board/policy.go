@@ -24,7 +24,6 @@ const maxWays = 8
 // policyRow summarizes a policy.
 type policyRow struct {
 	*fleetv1.RolloutPolicy
-	Label    string
 	Clusters int
 	Shares   []share
 }
@@ -45,10 +44,8 @@ type way struct {
 	// Staging has the release in each policy that comes before, in order. State is empty if no cluster there runs or lacks it.
 	Staging []releaseRow
 	// Rollout is nil until it exists. Next then explains the wait, unless another release comes first.
-	Rollout *rolloutSummary
+	Rollout *show.Rollout
 	Next    *fleetv1.PolicyStep
-	// Stages are the waves of that rollout.
-	Stages []stage
 }
 
 func policyLink(namespace, name string) string {
@@ -58,11 +55,9 @@ func policyLink(namespace, name string) string {
 func (s *hubView) policyRowOf(p *fleetv1.RolloutPolicy) policyRow {
 	var selected []*cluster
 	for _, wc := range s.Series(p).Selected() {
-		if c := s.fleet().byKey[clusterKey{wc.Namespace, wc.Path()}]; c.Report != nil {
-			selected = append(selected, c)
-		}
+		selected = append(selected, s.fleet().byKey[clusterKey{wc.Namespace, wc.Path()}])
 	}
-	return policyRow{p, s.Qualify(p.Namespace, p.Name), len(selected), sharesOf(selected, byState, nil)}
+	return policyRow{p, len(selected), sharesOf(selected, byState, nil)}
 }
 
 func policiesPage(r *http.Request, s *hubView) (string, any, error) {
@@ -79,20 +74,20 @@ func policyPage(r *http.Request, s *hubView) (string, any, error) {
 	if p == nil {
 		return "", nil, notFound("There is no policy %s in namespace %s.", r.PathValue("name"), r.PathValue("namespace"))
 	}
-	required := first(slices.DeleteFunc(slices.Clone(s.report.Required), func(item advice.Item) bool {
+	required := slices.DeleteFunc(slices.Clone(s.report.Required), func(item advice.Item) bool {
 		return item.Namespace != p.Namespace || item.Policy != p.Name
-	}), overviewEntries)
+	})
 	return "Policy " + p.Name, policyView{
 		policyRow: s.policyRowOf(p), Ways: first(s.waysOf(p), maxWays), Freezes: s.freezesOf(p), Unread: s.ReadErrors(),
-		Actions: truncatedList[requiredAction]{s.requiredActions(required.List, 2), required.More},
+		Actions: s.requiredActions(required, overviewEntries, 2),
 	}, nil
 }
 
 // waysOf returns the releases that the clusters of a policy run or lack, the newest first.
 func (s *hubView) waysOf(p *fleetv1.RolloutPolicy) (all []way) {
-	rows, shown := s.releaseRows(s.State, s.report.Time.Time), map[*fleetv1.Rollout]bool{}
+	rows, shown := releaseRows(s.State, s.report.Time.Time), map[*fleetv1.Rollout]bool{}
 	for _, row := range rows {
-		if row.Namespace == p.Namespace && row.Name == p.Name {
+		if row.Namespace == p.Namespace && row.Policy == p.Name {
 			ro := s.rolloutWith(p, row)
 			shown[ro] = true
 			w := s.wayOf(p, row, ro)
@@ -103,10 +98,7 @@ func (s *hubView) waysOf(p *fleetv1.RolloutPolicy) (all []way) {
 	// Fixed targets and minor upgrades have only their rollouts.
 	for _, ro := range s.Relevant() {
 		if isOf(p, ro) && !shown[ro] {
-			row := releaseRow{
-				Values:  findings.ImageLabel(ro.Spec.Target),
-				Version: ro.Spec.Target.Version,
-			}
+			row := releaseRow{Version: ro.Spec.Target.Version, Values: findings.ImageLabel(ro.Spec.Target)}
 			all = append(all, s.wayOf(p, row, ro))
 		}
 	}
@@ -134,9 +126,7 @@ func (s *hubView) rolloutWith(p *fleetv1.RolloutPolicy, row releaseRow) (latest 
 func (s *hubView) wayOf(p *fleetv1.RolloutPolicy, row releaseRow, ro *fleetv1.Rollout) way {
 	w := way{releaseRow: row}
 	if ro != nil {
-		_, reported, _ := s.rollout(ro.Namespace, ro.Name) // It exists.
-		w.Rollout = &rolloutSummary{Rollout: reported, Link: rolloutLink(ro.Namespace, ro.Name), Object: ro}
-		w.Stages = slices.DeleteFunc(stagesOf(ro, reported, s.fleet().in(reported)), func(x stage) bool { return x.Planned == 0 })
+		w.Rollout, _ = s.rollout(ro.Namespace, ro.Name) // It exists.
 		return w
 	}
 	isNext := func(step fleetv1.PolicyStep) bool { return step.Next == row.Version }
@@ -152,11 +142,11 @@ func (s *hubView) stagingOf(p *fleetv1.RolloutPolicy, own releaseRow, rows []rel
 		if p = s.Policy(p.Namespace, p.Spec.Target.Follow.After); p == nil {
 			break
 		}
-		found := releaseRow{Name: p.Name}
+		found := releaseRow{Policy: p.Name}
 		for _, row := range rows {
 			isSameRelease := found.State == "" && row.Version == own.Version && row.Published.Equal(own.Published)
 			fits := isSameRelease || row.Artifact == own.Artifact
-			if fits && row.Namespace == p.Namespace && row.Name == p.Name {
+			if fits && row.Namespace == p.Namespace && row.Policy == p.Name {
 				found = row
 			}
 		}

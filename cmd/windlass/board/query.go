@@ -66,6 +66,20 @@ type option struct {
 	Selected     bool
 }
 
+func optionsOf[T ~string](values []T, label func(T) string) (all []option) {
+	for _, value := range values {
+		all = append(all, option{Value: string(value), Label: label(value)})
+	}
+	return all
+}
+
+func verbatim(value string) string { return value }
+
+// withDefault returns the first options, after one for the empty value.
+func withDefault(label string, options []option) []option {
+	return append([]option{{Label: label}}, first(options, maxOptions).List...)
+}
+
 // field is a select element.
 type field struct {
 	Name, Label string
@@ -90,6 +104,26 @@ type truncatedList[T any] struct {
 
 func first[T any](list []T, most int) truncatedList[T] {
 	return truncatedList[T]{list[:min(most, len(list))], max(0, len(list)-most)}
+}
+
+// convert applies a function to the entries that a list shows.
+func convert[T, U any](list truncatedList[T], to func(T) U) truncatedList[U] {
+	converted := truncatedList[U]{More: list.More}
+	for _, entry := range list.List {
+		converted.List = append(converted.List, to(entry))
+	}
+	return converted
+}
+
+// foldedList is a list whose first entries are visible without opening it, so that the page itself stays in view.
+type foldedList[T any] struct {
+	Open   []T
+	Folded truncatedList[T]
+}
+
+func fold[T any](list truncatedList[T], open int) foldedList[T] {
+	open = min(open, len(list.List))
+	return foldedList[T]{list.List[:open], truncatedList[T]{list.List[open:], list.More}}
 }
 
 // pager describes one page of a list.

@@ -8,6 +8,7 @@ import (
 	"context"
 	"html/template"
 	"net/http"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -60,7 +61,8 @@ func (o Options) stateWithRecords(ctx context.Context, s *hubView, namespace str
 	return state, load.Into(ctx, s.hub, &state.Snapshot, model.KindRecord)
 }
 
-func (o Options) buildReport(r *http.Request, s *hubView) (result history.Report, err error) {
+// buildReport reads the period in the zone of the dashboard. zone is that of the times in the result.
+func (o Options) buildReport(r *http.Request, s *hubView, zone *time.Location) (result history.Report, err error) {
 	if s.simulated != nil {
 		return result, notFound("A simulation has no records.")
 	}
@@ -69,8 +71,8 @@ func (o Options) buildReport(r *http.Request, s *hubView) (result history.Report
 		return result, err
 	}
 	fleet := s.status
-	if s.Namespace == "" {
-		fleet = status.Of(state, o.Now())
+	if s.Namespace == "" || zone != fleet.Time.Location() {
+		fleet = status.Of(state, o.Now().In(zone))
 	}
 	options, err := reportRequest(r).Parse(o.Now())
 	if err == nil {
@@ -96,23 +98,18 @@ func (b *board) reportPage(r *http.Request, s *hubView) (string, any, error) {
 			keys.Insert(key)
 		}
 	}
-	page.Fields = []field{newField("policy", "Policy", page.Policy, optionsOf("All", policies)), newField("group-by", "Group by", page.GroupBy, optionsOf("Nothing", keys))}
-	if s.Namespace == "" {
-		page.Fields = append(page.Fields, newField("namespace", "Namespace", s.reportNamespace(r), optionsOf("", s.namespaces())[1:]))
+	page.Fields = []field{
+		newField("policy", "Policy", page.Policy, withDefault("All", optionsOf(sets.List(policies), verbatim))),
+		newField("group-by", "Group by", page.GroupBy, withDefault("Nothing", optionsOf(sets.List(keys), verbatim))),
 	}
-	result, err := b.buildReport(r, s)
+	if s.Namespace == "" {
+		page.Fields = append(page.Fields, newField("namespace", "Namespace", s.reportNamespace(r), optionsOf(sets.List(s.namespaces()), verbatim)))
+	}
+	result, err := b.buildReport(r, s, b.Zone)
 	if err == nil {
 		page.Report, err = result.Fragment()
 	}
 	return "Patch report", page, err
-}
-
-func optionsOf(none string, values sets.Set[string]) []option {
-	all := []option{{Label: none}}
-	for _, value := range first(sets.List(values), maxOptions).List {
-		all = append(all, option{Value: value, Label: value})
-	}
-	return all
 }
 
 // reportFile serves the report as a download. A file has no banner, so it requires a reachable hub.
@@ -123,7 +120,11 @@ func (b *board) reportFile(extension string) http.HandlerFunc {
 			http.Error(w, "the hub is unreachable: "+l.broken, http.StatusBadGateway)
 			return
 		}
-		result, err := b.buildReport(r, l.hubView)
+		zone := time.UTC // Programs read the tables.
+		if extension == "html" {
+			zone = b.Zone
+		}
+		result, err := b.buildReport(r, l.hubView, zone)
 		if err != nil {
 			http.Error(w, err.Error(), statusOf(err))
 			return

@@ -9,12 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/windlass-dev/windlass/cmd/windlass/history"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 )
@@ -26,13 +23,11 @@ const rolloutEntries = 8
 type rolloutView struct {
 	*show.Rollout
 
-	ETA    *metav1.Time
-	Shares []share
 	// Commands are the steps that apply in the current phase.
 	Commands  []advice.Step
 	Problems  truncatedList[problem]
-	Proposals truncatedList[proposal]
-	Stages    []stage
+	Proposals truncatedList[show.Proposal]
+	Pipeline  []gatedWave
 	Map       tileMap
 	Chart     chart
 	Timeline  timeline
@@ -40,66 +35,49 @@ type rolloutView struct {
 	Unfinished clusterTable
 	All        string
 	// Earlier are the names of the other rollouts of the policy that have a record.
-	Earlier   truncatedList[string]
-	HasRecord bool
-	Unread    unread
-	Freezes   []*status.Freeze
+	Earlier truncatedList[string]
+	Unread  unread
+	Freezes []*status.Freeze
 	// HasPolicy is false once that is deleted.
 	HasPolicy bool
 }
 
 func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
-	ro, reported, err := s.rollout(r.PathValue("namespace"), r.PathValue("name"))
+	ro, err := s.rollout(r.PathValue("namespace"), r.PathValue("name"))
 	if err != nil {
 		return "", nil, err
 	}
-	clusters, q := s.fleet().in(reported), url.Values{"rollout": {ro.Namespace + "/" + ro.Name}}
+	clusters, q, p := s.fleet().in(ro), url.Values{"rollout": {ro.Namespace + "/" + ro.Name}}, s.Policy(ro.Namespace, ro.Policy)
+	troubled := slices.DeleteFunc(slices.Clone(clusters), func(c *cluster) bool { return !c.hasProblem() })
+	proposals := slices.DeleteFunc(slices.Clone(s.report.Proposals), func(x show.Proposal) bool { return x.Namespace != ro.Namespace || x.Rollout != ro.Name })
 	page := rolloutView{
-		HasPolicy: s.Policy(ro.Namespace, ro.Spec.Policy.Name) != nil,
-		Rollout:   reported, Shares: progressBar(clusters), Commands: s.stepsFor(reported), Problems: s.problemsOf(clusters), Unread: s.ReadErrors(),
-		Map: newTileMap(wavesOf(reported, clusters), byProgress, q), Unfinished: s.plainTable(unfinished(clusters)),
-		All: link("/clusters", q, "sort", "progress"), HasRecord: ro.Status.EndedAt != nil && s.simulated == nil,
+		Rollout: ro, HasPolicy: p != nil, Commands: s.stepsFor(ro), Problems: convert(first(troubled, rolloutEntries), s.problemWithSteps),
+		Proposals: first(proposals, pageSize), Map: newTileMap(wavesOf(ro, clusters), byStage, q), Unfinished: plainTable(unfinished(clusters)),
+		All: link("/clusters", q, "sort", "progress"), Unread: s.ReadErrors(),
 	}
-	if hasForecast(ro) && reported.Upgrades.Done < reported.Upgrades.Total { // The forecast does not include the last soak.
-		page.ETA = ro.Status.ETA
+	if ro.EndedAt == nil {
+		page.Freezes = s.freezesOf(p)
 	}
-	if ro.Status.EndedAt == nil {
-		page.Freezes = s.freezesOf(s.Policy(ro.Namespace, ro.Spec.Policy.Name))
-	}
-	f := s.Fleet(ro)
-	results, err := checkResults(r.Context(), s, ro)
+	page.Pipeline, err = s.gatedPipeline(r.Context(), ro)
 	page.Unread.add(err)
-	page.Proposals = s.proposals(reported, pageSize)
-	page.Stages = stagesOf(ro, reported, clusters)
-	addGates(page.Stages, ro, results, b.Now())
-	page.Timeline, page.Chart = b.timelineAndChart(ro, f, s.UpgradesIn(ro))
-	records, err := history.Rollouts(r.Context(), s.hub, ro.Namespace, ro.Spec.Policy.Name)
+	page.Timeline, page.Chart = b.timelineAndChart(ro, s.Fleet(ro.Object), s.UpgradesIn(ro.Object))
+	records, err := history.Rollouts(r.Context(), s.hub, ro.Namespace, ro.Policy)
 	page.Unread.add(err)
 	page.Earlier = first(slices.DeleteFunc(records, func(other string) bool { return other == ro.Name }), pageSize)
 	return ro.Name, page, nil
 }
 
-// hasForecast reports whether predictions apply. A halted rollout has none.
-func hasForecast(ro *fleetv1.Rollout) bool {
-	return ro.Status.EndedAt == nil && ro.Status.Phase != fleetv1.RolloutHalted && !outcome.Ended(ro.Status.Phase)
-}
-
-// problemsOf returns the clusters that have failed or require action, with their next steps.
-func (s *hubView) problemsOf(clusters []*cluster) truncatedList[problem] {
-	shown := first(slices.DeleteFunc(slices.Clone(clusters), func(c *cluster) bool { return c.Progress != progressFailed && c.Progress != progressAction }), rolloutEntries)
-	problems := truncatedList[problem]{More: shown.More}
-	for _, c := range shown.List {
-		p := problemOf(c)
-		p.Next = withoutDryRun(advice.ForCluster(s.State, s.Rollout(c.Namespace, c.Rollout.Name), s.upgradeOf(c), s.report.Time.Time))
-		problems.List = append(problems.List, p)
-	}
-	return problems
+// problemWithSteps describes a cluster that has failed or requires action.
+func (s *hubView) problemWithSteps(c *cluster) problem {
+	p := problemOf(c)
+	p.Next = withoutDryRun(advice.ForCluster(s.State, c.Rollout.Object, s.upgradeOf(c.Rollout, c.Name), s.report.Time.Time))
+	return p
 }
 
 // unfinished returns the clusters that are in progress, and then those that wait.
 func unfinished(clusters []*cluster) []*cluster {
-	open := slices.DeleteFunc(slices.Clone(clusters), func(c *cluster) bool { return !c.Progress.planned() })
-	slices.SortStableFunc(open, func(a, b *cluster) int { return a.Progress.rank() - b.Progress.rank() })
+	open := slices.DeleteFunc(slices.Clone(clusters), func(c *cluster) bool { return !c.Stage().IsPlanned() })
+	slices.SortStableFunc(open, compareStages)
 	return first(open, rolloutEntries).List
 }
 
@@ -135,7 +113,7 @@ func (b *board) recordPage(r *http.Request, s *hubView) (string, any, error) {
 		return "", nil, err
 	}
 	var text strings.Builder
-	if err := record.Text(&text); err != nil {
+	if err := record.TextIn(&text, b.Zone); err != nil {
 		return "", nil, err
 	}
 	const lines = 600

@@ -83,12 +83,12 @@ func stateCategory(s status.State) category {
 	return category{Class: "is-" + string(s), Label: s.Label(), parameter: "state", value: string(s), rank: urgency(s)}
 }
 
-func progressCategory(p progress) category {
-	return category{Class: "s-" + string(p), Label: p.Label(), parameter: "progress", value: string(p), rank: -p.rank()}
+func stageCategory(s status.Stage) category {
+	return category{Class: "s-" + string(s), Label: stageLabel(s), parameter: "progress", value: string(s), rank: -slices.Index(stageOrder, s)}
 }
 
-func byState(c *cluster) category    { return stateCategory(c.State) }
-func byProgress(c *cluster) category { return progressCategory(c.Progress) }
+func byState(c *cluster) category { return stateCategory(c.State) }
+func byStage(c *cluster) category { return stageCategory(c.Stage()) }
 
 // sharesOf counts clusters by category.
 func sharesOf(clusters []*cluster, of categorize, q url.Values) []share {
@@ -128,7 +128,7 @@ func (m *tileMap) drawEach(groups []group, of categorize) (size int) {
 		var marks []mark
 		for _, c := range g.clusters {
 			k := of(c)
-			marks = append(marks, mark{category: k, Link: c.Link(), Title: c.Path + ": " + k.Label, Cluster: c})
+			marks = append(marks, mark{category: k, Link: clusterLink(c.Namespace, c.Name), Title: c.Name + ": " + k.Label, Cluster: c})
 		}
 		size += m.add(g, marks)
 	}
@@ -179,12 +179,4 @@ func merge(groups []group, keep int, q url.Values) (kept []group) {
 		others.clusters = append(others.clusters, groups[i].clusters...)
 	}
 	return append(kept, others)
-}
-
-// countOf returns the number of clusters with some progress.
-func countOf(shares []share, p progress) int {
-	if i := slices.IndexFunc(shares, func(other share) bool { return other.value == string(p) }); i >= 0 {
-		return shares[i].Count
-	}
-	return 0
 }

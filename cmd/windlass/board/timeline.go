@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -50,26 +51,26 @@ type activity struct {
 	failures map[string][]time.Time
 }
 
-func activityOf(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade, now time.Time) activity {
+func activityOf(ro *show.Rollout, upgrades []*fleetv1.ClusterUpgrade, now time.Time) activity {
 	a := activity{past: map[string]window.Span{}, future: map[string]window.Span{}, failures: map[string][]time.Time{}}
 	extend := func(spans map[string]window.Span, wave string, from, to time.Time) {
 		spans[wave] = window.Span{Start: policy.Earlier(spans[wave].Start, from), End: policy.Later(spans[wave].End, to)}
 	}
 	for _, cu := range upgrades {
-		if cu.Spec.Rollout.UID != ro.UID || cu.Spec.Ineligible != nil {
+		if cu.Spec.Ineligible != nil {
 			continue
 		}
 		s, p := &cu.Status, cu.Spec.Predicted
 		phase, started := policy.ClusterPhase(s.Phase), fleetv1.Instant(s.StartedAt)
 		if ran := ranIn(s, now); !ran.Start.IsZero() {
-			extend(a.past, waveAt(ro, cu, started), ran.Start, ran.End)
+			extend(a.past, waveAt(ro.Object, cu, started), ran.Start, ran.End)
 		}
 		switch {
 		case phase == policy.Succeeded:
 			a.done = append(a.done, cmp.Or(fleetv1.Instant(s.EndedAt), now))
 		case phase == policy.Failed && s.EndedAt != nil:
-			a.failures[waveAt(ro, cu, started)] = append(a.failures[waveAt(ro, cu, started)], s.EndedAt.Time)
-		case phase.Ended() && phase != policy.Deferred, !hasForecast(ro):
+			a.failures[waveAt(ro.Object, cu, started)] = append(a.failures[waveAt(ro.Object, cu, started)], s.EndedAt.Time)
+		case phase.Ended() && phase != policy.Deferred, ro.IsOver():
 		case p == nil && phase == policy.Verifying: // It has no machine left to predict.
 			a.expected = append(a.expected, now)
 		case p == nil || p.EndAt == nil:
@@ -77,7 +78,7 @@ func activityOf(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade, now tim
 		default:
 			from, to := policy.Later(fleetv1.Instant(p.StartAt), now), policy.Later(p.EndAt.Time, now)
 			a.expected = append(a.expected, to)
-			extend(a.future, waveAt(ro, cu, from), from, to)
+			extend(a.future, waveAt(ro.Object, cu, from), from, to)
 		}
 	}
 	slices.SortFunc(a.done, time.Time.Compare)
@@ -96,29 +97,28 @@ func ranIn(s *fleetv1.ClusterUpgradeStatus, now time.Time) window.Span {
 
 // waveAt is the wave in which a cluster starts at some time: catch-up, if its own was closed before.
 func waveAt(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, start time.Time) string {
-	for i := range ro.Status.Waves {
-		if w := &ro.Status.Waves[i]; w.Name == cu.Spec.Wave && w.ClosedAt != nil && start.After(w.ClosedAt.Time) {
-			return fleetv1.WaveCatchUp
-		}
+	own := policy.First(ro.Status.Waves, func(w fleetv1.WaveStatus) bool { return w.Name == cu.Spec.Wave })
+	if own.ClosedAt != nil && start.After(own.ClosedAt.Time) {
+		return fleetv1.WaveCatchUp
 	}
 	return cu.Spec.Wave
 }
 
 // span is the time in which something has happened or is expected. The idle time after a halt is not part of it.
-func (a activity) span(ro *fleetv1.Rollout, now time.Time) window.Span {
+func (a activity) span(ro *show.Rollout, now time.Time) window.Span {
 	var from, to time.Time
 	for _, spans := range []map[string]window.Span{a.past, a.future} {
 		for _, s := range spans {
 			from, to = policy.Earlier(from, s.Start), policy.Later(to, s.End)
 		}
 	}
-	for i := range ro.Status.Waves {
-		to = policy.Later(to, soakSpan(ro, i).End)
+	for i := range ro.Object.Status.Waves {
+		to = policy.Later(to, soakSpan(ro.Object, i).End)
 	}
-	if hasForecast(ro) && len(a.past) == 0 {
+	if !ro.IsOver() && len(a.past) == 0 {
 		from = now
 	}
-	return fit(cmp.Or(from, fleetv1.Instant(ro.Status.EndedAt), now), to)
+	return fit(cmp.Or(from, fleetv1.Instant(ro.EndedAt), now), to)
 }
 
 // soakSpan is when a wave has soaked, or will have. It is empty if that is not known.
@@ -132,17 +132,17 @@ func soakSpan(ro *fleetv1.Rollout, wave int) window.Span {
 }
 
 // timelineAndChart returns the timeline of the waves of a rollout, and its chart on the same axis.
-func (b *board) timelineAndChart(ro *fleetv1.Rollout, f policy.Fleet, upgrades []*fleetv1.ClusterUpgrade) (timeline, chart) {
-	now := b.Now()
+func (b *board) timelineAndChart(ro *show.Rollout, f policy.Fleet, upgrades []*fleetv1.ClusterUpgrade) (timeline, chart) {
+	now, stored := b.Now(), ro.Object.Status.Waves
 	a := activityOf(ro, upgrades, now)
 	t := timeline{axis: newAxis(a.span(ro, now), now, b.Zone)}
-	c := newChart(&t.axis, a, int(ro.Status.Total), now)
+	c := newChart(&t.axis, a, ro.Upgrades.Total, now)
 	open := openByWave(&t.axis, f)
 	c.Closed, _ = open[""].path(false)
 	for i, w := range f.Waves {
-		row := b.waveTrack(&t.axis, a, w.Name, i < len(ro.Status.Waves) && ro.Status.Waves[i].Phase == fleetv1.WaveSucceeded)
-		if i < len(ro.Status.Waves) {
-			if s := soakSpan(ro, i); !s.End.IsZero() {
+		row := b.waveTrack(&t.axis, a, w.Name, i < len(stored) && stored[i].Phase == fleetv1.WaveSucceeded)
+		if i < len(stored) {
+			if s := soakSpan(ro.Object, i); !s.End.IsZero() {
 				row.Bars = append(row.Bars, t.bar("soak", "soak "+b.between(s), s)...)
 			}
 		}

@@ -14,28 +14,11 @@ import (
 	"github.com/windlass-dev/windlass/test/snapshot"
 )
 
-func TestRelativeTimes(t *testing.T) {
-	const day = 24 * time.Hour
-	for d, want := range map[time.Duration]string{
-		-2 * time.Second: "just now", 2 * time.Second: "in 2 seconds", -59 * time.Second: "59 seconds ago", time.Minute: "in 1 minute",
-		-89 * time.Minute: "89 minutes ago", 47 * time.Hour: "in 47 hours", -60 * time.Hour: "3 days ago", 100 * day: "in 3 months", 3650 * day: "in 10 years",
-	} {
-		if got := relative(d); got != want {
-			t.Errorf("%s: %q, want %q", d, got, want)
-		}
-	}
-}
-
-func TestTimesInMessagesReadAsASentence(t *testing.T) {
+func TestAMomentHasItsDistanceFromNow(t *testing.T) {
 	b, _ := newTest(t, snapshot.Hub{})
-	b.Zone = time.FixedZone("CET", 3600)
-	for message, want := range map[string][]phrase{
-		"soaks until 2026-12-01T15:00:00Z: wait": {{"soaks until ", &moment{"2026-12-01T15:00:00Z", "Tue 1 Dec 2026 16:00 CET", "16:00 CET"}}, {Text: ": wait"}},
-		"opens at 2026-12-01T15:00:00Z":          {{"opens ", &moment{"2026-12-01T15:00:00Z", "Tue 1 Dec 2026 16:00 CET", "in 3 hours"}}, {}},
-		"format 2026-13-45T15:00:00Z\nis wrong":  {{Text: "format 2026-13-45T15:00:00Z is wrong"}},
-	} {
-		if diff := cmp.Diff(want, b.phrases(briefMessage, message)); diff != "" {
-			t.Errorf("%s (-want +got):\n%s", message, diff)
+	for d, want := range map[time.Duration]string{0: "just now", 2 * time.Second: "in 2s", -59 * time.Second: "59s ago", 47 * time.Hour: "in 47h"} {
+		if got := b.moment(noon.Add(d)).Text; got != want {
+			t.Errorf("%s: %q, want %q", d, got, want)
 		}
 	}
 }

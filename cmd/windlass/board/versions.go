@@ -19,7 +19,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/controller/load"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
-	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -34,7 +33,6 @@ const (
 
 // versions is the page that compares the fleet with the catalogs.
 type versions struct {
-	Clusters int
 	Shares   truncatedList[share]
 	Minors   truncatedList[minor]
 	Releases truncatedList[releaseRow]
@@ -68,7 +66,7 @@ type patch struct {
 // nextVersion is the next step of a policy. A policy with several versions has one for each minor version.
 type nextVersion struct {
 	fleetv1.PolicyStep
-	Policy, PolicyLink, Link, Image, NextImage string
+	Namespace, Policy, Image, NextImage string
 }
 
 func (n nextVersion) isNone() bool { return n.Next == "" && n.Reason != policy.ReasonStepCancelled }
@@ -82,7 +80,7 @@ type catalog struct {
 
 func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 	f := s.fleet()
-	page := versions{Clusters: len(f.clusters), Shares: first(sharesOf(f.clusters, f.byVersion(), nil), maxLegend), Minors: first(s.minors(b.Now()), maxMinors)}
+	page := versions{Shares: first(sharesOf(f.clusters, f.byVersion(), nil), maxLegend), Minors: first(s.minors(), maxMinors)}
 	page.Unread.add(s.Err(model.KindCatalog))
 	var catalogs []catalog
 	for _, c := range slices.SortedFunc(slices.Values(s.Catalogs), byName) {
@@ -103,7 +101,7 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 	if s.simulated == nil {
 		page.Unread.add(load.Into(r.Context(), s.hub, &recorded.Snapshot, model.KindRecord))
 	}
-	page.Releases = first(s.releaseRows(recorded, b.Now()), maxReleases)
+	page.Releases = first(releaseRows(recorded, b.Now()), maxReleases)
 	var err error
 	page.Policies, page.Pager, err = paged(r, s.nextVersions(), pageSize)
 	return "Versions", page, err
@@ -112,36 +110,29 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 // releaseRow is an artifact in one policy.
 type releaseRow struct {
 	show.ReleaseProgress
-	// Name identifies the policy, without its namespace.
-	Name, Values, Tone string
+	Values, Tone string
 	// Verified means that the policy has verified the version for its followers. Only a way has it.
 	Verified bool
-	// Link is empty if the cluster that tried it no longer exists.
-	Link string
 }
 
 // releaseTones has the class of each state that is not neutral.
 var releaseTones = map[string]string{"OnTrial": "busy", "Passed": "good", "Suspended": "warn", "Cancelled": "warn", "Failed": "bad", "Blocked": "bad"}
 
-func (s *hubView) releaseRows(state *hubstate.State, now time.Time) (all []releaseRow) {
+func releaseRows(state *hubstate.State, now time.Time) (all []releaseRow) {
 	for _, p := range show.WithoutSuperseded(state, show.ListReleases(state, "", now)) {
-		row := releaseRow{ReleaseProgress: p, Name: p.Policy, Tone: releaseTones[p.State]}
-		row.Policy = s.Qualify(p.Namespace, p.Policy)
+		row := releaseRow{ReleaseProgress: p, Tone: releaseTones[p.State]}
 		_, row.Values = release.SplitArtifact(p.Artifact)
-		if c := s.fleet().byKey[clusterKey{p.Namespace, p.TriedIn}]; c != nil {
-			row.Link = c.Link()
-		}
 		all = append(all, row)
 	}
 	return all
 }
 
 // minors returns the minor versions of the fleet, the newest first.
-func (s *hubView) minors(now time.Time) (all []minor) {
+func (s *hubView) minors() (all []minor) {
 	type key struct{ namespace, minor, catalog string }
 	groups, seen, byVersion := map[key][]*patch{}, map[*model.FleetVersion]*patch{}, s.fleet().byVersion()
 	for _, c := range s.fleet().clusters {
-		v := c.Release
+		v := c.Release.Compared
 		if seen[v] == nil {
 			seen[v] = &patch{FleetVersion: *v, Class: byVersion(c).Class, Link: link("/clusters", nil, "version", v.Version)}
 			k := key{v.Namespace, cmp.Or(version.MinorOf(v.Version), v.Version), v.Catalog}
@@ -150,7 +141,7 @@ func (s *hubView) minors(now time.Time) (all []minor) {
 		if c.Image.Old {
 			seen[v].OldImages++
 		}
-		if c.is(status.FigureBehind) {
+		if c.Release.IsBehind() {
 			seen[v].Behind++
 		}
 	}
@@ -167,8 +158,8 @@ func (s *hubView) minors(now time.Time) (all []minor) {
 		if s.Namespace == "" {
 			m.Namespace = k.namespace
 		}
-		m.Near = !m.EndOfLife.IsZero() && m.EndOfLife.Sub(now) <= endOfLifeWarning
-		m.Past = m.Near && m.EndOfLife.Before(now)
+		m.Near = s.isNear(m.EndOfLife)
+		m.Past = m.Near && m.EndOfLife.Before(s.status.Time)
 		if m.Newest != "" && !slices.ContainsFunc(patches, func(p *patch) bool { return p.Version == m.Newest }) {
 			patches = append(patches, &patch{Version: m.Newest, Newest: m.Newest})
 		}
@@ -200,12 +191,10 @@ func (s *hubView) nextVersions() (all []nextVersion) {
 			steps = []fleetv1.PolicyStep{s.onlyStep(p)}
 		}
 		for _, step := range steps {
-			next := nextVersion{
-				PolicyStep: show.WithEarliestStart(step), Policy: s.Qualify(p.Namespace, p.Name), PolicyLink: policyLink(p.Namespace, p.Name),
-				NextImage: s.imageOf(s.Policy(p.Namespace, p.Name), step.Next),
-			}
+			next := nextVersion{PolicyStep: show.WithEarliestStart(step), Namespace: p.Namespace, Policy: p.Name, NextImage: s.imageOf(s.Policy(p.Namespace, p.Name), step.Next)}
 			if ro := s.Rollout(p.Namespace, step.Rollout); ro != nil {
-				next.Link, next.Phase, next.Image = rolloutLink(p.Namespace, step.Rollout), ro.Status.Phase, findings.ImageLabel(ro.Spec.Target)
+				next.Phase = ro.Status.Phase
+				next.Image = findings.ImageLabel(ro.Spec.Target)
 			}
 			all = append(all, next)
 		}

@@ -76,8 +76,8 @@ func TestABrokenCanaryLeadsToItsMachineAndItsRemedy(t *testing.T) {
 	})
 }
 
-func TestTheDownloadsNameTheApprover(t *testing.T) {
-	e := virtual.New(t, noon)
+func TestThePastHasTheApproverAndTheZoneOfTheDashboard(t *testing.T) {
+	e := virtual.New(t, noon.Add(-11*time.Hour)) // In New York, it is still November.
 	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
 	e.AddCluster("mgmt-a", virtual.Cluster{Name: "eu-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1})
 	e.StartHub()
@@ -89,8 +89,22 @@ func TestTheDownloadsNameTheApprover(t *testing.T) {
 		planDigest: %q, reason: checked}}`, ro.Name, ro.Status.Digest))
 	e.Run(2 * time.Hour)
 
-	b := boardOf(t, e, time.UTC)
-	for path, want := range map[string]string{"/report.csv": ",jane@example.com", "/report.html": "<td>jane@example.com</td>"} {
+	e.CreateFromYAML(&fleetv1.Freeze{}, "{metadata: {name: launch}, spec: {scope: {all: true}, until: '2026-12-02T01:00:00Z', reason: launch, by: "+e.User+"}}")
+	e.Run(time.Minute)
+
+	b, record := boardOf(t, e, time.FixedZone("EST", -5*3600)), "/record/"+virtual.Namespace+"/"+ro.Name
+	for _, path := range []string{"/", "/report", "/report.html", record, rolloutLink(virtual.Namespace, ro.Name), clusterPath("eu-1")} {
+		wantTexts(t, b, [2]string{path, "!UTC"})
+	}
+	wantTexts(t, b, [][2]string{
+		{record, "Mon 30 Nov 2026 20:10 EST jane@example.com approved wave rest"},
+		{clusterPath("eu-1"), "Approved by jane@example.com on Mon 30 Nov 2026 20:10 EST"},
+		{clusterPath("eu-1"), "until Tue 1 Dec 2026 20:00 EST"},
+		{"/report?period=2026-11", "from Sun 1 Nov 2026 00:00 EST to Mon 30 Nov 2026 22:11 EST"},
+		{"/report", "Mon 30 Nov 2026 to Tue 1 Dec 2026"},
+		{"/report.html", "EST jane@example.com"},
+	}...)
+	for path, want := range map[string]string{"/report.csv": ",jane@example.com", "/report.csv?period=2026-11": ",2026-12-01T01:00:00Z,"} {
 		if got := sendRequest(b, http.MethodGet, path, nil).Body.String(); !strings.Contains(got, want) {
 			t.Errorf("%s lacks %q:\n%s", path, want, got)
 		}

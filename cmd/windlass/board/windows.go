@@ -50,7 +50,7 @@ type groupRow struct {
 }
 
 func (b *board) fleetPage(r *http.Request, s *hubView) (string, any, error) {
-	const size = 25
+	const size, mostVersions = 25, 6
 	q := r.URL.Query()
 	page := fleetView{totals: totals(s.report.Totals), Fleet: s.report.Fleet, By: q.Get("by")}
 	by := ""
@@ -71,19 +71,12 @@ func (b *board) fleetPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	byVersion := s.fleet().byVersion()
 	for _, g := range groups {
-		page.Groups = append(page.Groups, rowOf(g, byVersion))
+		states, versions := sharesOf(g.clusters, byState, g.query), first(sharesOf(g.clusters, byVersion, g.query), mostVersions)
+		page.Groups = append(page.Groups, groupRow{g.name, link("/clusters", g.query), len(g.clusters), states, versions})
 	}
 	page.Unread = s.Warnings()
-	page.Timeline = b.windowsAhead(s, slices.SortedFunc(slices.Values(s.Calendars), byName), slices.SortedFunc(slices.Values(s.Freezes), byName))
+	page.Timeline = b.windowsAhead(s)
 	return "Fleet", page, nil
-}
-
-func rowOf(g group, byVersion categorize) groupRow {
-	const versions = 6
-	return groupRow{
-		Name: g.name, Link: link("/clusters", g.query), Clusters: len(g.clusters),
-		States: sharesOf(g.clusters, byState, g.query), Versions: first(sharesOf(g.clusters, byVersion, g.query), versions),
-	}
 }
 
 // unread are the errors of reads without which a page is incomplete, but still useful.
@@ -100,16 +93,15 @@ func byName[T client.Object](a, b T) int {
 }
 
 // windowsAhead has a row for each Freeze, and for each calendar and time zone.
-func (b *board) windowsAhead(s *hubView, calendars []*fleetv1.MaintenanceCalendar, freezes []*fleetv1.Freeze) timeline {
+func (b *board) windowsAhead(s *hubView) timeline {
 	now := b.Now()
 	t := timeline{axis: newAxis(window.Span{Start: now, End: now.Add(lookAhead)}, now, b.Zone)}
-	for _, f := range freezes {
-		from, until := model.FreezeSpan(&f.Spec)
-		if row := b.freezeTrack(&t.axis, f.Name, f.Spec.Reason, window.Span{Start: from, End: until}); len(row.Bars) > 0 {
+	for _, f := range s.status.Freezes {
+		if row := b.freezeTrack(&t.axis, f.Name, f.Reason, window.Span{Start: f.From, End: f.Until}); len(row.Bars) > 0 {
 			t.Rows = append(t.Rows, row)
 		}
 	}
-	for _, cal := range calendars {
+	for _, cal := range slices.SortedFunc(slices.Values(s.Calendars), byName) {
 		zones := first(s.zonesOf(cal), min(maxZones, max(0, maxTracks-len(t.Rows))))
 		for _, zone := range zones.List {
 			t.Rows = append(t.Rows, b.calendarTrack(&t.axis, cal, zone))

@@ -24,14 +24,9 @@ var otherLabels = map[string]string{
 	"Progressing":           "In progress",
 	"Holding":               "Paused",
 	"Suspended":             "Halted",
-	"BeforeCluster":         "Before the upgrade",
-	"AfterMachine":          "After each machine",
-	"AfterCluster":          "After the upgrade",
-	"Soak":                  "During the soak",
-	"Manual":                "On request",
 }
 
-// labelOf spells a phase, a role or a check point for a tag or a cell: "Awaiting approval" for AwaitingApproval.
+// labelOf spells a phase or a role for a tag or a cell: "Awaiting approval" for AwaitingApproval.
 func labelOf(name string) string {
 	if label, found := otherLabels[name]; found {
 		return label

@@ -173,7 +173,7 @@ func (r *reportOptions) printHistory(c *cobra.Command) error {
 		return withAdvice(err)
 	}
 	warn(c.ErrOrStderr(), s.Warnings())
-	path, err := act.Cluster(r.cluster, "namespace "+namespace, history.Paths(s))
+	path, err := act.Cluster(r.cluster, "namespace "+namespace, history.Paths(s, r.Now()))
 	if err != nil {
 		return err
 	}

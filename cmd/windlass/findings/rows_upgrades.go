@@ -24,18 +24,18 @@ import (
 
 // This file has the rows about one planned upgrade that starts, but may not go as its user expects.
 
-func overruledDeferral(_ *Input, u next.Planned) List {
+func overruledDeferral(in *Input, u next.Planned) List {
 	if !u.OverrulesDeferral {
 		return nil
 	}
 	wc, request, until := u.Cluster, "holds it", "…"
 	if wc.Status.Hold == "" {
-		request = "defers it until " + text.Time(wc.Status.DeferUntil.UTC())
+		request = "defers it until " + text.Time(wc.Status.DeferUntil.In(in.Now.Location()))
 		until = wc.Status.DeferUntil.UTC().Format(time.RFC3339)
 	}
 	limit := cmp.Or(u.Upgrade.Spec.Upgrade.DeferralMax, &metav1.Duration{Duration: fleetv1.DefaultDeferralMax})
 	message := fmt.Sprintf("its owner %s, but policy %s upgrades it from %s on, because deferral.max is %s",
-		request, u.Policy.Name, text.Date(u.Start.UTC()), text.Setting(limit.Duration))
+		request, u.Policy.Name, text.Date(u.Start.In(in.Now.Location())), text.Setting(limit.Duration))
 	return withSteps(wc.Path(), message, advice.Step{
 		When: "To prevent that:", Verb: "freeze", Flags: []string{"--cluster=" + wc.Path(), "--until=" + until}, Namespace: wc.Namespace,
 	})
@@ -73,11 +73,11 @@ func overlaps(in *Input) (all List) {
 	return all
 }
 
-func pausedPools(_ *Input, u next.Planned) string {
+func pausedPools(in *Input, u next.Planned) string {
 	if u.PausedUntil.IsZero() || !u.Traits().WritesVersion {
 		return ""
 	}
-	message := "its upgrade does not finish in one window, so its unfinished pools stay paused until " + text.Time(u.PausedUntil.UTC()) +
+	message := "its upgrade does not finish in one window, so its unfinished pools stay paused until " + text.Time(u.PausedUntil.In(in.Now.Location())) +
 		". Cluster API neither scales nor remediates them meanwhile"
 	if !u.Upgrade.Spec.Upgrade.FinishInWindow {
 		message += ". Remove upgrade.finishInWindow: false, so that a cluster which fits into a whole window waits for one"
@@ -85,11 +85,11 @@ func pausedPools(_ *Input, u next.Planned) string {
 	return message
 }
 
-func skippedWindows(_ *Input, u next.Planned) string {
+func skippedWindows(in *Input, u next.Planned) string {
 	if u.SkipsUntil.IsZero() {
 		return ""
 	}
-	return "to finish in one window, it skips all shorter windows until " + text.Date(u.SkipsUntil.UTC()) +
+	return "to finish in one window, it skips all shorter windows until " + text.Date(u.SkipsUntil.In(in.Now.Location())) +
 		". Make the frequent windows longer, or set upgrade.finishInWindow: false"
 }
 

@@ -9,6 +9,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -22,8 +23,11 @@ import (
 const indent = "  "
 
 // Text writes the human-readable report. Lines fit in 80 columns unless names are unusually long.
-func (r RolloutReport) Text(w io.Writer) error {
-	p := &page{}
+func (r RolloutReport) Text(w io.Writer) error { return r.TextIn(w, time.UTC) }
+
+// TextIn is Text with its times in another zone than UTC.
+func (r RolloutReport) TextIn(w io.Writer, zone *time.Location) error {
+	p := &page{zone: zone}
 	p.head(r)
 	p.approvals(r.Approvals, r.LoweredApprovals)
 	p.actions(r.Actions)
@@ -43,6 +47,7 @@ func (r RolloutReport) Text(w io.Writer) error {
 // page accumulates the text of a report.
 type page struct {
 	text strings.Builder
+	zone *time.Location
 	// usual and usualEvidence are the versions and the verification of most clusters of a wave, which are not repeated for each.
 	usual, usualEvidence string
 	// usualApprovers are those that the title of the wave names.
@@ -52,7 +57,7 @@ type page struct {
 }
 
 func (p *page) wrap(first, others, text string) {
-	p.text.WriteString(term.Wrap(term.DefaultWidth, first, others, text))
+	p.text.WriteString(term.Wrap(term.DefaultWidth, first, others, recordedMessage(text, p.zone)))
 }
 
 // row writes one field of the header.
@@ -67,7 +72,7 @@ func (p *page) title(format string, args ...any) { fmt.Fprintf(&p.text, "\n"+for
 func (p *page) head(r RolloutReport) {
 	p.wrap("", indent, fmt.Sprintf("Rollout %s of policy %s: %s", r.Rollout.Name, r.Policy, text.Words(r.Phase)))
 	if r.Message != "" {
-		p.wrap(indent, indent, recordedMessage(r.Message))
+		p.wrap(indent, indent, r.Message)
 	}
 	p.text.WriteString("\n")
 	if r.Repair != "" { // Its version may be that of one pool.
@@ -89,8 +94,8 @@ func (p *page) head(r RolloutReport) {
 	default:
 		p.row("restart", "by RolloutAction "+r.Action)
 	}
-	p.row("started", cmp.Or(recordedTime(r.StartedAt), "never"))
-	p.row("ended", recordedTime(r.EndedAt))
+	p.row("started", cmp.Or(recordedTime(r.StartedAt, p.zone), "never"))
+	p.row("ended", recordedTime(r.EndedAt, p.zone))
 	if r.Plan != nil {
 		p.row("clusters", fmt.Sprintf("%d planned: %d succeeded, %d failed, %d deferred; %d already at the target, %d ineligible", r.Plan.Total, r.Done, r.Failed, r.Deferred, r.Plan.AtTarget, r.Plan.Ineligible))
 	}
@@ -120,7 +125,7 @@ func (p *page) approvals(all []fleetv1.RecordedApproval, edits []fleetv1.Lowered
 			reason(a.Reason, a.Reference))
 		switch withdrawn := withdrawnAt(a, all); {
 		case a.Decision == fleetv1.DecisionRejected && withdrawn != nil:
-			text += "; withdrawn on " + recordedTime(withdrawn)
+			text += "; withdrawn on " + recordedTime(withdrawn, p.zone)
 		case a.Valid == fleetv1.CountedReason:
 		case a.Used:
 			text += "; valid when it was used, but not at the end of the rollout: " + whyInvalid(a)
@@ -149,7 +154,7 @@ func (p *page) actions(all []fleetv1.RecordedAction) {
 		p.title("ACTIONS")
 	}
 	for _, a := range all {
-		p.dated(&a.At, fmt.Sprintf("%s, %s (%s): %s; %s", a.By, text.Words(a.Verb), a.Name, reason(a.Reason, a.Reference), recordedMessage(a.Message)))
+		p.dated(&a.At, fmt.Sprintf("%s, %s (%s): %s; %s", a.By, text.Words(a.Verb), a.Name, reason(a.Reason, a.Reference), a.Message))
 	}
 }
 
@@ -160,7 +165,7 @@ func (p *page) freezes(all []fleetv1.RecordedFreeze) {
 	for _, fz := range all {
 		until := "until further notice"
 		if fz.Until != nil {
-			until = "until " + recordedTime(fz.Until)
+			until = "until " + recordedTime(fz.Until, p.zone)
 		}
 		if fz.LiftedBy != "" {
 			until += ", ended by " + fz.LiftedBy
@@ -177,7 +182,7 @@ func (p *page) blocks(all []fleetv1.RecordedBlock) {
 	for _, b := range all {
 		text := recordedRelease(b) + " was blocked"
 		if b.Until != nil {
-			text += " until " + recordedTime(b.Until)
+			text += " until " + recordedTime(b.Until, p.zone)
 		}
 		p.dated(b.From, strings.TrimSuffix(text+": "+b.Reason, ": "))
 	}
@@ -185,8 +190,9 @@ func (p *page) blocks(all []fleetv1.RecordedBlock) {
 
 // dated writes an entry with its timestamp.
 func (p *page) dated(at *metav1.Time, text string) {
-	const column = len("  Mon 18 Jan 2027 14:45 UTC  ")
-	p.wrap(fmt.Sprintf("%-*s", column, indent+recordedTime(at)), strings.Repeat(" ", column), text)
+	when := indent + recordedTime(at, p.zone) + indent
+	column := max(len(when), len("  Mon 18 Jan 2027 14:45 UTC  "))
+	p.wrap(fmt.Sprintf("%-*s", column, when), strings.Repeat(" ", column), text)
 }
 
 func reason(text, reference string) string {

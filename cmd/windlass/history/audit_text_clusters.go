@@ -11,6 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -24,8 +25,8 @@ func (p *page) wave(r RolloutReport, name string) {
 			continue
 		}
 		n++
-		p.startWidth = max(p.startWidth, len(recordedTime(c.StartedAt)))
-		p.endWidth = max(p.endWidth, len(endOf(c)))
+		p.startWidth = max(p.startWidth, len(recordedTime(c.StartedAt, p.zone)))
+		p.endWidth = max(p.endWidth, len(p.endOf(c)))
 		ineligible = ineligible && c.Result == fleetv1.UpgradeIneligible
 		if p.usual == "" && c.Result == fleetv1.UpgradeSucceeded {
 			p.usual, p.usualEvidence = versions(c), c.Message
@@ -57,16 +58,16 @@ func (p *page) columns(started, ended, result, cluster string) {
 }
 
 // endOf omits the parts of the end of an upgrade that its start has already.
-func endOf(c fleetv1.RecordedCluster) string {
+func (p *page) endOf(c fleetv1.RecordedCluster) string {
 	if c.StartedAt == nil || c.EndedAt == nil {
-		return recordedTime(c.EndedAt)
+		return recordedTime(c.EndedAt, p.zone)
 	}
-	return text.When(c.EndedAt.UTC(), c.StartedAt.Time)
+	return text.When(c.EndedAt.In(p.zone), c.StartedAt.Time)
 }
 
 // cluster writes the row of a cluster, followed by the details in which it differs from its wave.
 func (p *page) cluster(c fleetv1.RecordedCluster) {
-	p.columns(recordedTime(c.StartedAt), endOf(c), string(c.Result), c.Name)
+	p.columns(recordedTime(c.StartedAt, p.zone), p.endOf(c), string(c.Result), c.Name)
 	var notes []string
 	if v := versions(c); v != p.usual {
 		notes = append(notes, v)
@@ -90,7 +91,7 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 		notes = append(notes, "bypassed: "+bypassed(c.Bypass))
 	}
 	for _, check := range c.Checks {
-		notes = append(notes, strings.TrimSuffix(describeCheck(check)+": "+recordedMessage(check.Message), ": "))
+		notes = append(notes, strings.TrimSuffix(describeCheck(check)+": "+check.Message, ": "))
 	}
 	if c.Action != "" {
 		notes = append(notes, "see action "+c.Action)
@@ -99,7 +100,7 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 		notes = append(notes, "outside a window: "+c.OutsideWindow)
 	}
 	if c.Result != fleetv1.UpgradeSucceeded {
-		notes = append(notes, RecordedReason(c.Reason, text.WithoutSubject(c.Message, c.Name)))
+		notes = append(notes, policy.Cause(c.Reason, text.WithoutSubject(c.Message, c.Name)))
 	} else if c.Message != p.usualEvidence {
 		notes = append(notes, c.Message)
 	}

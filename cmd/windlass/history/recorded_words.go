@@ -11,26 +11,22 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Records have the names of the API, such as AfterCluster, and RFC 3339 times in their messages. This file words them for people.
 
-// recordedTime formats a time in UTC for a report, which may be read much later. It is empty for nil.
-func recordedTime(t *metav1.Time) string {
+// recordedTime formats a time for a report, which may be read much later. It is empty for nil.
+func recordedTime(t *metav1.Time, zone *time.Location) string {
 	if t.IsZero() {
 		return ""
 	}
-	return text.Time(t.UTC())
+	return text.Time(t.In(zone))
 }
 
 // recordedMessage rewrites the times in a message of the hub. Each has its day and its year, since none is near the zero time.
-func recordedMessage(message string) string { return text.WithTimes(message, time.Time{}) }
-
-// RecordedReason returns a message, or else the phrase of its reason.
-func RecordedReason(reason, message string) string {
-	return policy.Cause(reason, recordedMessage(message))
+func recordedMessage(message string, zone *time.Location) string {
+	return text.WithTimes(message, time.Time{}.In(zone))
 }
 
 // bypassed lists what an upgrade has not waited for, such as "calendar, wave order".
@@ -62,7 +58,7 @@ func describeCheck(c fleetv1.RecordedCheck) string {
 
 // CheckFailure describes an occasion on which a check did not pass, and what came of it.
 func CheckFailure(f fleetv1.CheckFailure) string {
-	words := cmp.Or(f.Cluster, "a wave") + ": " + describeCheck(f.RecordedCheck) + ": " + cmp.Or(recordedMessage(f.Message), "no message")
+	words := cmp.Or(f.Cluster, "a wave") + ": " + describeCheck(f.RecordedCheck) + ": " + cmp.Or(f.Message, "no message")
 	switch {
 	case f.PassedLater:
 		return words + "; it passed later"

@@ -41,7 +41,7 @@ func (b *builder) blocksInPeriod() (all []Event) {
 	for _, block := range b.blocks {
 		hasChanged := isInPeriod(fleetv1.Instant(block.From)) || isInPeriod(fleetv1.Instant(block.Until))
 		if hasChanged && b.isConcernedBy(block) {
-			all = append(all, blockEvent(block, b.to))
+			all = append(all, b.blockEvent(block))
 		}
 	}
 	return all
@@ -64,15 +64,15 @@ func (r *recordedRollout) hasBlock(block fleetv1.RecordedBlock) bool {
 	return block.Covers(r.Version, r.Values) && !wasOver
 }
 
-// blockEvent describes a block as it was at a time.
-func blockEvent(block fleetv1.RecordedBlock, at time.Time) Event {
+// blockEvent describes a block as it was at the end of the period.
+func (b *builder) blockEvent(block fleetv1.RecordedBlock) Event {
 	e := Event{At: fleetv1.Instant(block.From), Kind: blockKind, Subject: block.Version, Message: recordedRelease(block) + " was blocked", Reason: block.Reason}
 	if block.From != nil {
-		e.Message += " on " + recordedTime(block.From)
+		e.Message += " on " + recordedTime(block.From, b.zone)
 	}
-	if block.Until != nil && !block.Until.After(at) {
+	if block.Until != nil && !block.Until.After(b.to) {
 		e.Until = block.Until.UTC()
-		e.Message += ", until " + recordedTime(block.Until)
+		e.Message += ", until " + recordedTime(block.Until, b.zone)
 	}
 	return e
 }

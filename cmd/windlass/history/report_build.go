@@ -41,8 +41,9 @@ type builder struct {
 }
 
 // BuildReport returns the report of one namespace. The state needs hubstate.Rollouts and the records, and fleet has to include its clusters.
-// Its errors are like those of Parse.
+// The result has the time zone of fleet. Its errors are like those of Parse.
 func BuildReport(s *hubstate.State, fleet *status.Fleet, o Options) (Report, error) {
+	o.zone = fleet.Time.Location()
 	b, err := newBuilder(s, fleet, o)
 	if err != nil {
 		return Report{}, err
@@ -97,8 +98,8 @@ func (b *builder) isInPolicy(c *cluster) bool {
 func (b *builder) report() Report {
 	r := Report{
 		APIVersion: show.APIVersion, Kind: "PatchReport", Namespace: b.state.Namespace, Policy: b.policy, Selector: b.selector.String(), GroupBy: b.groupBy,
-		From: b.from, To: b.to, isPast: b.isPast(), Objective: secondsOf(b.objective), Rows: []Row{}, Limits: b.limits(),
-		lag: newLagHistory(b.from, b.to, b.recordedFrom()),
+		From: b.from.In(b.zone), To: b.to.In(b.zone), isPast: b.isPast(), Objective: secondsOf(b.objective), Rows: []Row{}, Limits: b.limits(),
+		lag: newLagHistory(b.from, b.to.In(b.zone), b.recordedFrom()),
 	}
 	total, groups := &tally{rows: r.Rows}, map[string]*tally{}
 	for _, c := range b.clusters {
@@ -189,7 +190,7 @@ func (b *builder) rows(c *cluster) (all []Row) {
 		}
 		row.Cluster = c.path
 		row.Group = b.groupOf(c)
-		if row = row.asOf(b.to); row.Result == Open {
+		if row = row.asOf(b.to.In(b.zone)); row.Result == Open {
 			row.Policy = cmp.Or(row.Policy, cmp.Or(b.policies[c.object]...))
 		}
 		if b.isInPolicy(c) || row.Policy == b.policy {
@@ -230,7 +231,7 @@ func (r Row) asOf(t time.Time) Row {
 		return r
 	}
 	if !r.PatchedAt.IsZero() {
-		r.Why = "it was patched after the period, on " + text.Date(r.PatchedAt)
+		r.Why = "it was patched after the period, on " + text.Date(r.PatchedAt.In(t.Location()))
 	}
 	r.Why = cmp.Or(r.Why, "it is still behind")
 	r.Result = Open
@@ -253,7 +254,7 @@ func (b *builder) why(c *cluster, row Row) string {
 	within.to = policy.Earlier(row.endedBy, b.to)
 	failures, exceptions := within.eventsOf(c)
 	parts := []string{row.Why}
-	for _, e := range inOrder(slices.Concat(failures, exceptions, within.stopsOf(c))) {
+	for _, e := range b.inOrder(slices.Concat(failures, exceptions, within.stopsOf(c))) {
 		if e.Kind != outsideWindow {
 			parts = append(parts, e.brief())
 		}

@@ -11,13 +11,13 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -61,38 +61,24 @@ type ClusterEntry struct {
 }
 
 // Paths returns the clusters that have a history, deleted ones too.
-func Paths(s *hubstate.State) []string {
-	all := sets.New[string]()
-	addDeleted := func(episodes []fleetv1.Episode) {
-		for _, e := range episodes {
-			if e.Kind == fleetv1.EpisodeBehind {
-				all.Insert(e.Cluster)
-			}
-		}
+func Paths(s *hubstate.State, now time.Time) (all []string) {
+	for _, c := range builderOfAll(s, now).clusters {
+		all = append(all, c.path)
 	}
-	for _, wc := range s.WorkloadClusters {
-		all.Insert(wc.Path())
-	}
-	for _, cu := range s.ClusterUpgrades {
-		all.Insert(cu.Path())
-	}
-	for _, part := range s.Records {
-		for _, c := range part.Spec.Clusters {
-			all.Insert(c.Name)
-		}
-		addDeleted(part.Spec.Episodes)
-	}
-	for _, p := range s.Policies {
-		addDeleted(p.Status.Episodes)
-	}
-	return sets.List(all)
+	return slices.Compact(all)
+}
+
+// builderOfAll has all clusters, and the whole past.
+func builderOfAll(s *hubstate.State, now time.Time) *builder {
+	b, _ := newBuilder(s, nil, Options{to: now, now: now, zone: now.Location(), selector: labels.Everything()}) // It fails only for a named policy.
+	return b
 }
 
 // ClusterHistoryOf returns the history of the last cluster with a path. The state needs the same objects as for Build, and the CheckRuns.
+// The result has the time zone of now.
 func ClusterHistoryOf(s *hubstate.State, path string, now time.Time) ClusterHistory {
 	h := ClusterHistory{APIVersion: show.APIVersion, Kind: "ClusterHistory", Namespace: s.Namespace, Cluster: path, Upgrades: []ClusterEntry{}}
-	b, _ := newBuilder(s, nil, Options{to: now, now: now, selector: labels.Everything()}) // It fails only for a named policy.
-	c := &cluster{}
+	b, c := builderOfAll(s, now), &cluster{}
 	for _, other := range b.clusters {
 		if other.path == path && c.object == nil {
 			c = other
@@ -107,7 +93,7 @@ func ClusterHistoryOf(s *hubstate.State, path string, now time.Time) ClusterHist
 	if c.lastLag != nil {
 		h.Events = append(h.Events, c.lastLag.event(now))
 	}
-	h.Events = slices.DeleteFunc(inOrder(append(h.Events, b.stopsOf(c)...)), func(e Event) bool {
+	h.Events = slices.DeleteFunc(b.inOrder(append(h.Events, b.stopsOf(c)...)), func(e Event) bool {
 		return c.object != nil && !e.Until.IsZero() && !c.existedAt(e.Until)
 	})
 	slices.Reverse(h.Events)
@@ -117,7 +103,7 @@ func ClusterHistoryOf(s *hubstate.State, path string, now time.Time) ClusterHist
 func (b *builder) entry(u upgrade) ClusterEntry {
 	e := ClusterEntry{
 		RecordedCluster: *u.RecordedCluster, Rollout: u.in.Rollout.Name, Version: u.in.Version, Repair: u.in.Repair, Running: u.in.EndedAt == nil,
-		Image: u.image(), PlannedAt: u.in.plannedAt().UTC(), Approvals: u.approvals(),
+		Image: u.image(), PlannedAt: u.in.plannedAt().In(b.zone), Approvals: u.approvals(),
 	}
 	if !e.Running && e.Result == fleetv1.UpgradePending { // The record has its last state, as if it were still waiting.
 		e.Result = notStarted
@@ -136,16 +122,16 @@ func (b *builder) entry(u upgrade) ClusterEntry {
 	ofItsWave := slices.DeleteFunc(slices.Clone(own.Approvals), func(a fleetv1.RecordedApproval) bool {
 		return a.Wave != u.Wave || u.EndedAt.Before(a.At)
 	})
-	e.Exceptions = append(own.actions(), own.objections(ofItsWave)...)
+	e.Exceptions = append(own.actions(), own.objections(ofItsWave, b.zone)...)
 	for _, block := range b.blocks {
 		if u.in.hasBlock(block) {
-			e.Exceptions = append(e.Exceptions, blockEvent(block, b.now))
+			e.Exceptions = append(e.Exceptions, b.blockEvent(block))
 		}
 	}
 	if u.OutsideWindow != "" {
 		e.Exceptions = append(e.Exceptions, u.outsideWindowEvent())
 	}
-	e.Exceptions = inOrder(e.Exceptions)
+	e.Exceptions = b.inOrder(e.Exceptions)
 	return e
 }
 
@@ -178,7 +164,7 @@ func (u upgrade) approvals() (all []fleetv1.RecordedApproval) {
 // Notes returns a line for each approval, bypass and exception.
 func (e ClusterEntry) Notes() (all []string) {
 	for _, a := range e.Approvals {
-		all = append(all, strings.TrimSuffix("Approved by "+a.By+" on "+recordedTime(a.At)+": "+a.Reason, ": "))
+		all = append(all, strings.TrimSuffix("Approved by "+a.By+" on "+recordedTime(a.At, e.PlannedAt.Location())+": "+a.Reason, ": "))
 	}
 	if len(e.Bypass) > 0 {
 		all = append(all, "Bypassed: "+bypassed(e.Bypass))
@@ -244,10 +230,10 @@ func (e ClusterEntry) facts() []string {
 	}
 	all := []string{strings.TrimSuffix(place+", wave "+e.Wave, ", wave "), "Planned " + text.Time(e.PlannedAt)}
 	if e.StartedAt != nil {
-		all[1] = "Started " + recordedTime(e.StartedAt)
+		all[1] = "Started " + recordedTime(e.StartedAt, e.PlannedAt.Location())
 	}
 	if e.EndedAt != nil {
-		all[1] += ", ended " + recordedTime(e.EndedAt)
+		all[1] += ", ended " + recordedTime(e.EndedAt, e.PlannedAt.Location())
 	}
 	if e.Image != "" {
 		all = append(all, "With "+e.Image)
@@ -256,7 +242,7 @@ func (e ClusterEntry) facts() []string {
 		all = append(all, "Commit "+e.Commit)
 	}
 	if e.Result != fleetv1.UpgradeSucceeded && e.Reason != "" {
-		all = append(all, "Why: "+RecordedReason(e.Reason, e.Message))
+		all = append(all, "Why: "+policy.Cause(e.Reason, recordedMessage(e.Message, e.PlannedAt.Location())))
 	}
 	for _, c := range e.Checks {
 		all = append(all, text.Capitalize(describeCheck(c)))

@@ -6,6 +6,7 @@ package history
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/duration"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -41,7 +42,7 @@ func (b *builder) events() (failures, exceptions []Event) {
 		}
 	}
 	for r := range concerned {
-		for _, e := range b.inPeriod(append(r.actions(), r.objections(r.Approvals)...)) {
+		for _, e := range b.inPeriod(append(r.actions(), r.objections(r.Approvals, b.zone)...)) {
 			switch {
 			case e.Kind == string(fleetv1.VerbRetry): // It is all that is left of a failure whose retry has succeeded.
 				failures = append(failures, e)
@@ -51,7 +52,7 @@ func (b *builder) events() (failures, exceptions []Event) {
 			}
 		}
 	}
-	return inOrder(failures), inOrder(slices.Concat(exceptions, b.stopsOf(b.clusters...), b.blocksInPeriod()))
+	return b.inOrder(failures), b.inOrder(slices.Concat(exceptions, b.stopsOf(b.clusters...), b.blocksInPeriod()))
 }
 
 // upgradesOf returns all upgrades of a cluster. If it has left the requested policy, only the upgrades by that policy count.
@@ -156,7 +157,7 @@ func (e Event) details() string {
 	if e.By != "" {
 		details += " by " + e.By
 	}
-	details += ": " + recordedMessage(e.Message)
+	details += ": " + recordedMessage(e.Message, e.At.Location())
 	if e.Reason != "" {
 		details += ". Reason: " + e.Reason
 	}
@@ -166,13 +167,14 @@ func (e Event) details() string {
 	return details
 }
 
-// inOrder sorts events by time, and puts those without one last.
-func inOrder(all []Event) []Event {
+// inOrder sorts events by time, and puts those without one last. It moves them into the zone of the report.
+func (b *builder) inOrder(all []Event) []Event {
 	for i := range all {
-		all[i].At = all[i].At.UTC()
+		all[i].At = all[i].At.In(b.zone)
+		all[i].Until = all[i].Until.In(b.zone)
 	}
-	slices.SortFunc(all, func(a, b Event) int {
-		return cmp.Or(policy.CompareBools(a.At.IsZero(), b.At.IsZero()), a.At.Compare(b.At), cmp.Compare(a.Subject+a.Kind+a.Message, b.Subject+b.Kind+b.Message))
+	slices.SortFunc(all, func(x, y Event) int {
+		return cmp.Or(policy.CompareBools(x.At.IsZero(), y.At.IsZero()), x.At.Compare(y.At), cmp.Compare(x.Subject+x.Kind+x.Message, y.Subject+y.Kind+y.Message))
 	})
 	return all
 }
@@ -206,7 +208,7 @@ func (u upgrade) failedDuring(e episode) bool {
 }
 
 // objections returns the rejections among some Approvals of a rollout, and the checks that staging has overridden.
-func (r *recordedRollout) objections(approvals []fleetv1.RecordedApproval) (all []Event) {
+func (r *recordedRollout) objections(approvals []fleetv1.RecordedApproval, zone *time.Location) (all []Event) {
 	if r.Caveat != "" {
 		all = append(all, Event{At: r.plannedAt(), Kind: caveatKind, Subject: r.Rollout.Name, Message: r.Caveat})
 	}
@@ -216,7 +218,7 @@ func (r *recordedRollout) objections(approvals []fleetv1.RecordedApproval) (all 
 		}
 		message := "wave " + a.Wave
 		if at := withdrawnAt(a, r.Approvals); at != nil {
-			message += ", withdrawn on " + recordedTime(at)
+			message += ", withdrawn on " + recordedTime(at, zone)
 		} else if a.Valid == fleetv1.ExpiredReason {
 			message += ", which has expired"
 		}

@@ -131,7 +131,7 @@ func (f Fix) broughtBy(c *cluster) (found *upgrade) {
 // BuildFix returns when each cluster has got a fix. Of the request, it uses the policy and the selector. The other arguments and its
 // errors are like those of Build.
 func BuildFix(s *hubstate.State, fleet *status.Fleet, fix Fix, r Request, now time.Time) (FixReport, error) {
-	o := Options{to: now, now: now, policy: r.Policy}
+	o := Options{to: now, now: now, zone: time.UTC, policy: r.Policy}
 	if err := r.parseSelector(&o); err != nil {
 		return FixReport{}, err
 	}
@@ -201,10 +201,10 @@ func (r FixReport) text(w io.Writer) error {
 		if c.State == Fixed {
 			fixed++
 		}
-		fixedAt := recordedTime(&metav1.Time{Time: c.FixedAt})
+		fixedAt := recordedTime(&metav1.Time{Time: c.FixedAt}, time.UTC)
 		rows = append(rows, term.Row{Cells: []string{c.Cluster, string(c.State), cmp.Or(c.Version, "-"), cmp.Or(fixedAt, "-"), cmp.Or(c.Rollout, "-")}})
 		if c.Why != "" {
-			notes.WriteString(term.Wrap(term.DefaultWidth, "", "  ", term.Line(c.Cluster+": "+recordedMessage(c.Why))))
+			notes.WriteString(term.Wrap(term.DefaultWidth, "", "  ", term.Line(c.Cluster+": "+recordedMessage(c.Why, time.UTC))))
 		}
 	}
 	page := fmt.Sprintf("Clusters with the fix of %s: %d of %d\n", text.List(r.Versions), fixed, len(r.Clusters))

@@ -5,7 +5,9 @@ package history
 
 import (
 	"cmp"
+	"math"
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -20,7 +22,7 @@ const (
 	minLagWeeks, maxLagWeeks = 26, 58
 )
 
-// lagHistory has the patch lag of a fleet in consecutive weeks, which start on Monday in UTC.
+// lagHistory has the patch lag of a fleet in consecutive weeks, which start on Monday in the zone of the report.
 type lagHistory struct {
 	weeks []lagWeek
 	// recordedFrom is when the oldest recorded rollout was planned. It is zero without any.
@@ -37,12 +39,12 @@ type lagWeek struct {
 }
 
 func newLagHistory(from, to, recordedFrom time.Time) *lagHistory {
-	monday := to.Add(-time.Second).Truncate(week) // The zero time is a Monday.
-	count := min(max(int(monday.Sub(from.Truncate(week))/week)+1, minLagWeeks), maxLagWeeks)
-	h := &lagHistory{recordedFrom: recordedFrom}
-	for i := range count {
-		start := monday.Add(-time.Duration(count-1-i) * week)
-		h.weeks = append(h.weeks, lagWeek{from: start, to: policy.Earlier(start.Add(week), to)})
+	last := to.Add(-time.Second)
+	monday := time.Date(last.Year(), last.Month(), last.Day()-(int(last.Weekday())+6)%7, 0, 0, 0, 0, to.Location())
+	h := &lagHistory{recordedFrom: recordedFrom.In(to.Location())}
+	for i := range min(max(int(math.Ceil(float64(monday.Sub(from))/float64(week)))+1, minLagWeeks), maxLagWeeks) {
+		start := monday.AddDate(0, 0, -7*i)
+		h.weeks = slices.Insert(h.weeks, 0, lagWeek{from: start, to: policy.Earlier(start.AddDate(0, 0, 7), to)})
 	}
 	return h
 }
@@ -61,7 +63,7 @@ func (h *lagHistory) addCluster(rows []Row) {
 		}
 		endedUnseen := !row.isMeasured() && row.endedBy.Sub(knownUntil) > lagDelay
 		if row.Since.IsZero() || endedUnseen {
-			for i := max(0, h.indexOf(knownUntil)); i <= min(h.indexOf(row.endedBy), len(h.weeks)-1); i++ {
+			for i := max(0, h.indexOf(knownUntil)); i <= h.indexOf(row.endedBy); i++ {
 				isUnknown[i] = true
 			}
 		}
@@ -78,7 +80,7 @@ func (h *lagHistory) addCluster(rows []Row) {
 
 // indexOf returns the week of a time. It is negative before the first one.
 func (h *lagHistory) indexOf(t time.Time) int {
-	return int(t.Truncate(week).Sub(h.weeks[0].from) / week)
+	return sort.Search(len(h.weeks), func(i int) bool { return h.weeks[i].from.After(t) }) - 1
 }
 
 // hasRecords reports whether the records reach back into a week. Before that, only a lag that a later record names is known.

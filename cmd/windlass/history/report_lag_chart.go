@@ -142,7 +142,7 @@ func (h *lagHistory) summary(highest, objective Seconds, missedWeeks int) string
 	case !h.hasRecords(h.weeks[len(h.weeks)-1]):
 		summary += " The hub has no record of a rollout in this time."
 	case h.recordedFrom.After(h.weeks[0].from):
-		summary += " The records start on " + text.Date(h.recordedFrom.UTC()) + "."
+		summary += " The records start on " + text.Date(h.recordedFrom) + "."
 	}
 	return summary
 }

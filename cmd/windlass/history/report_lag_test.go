@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // march returns a day of March 2027, whose first is a Monday.
@@ -90,5 +92,18 @@ func TestTheFileAndTheDashboardDrawTheLag(t *testing.T) {
 		if !strings.Contains(file.String(), want) || !strings.Contains(string(fragment), want) {
 			t.Errorf("%s is missing in:\n%s", want, fragment)
 		}
+	}
+}
+
+func TestWeeksStartOnMondayInTheZoneOfTheReport(t *testing.T) {
+	zone, err := time.LoadLocation("America/New_York")
+	if err != nil {
+		t.Fatal(err)
+	}
+	to := march(22).In(zone) // It is still Sunday there, and the clocks have changed a week before.
+	weeks := newLagHistory(to.Add(-time.Hour), to, time.Time{}).weeks
+	got := []string{text.Time(weeks[len(weeks)-2].from), text.Time(weeks[len(weeks)-1].from)}
+	if diff := cmp.Diff([]string{"Mon 8 Mar 2027 00:00 EST", "Mon 15 Mar 2027 00:00 EDT"}, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

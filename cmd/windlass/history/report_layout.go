@@ -180,7 +180,7 @@ func (r Report) rowSection(title string, result Result, maxNames int) section {
 		f := facts{row.Behind.rounded(), cmp.Or(row.To, row.From) + ": " + row.Why}
 		switch {
 		case row.isMeasured():
-			f.details = strings.TrimSuffix("patched to "+row.To+" on "+text.Date(row.PatchedAt)+"; "+row.Why, "; ")
+			f.details = strings.TrimSuffix("patched to "+row.To+" on "+text.Date(row.PatchedAt.In(r.To.Location()))+"; "+row.Why, "; ")
 		case result == Unknown:
 			f.behind = "unknown"
 		case result == Late:
@@ -197,7 +197,7 @@ func (r Report) rowSection(title string, result Result, maxNames int) section {
 	}
 	s := section{Title: title, Prose: true, Header: []string{"Clusters", "Behind", "Details"}}
 	for _, f := range order {
-		s.Rows = append(s.Rows, []string{text.Abbreviate(names[f], maxNames), f.behind, recordedMessage(f.details)})
+		s.Rows = append(s.Rows, []string{text.Abbreviate(names[f], maxNames), f.behind, recordedMessage(f.details, r.To.Location())})
 	}
 	return s
 }
@@ -207,7 +207,7 @@ func (r Report) approvalSection() section {
 	s := section{Title: "Approved patches", Header: []string{"Cluster", "Version", "Patched", "Approved by"}}
 	for _, row := range r.Rows {
 		if len(row.ApprovedBy) > 0 {
-			s.Rows = append(s.Rows, []string{row.Cluster, row.To, text.Time(row.PatchedAt), strings.Join(row.ApprovedBy, ", ")})
+			s.Rows = append(s.Rows, []string{row.Cluster, row.To, text.Time(row.PatchedAt.In(r.To.Location())), strings.Join(row.ApprovedBy, ", ")})
 		}
 	}
 	if len(s.Rows) == 0 {

@@ -20,7 +20,7 @@ import (
 func (b *builder) limits() (all []string) {
 	status, _ := show.ReportOf(b.state.WhatIf(model.NewSnapshot("", "")), "", b.now) // It fails only for a named policy.
 	if problem := status.Hub.Problem(); problem != "" {
-		all = append(all, "The hub is not running, so the state of the clusters may be out of date: "+recordedMessage(problem)+".")
+		all = append(all, "The hub is not running, so the state of the clusters may be out of date: "+recordedMessage(problem, b.zone)+".")
 	}
 	for _, warning := range b.state.Warnings() {
 		all = append(all, "Some objects are missing: "+warning)
@@ -28,7 +28,7 @@ func (b *builder) limits() (all []string) {
 	if len(b.rollouts) == 0 {
 		all = append(all, "The hub has no record of any rollout.")
 	} else if first := b.recordedFrom(); first.After(b.from) {
-		all = append(all, "The hub has no records from before "+text.Date(first.UTC())+".")
+		all = append(all, "The hub has no records from before "+text.Date(first.In(b.zone))+".")
 	}
 	for _, r := range b.rollouts {
 		if r.missingParts > 0 {
@@ -65,16 +65,10 @@ func (b *builder) catalogLimits() (all []string) {
 			all = append(all, "VersionCatalog "+c.Name+" is out of date, so newer releases may exist.")
 		}
 	}
-	var existing []*fleetv1.WorkloadCluster
-	for _, c := range b.clusters {
-		if c.object != nil {
-			existing = append(existing, c.object)
-		}
-	}
 	var uncompared []string
-	for _, v := range model.FleetVersionsAt(existing, b.state.Catalogs, b.now) {
-		if v.Catalog == "" {
-			uncompared = append(uncompared, v.Clusters...)
+	for _, c := range b.clusters {
+		if c.object != nil && b.statusOf(c).Release.Compared.Catalog == "" {
+			uncompared = append(uncompared, c.path)
 		}
 	}
 	if len(uncompared) > 0 {

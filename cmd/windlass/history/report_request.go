@@ -24,15 +24,17 @@ type Request struct{ Since, Until, Period, Objective, Policy, Selector, GroupBy 
 
 // Options is a valid Request at one time.
 type Options struct {
-	from, to, now   time.Time
+	from, to, now time.Time
+	// zone is that of all times in the result.
+	zone            *time.Location
 	objective       time.Duration
 	policy, groupBy string
 	selector        labels.Selector
 }
 
-// Parse validates a request. Each error starts with the name of a flag, without its dashes.
+// Parse validates a request, whose days are in the zone of now. Each error starts with the name of a flag, without its dashes.
 func (r Request) Parse(now time.Time) (Options, error) {
-	o := Options{now: now.UTC().Truncate(time.Second), policy: r.Policy, groupBy: r.GroupBy}
+	o := Options{now: now.Truncate(time.Second), policy: r.Policy, groupBy: r.GroupBy}
 	err := r.parsePeriod(&o)
 	if err != nil {
 		return o, err
@@ -63,13 +65,13 @@ func (r Request) parsePeriod(o *Options) (err error) {
 	if r.Period != "" {
 		return r.parseMonths(o)
 	}
-	if o.to, err = term.Instant("until", r.Until, time.UTC, o.now); err != nil {
+	if o.to, err = term.Instant("until", r.Until, o.now.Location(), o.now); err != nil {
 		return err
 	}
 	o.to = policy.Earlier(o.to, o.now)
 	length, err := program.ParseDuration(r.Since)
 	if o.from = o.to.Add(-length); err != nil {
-		o.from, err = term.Instant("since", r.Since, time.UTC, o.now)
+		o.from, err = term.Instant("since", r.Since, o.now.Location(), o.now)
 	}
 	if err != nil || !o.from.Before(o.now) {
 		return fmt.Errorf("since %q must be a duration or a past date, for example 30d or %s", r.Since, o.now.AddDate(0, -1, 0).Format(time.DateOnly))
@@ -85,7 +87,7 @@ func (r Request) parseMonths(o *Options) (err error) {
 	if q := quarter.FindStringSubmatch(r.Period); q != nil {
 		first, months = fmt.Sprintf("%s-%d", q[1], 3*(q[2][0]-'1')+1), 3
 	}
-	if o.from, err = time.Parse("2006-1", first); err != nil || !o.from.Before(o.now) {
+	if o.from, err = time.ParseInLocation("2006-1", first, o.now.Location()); err != nil || !o.from.Before(o.now) {
 		return fmt.Errorf("period %q must be a month or a quarter that has started, for example %d-12 or %[2]d-Q4", r.Period, o.now.Year()-1)
 	}
 	o.to = policy.Earlier(o.from.AddDate(0, months, 0), o.now)

@@ -90,7 +90,7 @@ func (b *builder) stopsOf(clusters ...*cluster) (all []Event) {
 		}
 		message := cmp.Or(f.Scope, "some clusters")
 		if f.Until != nil {
-			message += ", until " + text.Time(until)
+			message += ", until " + text.Time(until.In(b.zone))
 		}
 		if f.LiftedBy != "" {
 			message += ", lifted by " + f.LiftedBy

@@ -268,7 +268,9 @@ func (r Ratio) String() string { return fmt.Sprintf("%d/%d", r.Done, r.Total) }
 
 // Upgrades returns the counts of the wave.
 func (w Wave) Upgrades() Upgrades {
-	return Upgrades{Done: w.Succeeded, Total: w.Planned, Active: w.Active, Failed: w.Failed, Deferred: w.Deferred, Proposed: w.Proposed, Holding: w.Holding}
+	return Upgrades{
+		Done: w.Succeeded, Total: w.Planned, Active: w.Active, Failed: w.Failed, Deferred: w.Deferred, Skipped: w.Skipped, Proposed: w.Proposed, Holding: w.Holding,
+	}
 }
 
 // Add adds the counts of another rollout.

@@ -60,7 +60,7 @@ func (c *Cluster) patchOutlook(u *next.Upgrade) string {
 	case len(u.Delays) > 0:
 		return u.Release + " waits for " + u.Waits()
 	case !u.Expected.IsZero():
-		return u.Release + " is expected on " + text.Time(u.Expected.UTC()) // A report may be read much later.
+		return u.Release + " is expected on " + text.Time(u.Expected.In(c.fleet.Time.Location())) // A report may be read much later.
 	}
 	return "policy " + u.Policy + " is going to install " + u.Release
 }

@@ -105,7 +105,7 @@ var _ = Describe("nine clusters with a history", Ordered, Label("history"), func
 		publish(ctx, e, "v1.33.7")
 		runUntil(e, "eu-2", "v1.33.7", fleetv1.UpgradeProgressing)
 		e.Run(2 * time.Minute)
-		inspect("9-overview", "/", allScreens, "1 cluster is being upgraded", "Freeze launch stops mgmt-eu/shop/eu-3 until Mon 23 Nov")
+		inspect("9-overview", "/", allScreens, "1 of 9 clusters is being upgraded", "Freeze launch stops mgmt-eu/shop/eu-3 until Mon 23 Nov")
 		Expect(text(".states li:not(.none)")()).To(Equal("Upgrading 1 | Deferred 1 | Waiting 4 | Up to date 3"))
 		expectDistinctSymbols(4)
 		inspect("9-upgrading", "/cluster/fleet/mgmt-eu/shop/eu-2", someScreens, "Its machines are being upgraded")

@@ -142,7 +142,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		Expect(f.Hub.Get(ctx, client.ObjectKey{Name: approval.AdmissionPolicy}, binding)).To(Succeed())
 		Eventually(time.Now).Should(BeTemporally(">", binding.CreationTimestamp.Add(approval.AdmissionDelay+time.Second)))
 		click(".summary a", policy)
-		Eventually(text(".pipeline > li:first-child .gates li")).Should(MatchRegexp(`^Check named After the upgrade: 1 passed \| Soak 1h ends in \d+ minutes$`))
+		Eventually(text(".pipeline > li:first-child .gates li")).Should(MatchRegexp(`^Check named After the upgrade: 1 passed \| Soak 1h ends in \d+m$`))
 		rolloutPath = get[string](`location.pathname`)
 		confirm("Promote", "canary checked")
 		Eventually(text(".pipeline")).Should(ContainSubstring("Soak 1h promoted"))
@@ -190,7 +190,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 	})
 
 	It("has one time zone on all pages", func() {
-		for _, path := range []string{"/", "/agenda", "/clusters", "/fleet", rolloutPath, clusterPath("canary"), clusterPath("web-2")} {
+		for _, path := range []string{"/", "/agenda", "/clusters", "/fleet", "/report", rolloutPath, clusterPath("canary"), clusterPath("web-2")} {
 			open(path)
 			Expect(get[string](`document.querySelector('main').innerHTML`)).To(And(MatchRegexp(`\d E[SD]T`), Not(ContainSubstring("UTC"))), path)
 		}

@@ -51,7 +51,7 @@ var _ = Describe("500 clusters that follow releases", Ordered, Label("pictures")
 	})
 
 	It("shows one release in production, and the next one in staging", func() {
-		inspect("releases-states", "/", someScreens, "12 clusters are being upgraded", "No action is required", "christmas will stop 500 clusters from ")
+		inspect("releases-states", "/", someScreens, "12 of 500 clusters are being upgraded", "No action is required", "christmas will stop 500 clusters from ")
 		inspect("releases-policy", "/policy/fleet/production", someScreens, "Not started: policy staging has not verified v1.36.10", "v1.36.9 on 203 of 476")
 		inspect("releases-by-version", "/?color=version", someScreens, "202 of 476", "Waits for the soak to end (until Thu 17 Dec ", "policy staging has not verified v1.36.10")
 		Expect(text(".legend li")()).To(Equal("v1.36.10 24 | v1.36.9 203 | v1.36.4 273"))
@@ -121,7 +121,7 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 	It("shows the exact time on focus and on hover", func() {
 		const exact = `getComputedStyle(document.querySelector('.facts time'), '::after').content`
 		open(simulatedRollout)
-		Expect(text(".facts time")()).To(Equal("17 days ago | in 20 days"))
+		Expect(text(".facts time")()).To(Equal("17d ago | in 20d"))
 		Expect(get[string](exact)).To(Equal("none"))
 		press(".facts time")
 		Expect(get[string](exact)).To(Equal(`"Tue 1 Dec 2026 00:00 UTC"`))
