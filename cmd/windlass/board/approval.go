@@ -154,7 +154,7 @@ func (s *hubView) startsIn(ro *show.Rollout, w status.Wave) (all []*next.Upgrade
 			continue
 		}
 		u := &next.Upgrade{Namespace: c.Namespace, Cluster: c.Name, Release: ro.Version, Policy: ro.Policy, Rollout: ro.Name}
-		if p := s.upgradeOf(ro, c.Name).Spec.Predicted; upcoming != nil && p != nil && !ro.IsOver() {
+		if p := s.upgradeOf(ro, c.Name).Spec.Predicted; upcoming != nil && p != nil && hasForecast(ro) {
 			u.Expected = fleetv1.Instant(p.StartAt)
 			u.Window = p.Window
 		}

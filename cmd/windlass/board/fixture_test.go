@@ -140,7 +140,7 @@ func sampleObjects() []client.Object {
 		&fleetv1.RolloutRecord{ObjectMeta: named("prod-0-2"), Spec: fleetv1.RolloutRecordSpec{Rollout: earlier, Part: 2, Clusters: []fleetv1.RecordedCluster{
 			{
 				Name: "mgmt-a/shop/failed", UID: "c-failed", Result: fleetv1.UpgradeSucceeded, From: []string{"v1.33.1"}, StartedAt: after(-241 * time.Hour),
-				EndedAt: after(-240 * time.Hour), Checks: []fleetv1.RecordedCheck{{Name: "errors", Result: fleetv1.CheckPassed}},
+				EndedAt: after(-240 * time.Hour), Checks: []fleetv1.RecordedCheck{{Name: "errors", At: fleetv1.Soak, Result: fleetv1.CheckPassed}},
 			},
 			{Name: "mgmt-a/shop/waiting", UID: "an earlier cluster of that name", Result: fleetv1.UpgradeSucceeded},
 		}}},

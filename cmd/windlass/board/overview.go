@@ -130,7 +130,7 @@ type listPage[T requiredAction | policyRow | *fleetv1.Rollout] struct {
 // while only deferred clusters are left.
 func (b *board) expectedEnd(ro *show.Rollout) *moment {
 	eta := fleetv1.Instant(ro.Object.Status.ETA)
-	if ro.IsOver() || ro.Upgrades.Done == ro.Upgrades.Total || !eta.After(b.Now()) {
+	if !hasForecast(ro) || ro.Upgrades.Done == ro.Upgrades.Total || !eta.After(b.Now()) {
 		return nil
 	}
 	return b.moment(eta)

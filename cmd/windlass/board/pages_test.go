@@ -80,7 +80,7 @@ func TestPages(t *testing.T) {
 			"[aria-labelledby=machines] tbody th": {"failed-1", "failed-10", "failed-2"},
 			"[aria-labelledby=history] tbody tr": {
 				"prod-1 v1.33.4 v1.33.9 Failed Tue 1 Dec 2026 10:00 UTC Tue 1 Dec 2026 11:00 UTC it failed 3 times",
-				"prod-0 v1.33.4 Succeeded Sat 21 Nov 2026 11:00 UTC Sat 21 Nov 2026 12:00 UTC errors: Passed " +
+				"prod-0 v1.33.4 Succeeded Sat 21 Nov 2026 11:00 UTC Sat 21 Nov 2026 12:00 UTC errors during the soak: Passed " +
 					"An earlier hub has started it, and has not recorded its approvers or what the cluster ran then",
 			},
 		},
@@ -90,7 +90,7 @@ func TestPages(t *testing.T) {
 			"[aria-labelledby=findings] tbody tr": {
 				"PodDisruptionBudget shop/db Blocking it allows no disruption add a replica budgets", "flowschemas Warning it is read RemovedAPIs",
 			},
-			"[aria-labelledby=history] tbody tr": {"prod-1 v1.33.9 Pending budgets: Failed"},
+			"[aria-labelledby=history] tbody tr": {"prod-1 v1.33.9 Pending budgets before the upgrade: Failed"},
 			".gates .met:first-child":            {"its rollout is in progress"},
 		},
 		clusterPath("held"): {
@@ -323,11 +323,15 @@ func TestTheTimelineOfAHaltedRolloutSpansItsActivity(t *testing.T) {
 func TestAnEndedRolloutHasTheCheckResultsOfItsRecord(t *testing.T) {
 	in, _ := sample()
 	in.Rollouts[0].Status.Phase, in.Rollouts[0].Status.EndedAt = fleetv1.RolloutCompletedWithFailures, after(0)
+	in.Rollouts[0].Status.Checks[0].At = fleetv1.AfterMachine // Its run after the last machine is that after the upgrade.
 	record := &fleetv1.RolloutRecord{ObjectMeta: named("prod-1-2"), Spec: fleetv1.RolloutRecordSpec{Rollout: in.ClusterUpgrades[0].Spec.Rollout, Clusters: []fleetv1.RecordedCluster{
 		{Wave: "rest", Checks: []fleetv1.RecordedCheck{{Name: "errors", At: fleetv1.Soak, Result: fleetv1.CheckUnknown}}},
+		{Wave: "rest", Checks: []fleetv1.RecordedCheck{{Name: "budgets", At: fleetv1.AfterCluster, Result: fleetv1.CheckFailed}}},
 	}}}
 	b, _ := newTest(t, in, []client.Object{record}...)
-	visit(t, b, rolloutPath).expect(t, map[string][]string{".gates .unsure": {"Check errors During the soak: 1 unknown"}, ".button": {"Restart"}})
+	visit(t, b, rolloutPath).expect(t, map[string][]string{
+		".gates .unsure": {"Check errors During the soak: 1 unknown"}, ".gates .failed": {"Check budgets After each machine: 1 failed"}, ".button": {"Restart"},
+	})
 }
 
 func TestAnEndedRolloutShowsOnlySkippedClustersAsSkipped(t *testing.T) {
@@ -378,4 +382,13 @@ func TestAHaltedRolloutSaysWhatItWaitsFor(t *testing.T) {
 		{rolloutPath, "a canary has failed (the wait for a recovery ends in 60m"},
 		{rolloutPath, "During the soak: no result yet"},
 	}...)
+}
+
+func TestARejectedRolloutHasNoForecast(t *testing.T) {
+	in, others := sample()
+	wantTexts(t, sampleBoard(t), [2]string{"/", "Expected to finish in 4h"})
+	in.Rollouts[0].Status.Waves[1].Rejections = []string{"no"}
+	b, _ := newTest(t, in, others...)
+	wantTexts(t, b, [][2]string{{"/", "!Expected to finish"}, {rolloutPath, "!Expected to finish"}, {"/policy/fleet/prod", "!Expected to finish"}}...)
+	visit(t, b, rolloutPath).expect(t, map[string][]string{".forecast@d": nil})
 }

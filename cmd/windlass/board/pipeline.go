@@ -72,7 +72,7 @@ func (t checkTally) Text() string {
 func tallyOf(rule fleetv1.PolicyCheck, results []fleetv1.RecordedCheck) checkTally {
 	messages := map[fleetv1.CheckResult][]string{}
 	for _, r := range results {
-		if r.Name == rule.Name && r.At == rule.At {
+		if r.Name == rule.Name && rule.RunsAt(r.At) {
 			messages[r.Result] = append(messages[r.Result], r.Message)
 		}
 	}

@@ -67,6 +67,11 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 	return ro.Name, page, nil
 }
 
+// hasForecast reports whether the stored predictions apply. They take approvals for granted, but pass no rejection.
+func hasForecast(ro *show.Rollout) bool {
+	return !ro.IsOver() && !slices.ContainsFunc(ro.Object.Status.Waves, func(w fleetv1.WaveStatus) bool { return len(w.Rejections) > 0 })
+}
+
 // problemWithSteps describes a cluster that has failed or requires action.
 func (s *hubView) problemWithSteps(c *cluster) problem {
 	p := problemOf(c)

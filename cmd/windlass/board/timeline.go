@@ -70,7 +70,7 @@ func activityOf(ro *show.Rollout, upgrades []*fleetv1.ClusterUpgrade, now time.T
 			a.done = append(a.done, cmp.Or(fleetv1.Instant(s.EndedAt), now))
 		case phase == policy.Failed && s.EndedAt != nil:
 			a.failures[waveAt(ro.Object, cu, started)] = append(a.failures[waveAt(ro.Object, cu, started)], s.EndedAt.Time)
-		case phase.Ended() && phase != policy.Deferred, ro.IsOver():
+		case phase.Ended() && phase != policy.Deferred, !hasForecast(ro):
 		case p == nil && phase == policy.Verifying: // It has no machine left to predict.
 			a.expected = append(a.expected, now)
 		case p == nil || p.EndAt == nil:

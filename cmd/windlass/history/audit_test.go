@@ -161,3 +161,16 @@ func TestUpgradesOutsideAWindowAndClustersAtTheTargetAreReported(t *testing.T) {
 		}
 	}
 }
+
+func TestTheRecordListsAPause(t *testing.T) {
+	from := metav1.Date(2027, time.January, 8, 22, 0, 0, 0, time.UTC)
+	r := history.RolloutReport{Policy: "prod", Episodes: []fleetv1.Episode{{Kind: fleetv1.EpisodePause, From: from, Until: fleetv1.WholeSeconds(from.Add(time.Hour))}}}
+	var out strings.Builder
+	if err := r.Text(&out); err != nil {
+		t.Fatal(err)
+	}
+	const want = "Fri 8 Jan 2027 22:00 UTC prod: Pause: the policy is paused; until Fri 8 Jan 2027 23:00 UTC"
+	if !strings.Contains(strings.Join(strings.Fields(out.String()), " "), want) {
+		t.Errorf("the report lacks %q:\n%s", want, &out)
+	}
+}

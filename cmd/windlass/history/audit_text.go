@@ -33,6 +33,7 @@ func (r RolloutReport) TextIn(w io.Writer, zone *time.Location) error {
 	p.actions(r.Actions)
 	p.freezes(r.Freezes)
 	p.blocks(r.Blocks)
+	p.episodes(r)
 	p.checks(r.CheckHistory)
 	for i, c := range r.Clusters {
 		if i == 0 || c.Wave != r.Clusters[i-1].Wave {
@@ -185,6 +186,21 @@ func (p *page) blocks(all []fleetv1.RecordedBlock) {
 			text += " until " + recordedTime(b.Until, p.zone)
 		}
 		p.dated(b.From, strings.TrimSuffix(text+": "+b.Reason, ": "))
+	}
+}
+
+func (p *page) episodes(r RolloutReport) {
+	if len(r.Episodes) > 0 {
+		p.title("FAULTS, HOLDS AND PAUSES")
+	}
+	for _, recorded := range r.Episodes {
+		e := episode{recorded, r.Policy}.event(fleetv1.Instant(r.EndedAt))
+		e.At = e.At.In(p.zone)
+		words := e.Subject + ": " + e.details()
+		if recorded.Until != nil {
+			words += "; until " + recordedTime(recorded.Until, p.zone)
+		}
+		p.dated(&recorded.From, words)
 	}
 }
 

@@ -269,7 +269,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		Eventually(address).Should(HavePrefix("/record/"))
 		inspect("6-record", get[string](`location.pathname`), someScreens, "vera@example.com", "in repair", "disk replaced")
 		open(clusterPath("canary"))
-		Eventually(text("[aria-labelledby=history] tbody tr")).Should(MatchRegexp(`^k8s-1-33-\w+ v\S+ v1.33.9 Succeeded .* named: Passed Promote by vera@example.com: `))
+		Eventually(text("[aria-labelledby=history] tbody tr")).Should(MatchRegexp(`^k8s-1-33-\w+ v\S+ v1.33.9 Succeeded .* named after the upgrade: Passed Promote by vera@example.com: `))
 	})
 
 	It("has the result, the times and the approver of a past upgrade on a phone", func() {
