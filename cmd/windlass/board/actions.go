@@ -71,7 +71,7 @@ func (s *hubView) problemsIn(item advice.Item, most int) truncatedList[problem] 
 		p := problem{Cluster: cause.Cluster, Why: cause.Why, Whole: cause == item.Causes[0]}
 		if c := s.fleet().byKey[clusterKey{item.Namespace, cause.Cluster}]; c != nil {
 			p.Link = clusterLink(c.Namespace, c.Name)
-			if rolloutName(c) == item.Name {
+			if c.Rollout != nil && c.Rollout.Name == item.Name {
 				p.Machine = c.Report.Machine
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"sort"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -73,16 +74,12 @@ func startOfDay(t time.Time, days int) time.Time {
 // addUpgrades creates the days. An upgrade that is in progress belongs to today.
 func (a *agenda) addUpgrades(upgrades []*next.Upgrade, now time.Time) {
 	var undated, later []*next.Upgrade
-	var ends []time.Time
-	for i := range agendaDays {
-		ends = append(ends, startOfDay(now, i+1))
-	}
 	byDay := make([][]*next.Upgrade, agendaDays)
 	for _, u := range upgrades {
-		switch i := slices.IndexFunc(ends, u.Expected.Before); {
+		switch i := sort.Search(agendaDays, func(day int) bool { return u.Expected.Before(startOfDay(now, day+1)) }); {
 		case u.Expected.IsZero() && !u.Started:
 			undated = append(undated, u)
-		case i < 0:
+		case i == agendaDays:
 			later = append(later, u)
 		default:
 			byDay[i] = append(byDay[i], u)

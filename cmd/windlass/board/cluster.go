@@ -179,22 +179,21 @@ func checkName(run *fleetv1.CheckRun) string { return cmp.Or(run.Spec.Check, str
 
 // findings returns the obstacles to an upgrade, with blocking findings first.
 func (page *clusterView) findings(known findings.List, hubFlags string) (all []finding) {
-	c := page.cluster
 	for _, run := range page.Checks {
 		for _, f := range run.Status.Findings {
 			all = append(all, finding{f, checkName(run)})
 		}
 	}
 	add := func(is bool, f fleetv1.Finding) {
-		if f.Object = cmp.Or(f.Object, "Cluster "+c.Base()); is {
+		if f.Object = cmp.Or(f.Object, "Cluster "+page.Base()); is {
 			all = append(all, finding{f, "Inventory"})
 		}
 	}
-	s := &c.Object.Status
+	s := &page.Object.Status
 	add(s.Unsupported != "", fleetv1.Finding{Problem: "it cannot be upgraded: " + s.Unsupported})
-	add(c.Report.Paused, fleetv1.Finding{Problem: "it is paused", Fix: "set spec.paused to false"})
+	add(page.Report.Paused, fleetv1.Finding{Problem: "it is paused", Fix: "set spec.paused to false"})
 	add(s.Hold != "", fleetv1.Finding{Problem: "its owner holds upgrades: " + s.Hold, Fix: "remove the annotation " + fleetv1.HoldAnnotation})
-	undone := findings.UndoneByDeclarer(c.Object)
+	undone := findings.UndoneByDeclarer(page.Object)
 	add(undone != "" && page.Repository == "", fleetv1.Finding{Problem: undone, Warning: true})
 	for _, f := range known {
 		add(f.Severity != findings.Note, f.AsResult(hubFlags))

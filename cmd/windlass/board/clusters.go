@@ -89,13 +89,6 @@ func (b *board) nextOf(c *cluster) string {
 	return ""
 }
 
-func rolloutName(c *cluster) string {
-	if c.Rollout == nil {
-		return ""
-	}
-	return c.Rollout.Name
-}
-
 func (b *board) clustersPage(r *http.Request, s *hubView) (string, any, error) {
 	q := r.URL.Query()
 	page := clusters{Search: q.Get("search"), Label: q.Get("label"), Fields: s.filterFields(q), Kept: map[string]string{}}

@@ -24,13 +24,9 @@ func thawStep(f *status.Freeze) advice.Step {
 
 // freezesIn returns the Freezes that cover some of the clusters.
 func freezesIn(fleet *status.Fleet, clusters []*status.Cluster) []*status.Freeze {
-	covers := map[*status.Freeze]bool{}
-	for _, c := range clusters {
-		for _, f := range c.Progress.Freezes {
-			covers[f] = true
-		}
-	}
-	return slices.DeleteFunc(slices.Clone(fleet.Freezes), func(f *status.Freeze) bool { return !covers[f] })
+	return slices.DeleteFunc(slices.Clone(fleet.Freezes), func(f *status.Freeze) bool {
+		return !slices.ContainsFunc(clusters, func(c *status.Cluster) bool { return slices.Contains(c.Progress.Freezes, f) })
+	})
 }
 
 // freezesOf returns the Freezes that stop a policy in some of its clusters. The policy is nil once it is deleted.

@@ -82,8 +82,7 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 	f := s.fleet()
 	page := versions{Shares: first(sharesOf(f.clusters, f.byVersion(), nil), maxLegend), Minors: first(s.minors(), maxMinors)}
 	page.Unread.add(s.Err(model.KindCatalog))
-	var catalogs []catalog
-	for _, c := range slices.SortedFunc(slices.Values(s.Catalogs), byName) {
+	page.Catalogs = convert(first(slices.SortedFunc(slices.Values(s.Catalogs), byName), pageSize/2), func(c *fleetv1.VersionCatalog) catalog {
 		row := catalog{Name: s.Qualify(c.Namespace, c.Name), Source: cmp.Or(string(c.Spec.Source), "spec.versions")}
 		if len(c.Status.Versions) > 0 {
 			row.Newest = c.Status.Versions[0].Version
@@ -94,9 +93,8 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 		if ready := meta.FindStatusCondition(c.Status.Conditions, fleetv1.ReadyCondition); ready != nil && ready.Status != metav1.ConditionTrue {
 			row.Problem = ready
 		}
-		catalogs = append(catalogs, row)
-	}
-	page.Catalogs = first(catalogs, pageSize/2)
+		return row
+	})
 	recorded := s.WhatIf(s.Snapshot)
 	if s.simulated == nil {
 		page.Unread.add(load.Into(r.Context(), s.hub, &recorded.Snapshot, model.KindRecord))
