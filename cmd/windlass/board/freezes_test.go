@@ -71,5 +71,5 @@ func TestTheOverviewSaysWhatAFrozenRolloutWaitsFor(t *testing.T) {
 	in.Rollouts[0].Status.Waiting = &fleetv1.Waiting{Reason: policy.ReasonFrozen, Freeze: "launch"}
 	in.ClusterUpgrades[2].Status.Phase = fleetv1.UpgradeHolding
 	b, _ := newTest(t, in, others...)
-	wantTexts(t, b, [2]string{"/", "1 of 5 upgraded, 1 paused midway, 1 failed"}, [2]string{"/", "Waits for Freeze launch"})
+	wantTexts(t, b, [2]string{"/", "1 of 5 upgraded, 1 failed, 1 paused midway"}, [2]string{"/", "Waits for Freeze launch"})
 }

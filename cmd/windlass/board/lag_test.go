@@ -56,7 +56,7 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 		{"/clusters?patch=overdue", "!shop/waiting"},
 		{"/policies", "next Catalog images 9"},
 		{"/policy/fleet/next", "Catalog Published just now Canaries and waves Not started"},
-		{"/policy/fleet/prod", "canaries Succeeded 1 of 1 upgraded rest In progress 0 of 4 upgraded, 1 upgrading, 1 failed"},
+		{"/policy/fleet/prod", "canaries Succeeded 1 of 1 upgraded rest In progress 0 of 4 upgraded, 1 failed, 1 upgrading"},
 		{"/report", "20d, overdue"},
 		{"/", "Longest patch lag 20d Clusters that lack a patch 7 Overdue 2"},
 		{"/", "v1.33.22 ami-2"},
