@@ -101,6 +101,16 @@ func (all outlooks) abandonVersion(wc *fleetv1.WorkloadCluster, v string) bool {
 	return false
 }
 
+// catalogsOf returns the names of the catalogs that the policies of a cluster follow.
+func (all outlooks) catalogsOf(wc *fleetv1.WorkloadCluster) (names []string) {
+	for _, o := range all {
+		if follow := o.converter.series.Policy.Spec.Target.Follow; follow != nil && o.selected()[wc] != nil {
+			names = append(names, follow.Catalog)
+		}
+	}
+	return names
+}
+
 // revisions returns the snap revisions with which a cluster is compared: those of a policy that follows them, or else the newest.
 func (all outlooks) revisions(wc *fleetv1.WorkloadCluster, v string, newest release.Revisions) release.Revisions {
 	for _, o := range all {

@@ -107,20 +107,21 @@ type versionComparison struct {
 }
 
 type versionKind struct {
-	namespace, version, controlPlane, abandoned string
-	snap                                        bool
-	architectures                               string
+	namespace, version, controlPlane, abandoned, followed string
+	snap                                                  bool
+	architectures                                         string
 }
 
 // of compares a cluster with the newest version that is not abandoned for it.
 func (c versionComparison) of(wc *fleetv1.WorkloadCluster, running string) comparedVersion {
 	var abandoned []string
 	architectures := strings.Join(snapArchitecturesOf(wc), ",")
+	followed := c.policies.catalogsOf(wc)
 	for {
-		k := versionKind{wc.Namespace, running, value(wc.Status.ControlPlane).Kind, strings.Join(abandoned, ","), SupportsInPlace(wc), architectures}
+		k := versionKind{wc.Namespace, running, value(wc.Status.ControlPlane).Kind, strings.Join(abandoned, ","), strings.Join(followed, ","), SupportsInPlace(wc), architectures}
 		v, found := c.known[k]
 		if !found {
-			v = compareVersion(running, wc, c.catalogs, abandoned, c.now)
+			v = compareVersion(running, wc, c.catalogs, followed, abandoned, c.now)
 			c.known[k] = v
 		}
 		if v.PatchesBehind == 0 || !c.policies.abandonVersion(wc, v.Newest) {
@@ -137,8 +138,9 @@ type comparedVersion struct {
 	revisions release.Revisions
 }
 
-// compareVersion converts release.CurrencyOf for the version of a cluster.
-func compareVersion(running string, wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, abandoned []string, now time.Time) comparedVersion {
+// compareVersion converts release.CurrencyOf for the version of a cluster. If it follows catalogs that have its minor version, the
+// newest release is theirs. Any catalog can block its version.
+func compareVersion(running string, wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, followed, abandoned []string, now time.Time) comparedVersion {
 	var converted []*release.Catalog
 	objects := map[*release.Catalog]*fleetv1.VersionCatalog{}
 	for _, object := range catalogs {
@@ -150,6 +152,12 @@ func compareVersion(running string, wc *fleetv1.WorkloadCluster, catalogs []*fle
 		}
 	}
 	currency := release.CurrencyOf(running, SupportsInPlace(wc), converted, abandoned, now)
+	converted = slices.DeleteFunc(converted, func(c *release.Catalog) bool { return !slices.Contains(followed, c.Name) })
+	if own := release.CurrencyOf(running, SupportsInPlace(wc), converted, abandoned, now); own.Newest != "" {
+		own.Blocked = own.Blocked || currency.Blocked
+		own.Related = currency.Related
+		currency = own
+	}
 	v := comparedVersion{
 		Namespace: wc.Namespace, Version: running, Catalog: value(currency.Catalog).Name,
 		Newest: currency.Newest, PatchesBehind: currency.PatchesBehind, Blocked: currency.Blocked, Stale: currency.Stale,

@@ -167,7 +167,7 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		run("kubectl apply -f test/e2e/testdata/bad-patch.yaml")
 		eventually(pool).Should(HavePrefix(sandbox.NextPatch + " eu-3-wl-"))
 		run(`kubectl patch -n fleet rolloutpolicy bad-patch --type merge -p '{"spec": {"upgrade": null}}'`) // The rollback may take longer.
-		eventually("windlass status bad-patch | tr -s ' \n' ' '").Should(ContainSubstring("Rollbacks: 1 finished"))
+		eventually("windlass status bad-patch | tr -s ' \n' ' '").Should(MatchRegexp("Rollback to [^;]*; ended"))
 		eventually("windlass status bad-patch -o json").Should(MatchRegexp(`"totals": {[^}]*"clusters": 1,[^}]*"healthy": 1\b`))
 		Expect(run("windlass status bad-patch")).To(ContainSubstring("rolled back to " + sandbox.NextMinor + " with os-jan in eu-3-workers"))
 		Expect(run("windlass status bad-patch --all")).To(ContainSubstring("eu-3 runs " + sandbox.NextMinor + " with os-jan in eu-3-workers again"))

@@ -134,7 +134,7 @@ func TestWhatABypassHasBrokenIsRepairedAfterItsExpiry(t *testing.T) {
 		f.publishImage(virtual.InitialVersion, "bad", virtual.Image{NeverBoots: true})
 		f.want("expedite v1.33.4 --reason=CVE --bypass=calendar --for=10m")
 		f.Run(4 * time.Hour)
-		f.want("status", "^No action required", "Rollbacks: 1 finished", "!expedited")
+		f.want("status", "^No action required", "Rollback to [^;]*; ended", "!expedited")
 	})
 }
 

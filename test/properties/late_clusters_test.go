@@ -64,7 +64,7 @@ func TestTheDeletionOfTheOnlyClusterOfACatchUpRequiresNoAction(t *testing.T) {
 		f.Run(30 * time.Second)
 		f.RemoveCluster(mgmt, "p4")
 		f.Run(10 * time.Minute)
-		f.want("status", "^No action required", "!ROLLOUTS")
+		f.want("status", "^No action required", "!WAVES")
 	})
 }
 

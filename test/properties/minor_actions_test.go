@@ -464,7 +464,7 @@ func TestMinorActionViewsCountANewCluster(t *testing.T) {
 				})
 				u.await(time.Hour, nextMinor, u.clusters...)
 				u.expect(10 * time.Minute)
-				u.want("status minor-1-34", "^No action required. 5 of 6 clusters done", "has yet to upgrade mgmt/shop/p4")
+				u.want("status minor-1-34", "^No action required", "5 of 6 upgraded", "has yet to upgrade mgmt/shop/p4")
 				u.wantWatchToWait()
 				u.Run(time.Hour)
 				u.want("status", "new approval, because it has clusters that are new")

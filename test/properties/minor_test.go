@@ -43,7 +43,7 @@ func TestPatchesContinueBesideADraftedMinorUpgrade(t *testing.T) {
 		f.publish(urgentPatch)
 		f.RunUntil(2*time.Hour, func() bool { return !f.started[[2]string{"p2", urgentPatch}].IsZero() })
 		f.Run(time.Minute)
-		f.want("status", "^1 action required", "2 of 8 upgrades done", "!ClaimedByOther")
+		f.want("status", "^1 action required", "of 4 upgraded.*of 4 upgraded", "!ClaimedByOther")
 		f.wantOnly(2*time.Hour, urgentPatch, "s2", "p1", "p2", "p3")
 		f.want("status", "^1 action required", "approve", "!Warning|Refused:")
 		f.approveMinor()
@@ -63,7 +63,7 @@ func TestStatusHasNoWaitForWhatAMinorUpgradeHasInstalled(t *testing.T) {
 		f.Run(stagedMinAge)
 		f.approveMinor()
 		f.wantOnly(3*time.Hour, nextMinor, f.clusters...)
-		f.want("status", "^No action required", "!NEXT VERSIONS")
+		f.want("status", "^No action required", "!Next[:,] ", "!No next release")
 		f.publish("v1.34.3")
 		f.Run(61 * time.Minute)
 		f.want("status", `production v1.34.3 - policy staging has not verified .* \(afterTimeout\)`, "staging v1.34.3 Thu 3 Sep.*minAge")
@@ -110,7 +110,7 @@ func TestOnePolicyPatchesTheClustersThatAwaitItsMinorUpgrade(t *testing.T) {
 				f.want("plan production", `v1.34.2 \(3\)`)
 				f.wantOnly(stagedSoak-30*time.Minute, nextMinor, "p1", "p2", "p3") // It does not wait for the soak of the patch.
 				f.Run(2 * stagedSoak)
-				f.want("status", "^No action required", "!ROLLOUTS")
+				f.want("status", "^No action required", "!WAVES")
 			})
 		})
 	}

@@ -200,7 +200,7 @@ func TestAPatchEndsWhenAMinorUpgradeTakesItsLastClusters(t *testing.T) {
 		f.publish(urgentPatch)
 		f.wantOnly(2*longSoak, nextMinor, f.clusters...)
 		f.wantRollouts("production", urgentPatch)
-		f.want("status", "^No action required", "!ROLLOUTS")
+		f.want("status", "^No action required", "!WAVES")
 	})
 }
 

@@ -24,7 +24,7 @@ func TestTheProposalOfAWithdrawnReleaseCannotBeMerged(t *testing.T) {
 		})
 		f.Run(10 * time.Minute)
 		f.require(len(f.Git.Branches()) == 0, "the branch still exists")
-		f.want("status", "VersionWithdrawn for 10m, action required", "ProposalWithdrawn: the catalog no longer offers the release")
+		f.want("status", `VersionWithdrawn[^(]*\(for 10m, action required\)`, "ProposalWithdrawn: the catalog no longer offers the release")
 
 		f.reviewerAway = false
 		f.publish(urgentPatch)

@@ -221,7 +221,7 @@ func (f *fixture) status() string {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	r.AddNextUpgrades(state)
+	r.AddNextUpgrades()
 	var out strings.Builder
 	if err := errors.Join(r.Text(&out, false), r.Text(&out, true)); err != nil {
 		f.t.Fatal(err)

@@ -92,7 +92,7 @@ func TestTemplatesThatWerePlannedDuringAPatchOfAnotherPolicyAreAllUndone(t *test
 	rollsBackPatches(&other.Spec)
 	f.Create(other)
 	f.Run(3 * time.Hour)
-	f.wantStatus("Rollbacks: 1 finished")
+	f.wantStatus("Rollback to [^;]*; ended")
 	if diff := cmp.Diff(map[string]string{"cp": newVersion + ": " + initial, "md": newVersion + ": " + initial}, f.groups("eu")); diff != "" {
 		t.Errorf("node groups (-want +got):\n%s", diff)
 	}

@@ -51,7 +51,7 @@ func (s *hubView) requiredActions(items []advice.Item, most, causes int) truncat
 func (s *hubView) isHarm(item advice.Item) bool {
 	return slices.ContainsFunc(item.Causes, func(cause advice.Cause) bool {
 		if c := s.status.Cluster(item.Namespace, cause.Cluster); c != nil {
-			return c.Health == status.Broken || c.Progress.Activity == status.Failed
+			return c.IsBroken() || c.Progress.Stage == status.StageFailed
 		}
 		return cause.Why != nil && policy.ReasonIs(cause.Why.Reason, policy.NamesFailure)
 	})

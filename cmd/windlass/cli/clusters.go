@@ -190,7 +190,7 @@ func (l clustersOutput) csv(w io.Writer) error {
 	for _, c := range l.Clusters {
 		u := cmp.Or(c.Next, &next.Upgrade{})
 		row := []string{
-			c.Namespace, c.Cluster, c.Version, string(c.Health), string(c.Release), term.Stamp(c.BehindSince, time.RFC3339),
+			c.Namespace, c.Cluster, c.Version, string(c.Health), c.Release, term.Stamp(c.BehindSince, time.RFC3339),
 			u.Release, term.Stamp(u.Expected, time.RFC3339), c.Now, string(c.State), c.Contact, c.Image,
 		}
 		for _, key := range l.labelColumns {

@@ -184,7 +184,7 @@ func TestStatusShowsTheCommitOfACancelledRollout(t *testing.T) {
 		virtual.List[*fleetv1.Rollout](s.env)[0].Name+"}}")
 	s.env.Run(time.Minute)
 	s.expect("status", "cancelled, but what has started finishes", "Waits for Flux or Argo CD")
-	s.expect("status --all", "Cancelled", "mgmt/shop/eu-1", "WaitingForSync", s.env.Git.Pushed()[0].Hash[:12], "!No cluster is being upgraded")
+	s.expect("status --all", "Cancelled", "mgmt/shop/eu-1", "WaitingForSync", s.env.Git.Pushed()[0].Hash[:12], "cancelled, but what has started finishes")
 }
 
 const intervening = "v1.36.5"
@@ -224,7 +224,7 @@ func TestAVersionThatArrivesBeforeTheCommitHasAWayOut(t *testing.T) {
 
 func TestAVersionThatArrivesBeforeTheCommitIsALocalFailureWithAWayOut(t *testing.T) {
 	s := withInterveningVersion(t, fleetv1.RecoveryAutomatic)
-	s.expect("status --all", "1 deferred", "WriteReverted", "windlass retry production-", "--hold=Cluster/shop/eu-2", "installs "+intervening)
+	s.expect("status --all", "mgmt/shop/eu-2: Deferred", "WriteReverted", "windlass retry production-", "--hold=Cluster/shop/eu-2", "installs "+intervening)
 	s.expect("cleanup --member-context=… --hold=Cluster/shop/eu-2", "Released")
 	s.env.Run(time.Hour)
 	s.windlass("retry production eu-2 --reason=released")

@@ -220,7 +220,7 @@ func TestExplainDoesNotSayThatAHalfUpgradedClusterHasNotStarted(t *testing.T) {
 	s.windlass("freeze --all --for 5h --reason sale")
 	s.windlass("catalog add images " + guideVersion + " --value image=good")
 	e.Run(time.Hour)
-	if out := s.windlass("explain eu-1"); !strings.Contains(out, "It has an unfinished upgrade, and waits in wave canaries") {
+	if out := s.windlass("explain eu-1"); !strings.Contains(out, "after getting "+guideVersion+" with image=bad") || !strings.Contains(out, "It waits in wave canaries") {
 		t.Errorf("the output does not mention the upgrade that has failed:\n%s", out)
 	}
 	if out := s.windlass("explain eu-2"); !strings.Contains(out, "It waits in wave rest") {

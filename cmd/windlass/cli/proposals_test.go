@@ -179,7 +179,7 @@ var proposalScenarios = map[string]func(*gitSession){
 		s.session.expect(time.Minute, "ReviewTimedOut: explain push skip cancel")
 		s.merge("eu-1")
 		s.env.Run(time.Hour)
-		s.expect("status --all", "Rollbacks: 1 finished", "!AWAITING")
+		s.expect("status --all", "Rollback to ami-0b7; ended", "!AWAITING")
 		s.transcript.WriteString(message)
 	},
 	"undeletable": func(s *gitSession) {

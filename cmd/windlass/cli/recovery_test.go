@@ -65,7 +65,7 @@ func TestAFailureRequiresActionOnlyWhenTheHubHasStoppedWaiting(t *testing.T) {
 		if !strings.Contains(out, "test-eu: Failed") || strings.Contains(out, "(action required)") != step.want {
 			t.Errorf("want a failed cluster, and action required: %t, in:\n%s", step.want, out)
 		}
-		for command, mark := range map[string]string{"status --all": "action required:", "status -o json": `"until": "act"`, "explain test-eu": "until action is taken"} {
+		for command, mark := range map[string]string{"status --all": ", action required)", "status -o json": `"until": "act"`, "explain test-eu": "until action is taken"} {
 			if out := strings.Join(strings.Fields(s.windlass(command)), " "); strings.Contains(out, mark) != step.want {
 				t.Errorf("%s: want %q: %t, in:\n%s", command, mark, step.want, out)
 			}

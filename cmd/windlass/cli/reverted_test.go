@@ -36,7 +36,7 @@ func TestCommandsNameTheClientThatHasRevertedACluster(t *testing.T) {
 }
 
 func TestStatusPromisesNoCatchUpAfterASecondRevert(t *testing.T) {
-	const promise = "the hub upgrades it in a separate rollout"
+	const promise = "NEXT UPGRADES CLUSTER EARLIEST EXPECTED mgmt/shop/eu-1"
 	s := sessionWithClusters(t, onVSphere("eu-1"))
 	s.env.RegisterTemplates(mgmt, vSphere)
 	s.env.PublishImage("node-b", virtual.Image{Kubelet: "v1.33.9"})

@@ -177,7 +177,7 @@ func TestAUserCorrectsAClusterThatCannotGoBack(t *testing.T) {
 	s.repair(fleetv1.RolloutSucceeded)
 	s.wantNodes("cp node-c", "md node-c")
 	s.wantText(s.transcript.String(), "It cannot go back, so it is corrected to v1.33.9 with image=node-c. Machines that lack that are replaced")
-	s.wantText(s.windlass("status prod"), "Corrections: 1 finished", "wave canaries, corrected to v1.33.9 with image=node-c")
+	s.wantText(s.windlass("status prod"), "Correction to v1.33.9 with image=node-c; ended", "wave canaries, corrected to v1.33.9 with image=node-c")
 	s.wantText(s.windlass("explain eu-1"), "correction to v1.33.9 with image=node-c, by rollout")
 }
 

@@ -39,6 +39,8 @@ func (v *views) firstRolloutPage() string {
 func TestAnEndedRolloutKeepsItsFailureAfterTheNextOneHasRepairedTheCluster(t *testing.T) {
 	v := newStagedViews(t, true, fleetv1.RecoveryAutomatic)
 	v.breakWorker("a-md-1", true)
+	v.env.Run(10 * time.Minute)
+	v.says("status", "a Upgrading", "; unhealthy for ", "a-md-1")
 	v.awaitFailure(false)
 	failed := v.firstRolloutPage()
 	v.shows("/cluster/fleet/mgmt/shop/a", "a-md-1 a-md Failed", "!Idle")
@@ -104,5 +106,5 @@ func TestTheSummaryCountsTheClustersThatAWaitIsAbout(t *testing.T) {
 	v.env.Run(5 * time.Minute)
 	v.says("status", "0 of 3 upgraded; 1 cluster is unhealthy")
 	v.silently("freeze --all --for=2d --reason=launch")
-	v.says("status", "stops all 3 clusters until", "!✓")
+	v.says("status", "stops all 3 clusters until", "0 of 3 upgraded; the rest is frozen", "!✓")
 }

@@ -71,7 +71,7 @@ func (o *options) report(c *cobra.Command, policy, hubNamespace string) (show.Re
 		return r, err
 	}
 	r.HubFlags = hubFlags(c)
-	r.AddNextUpgrades(s)
+	r.AddNextUpgrades()
 	return r, nil
 }
 

@@ -45,16 +45,16 @@ func TestABlockedPatchInTheChannelLeavesClustersBehind(t *testing.T) {
 	type facts struct {
 		Phase                   fleetv1.RolloutPhase
 		Reason, Runs            string
-		Release                 status.ReleaseState
+		Release                 string
 		State                   status.State
 		RequiredActions, Metric int
 	}
 	a, ro := status.Of(s, v.env.Clock.Now()).Clusters[0], s.Latest("fleet", "prod")
 	got := facts{
-		Phase: ro.Status.Phase, Reason: ro.Status.Waiting.Reason, Runs: a.Release.Compared.Version, Release: a.Release.State, State: a.State(),
+		Phase: ro.Status.Phase, Reason: ro.Status.Waiting.Reason, Runs: a.Release.Compared.Version, Release: a.Row().Release, State: a.State(),
 		RequiredActions: len(advice.Required(s, v.env.Clock.Now())), Metric: clitest.Gauges(t, v.env, "windlass_version_patches_behind")["k8s v1.33.4"],
 	}
-	want := facts{Phase: fleetv1.RolloutPaused, Reason: policy.ReasonChannelMoved, Runs: "v1.33.4", Release: status.Lacking, State: status.StateBehind, Metric: 3}
+	want := facts{Phase: fleetv1.RolloutPaused, Reason: policy.ReasonChannelMoved, Runs: "v1.33.4", Release: "Lacking", State: status.StateBehind, Metric: 3}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -64,4 +64,21 @@ func TestABlockedPatchInTheChannelLeavesClustersBehind(t *testing.T) {
 
 	publish("v1.33.9", 0)
 	v.await("prod", "a", fleetv1.UpgradeSucceeded)
+}
+
+func TestAClusterIsComparedWithTheCatalogThatItFollows(t *testing.T) {
+	for name, tc := range map[string]struct{ followed, want string }{
+		"it has the newest release":           {"v1.33.4", "a v1.33.4 Up to date"},
+		"its catalog lacks its minor version": {"v1.34.1", "Its policy does not install v1.33.9 from catalog other"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			v := emptyViews(t, virtual.ManagementCluster{})
+			v.env.AddCluster(mgmt, virtual.Cluster{Name: "a", ControlPlane: 3, Pools: []int{1}})
+			v.create(&fleetv1.VersionCatalog{}, "{metadata: {name: k8s}, spec: {versions: [{version: "+tc.followed+"}]}}")
+			v.create(&fleetv1.VersionCatalog{}, "{metadata: {name: other}, spec: {versions: [{version: v1.33.9}]}}")
+			v.addPolicy("prod", "target: {follow: {catalog: k8s}, channel: '${minor}-classic/stable'}", canaryAndRest)
+			v.env.Run(time.Minute)
+			v.says("clusters -o wide", tc.want)
+		})
+	}
 }

@@ -86,6 +86,8 @@ func resultInWords(p show.ReleaseProgress) string {
 		state = strings.ToLower(p.State)
 	}
 	switch {
+	case p.State == "Untested" && p.Installed > 0:
+		return "not tried by this policy"
 	case p.TriedIn == "":
 		return state
 	case p.State == "Suspended":

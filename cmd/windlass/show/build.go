@@ -35,7 +35,7 @@ func ReportFrom(fleet *status.Fleet, policyName string) (Report, error) {
 	}
 	r := Report{
 		APIVersion: APIVersion, Kind: reportKind, Time: metav1.NewTime(now.UTC().Truncate(time.Second)), Namespace: s.Namespace, Policy: policyName,
-		ManagementClusters: []ManagementCluster{}, Policies: x.policies(now), Rollouts: []Rollout{},
+		ManagementClusters: []ManagementCluster{}, Policies: x.policies(now), Rollouts: []Rollout{}, status: fleet,
 	}
 	required := slices.Clone(fleet.Required())
 	for _, ro := range s.Relevant() {
@@ -46,7 +46,7 @@ func ReportFrom(fleet *status.Fleet, policyName string) (Report, error) {
 	if policyName == "" {
 		r.OtherClusters = x.others(r.Rollouts)
 	}
-	r.Incidents = x.incidents()
+	r.Incidents = slices.DeleteFunc(slices.Clone(fleet.Incidents), func(in status.Incident) bool { return !x.chosen(in.Policy) })
 	members, clusters := covered(r)
 	r.Hub = hubOf(s.Leader, required)
 	proposals, unheld := x.openInGit(r.Rollouts, now)

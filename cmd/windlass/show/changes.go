@@ -34,31 +34,13 @@ type Change struct {
 // String formats the time, subject, phase and cause, and wraps long lines.
 func (c Change) String() string {
 	at := text.When(c.Time.UTC(), c.Time) + "  "
-	line := text.WithTimes(c.Subject+": "+join(spelled(c.Phase), c.Why), c.Time.UTC())
+	line := text.WithTimes(c.Subject+": "+join(text.Words(c.Phase), c.Why), c.Time.UTC())
 	return strings.TrimSuffix(wrap(at, strings.Repeat(" ", len(at)), line), "\n")
 }
 
-// Changes lists the differences between two reports, in this order: management clusters, policies, rollouts, waves, and
-// clusters in plan order. It omits queued clusters and new clusters that are already done.
+// Changes lists the differences between two reports, in this order: management clusters, policies, rollouts, waves, and clusters in
+// plan order. It omits the progress of machines and counts, and at the start whatever is ready.
 func Changes(before, after Report) []Change {
-	old := map[string]line{}
-	for _, c := range lines(before) {
-		old[c.id] = c
-	}
-	var list []Change
-	for _, c := range lines(after) {
-		previous, known := old[c.id]
-		same := known && previous.Phase == c.Phase && (previous.Why == c.Why || previous.uneventful && c.uneventful)
-		if same || !known && c.uneventful {
-			continue
-		}
-		list = append(list, c.Change)
-	}
-	return list
-}
-
-// milestones is Changes for a log: it omits the progress of machines and counts, and at the start whatever is ready.
-func milestones(before, after Report) []Change {
 	old := map[string]string{}
 	for _, c := range lines(before) {
 		old[c.id] = c.state
@@ -77,8 +59,7 @@ func milestones(before, after Report) []Change {
 // line is the state of one subject. Equal lines in two reports mean that nothing changed.
 type line struct {
 	Change
-	id         string
-	uneventful bool
+	id string
 	// state has only the phase and the reason. isQuiet means that a log need not start with it.
 	state   string
 	isQuiet bool
@@ -108,7 +89,7 @@ func lines(r Report) []line {
 	put := func(id string, c Change, uneventful bool, state string) {
 		c.Time = r.Time.Time
 		isIdle := c.Phase == readyWord(string(metav1.ConditionTrue)) || c.Phase == string(fleetv1.WaveWaiting) || c.Phase == string(fleetv1.WaveEmpty)
-		list = append(list, line{Change: c, id: id, uneventful: uneventful, state: state, isQuiet: uneventful || isIdle})
+		list = append(list, line{Change: c, id: id, state: state, isQuiet: uneventful || isIdle})
 	}
 	if problem := r.Hub.Problem(); problem != "" {
 		put("hub", Change{Subject: "hub", Phase: "NotRunning", Why: problem}, false, "NotRunning")
@@ -131,7 +112,7 @@ func lines(r Report) []line {
 		for _, w := range ro.Waves {
 			put("wave/"+name+"/"+w.Name, Change{
 				Subject: "wave " + w.Name + " of " + name, Phase: w.Phase,
-				Why: withCause(progressLine(w.Upgrades(), "cluster"), w.Why.Own()),
+				Why: withCause(progressLine(w.Upgrades()), w.Why.Own()),
 			}, false, waveState(w))
 			for _, c := range w.Clusters {
 				put("cluster/"+name+"/"+c.Name, Change{

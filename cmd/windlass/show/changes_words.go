@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -20,19 +19,6 @@ import (
 
 // This file words the lines of windlass watch, such as "wave rest of patches-1: Waiting, 0 of 6 clusters done; wave early must finish
 // first". A message says more than the name of its reason, which is left to status --all and to JSON.
-
-// spelled writes a phase as words, such as "Awaiting approval".
-func spelled(phase string) string {
-	var words strings.Builder
-	for i, letter := range phase {
-		if i > 0 && unicode.IsUpper(letter) {
-			words.WriteRune(' ')
-			letter = unicode.ToLower(letter)
-		}
-		words.WriteRune(letter)
-	}
-	return words.String()
-}
 
 // causeOf returns the message, or the phrase of a reason that has none.
 func causeOf(w *advice.Why) string {
@@ -56,9 +42,9 @@ func withCause(progress string, why *advice.Why) string {
 func (ro Rollout) line() string {
 	obvious := []fleetv1.RolloutPhase{fleetv1.RolloutPlanning, fleetv1.RolloutProgressing, fleetv1.RolloutSucceeded}
 	if ro.Why != nil && slices.Contains(obvious, fleetv1.RolloutPhase(ro.Why.Reason)) { // These only repeat the phase or the counts.
-		return progressLine(ro.Upgrades, "cluster")
+		return progressLine(ro.Upgrades)
 	}
-	return withCause(progressLine(ro.Upgrades, "cluster"), ro.Why)
+	return withCause(progressLine(ro.Upgrades), ro.Why)
 }
 
 func clusterLine(c status.RolloutCluster) string {
@@ -105,9 +91,4 @@ func brief(w *advice.Why, is bool) *advice.Why {
 	short := *w
 	short.Message = ""
 	return &short
-}
-
-// isConveyed reports whether other already conveys a reason.
-func isConveyed(w, other *advice.Why) bool {
-	return w.Own() == nil || other != nil && w.Reason == other.Reason
 }

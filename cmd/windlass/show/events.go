@@ -4,15 +4,13 @@
 package show
 
 import (
-	"cmp"
-
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// eventOf names what ends a wait that has no end time, for a sentence about it. Work in progress ends when it is "done".
+// eventOf names what ends a wait that has no end time, for a sentence about it. It is empty for work in progress.
 func eventOf(reason string) string {
 	if reason == policy.ReasonClusterPaused || reason == policy.ReasonOwnerPaused { // With automatic recovery, they require no action at first.
 		return "unpaused"
 	}
-	return cmp.Or(policy.LookupReason(reason).Event, "done")
+	return policy.LookupReason(reason).Event
 }

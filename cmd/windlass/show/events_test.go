@@ -14,7 +14,7 @@ import (
 func TestOnlyWorkInProgressHasNoNamedEvent(t *testing.T) {
 	var got []string
 	for _, r := range policy.Reasons() {
-		if r.Ends == policy.ByEvent && eventOf(r.Name) == "done" {
+		if r.Ends == policy.ByEvent && eventOf(r.Name) == "" {
 			got = append(got, r.Name)
 		}
 	}

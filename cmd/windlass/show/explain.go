@@ -72,8 +72,6 @@ type InRollout struct {
 
 	recovered bool
 	steps     []advice.Step
-	// unfinished means that this upgrade or an earlier one has changed the cluster, and that none has succeeded since.
-	unfinished bool
 	// reverted means that the upgrade has succeeded, and that another client has undone it.
 	reverted bool
 	// rollback is the Rollout that undoes the upgrade, or nil.
@@ -146,11 +144,10 @@ func releasesOnTheirWay(own *status.Cluster) (lines []string) {
 
 // rollouts adds the details to the upgrades of a cluster.
 func rollouts(own *status.Cluster, s *hubstate.State, now time.Time) (all []InRollout) {
-	unfinished := unfinishedUpgrades(s, own.Object)
 	for _, cu := range own.Progress.Upgrades {
 		ro := s.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
 		in := InRollout{
-			Rollout: ro, Upgrade: cu, recovered: s.Recovered(ro, cu), steps: advice.ForCluster(s, ro, cu, now), unfinished: unfinished[cu],
+			Rollout: ro, Upgrade: cu, recovered: s.Recovered(ro, cu), steps: advice.ForCluster(s, ro, cu, now),
 			rollback: s.Rollout(cu.Namespace, cu.Spec.RolledBackBy),
 			reverted: cu.Status.Phase == fleetv1.UpgradeSucceeded && own.Object.Status.Verified.WentBack(),
 		}
@@ -160,25 +157,6 @@ func rollouts(own *status.Cluster, s *hubstate.State, now time.Time) (all []InRo
 		all = append(all, in)
 	}
 	return all
-}
-
-// unfinishedUpgrades returns InRollout.unfinished for each upgrade of a cluster.
-func unfinishedUpgrades(s *hubstate.State, wc *fleetv1.WorkloadCluster) map[*fleetv1.ClusterUpgrade]bool {
-	all, unfinished := map[*fleetv1.ClusterUpgrade]bool{}, false
-	for _, cu := range s.HistoryOf(wc) {
-		if cu.Status.Phase == fleetv1.UpgradeSucceeded || s.Recovered(s.Rollout(cu.Namespace, cu.Spec.Rollout.Name), cu) {
-			unfinished = false
-		} else if hasChanged(cu) {
-			unfinished = true
-		}
-		all[cu] = unfinished
-	}
-	return all
-}
-
-// hasChanged reports whether an upgrade has reached a node group.
-func hasChanged(cu *fleetv1.ClusterUpgrade) bool {
-	return slices.ContainsFunc(cu.Status.Owners, func(o fleetv1.OwnerProgress) bool { return o.GrantedAt != nil })
 }
 
 // followsProposal reports whether the proposal of an upgrade says more than its start conditions, although it may have no slot. The hub

@@ -71,7 +71,7 @@ func (p *explanationPage) head() {
 	if stop := own.Stop(); unsaid(stop) != "" {
 		p.row("delay", term.Line(stop))
 	}
-	upgradeSaysWhy := own.State() == status.StateUpgrading || own.Progress.Activity == status.Failed
+	upgradeSaysWhy := own.State() == status.StateUpgrading || own.Progress.Stage == status.StageFailed
 	if fault := own.Fault; fault != nil && !upgradeSaysWhy && unsaid(text.WithTimes(fault.Message, p.now.UTC())) != "" {
 		p.row("fault", term.Line(fault.Message))
 	}
@@ -90,7 +90,7 @@ func (p *explanationPage) incident() {
 	case x.Broken:
 		p.row("broke", when)
 		p.row("outlook", term.Line(x.Outlook))
-	case p.status.Progress.Activity == status.Failed:
+	case p.status.Progress.Stage == status.StageFailed:
 		p.row("failed", when)
 		p.row("outlook", term.Line(x.Outlook))
 	default:
@@ -111,6 +111,8 @@ func (p *explanationPage) reason(name, message string) string {
 func (p *explanationPage) nextUpgrade() {
 	u, lines := p.summary.Next, p.policies
 	switch {
+	case u != nil && !u.Started && p.status.Runs(u.Release):
+		lines = slices.Insert(lines, 0, "It already runs "+u.Release+". Policy "+u.Policy+" only verifies that.")
 	case u != nil && !u.Started:
 		answer := []string{"Next upgrade: " + term.Line(u.Describe(p.now))}
 		if u.Window != "" {

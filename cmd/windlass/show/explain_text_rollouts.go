@@ -34,15 +34,17 @@ func (p *explanationPage) inRollout(in InRollout) {
 		p.printf("It was %s %s, in %s.", in.result(), text.At(cu.Status.EndedAt.UTC(), p.now), where)
 		p.row("commit", findings.DescribeCommit(cu))
 	case outcome.Ended(in.Rollout.Status.Phase) && cu.Status.StartedAt == nil && cu.Status.EndedAt == nil:
-		p.printf("It %s: rollout %s has ended (%s), and does not continue.", in.omission(), in.Rollout.Name,
-			p.reason(string(in.Rollout.Status.Phase), ""))
+		p.printf("Rollout %s %s, and does not upgrade it.", in.Rollout.Name, policy.Phrase(string(in.Rollout.Status.Phase)))
 		if policy.ReasonIs(cu.Status.Reason, policy.ReleasesSlot) {
 			p.row("why", p.reason(cu.Status.Reason, cu.Status.Message))
 		}
 	case len(in.Conditions) == 0, in.rollback != nil:
 		p.started(where, in)
+	case in.Rollout.IsRollback():
+		p.printf("It waits for its rollback to %s, in rollout %s.", in.Rollout.Spec.Rollback.To, in.Rollout.Name)
+		p.conditions(in.Conditions)
 	default:
-		p.printf("It %s.", in.wait(where))
+		p.printf("It waits in %s.", where)
 		p.conditions(in.Conditions)
 	}
 }
@@ -53,28 +55,6 @@ func (in InRollout) result() string {
 		return in.Rollout.Spec.Rollback.Result()
 	}
 	return strings.TrimSuffix("upgraded to "+in.Rollout.Spec.Target.Version, " to ")
-}
-
-// omission describes a cluster that a rollout has ended without.
-func (in InRollout) omission() string {
-	switch {
-	case in.unfinished:
-		return "has an unfinished upgrade"
-	case in.Rollout.IsRollback():
-		return "was not rolled back"
-	}
-	return "was not upgraded"
-}
-
-// wait describes a cluster that waits for its start conditions.
-func (in InRollout) wait(where string) string {
-	switch {
-	case in.Rollout.IsRollback():
-		return "waits for its rollback to " + in.Rollout.Spec.Rollback.To + ", in rollout " + in.Rollout.Name
-	case in.unfinished:
-		return "has an unfinished upgrade, and waits in " + where
-	}
-	return "waits in " + where
 }
 
 // conditions prints the gates that are not met, or else all. The first that is not met is why the cluster waits.

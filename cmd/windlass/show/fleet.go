@@ -33,7 +33,10 @@ func (x *index) others(shown []Rollout) []status.RolloutCluster {
 
 // covered returns the management clusters of a report's rollouts, and the report's existing clusters without duplicates.
 func covered(r Report) (members map[key]bool, clusters []*status.RolloutCluster) {
-	members, clusters = map[key]bool{}, pointers(r.OtherClusters)
+	members = map[key]bool{}
+	for i := range r.OtherClusters {
+		clusters = append(clusters, &r.OtherClusters[i])
+	}
 	known := map[key]bool{}
 	for _, ro := range r.Rollouts {
 		for c := range ro.Clusters {
@@ -55,11 +58,16 @@ func sum(r Report, clusters []*status.RolloutCluster) Fleet {
 			f.Reachable++
 		}
 	}
-	release, kubelet := map[string]int{}, map[string]int{}
+	release, kubelet := map[string]int32{}, map[string]int32{}
 	for _, c := range clusters {
 		for _, o := range c.Groups {
-			f.Machines += add(kubelet, o.ByKubelet)
-			add(release, o.ByRelease)
+			for _, count := range o.ByKubelet {
+				kubelet[count.Name] += count.Count
+				f.Machines += int(count.Count)
+			}
+			for _, count := range o.ByRelease {
+				release[count.Name] += count.Count
+			}
 		}
 	}
 	f.ByRelease, f.ByKubelet = ranked(release), ranked(kubelet)
@@ -71,28 +79,12 @@ func sum(r Report, clusters []*status.RolloutCluster) Fleet {
 	return f
 }
 
-func add(to map[string]int, counts []status.Count) int {
-	all := 0
-	for _, c := range counts {
-		to[c.Name] += c.Count
-		all += c.Count
-	}
-	return all
-}
-
 // ranked sorts counts in descending order, and then by name.
-func ranked(of map[string]int) []status.Count {
-	list := []status.Count{}
+func ranked(of map[string]int32) []fleetv1.VersionCount {
+	list := []fleetv1.VersionCount{}
 	for _, name := range slices.Sorted(maps.Keys(of)) {
-		list = append(list, status.Count{Name: name, Count: of[name]})
+		list = append(list, fleetv1.VersionCount{Name: name, Count: of[name]})
 	}
-	slices.SortStableFunc(list, func(a, b status.Count) int { return cmp.Compare(b.Count, a.Count) })
+	slices.SortStableFunc(list, func(a, b fleetv1.VersionCount) int { return cmp.Compare(b.Count, a.Count) })
 	return list
-}
-
-func pointers[T any](objects []T) (all []*T) {
-	for i := range objects {
-		all = append(all, &objects[i])
-	}
-	return all
 }

@@ -38,7 +38,7 @@ func (x *index) addStatus(r *Report, selected []*fleetv1.WorkloadCluster, planne
 		r.Clusters = append(r.Clusters, ClusterState{
 			Namespace: c.Namespace, Cluster: c.Name, ShortName: c.ShortName(), State: c.State(), Now: c.Now(), IsRoutine: c.IsRoutine(), Lag: c.Lag(),
 		})
-		if c.Health == status.Broken {
+		if c.IsBroken() {
 			r.Broken = append(r.Broken, BrokenCluster{
 				Namespace: c.Namespace, Cluster: c.Name, Fault: c.Fault.Message, WaitsUntil: c.Fault.WaitsUntil.UTC(), Outlook: c.Fault.Outlook,
 			})
@@ -174,4 +174,16 @@ func (p *page) freezes() {
 		rows = append(rows, term.Row{Cells: []string{p.name(f.Namespace, f.Name), from, until, term.Line(why)}})
 	}
 	p.table("FREEZES", "FREEZE FROM UNTIL WHY", rows)
+}
+
+func (p *page) incidents() {
+	var rows []term.Row
+	for _, x := range p.Incidents {
+		until := none
+		if at, err := time.Parse(time.RFC3339, x.Why.Until); err == nil {
+			until = p.instant(at)
+		}
+		rows = append(rows, term.Row{Cells: []string{p.name(x.Namespace, x.Cluster), p.age(x.Why.Since), until, p.line(x.Why)}})
+	}
+	p.table("INCIDENTS", "CLUSTER SINCE UNTIL WHY", rows)
 }

@@ -4,6 +4,7 @@
 package show
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -101,7 +102,7 @@ func (b *bars) set(w bar) {
 // barsOf returns the bars of a report in display order.
 func barsOf(r Report) []bar {
 	u := r.Fleet.Upgrades
-	list := []bar{{name: "fleet", text: progressLine(u, "cluster"), done: u.Done, of: u.Total}}
+	list := []bar{{name: "fleet", text: progressLine(u), done: u.Done, of: u.Total}}
 	put := func(name, text string, done, of int) {
 		list = append(list, bar{name: name, text: text, index: uint64(len(list)), done: done, of: of})
 	}
@@ -140,14 +141,14 @@ func reasonSuffix(phase string, why *advice.Why, now time.Time) string {
 	return " (" + phrase + ")"
 }
 
-// headlines returns the lines above the bars, with the phase of each rollout and why it is waiting.
+// headlines returns the lines above the bars, with the sentence that windlass status has for each rollout.
 func headlines(r Report) []string {
 	var list []string
 	if problem := r.Hub.Problem(); problem != "" {
 		list = strings.Split(strings.TrimSpace(term.Wrap(term.DefaultWidth, "", "", "The hub is not running: "+problem)), "\n")
 	}
 	for _, ro := range r.Rollouts {
-		line := fmt.Sprintf("rollout %s %s%s, target %s", ro.Name, policy.Phrase(ro.Phase), reasonSuffix(ro.Phase, ro.Why, r.Time.UTC()), ro.Target)
+		line := "rollout " + ro.Name + ", " + cmp.Or(ro.Version, ro.Target) + ": " + text.WithTimes(summary{&page{Report: r}}.progressOf(ro), r.Time.UTC())
 		list = append(list, strings.Split(strings.TrimSpace(term.Wrap(term.DefaultWidth, "", "", line)), "\n")...)
 	}
 	for i, line := range list { // A redraw counts lines, so a long word must not overflow.

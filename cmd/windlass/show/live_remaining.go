@@ -95,7 +95,7 @@ func remainingIn(fleet *status.Fleet, p *fleetv1.RolloutPolicy, wanted string) r
 		if lacksVersion || lacksValues {
 			rest.clusters = append(rest.clusters, c)
 		}
-		rest.isBusy = rest.isBusy || c.Progress.Activity == status.Upgrading
+		rest.isBusy = rest.isBusy || c.Progress.Stage == status.StageUpgrading
 	}
 	for _, ro := range s.Series(p).OwnRollouts {
 		if w := ro.Status.Waiting; w != nil && ro.Status.EndedAt == nil && policy.ReasonIs(w.Reason, policy.InSoak) {
@@ -111,7 +111,7 @@ func (r remaining) whyNotComing(finished bool) string {
 		lacks := c.Name + " runs " + model.OldestKubelet(c.Object)
 		minor := r.minorUpgrades[c.Object]
 		if minor == nil {
-			if finished && c.Progress.Activity == status.Idle && !isExempt(c) {
+			if finished && c.Progress.Stage == "" && !c.Progress.AwaitsRollout && !isExempt(c) {
 				return lacks + ", and no rollout is going to upgrade it"
 			}
 			continue
@@ -134,7 +134,7 @@ func (r remaining) onlyExempt() (all []string) {
 		if r.isBusy || !isExempt(c) {
 			return nil
 		}
-		all = append(all, term.Line(c.Name+" is "+cmp.Or(c.Stop(), "paused")))
+		all = append(all, term.Line(c.Name+" ("+cmp.Or(c.Stop(), "paused by its owner")+")"))
 	}
 	return all
 }

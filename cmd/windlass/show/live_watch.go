@@ -84,7 +84,8 @@ func Watch(ctx context.Context, hub client.WithWatch, o WatchOptions) error {
 	defer cancel()
 	last, err := follow(ctx, s, o)
 	ended := errors.As(err, new(*EndedError)) || errors.As(err, new(*ExemptError))
-	if !ended && cmp.Or(err, ctx.Err()) != nil {
+	hasReport := o.UntilDone && !last.Time.IsZero() // After a timeout, it shows what the watch has waited for.
+	if !ended && (err != nil || !hasReport) {
 		return err
 	}
 	last.HubFlags = o.HubFlags
@@ -111,10 +112,8 @@ func checkReadable(ctx context.Context, hub client.Reader, o WatchOptions) error
 // *EndedError.
 func follow(ctx context.Context, s *Source, o WatchOptions) (Report, error) {
 	var view screen = linePrinter{out: term.Escaped{Writer: o.Out}}
-	changes := milestones
 	if o.Terminal {
 		view = newBars(o.Out)
-		changes = Changes
 	}
 	defer view.close()
 	var last Report
@@ -126,7 +125,7 @@ func follow(ctx context.Context, s *Source, o WatchOptions) (Report, error) {
 		if err != nil {
 			return last, fmt.Errorf("the policy was deleted: %w", err)
 		}
-		for _, c := range changes(last, r) {
+		for _, c := range Changes(last, r) {
 			if err := view.line(c); err != nil {
 				return last, err
 			}

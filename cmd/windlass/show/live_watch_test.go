@@ -177,7 +177,7 @@ func TestAWatchPrintsEachChangeAndEndsWithTheReport(t *testing.T) {
 		"           being upgraded",
 		"02:30 UTC  rollout k8s-1-33-7xk2p: Succeeded, 1 of 1 cluster done",
 		"02:30 UTC  wave canaries of k8s-1-33-7xk2p: Succeeded, 1 of 1 cluster done",
-		"No action required. 1 of 1 cluster done.",
+		"No action required.",
 	}
 	if diff := cmp.Diff(want, all[:min(len(all), len(want))]); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -294,8 +294,8 @@ func TestOnATerminalWavesAndClustersAreBars(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
-		"rollout k8s-1-33-7xk2p is in progress, target channel=1.33-classic/stable", "100%", "wave canaries has succeeded: 1/1 clusters",
-		"No action required. 1 of 1 cluster done.",
+		"rollout k8s-1-33-7xk2p, v1.33.9: 0 of 1 upgraded, 1 in progress", "100%", "wave canaries has succeeded: 1/1 clusters",
+		"1 of 1 upgraded; ended",
 	} {
 		if !strings.Contains(out.text.String(), want) {
 			t.Errorf("the screen never said %q", want)

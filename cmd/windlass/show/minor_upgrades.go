@@ -6,6 +6,7 @@ package show
 import (
 	"slices"
 
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -33,8 +34,20 @@ func (ro Rollout) without(paths []string) []string {
 	return slices.DeleteFunc(slices.Clone(paths), func(path string) bool { return planned[path] })
 }
 
-// remainingClusters names the clusters that each minor upgrade has left, unless a running rollout shows them.
-func (p *page) remainingClusters() (all []string) {
+// unfinishedClusters names the clusters that have stopped midway, and those that each minor upgrade has left, unless a running rollout
+// shows them.
+func (p *page) unfinishedClusters() (all []string) {
+	var partial []string
+	for _, ro := range p.Rollouts {
+		for c := range ro.Clusters {
+			if c.PartiallyUpgraded && c.Stage == status.StageHolding {
+				partial = append(partial, p.name(c.Namespace, c.Name))
+			}
+		}
+	}
+	if len(partial) > 0 {
+		all = append(all, wrap("", "  ", "Partially upgraded: "+policy.JoinNames(partial)+"; "+policy.PartialUpgradeWarning+"."))
+	}
 	for _, entry := range p.Policies {
 		i := slices.IndexFunc(p.Rollouts, func(ro Rollout) bool { return ro.Namespace == entry.Namespace && ro.Name == entry.Rollout })
 		paths := entry.Remaining
@@ -42,7 +55,7 @@ func (p *page) remainingClusters() (all []string) {
 			paths = p.Rollouts[i].without(paths)
 		}
 		if len(paths) > 0 {
-			all = append(all, wrap("\n", "  ", "Policy "+p.name(entry.Namespace, entry.Name)+" has yet to upgrade "+policy.JoinNames(paths)+"."))
+			all = append(all, wrap("", "  ", "Policy "+p.name(entry.Namespace, entry.Name)+" has yet to upgrade "+policy.JoinNames(paths)+"."))
 		}
 	}
 	return all

@@ -4,13 +4,10 @@
 package show
 
 import (
-	"cmp"
-	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/next"
 )
@@ -33,25 +30,12 @@ func NextUpgradeOf(s *hubstate.State, u *next.Upgrade, now time.Time) *NextUpgra
 }
 
 // AddNextUpgrades sets NextUpgrades. That can take a simulation for each policy, so a report that is redrawn on each change omits it.
-func (r *Report) AddNextUpgrades(s *hubstate.State) {
-	if r.Hub.Problem() != "" {
-		return
-	}
-	finder, x := next.NewFinder(s, r.Time.Time), &index{State: s, policy: r.Policy}
-	selected := map[*fleetv1.WorkloadCluster]bool{}
-	for _, wc := range x.selected() {
-		selected[wc] = true
-	}
-	for _, wc := range s.WorkloadClusters {
-		switch u := finder.Of(wc); {
-		case u == nil:
-		case selected[wc], u.Policy == r.Policy:
-			r.NextUpgrades = append(r.NextUpgrades, *NextUpgradeOf(s, u, r.Time.Time))
+func (r *Report) AddNextUpgrades() {
+	for _, c := range r.Clusters {
+		if u := NextUpgradeOf(r.status.State, r.status.Cluster(c.Namespace, c.Cluster).Next(), r.Time.Time); u != nil {
+			r.NextUpgrades = append(r.NextUpgrades, *u)
 		}
 	}
-	slices.SortFunc(r.NextUpgrades, func(a, b NextUpgrade) int {
-		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster))
-	})
 }
 
 // nextUpgrades prints a row for each cluster that has not started.

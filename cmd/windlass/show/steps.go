@@ -4,7 +4,6 @@
 package show
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -38,26 +37,6 @@ func (p Policy) HasPendingStep() bool {
 	return slices.ContainsFunc(p.Steps, func(s fleetv1.PolicyStep) bool { return s.Reason == policy.ReasonWaitingForStep })
 }
 
-func (p *page) nextVersions() {
-	var rows []term.Row
-	for _, n := range p.NextVersions() {
-		start := none
-		if n.NotBefore != nil {
-			start = p.instant(n.NotBefore.Time)
-		}
-		rows = append(rows, term.Row{Cells: []string{n.Policy, cmp.Or(n.Next, n.Version, n.Minor), start, term.Line(n.Message)}})
-	}
-	p.table("NEXT VERSIONS", "POLICY VERSION EARLIEST WHY", rows)
-	p.text.WriteString(strings.Join(p.remainingClusters(), ""))
-	p.warnings()
-}
-
-func (p *page) warnings() {
-	for _, warning := range slices.Concat(p.dangers(), p.warningTexts()) {
-		p.text.WriteString("\n" + warning)
-	}
-}
-
 // dangers returns a paragraph for each warning that a reader must not miss, with its steps.
 func (p *page) dangers() (all []string) {
 	all = p.Findings.Where(isDanger).Paragraphs(p.style())
@@ -88,22 +67,6 @@ func (p *page) warningTexts() (all []string) {
 		}
 	}
 	return all
-}
-
-// stepOf returns the text that distinguishes the rollouts of a policy with several versions or images.
-func (p *page) stepOf(ro Rollout) string {
-	switch {
-	case ro.Correction:
-		return " correction"
-	case ro.RollbackOf != "": // Its version may be that of one pool.
-		return " rollback"
-	case ro.Image != "":
-		return " " + ro.Version + " " + ro.Image
-	}
-	if slices.ContainsFunc(p.Policies, func(of Policy) bool { return of.Namespace == ro.Namespace && of.Name == ro.Policy && len(of.Steps) > 0 }) {
-		return " " + ro.Version
-	}
-	return ""
 }
 
 // isDanger reports whether an upgrade may do harm soon. A summary never omits such a finding.

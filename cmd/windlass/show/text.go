@@ -39,22 +39,16 @@ func (r Report) Text(w io.Writer, all bool) error {
 		p.wrap("\n", "  ", line)
 	}
 	p.requiredActions()
-	switch {
-	case len(r.Policies)+len(r.Rollouts) == 0:
-		p.freezes()
-		p.wrap("\n", "", "There is no RolloutPolicy here: apply one, or choose another namespace with --namespace or --all-namespaces.")
-		p.warnings()
-		p.everything()
-	case all, r.Policy != "":
+	if all || r.Policy != "" || len(r.Policies)+len(r.Rollouts) == 0 {
 		p.details()
-	default:
+	} else {
 		summary{p}.print()
 	}
 	_, err := io.WriteString(w, p.text.String())
 	return err
 }
 
-// details prints all that is known about the fleet or about one policy.
+// details prints all that the summary may omit, and the rollouts. Those of a whole fleet have only the clusters that need attention.
 func (p *page) details() {
 	p.incidents()
 	p.freezes()
@@ -62,19 +56,23 @@ func (p *page) details() {
 		p.recoveries()
 	}
 	p.text.WriteString(p.proposals())
-	switch {
-	case p.Policy == "":
-		p.overview()
-	case len(p.Rollouts) == 0:
-		p.wrap("\n", "", "Policy "+p.Policy+" has no rollout.")
-	default:
-		for _, ro := range p.Rollouts {
+	p.table("POLICIES", "POLICY VERSION PROGRESS", summary{p}.policyRows())
+	for _, ro := range p.Rollouts {
+		if p.Policy != "" || !ro.Ended() || ro.Stopping() {
 			p.rollout(ro)
 		}
 	}
-	p.nextVersions()
+	for _, note := range slices.Concat(p.dangers(), p.unfinishedClusters(), p.warningTexts()) {
+		p.text.WriteString("\n" + note)
+	}
+	if p.Policy == "" && len(p.Policies)+len(p.Rollouts) == 0 {
+		p.wrap("\n", "", "There is no RolloutPolicy here: apply one, or choose another namespace with --namespace or --all-namespaces.")
+	}
 	if p.Policy == "" {
-		p.everything()
+		p.managementClusters()
+	}
+	if p.Policy == "" || len(p.Rollouts) == 0 {
+		p.table("CLUSTERS", "CLUSTER STATE DETAILS", summary{p}.clusterRows())
 	}
 	p.nextUpgrades()
 	p.wrap("\n", "", "As of "+text.Time(p.Time.UTC())+".")
@@ -127,9 +125,6 @@ func (p *page) head() {
 	hubWaits := slices.ContainsFunc(p.Broken, func(c BrokenCluster) bool { return !c.WaitsUntil.IsZero() })
 	if len(p.Required) > 0 || !hubWaits {
 		sentences = append(sentences, term.ActionSummary(len(p.Required)))
-	}
-	if p.all || p.Policy != "" { // The summary has a row for each policy instead.
-		sentences = append(sentences, p.progress())
 	}
 	symbol := term.StateSymbol(p.worstState())
 	indent := strings.Repeat(" ", utf8.RuneCountInString(symbol))
@@ -189,7 +184,10 @@ func (p *page) requiredActions() {
 		p.wrap("  ", "  ", n.What)
 		n.Causes = withoutRepeats(n.Causes)
 		for _, of := range n.Causes[:min(len(n.Causes), shown)] {
-			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.cause(of.Why), ": "))
+			if of.Why != nil && !p.all { // The heading says that action is required.
+				of.Why = &advice.Why{Reason: of.Why.Reason, Message: of.Why.Message, Since: of.Why.Since}
+			}
+			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.wait(of.Why), ": "))
 		}
 		if more := max(0, len(n.Causes)-shown) + n.More; more > 0 {
 			p.wrap("    ", "    ", fmt.Sprintf("and %d more", more))
@@ -222,18 +220,6 @@ func withoutRepeats(causes []advice.Cause) []advice.Cause {
 	return causes
 }
 
-// cause formats a cause of a required action. A message states its cause by itself.
-func (p *page) cause(why *advice.Why) string {
-	if why == nil || p.all {
-		return p.formatReason(why)
-	}
-	cause := cmp.Or(term.Line(why.Message), policy.Phrase(why.Reason))
-	if why.Since.IsZero() {
-		return cause
-	}
-	return cause + " (for " + p.age(why.Since) + ")"
-}
-
 // reason returns the name of a reason with --all, and otherwise its phrase.
 func (p *page) reason(name string) string {
 	if p.all {
@@ -242,46 +228,33 @@ func (p *page) reason(name string) string {
 	return policy.Phrase(name)
 }
 
-// line is reasonLine with the reason as this page prints it.
+// line words a wait without its times. Only --all has the name of its reason.
 func (p *page) line(why *advice.Why) string {
-	if why == nil {
-		return ""
+	if p.all {
+		return reasonLine(why)
 	}
-	worded := *why
-	if !p.all {
-		worded.Reason = policy.Cause(why.Reason, term.Line(why.Message))
-		worded.Message = ""
-	}
-	return reasonLine(&worded)
+	return causeOf(why)
 }
 
-// formatReason formats a reason with its start, end and message.
-func (p *page) formatReason(why *advice.Why) string {
+// wait words a wait with its start and its end, as in "wave early is soaking (for 5m, until 14:00 UTC)".
+func (p *page) wait(why *advice.Why) string {
 	if why == nil {
 		return "not at the target"
 	}
-	var times []string
+	var since, until string
 	if !why.Since.IsZero() {
-		times = append(times, "for "+p.age(why.Since))
+		since = "for " + p.age(why.Since)
 	}
-	switch why.Until {
-	case "":
-	case fleetv1.UntilAct:
-		times = append(times, "action required")
-	default:
-		times = append(times, "until "+p.until(why))
+	if why.RequiresAction() {
+		until = "action required"
+	} else if end := p.until(why); end != "" && text.Unrepeated(why.Message, why.Until) != "" {
+		until = "until " + end
 	}
-	line := p.reason(why.Reason)
-	switch {
-	case len(times) == 0:
-	case p.all && why.Since.IsZero():
-		line = join(line, join(times...))
-	case p.all:
-		line += " " + join(times...)
-	default:
-		line += " (" + join(times...) + ")"
+	cause := p.line(&advice.Why{Reason: why.Reason, Message: why.Message})
+	if times := join(since, until); times != "" {
+		return cause + " (" + times + ")"
 	}
-	return strings.TrimSuffix(line+": "+term.Line(why.Message), ": ")
+	return cause
 }
 
 func (p *page) recoveries() {
@@ -290,18 +263,6 @@ func (p *page) recoveries() {
 			p.wrap("\n", "  ", fmt.Sprintf("Automatic recovery in rollout %s: %s; %s.", p.name(ro.Namespace, ro.Name), a.Reason, a.Message))
 		}
 	}
-}
-
-// hasOwnWait reports whether a cluster is waiting for a reason of its own that requires no action.
-func hasOwnWait(c status.RolloutCluster) bool {
-	return !isUneventful(c) && c.Stage != status.StageUpgrading && !c.Settled() && c.Phase != string(fleetv1.UpgradeFailed) && !c.Why.RequiresAction()
-}
-
-func (p *page) since(why *advice.Why) string {
-	if why == nil {
-		return none
-	}
-	return p.age(why.Since)
 }
 
 func (p *page) age(t *metav1.Time) string {
@@ -322,18 +283,9 @@ func (p *page) until(why *advice.Why) string {
 	return why.Until
 }
 
-// end is the cell for the end of a wait. It has only times.
-func (p *page) end(why *advice.Why) string {
-	at, err := time.Parse(time.RFC3339, cmp.Or(why, &advice.Why{}).Until)
-	if err != nil {
-		return none
-	}
-	return p.instant(at)
-}
-
 func (p *page) instant(at time.Time) string { return text.When(at.UTC(), p.Time.Time) }
 
-func countsText(counts []status.Count) string {
+func countsText(counts []fleetv1.VersionCount) string {
 	if len(counts) == 1 {
 		return counts[0].Name
 	}

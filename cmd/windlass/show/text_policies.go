@@ -72,8 +72,7 @@ func (p summary) progressOf(ro Rollout) string {
 	if ro.Image != "" && strings.HasPrefix(ro.Target, "clusterAPI") { // In place, it is only a snap revision.
 		progress += " to image " + ro.Image
 	}
-	progress = join(progress, counted(tally{"in progress", u.Running()}, tally{"paused midway", u.Holding},
-		tally{"awaiting a merge", u.Proposed}, tally{"failed", u.Failed}, tally{"skipped", u.Skipped}))
+	progress = join(progress, unfinished(u))
 	switch {
 	case ro.RollbackOf != "" && u.Active > 0:
 		progress = text.Capitalize(ro.Repair) + " is in progress"
@@ -113,9 +112,12 @@ func (p summary) stateOf(ro Rollout) string {
 // waitOf has the message of a wait only if that is unusual, and if no required action and no row of a cluster has its cause.
 func (p summary) waitOf(ro Rollout, why *advice.Why) string {
 	wait := policy.Phrase(why.Reason)
-	if state, describesClusters := strings.CutPrefix(wait, "is "); describesClusters {
+	state, describesClusters := strings.CutPrefix(wait, "is ")
+	if why.Reason == policy.ReasonPaused {
+		wait = state
+	} else if describesClusters {
 		wait = "the rest " + wait
-		affected := ro.count(func(c *status.RolloutCluster) bool { return c.Why.Own() != nil && c.Why.Reason == why.Reason })
+		affected := ro.count(func(c *status.RolloutCluster) bool { return waitsFor(why.Reason, c) })
 		if affected > 0 && affected < ro.count(func(c *status.RolloutCluster) bool { return c.Stage.IsPlanned() }) {
 			wait = counting(affected, "cluster", "is", "are") + " " + state
 		}
@@ -133,6 +135,14 @@ func (p summary) waitOf(ro Rollout, why *advice.Why) string {
 	}
 	cause, _ := text.FirstSentence(why.Message)
 	return cause
+}
+
+// waitsFor reports whether a reason applies to a cluster itself. A Freeze also applies to one whose turn has not come.
+func waitsFor(reason string, c *status.RolloutCluster) bool {
+	if reason == policy.ReasonFrozen {
+		return c.IsFrozen && c.Stage.IsPlanned()
+	}
+	return c.Why.Own() != nil && c.Why.Reason == reason
 }
 
 func (p summary) ago(t time.Time) string {

@@ -7,91 +7,19 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/fleet/view/status"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// progress sums up the rollouts that have not ended, or those of the policy.
-func (p *page) progress() string {
-	var u status.Upgrades
-	var failed, skipped int
-	for _, ro := range p.Rollouts {
-		switch {
-		case ro.RollbackOf != "": // Its cluster is in the rollout that it undoes.
-		case p.countsInProgress(ro):
-			u.Add(ro.Upgrades)
-			u.Total += len(ro.without(p.policyWith(ro).Remaining))
-		default:
-			failed += ro.count(func(c *status.RolloutCluster) bool { return isLeft(c, status.StageFailed) })
-			skipped += ro.count(func(c *status.RolloutCluster) bool { return isLeft(c, status.StageSkipped) })
-		}
-	}
-	text := progressLine(u, "cluster") + "."
-	if p.countsAClusterTwice() {
-		text = progressLine(u, "upgrade") + "."
-	}
-	if u.Total == 0 {
-		text = "No cluster is being upgraded."
-	}
-	text += p.repairProgress()
-	if left := counted(tally{"failed", failed}, tally{"skipped", skipped}); left != "" {
-		text += " In rollouts that ended: " + left + "."
-	}
-	return text
+// progressLine formats the counts of a rollout or a wave, as in "2 of 6 clusters done, 1 in progress".
+func progressLine(u status.Upgrades) string {
+	return join(fmt.Sprintf("%d of %s done", u.Done, text.Count(u.Total, "cluster")), unfinished(u))
 }
 
-// countsAClusterTwice reports whether two rollouts that progress counts share a cluster, as a patch and a minor upgrade do.
-func (p *page) countsAClusterTwice() bool {
-	seen := map[string]bool{}
-	for _, ro := range p.Rollouts {
-		if ro.RollbackOf != "" || !p.countsInProgress(ro) {
-			continue
-		}
-		for c := range ro.Clusters {
-			name := p.name(c.Namespace, c.Name)
-			if seen[name] {
-				return true
-			}
-			seen[name] = true
-		}
-	}
-	return false
-}
-
-// repairProgress sums up the rollbacks and the corrections of the rollouts that progress counts.
-func (p *page) repairProgress() (text string) {
-	var rollbacks, corrections status.Upgrades
-	var rolledBack, corrected int
-	for _, ro := range p.Rollouts {
-		switch {
-		case ro.Correction:
-			corrections.Add(ro.Upgrades)
-		case ro.RollbackOf != "":
-			rollbacks.Add(ro.Upgrades)
-		case p.countsInProgress(ro):
-			rolledBack += ro.count(func(c *status.RolloutCluster) bool { return c.RolledBack })
-			corrected += ro.count(func(c *status.RolloutCluster) bool { return c.Corrected })
-		}
-	}
-	if counts := counted(tally{"in progress", rollbacks.Active}, tally{"awaiting a merge", rollbacks.Proposed}, tally{"finished", rolledBack}); counts != "" {
-		text += " Rollbacks: " + counts + "."
-	}
-	if counts := counted(tally{"in progress", corrections.Active}, tally{"awaiting a merge", corrections.Proposed}, tally{"finished", corrected}); counts != "" {
-		text += " Corrections: " + counts + "."
-	}
-	return text
-}
-
-func (p *page) countsInProgress(ro Rollout) bool {
-	isShown := ro.Current && (p.Policy != "" || !ro.Ended())
-	return isShown || ro.Stopping()
-}
-
-// progressLine formats the counts of upgrades, which are of clusters unless one is counted twice.
-func progressLine(u status.Upgrades, noun string) string {
-	more := counted(tally{"in progress", u.Running()}, tally{"paused midway", u.Holding}, tally{"awaiting a merge", u.Proposed},
-		tally{"failed", u.Failed}, tally{"deferred", u.Deferred}, tally{"skipped", u.Skipped})
-	return join(fmt.Sprintf("%d of %s done", u.Done, term.Plural(u.Total, noun)), more)
+// unfinished lists the counts beside Done that are not zero. It omits the phase Deferred, since screens use that word for a state.
+func unfinished(u status.Upgrades) string {
+	return counted(tally{"in progress", u.Running()}, tally{"paused midway", u.Holding}, tally{"awaiting a merge", u.Proposed},
+		tally{"failed", u.Failed}, tally{"skipped", u.Skipped})
 }
 
 // tally is a number with the words that follow it.

@@ -14,17 +14,20 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// rollout shows one rollout with its waves, and every cluster and machine.
+// rollout shows one rollout with its waves, and in the report of its policy with every cluster and machine.
 func (p *page) rollout(ro Rollout) {
-	p.wrap("\n", "", "ROLLOUT "+p.name(ro.Namespace, ro.Name)+": "+p.phase(ro.Phase))
+	p.wrap("\n", "", "ROLLOUT "+p.name(ro.Namespace, ro.Name)+": "+text.Words(ro.Phase))
 	about := func(what, text string) { p.wrap(fmt.Sprintf("  %-9s ", what), strings.Repeat(" ", 12), text) }
 	ro.Why = ro.State()
-	about("why", p.formatReason(brief(p.withVerdict(ro), ro.Why.RequiresAction() || p.listsFreezeOf(ro.Why)))) // its message is printed above
+	about("why", p.wait(brief(p.withVerdict(ro), ro.Why.RequiresAction() || p.listsFreezeOf(ro.Why)))) // its message is printed above
 	about("target", ro.targetText())
 	if ro.Image != "" && ro.RollbackOf == "" {
 		about("values", cmp.Or(strings.Join(findings.ImageValues(ro.Values), ", "), ro.Image))
@@ -36,7 +39,9 @@ func (p *page) rollout(ro Rollout) {
 	for _, v := range ro.Verified {
 		about("verified", v.Version+" on "+v.Architecture)
 	}
-	about("kubelets", countsText(p.Fleet.ByKubelet))
+	if p.Policy != "" {
+		about("kubelets", countsText(p.Fleet.ByKubelet))
+	}
 	var waves []term.Row
 	for _, w := range ro.Waves {
 		why := w.Phase
@@ -51,20 +56,20 @@ func (p *page) rollout(ro Rollout) {
 		}})
 	}
 	p.table("WAVES", "WAVE DONE RUNNING FAILED DEFERRED WHY", waves)
+	if p.Policy == "" {
+		for c := range ro.Clusters {
+			if !isUneventful(*c) && c.Branch == "" { // Proposals have a list of their own.
+				p.text.WriteString(p.cluster(*c))
+			}
+		}
+		return
+	}
 	var clusters []term.Row
 	for c := range ro.Clusters {
 		clusters = append(clusters, term.Row{Above: p.cluster(*c)})
 		clusters = append(clusters, machineRows(*c)...)
 	}
 	p.table("CLUSTERS AND MACHINES", "MACHINE STATE VERSION", clusters)
-}
-
-// phase returns a phase of several words as its phrase, unless the page has the names of reasons.
-func (p *page) phase(name string) string {
-	if name == text.Capitalize(strings.ToLower(name)) {
-		return name
-	}
-	return text.Capitalize(p.reason(name))
 }
 
 func (ro Rollout) targetText() string {
@@ -100,7 +105,7 @@ func (p *page) cluster(c status.RolloutCluster) string {
 	if why != nil && why.Reason == policy.ReasonProven && c.EndedAt != nil && !p.all {
 		header += wrap("  ", "  ", "Upgraded "+text.At(c.EndedAt.UTC(), p.Time.Time))
 	} else {
-		header += p.wrapped("  ", "  ", p.formatReason(brief(why, why.Own() == nil || p.listsFreezeOf(why)))) // a shared message is printed above
+		header += p.wrapped("  ", "  ", p.wait(brief(why, why.Own() == nil || p.listsFreezeOf(why)))) // a shared message is printed above
 	}
 	if c.Reachable != string(metav1.ConditionTrue) && !c.Deleted {
 		header += wrap("  ", "  ", "This may be stale: "+p.lastReachable(c))
@@ -163,8 +168,7 @@ func installed(kubelet, release string) string {
 	return kubelet + " " + release
 }
 
-// everything lists every management cluster, and all rows of the summary.
-func (p *page) everything() {
+func (p *page) managementClusters() {
 	var members []term.Row
 	for _, mc := range p.ManagementClusters {
 		members = append(members, term.Row{Cells: []string{
@@ -173,6 +177,24 @@ func (p *page) everything() {
 		}})
 	}
 	p.table("MANAGEMENT CLUSTERS", "NAME ENGINE ACCESS CAPI CLUSTERS MACHINES SEEN WHY", members)
-	p.table("POLICIES", "POLICY VERSION PROGRESS", summary{p}.policyRows())
-	p.table("CLUSTERS", "CLUSTER STATE DETAILS", summary{p}.clusterRows())
+}
+
+// listsFreezeOf reports whether a wait is for a Freeze that the table of Freezes describes.
+func (p *page) listsFreezeOf(why *advice.Why) bool {
+	return why.Reason == policy.ReasonFrozen && slices.ContainsFunc(p.Freezes, func(f status.Freeze) bool { return f.Active })
+}
+
+// withVerdict returns the reason of a rollout. If it has halted during an incident, the verdict decides whether its release continues.
+func (p *page) withVerdict(ro Rollout) *advice.Why {
+	undecided := slices.ContainsFunc(p.Incidents, func(x status.Incident) bool {
+		stops := x.Why.Reason == string(release.IncidentSuspended) || x.Why.Reason == status.StateOwnFault && x.Why.RequiresAction()
+		version, _ := release.SplitArtifact(x.Artifact)
+		return stops && x.Namespace == ro.Namespace && x.Policy == ro.Policy && version == ro.Version
+	})
+	if !undecided || ro.Phase != string(fleetv1.RolloutHalted) || ro.Why.Until != fleetv1.UntilEvent {
+		return ro.Why
+	}
+	why := *ro.Why
+	why.Until = "verdict"
+	return &why
 }

@@ -151,13 +151,7 @@ func (p summary) notes() (all []string) {
 			all = append(all, wrap("", "  ", name+" also holds the later waves of "+policy.JoinNames(f.Holds)+"."))
 		}
 	}
-	if partial := p.partiallyUpgraded(); partial != "" {
-		all = append(all, wrap("", "  ", partial))
-	}
-	for _, remaining := range p.remainingClusters() {
-		all = append(all, strings.TrimPrefix(remaining, "\n"))
-	}
-	return append(all, p.warningTexts()...)
+	return slices.Concat(all, p.unfinishedClusters(), p.warningTexts())
 }
 
 // span describes the clusters and the time of a scheduled Freeze.

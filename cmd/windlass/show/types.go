@@ -64,7 +64,7 @@ type Report struct {
 	// Suspected lists the faults that the hub cannot confirm. They require no action.
 	Suspected []advice.Item `json:"suspected,omitempty"`
 	// Incidents lists the clusters that are broken, or whose fault still delays a release, sorted by name.
-	Incidents []Incident `json:"incidents,omitempty"`
+	Incidents []status.Incident `json:"incidents,omitempty"`
 	// Proposals lists the upgrades that await a merge, in the order of Rollouts.
 	Proposals []Proposal `json:"proposals,omitempty"`
 	// NextUpgrades has the next upgrade of each cluster that has one, sorted by name. Only windlass status lists them.
@@ -78,6 +78,8 @@ type Report struct {
 	Warnings []string      `json:"warnings,omitempty"`
 	// OtherClusters lists the clusters that are in none of the rollouts. It is empty in the report of a policy.
 	OtherClusters []status.RolloutCluster `json:"otherClusters,omitempty"`
+
+	status *status.Fleet
 }
 
 // ClusterState sums up one cluster.
@@ -114,20 +116,6 @@ type BlockedCluster struct {
 	Release string `json:"release"`
 }
 
-// Incident is a fault that a cluster has had since an upgrade.
-type Incident struct {
-	// Namespace contains Policy on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
-	Namespace string `json:"namespace"`
-	Policy    string `json:"policy"`
-	Cluster   string `json:"cluster"`
-	// Artifact is the version and the values that it had got.
-	Artifact string `json:"artifact"`
-	// Broken is false once the fault has ended.
-	Broken bool `json:"broken"`
-	// Why has the state of the incident as its reason. Its message has the fault, and what happens next.
-	Why *advice.Why `json:"why"`
-}
-
 // Fleet holds the totals of a report that Totals and States lack.
 type Fleet struct {
 	// ManagementClusters counts all management clusters, and Reachable the reachable ones.
@@ -139,9 +127,9 @@ type Fleet struct {
 	Upgrades status.Upgrades `json:"upgrades"`
 	// Machines counts all machines. The next fields count them by release and kubelet version in descending order, with
 	// "unknown" for those that report none.
-	Machines  int            `json:"machines"`
-	ByRelease []status.Count `json:"byRelease"`
-	ByKubelet []status.Count `json:"byKubelet"`
+	Machines  int                    `json:"machines"`
+	ByRelease []fleetv1.VersionCount `json:"byRelease"`
+	ByKubelet []fleetv1.VersionCount `json:"byKubelet"`
 }
 
 // ManagementCluster is one management cluster.

@@ -4,11 +4,8 @@
 package show
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
-
-	"github.com/agnivade/levenshtein"
 
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -24,7 +21,7 @@ type UnknownPolicyError struct {
 	Known []string
 }
 
-// Error names the policy and the namespace, and lists the existing policies, the closest names first.
+// Error names the policy and the namespace, and lists the existing policies.
 func (e *UnknownPolicyError) Error() string {
 	where, elsewhere := "in any namespace", "choose another hub with --context or --kubeconfig"
 	if e.Namespace != "" {
@@ -32,20 +29,12 @@ func (e *UnknownPolicyError) Error() string {
 		elsewhere = "choose another namespace with --namespace, or --all-namespaces"
 	}
 	problem := fmt.Sprintf("there is no RolloutPolicy %q %s", e.Policy, where)
-	names := e.closest()
-	switch {
-	case len(names) == 0:
+	names := slices.Compact(slices.Sorted(slices.Values(e.Known)))
+	if len(names) == 0 {
 		return problem + "; " + elsewhere
-	case levenshtein.ComputeDistance(e.Policy, names[0]) <= max(2, len(e.Policy)/3):
-		return fmt.Sprintf("%s; did you mean %q? Available: %s", problem, names[0], text.Abbreviate(names, namesShown))
+	}
+	if nearest := text.Nearest(e.Policy, names); nearest != "" {
+		return fmt.Sprintf("%s; did you mean %q? Available: %s", problem, nearest, text.Abbreviate(names, namesShown))
 	}
 	return fmt.Sprintf("%s; available: %s", problem, text.Abbreviate(names, namesShown))
-}
-
-func (e *UnknownPolicyError) closest() []string {
-	names := slices.Compact(slices.Sorted(slices.Values(e.Known)))
-	slices.SortStableFunc(names, func(a, b string) int {
-		return cmp.Compare(levenshtein.ComputeDistance(e.Policy, a), levenshtein.ComputeDistance(e.Policy, b))
-	})
-	return names
 }

@@ -67,7 +67,7 @@ func (c *Cluster) isConcernedBy(item advice.Item) bool {
 	}
 	// A cause without a cluster concerns the whole rollout. Its message may name the cluster that has failed.
 	return item.Kind == "Rollout" && hasCause("") && slices.ContainsFunc(c.Progress.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Spec.Rollout.Name == item.Name && c.activityIn(cu) != Idle
+		return cu.Spec.Rollout.Name == item.Name && c.stageIn(cu) != ""
 	})
 }
 

@@ -52,7 +52,6 @@ type Cluster struct {
 	// Policies select the cluster. A minor upgrade that has nothing to do there is omitted.
 	Policies []*fleetv1.RolloutPolicy
 
-	Health Health
 	// Fault is nil for a healthy cluster. One whose health is unknown keeps the fault that was last seen.
 	Fault *Fault
 	// Incident is nil unless the cluster has broken after an upgrade, or its past fault still delays a release.

@@ -75,7 +75,7 @@ func (f *Fleet) frozenWaves(freeze *Freeze, named []string, ro *fleetv1.Rollout)
 		switch {
 		case cu.Status.Phase == fleetv1.UpgradeSucceeded:
 			w.succeeded++
-		case c == nil, c.activityIn(cu) == Idle, cu.Status.Phase == fleetv1.UpgradeDeferred:
+		case c == nil, c.stageIn(cu) == "", cu.Status.Phase == fleetv1.UpgradeDeferred:
 		case !slices.Contains(c.Progress.Freezes, freeze):
 			w.free++
 		case slices.Contains(named, c.Name):

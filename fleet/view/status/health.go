@@ -15,21 +15,6 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Health is the state of a cluster's machines and checks.
-type Health string
-
-// The values of Health.
-const (
-	// Healthy means that its machines are healthy, and that no check is known to fail.
-	Healthy Health = "Healthy"
-	// Unhealthy means that a machine is not ready or a check fails. That is usual for a short time during an upgrade.
-	Unhealthy Health = "Unhealthy"
-	// Broken means that an upgrade has left it with a fault.
-	Broken Health = "Broken"
-	// HealthUnknown means that the hub cannot observe it, or cannot rule out a fault.
-	HealthUnknown Health = "Unknown"
-)
-
 // Fault is why a cluster is not healthy.
 type Fault struct {
 	Message string
@@ -51,22 +36,32 @@ func (f *Fleet) addHealth() {
 		machines := meta.FindStatusCondition(c.Object.Status.Conditions, fleetv1.HealthyCondition)
 		machines = cmp.Or(machines, &metav1.Condition{Status: metav1.ConditionUnknown})
 		c.Fault = cmp.Or(c.faultAfterUpgrade(machines), c.failingCheck(runs), faultOfMachines(machines), suspectedFault(c.Object), c.unconfirmedCheck())
-		c.Health = c.health(machines.Status)
 	}
 }
 
-func (c *Cluster) health(machines metav1.ConditionStatus) Health {
-	switch {
-	case !c.observed:
-		return HealthUnknown
-	case c.Fault != nil && c.Fault.Breaks:
-		return Broken
-	case c.Fault != nil && !c.Fault.Suspected:
-		return Unhealthy
-	case c.Fault != nil, machines != metav1.ConditionTrue:
-		return HealthUnknown
+// IsBroken reports whether the hub sees a fault that an upgrade has left.
+func (c *Cluster) IsBroken() bool { return c.observed && c.Fault != nil && c.Fault.Breaks }
+
+// isUnhealthy reports whether the hub sees another fault. That is usual for a short time during an upgrade.
+func (c *Cluster) isUnhealthy() bool {
+	return c.observed && c.Fault != nil && !c.Fault.Breaks && !c.Fault.Suspected
+}
+
+// usualDisruption is how long a cluster may be unhealthy during an upgrade before its sentence says so.
+const usualDisruption = 5 * time.Minute
+
+// unhealthyFor is zero unless the machines of the cluster are unhealthy.
+func (c *Cluster) unhealthyFor() time.Duration {
+	machines := meta.FindStatusCondition(c.Object.Status.Conditions, fleetv1.HealthyCondition)
+	if machines == nil || machines.Status != metav1.ConditionFalse {
+		return 0
 	}
-	return Healthy
+	return c.fleet.Time.Sub(machines.LastTransitionTime.Time)
+}
+
+// isHealthy reports whether the hub sees healthy machines, and neither knows nor suspects a fault.
+func (c *Cluster) isHealthy() bool {
+	return c.observed && c.Fault == nil && meta.IsStatusConditionTrue(c.Object.Status.Conditions, fleetv1.HealthyCondition)
 }
 
 // faultAfterUpgrade returns the fault of a broken cluster, or nil.

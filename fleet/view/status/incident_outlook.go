@@ -30,6 +30,8 @@ func (f *Fleet) outlook(p *fleetv1.RolloutPolicy, incident release.Incident, com
 		return rollbackOutlook(rollback), at
 	case f.successorOf(p, incident) != "":
 		return "rollout " + f.successorOf(p, incident) + " is upgrading it again", at
+	case f.hasSucceededSince(p, incident):
+		return "a later upgrade has succeeded", at
 	case !incident.Cause.IsObserved():
 		return f.failureOutlook(p, incident, coming)
 	case coming != nil:
@@ -48,6 +50,13 @@ func (f *Fleet) successorOf(p *fleetv1.RolloutPolicy, incident release.Incident)
 		}
 	}
 	return ""
+}
+
+// hasSucceededSince reports whether a failed attempt is followed by an upgrade that has succeeded. The hub closes its incident a moment later.
+func (f *Fleet) hasSucceededSince(p *fleetv1.RolloutPolicy, incident release.Incident) bool {
+	return !incident.Cause.IsObserved() && slices.ContainsFunc(f.State.UpgradesOf(p.Namespace, incident.Cluster), func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Status.Phase == fleetv1.UpgradeSucceeded && fleetv1.Instant(cu.Status.StartedAt).After(incident.BrokeAt)
+	})
 }
 
 // failureOutlook is outlook for an attempt that has failed.

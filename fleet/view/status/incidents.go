@@ -22,17 +22,19 @@ import (
 // Incident is a fault that a cluster has had since an upgrade.
 type Incident struct {
 	// Namespace contains Policy on the hub, and Cluster is a path.
-	Namespace, Policy, Cluster string
+	Namespace string `json:"namespace"`
+	Policy    string `json:"policy"`
+	Cluster   string `json:"cluster"`
 	// Artifact is the version and the values that the cluster got.
-	Artifact string
+	Artifact string `json:"artifact"`
 	// Broken is false once the fault has ended, and for a failed upgrade that has left none.
-	Broken bool
+	Broken bool `json:"broken"`
 	// Why has the state of the incident as its reason. Its message has the fault, and what happens next.
-	Why *advice.Why
+	Why *advice.Why `json:"why"`
 	// Outlook is only what happens next. It has times in RFC 3339.
-	Outlook string
+	Outlook string `json:"-"`
 
-	fault string
+	fault, upgrade string
 }
 
 // addIncidents finds the clusters that are broken, or whose fault still delays a release.
@@ -83,7 +85,7 @@ func (f *Fleet) incidentsOf(p *fleetv1.RolloutPolicy) (all []Incident) {
 		}
 		all = append(all, Incident{
 			Namespace: p.Namespace, Cluster: incident.Cluster, Policy: p.Name, Artifact: incident.Artifact, Broken: f.breaks(p, incident), Why: why,
-			Outlook: outlook, fault: incident.Message,
+			Outlook: outlook, fault: incident.Message, upgrade: incident.Upgrade,
 		})
 	}
 	if len(stored) < release.MaxIncidents {

@@ -17,7 +17,7 @@ import (
 // isLate reports whether the cluster is behind for another reason than the wait for minAge, staging, its wave or its window. A Freeze is
 // such a reason.
 func (c *Cluster) isLate() bool {
-	isUpgrading := c.observed && c.Progress.Activity == Upgrading
+	isUpgrading := c.observed && c.Progress.Stage == StageUpgrading
 	return c.Release.IsBehind() && !isUpgrading && !c.waitsForItsTurn()
 }
 
@@ -39,19 +39,18 @@ func (c *Cluster) Lag() time.Duration {
 }
 
 func (c *Cluster) waitsForItsTurn() bool {
-	if !c.observed || c.Release.State == AwaitingCorrection || c.Stop() != "" {
+	if !c.observed || c.Release.AwaitsCorrection || c.Stop() != "" {
 		return false
 	}
 	current := c.Progress.Current()
-	switch c.Progress.Activity {
-	case Waiting, Holding:
-		return !hasStopped(c.rolloutOf(current)) || c.awaitsPatchBesideMinorUpgrade()
-	case AwaitingRollout:
+	if c.Progress.AwaitsRollout {
 		hasMissedOne := current != nil && current.Status.Phase != fleetv1.UpgradeSucceeded
 		return !hasMissedOne && c.awaitedPolicyAdvances()
-	case Upgrading, Failed, Deferred, Idle:
 	}
-	return false
+	if c.Progress.Stage != StageWaiting && c.Progress.Stage != StageHolding {
+		return false
+	}
+	return !hasStopped(c.rolloutOf(current)) || c.awaitsPatchBesideMinorUpgrade()
 }
 
 // awaitsPatchBesideMinorUpgrade reports whether a stopped minor upgrade is all that the cluster is in, while its next patch is coming.

@@ -16,33 +16,16 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// Activity is what the policies are doing with a cluster.
-type Activity string
-
-// The values of Activity. If a cluster is in several rollouts, the first that applies in any of them counts.
-const (
-	// Upgrading means that its machines are being upgraded or verified.
-	Upgrading Activity = "Upgrading"
-	// Failed means that its upgrade has failed, and that it has not reached that release since.
-	Failed Activity = "Failed"
-	// Holding means that its upgrade has started, and that no machine changes for now.
-	Holding Activity = "Holding"
-	// Deferred means that a rollout continues without it for now.
-	Deferred Activity = "Deferred"
-	// Waiting means that a rollout is going to upgrade it.
-	Waiting Activity = "Waiting"
-	// AwaitingRollout means that a policy is going to create a rollout for it, for its next patch or to catch up.
-	AwaitingRollout Activity = "AwaitingRollout"
-	// Idle means that none of these applies.
-	Idle Activity = "Idle"
-)
-
-var activities = []Activity{Upgrading, Failed, Holding, Deferred, Waiting, AwaitingRollout, Idle}
+// urgency orders the stages of a cluster that is in several rollouts. The first that applies in any of them counts.
+var urgency = []Stage{StageUpgrading, StageFailed, StageHolding, StageDeferred, StageWaiting, ""}
 
 // Progress is what is happening to a cluster.
 type Progress struct {
-	Activity Activity
-	// Upgrades are its ClusterUpgrades in rollouts that have not ended, in the order of their activity. Without any, it has the last upgrade, if
+	// Stage is that of its current upgrade. It is empty unless that upgrade is planned, or has failed and still matters.
+	Stage Stage
+	// AwaitsRollout means that it has no stage, and that a policy is going to create a rollout for its next patch or to catch up.
+	AwaitsRollout bool
+	// Upgrades are its ClusterUpgrades in rollouts that have not ended, the most urgent first. Without any, it has the last upgrade, if
 	// there is one.
 	Upgrades []*fleetv1.ClusterUpgrade
 	// Pending are the releases that its policies have not started, with the reason. That includes one which has failed in staging, so
@@ -87,7 +70,7 @@ func (f *Fleet) addProgress() {
 		open := slices.DeleteFunc(slices.Clone(c.history), func(cu *fleetv1.ClusterUpgrade) bool { return c.rolloutOf(cu).Status.EndedAt != nil })
 		slices.SortStableFunc(open, func(a, b *fleetv1.ClusterUpgrade) int {
 			return cmp.Or(
-				cmp.Compare(slices.Index(activities, c.activityIn(a)), slices.Index(activities, c.activityIn(b))),
+				cmp.Compare(slices.Index(urgency, c.stageIn(a)), slices.Index(urgency, c.stageIn(b))),
 				policy.CompareBools(a.Spec.Ineligible != nil, b.Spec.Ineligible != nil),
 				policy.CompareBools(awaitsApproval(c.rolloutOf(a)), awaitsApproval(c.rolloutOf(b))),
 			)
@@ -95,9 +78,9 @@ func (f *Fleet) addProgress() {
 		if len(open) == 0 && len(c.history) > 0 {
 			open = hubstate.ClusterHistory{c.lastEnded()}
 		}
-		c.Progress = Progress{Activity: Idle, Upgrades: open}
+		c.Progress = Progress{Upgrades: open}
 		if current := c.Progress.Current(); current != nil {
-			c.Progress.Activity = c.activityIn(current)
+			c.Progress.Stage = c.stageIn(current)
 		}
 	}
 }
@@ -119,34 +102,26 @@ func waitOf(ro *fleetv1.Rollout) string {
 	return cmp.Or(ptr.Deref(ro.Status.Waiting, fleetv1.Waiting{}).Reason, string(ro.Status.Phase), policy.ReasonPlanning)
 }
 
-// activityIn returns what one upgrade means for the cluster today.
-func (c *Cluster) activityIn(cu *fleetv1.ClusterUpgrade) Activity {
+// stageIn returns Progress.Stage for one upgrade.
+func (c *Cluster) stageIn(cu *fleetv1.ClusterUpgrade) Stage {
 	ro := c.rolloutOf(cu)
-	switch stage := stageOf(ro, cu); {
+	stage := stageOf(ro, cu)
+	switch {
 	case stage == StageFailed && !c.fleet.State.Recovered(ro, cu):
-		return Failed
+		return stage
 	case !stage.IsPlanned(), cu.Status.Reason == policy.ReasonDowngrade: // With that reason, another policy has taken it further.
-		return Idle
-	case stage == StageUpgrading:
-		return Upgrading
-	case stage == StageHolding:
-		return Holding
-	case stage == StageDeferred:
-		return Deferred
-	case awaitsGit(cu):
-		return Waiting
+		return ""
+	case stage == StageWaiting && !awaitsGit(cu) && hasLostItsRelease(ro):
+		return ""
 	}
-	return activityBeforeStart(ro)
+	return stage
 }
 
-// activityBeforeStart is Idle in a rollout that has lost its release, and only waits to be cancelled or superseded.
-func activityBeforeStart(ro *fleetv1.Rollout) Activity {
+// hasLostItsRelease reports whether a rollout only waits to be cancelled or superseded.
+func hasLostItsRelease(ro *fleetv1.Rollout) bool {
 	reason := waitOf(ro)
 	hasLostChannel := reason == policy.ReasonChannelMoved && ro.Status.Phase == fleetv1.RolloutPaused
-	if hasLostChannel || reason == policy.ReasonVersionBlocked || reason == policy.ReasonRolledBack {
-		return Idle
-	}
-	return Waiting
+	return hasLostChannel || reason == policy.ReasonVersionBlocked || reason == policy.ReasonRolledBack
 }
 
 // addAwaited adds the rollouts that the policies of the cluster have yet to create.
@@ -159,26 +134,23 @@ func (c *Cluster) addAwaited(steps map[*fleetv1.RolloutPolicy][]fleetv1.PolicySt
 				progress.Pending = append(progress.Pending, PendingRelease{PolicyStep: steps[p][i], Policy: p, gain: next.Gain})
 			}
 		}
-		if c.Release.State == Lacking && c.catchesUpIn(p) {
+		if c.Release.IsBehind() && !c.Release.AwaitsCorrection && c.catchesUpIn(p) {
 			progress.CatchesUpIn = p
 		}
 	}
 	awaitsPatch := c.Release.IsBehind() && progress.NextPatch() != nil
-	if progress.Activity == Waiting && waitsForFailedRelease(c) {
-		progress.Activity = Idle
+	if progress.Stage == StageWaiting && waitsForFailedRelease(c) {
+		progress.Stage = ""
 	}
-	if progress.Activity != Idle {
-		return
-	}
-	if awaitsPatch || progress.CatchesUpIn != nil {
-		progress.Activity = AwaitingRollout
+	if progress.Stage == "" {
+		progress.AwaitsRollout = awaitsPatch || progress.CatchesUpIn != nil
 	}
 }
 
 // waitsForFailedRelease reports whether the rollout of a waiting cluster has stopped for good, because its release has failed in
 // staging or was rolled back. After any other halt, a retry may still bring it.
 func waitsForFailedRelease(c *Cluster) bool {
-	if c.Release.State != AwaitingCorrection {
+	if !c.Release.AwaitsCorrection {
 		return false
 	}
 	ro := c.rolloutOf(c.Progress.Current())

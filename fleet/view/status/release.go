@@ -16,28 +16,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// ReleaseState compares a cluster with the releases of its minor version. A pending minor upgrade does not change it.
-type ReleaseState string
-
-// The values of ReleaseState.
-const (
-	// Current means that it has the newest release that its policy installs.
-	Current ReleaseState = "Current"
-	// Lacking means that a release which it lacks can be installed, now or once that has qualified.
-	Lacking ReleaseState = "Lacking"
-	// AwaitingCorrection means that each release which it lacks has failed or was rolled back.
-	AwaitingCorrection ReleaseState = "AwaitingCorrection"
-	// Blocked means that it runs a blocked release, and that there is no later one.
-	Blocked ReleaseState = "Blocked"
-	// ReleaseUnknown means that the hub cannot observe the cluster, has no release to compare it with, or has yet to verify its upgrade.
-	ReleaseUnknown ReleaseState = "Unknown"
-)
-
-// Release is what a cluster runs and lacks.
+// Release is what a cluster runs, and what it lacks within its minor version. A pending minor upgrade does not change it.
 type Release struct {
 	// Compared has its oldest kubelet version, and the newest release of that minor version. Clusters share the value.
 	Compared *model.FleetVersion
-	State    ReleaseState
+	// IsCurrent means that it is known to have the newest release that its policy installs.
+	IsCurrent bool
+	// AwaitsCorrection means that it is behind, and that each release which it lacks has failed or was rolled back.
+	AwaitsCorrection bool
 	// Since is the start of its patch lag, and Wants the newest artifact that it lacks. Both are unset unless it is behind.
 	Since time.Time
 	Wants string
@@ -47,6 +33,14 @@ type Release struct {
 
 // IsBehind reports whether the cluster has a patch lag.
 func (r Release) IsBehind() bool { return !r.Since.IsZero() }
+
+// isUnknown reports whether the hub cannot observe the cluster, has no release to compare it with, or has yet to verify its upgrade.
+func (r Release) isUnknown() bool { return !r.IsCurrent && !r.IsBehind() && r.Blocked == "" }
+
+// Runs reports whether the cluster has a version, with the image or snap revision that its policies want.
+func (c *Cluster) Runs(v string) bool {
+	return v == c.Release.Compared.Version && !c.Release.IsBehind()
+}
 
 // comparison has what the releases of all clusters depend on.
 type comparison struct {
@@ -72,7 +66,8 @@ func (f *Fleet) addReleases() {
 		lag := all.lags[c.Namespace][c.Name]
 		c.Release = Release{Compared: all.versions[key{c.Namespace, c.Name}], Since: lag.Since, Wants: lag.Wants}
 		c.Release.Blocked = all.blockedIn(c)
-		c.Release.State = all.stateOf(c)
+		c.Release.IsCurrent = all.isCurrent(c)
+		c.Release.AwaitsCorrection = c.Release.IsBehind() && all.awaitsCorrection(c)
 		c.addAwaited(steps)
 	}
 }
@@ -129,41 +124,31 @@ func targetCatalogs(rollouts []*fleetv1.Rollout) (catalogs []*fleetv1.VersionCat
 	return catalogs
 }
 
-func (all *comparison) stateOf(c *Cluster) ReleaseState {
-	r, name := c.Release, key{c.Namespace, c.Name}
-	if r.IsBehind() {
-		return all.stateBehind(c)
+func (all *comparison) isCurrent(c *Cluster) bool {
+	r := c.Release
+	if r.IsBehind() || r.Blocked != "" || r.Compared.Newest == "" || r.Compared.PatchesBehind > 0 {
+		return false
 	}
-	hasNewest := r.Compared.Newest != "" && r.Compared.PatchesBehind == 0
-	switch {
-	case r.Blocked != "":
-		return Blocked
-	case !c.observed, !hasNewest, c.Progress.Activity == Upgrading, all.unknownRevision[name]:
-		return ReleaseUnknown
-	case all.imagesOf(c) == release.Unknown, all.mayLackUnmanagedImage(c):
-		return ReleaseUnknown
-	}
-	return Current
+	isVerified := c.observed && c.Progress.Stage != StageUpgrading && !all.unknownRevision[key{c.Namespace, c.Name}]
+	return isVerified && all.imagesOf(c) != release.Unknown && !all.mayLackUnmanagedImage(c)
 }
 
-// stateBehind finds the clusters that have all that their policies still install. The comparison with the catalog omits the other releases.
-func (all *comparison) stateBehind(c *Cluster) ReleaseState {
-	compared, activity := c.Release.Compared, c.Progress.Activity
-	isUnderWay := activity == Upgrading || activity == Holding
+// awaitsCorrection reports whether a cluster that is behind has all that its policies still install. The comparison with the catalog
+// omits the other releases.
+func (all *comparison) awaitsCorrection(c *Cluster) bool {
+	compared := c.Release.Compared
+	isUnderWay := c.Progress.Stage == StageUpgrading || c.Progress.Stage == StageHolding
 	if isUnderWay || compared.Newest == "" || compared.PatchesBehind > 0 || all.oldRevision[key{c.Namespace, c.Name}] {
-		return Lacking
+		return false
 	}
-	if all.imagesOf(c) != release.Has || !all.hasAbandoned(c) {
-		return Lacking
-	}
-	return AwaitingCorrection
+	return all.imagesOf(c) == release.Has && all.hasAbandoned(c)
 }
 
 // hasAbandoned reports whether a policy of a cluster no longer installs the version that it lacks, or the release of its upgrade.
 func (all *comparison) hasAbandoned(c *Cluster) bool {
 	wanted, _ := release.SplitArtifact(c.Release.Wants)
 	isFixedTarget := slices.ContainsFunc(c.Policies, func(p *fleetv1.RolloutPolicy) bool { return p.Spec.Target.Version == wanted })
-	isPlanned := isFixedTarget && c.Progress.Activity != Idle // A catalog need not list a fixed target.
+	isPlanned := isFixedTarget && c.Progress.Stage != "" // A catalog need not list a fixed target.
 	if version.Newer(wanted, c.Release.Compared.Newest) && !isPlanned {
 		return true
 	}

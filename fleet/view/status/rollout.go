@@ -32,7 +32,7 @@ func (f *Fleet) Rollout(ro *fleetv1.Rollout) Rollout {
 		Upgrades: Upgrades{
 			Done: int(s.Done), Total: int(s.Total), Active: int(s.Active), Failed: int(s.Failed), Deferred: int(s.Deferred), Skipped: int(s.Skipped),
 		},
-		Why: rolloutWhy(s), StartedAt: s.StartedAt, EndedAt: s.EndedAt,
+		Why: rolloutWhy(s), StartedAt: s.StartedAt, EndedAt: s.EndedAt, Verified: s.Proven, Recoveries: s.Recoveries(),
 	}
 	if undo := ro.Spec.Rollback; undo != nil {
 		r.RollbackOf = undo.Rollout
@@ -45,13 +45,6 @@ func (f *Fleet) Rollout(ro *fleetv1.Rollout) Rollout {
 			CommittedAt: p.CommittedAt, Total: int(p.Total), Patch: int(p.Patch), Minor: int(p.Minor),
 			AtTarget: int(p.AtTarget), Ineligible: int(p.Ineligible),
 		}
-	}
-	for _, p := range s.Proven {
-		r.Verified = append(r.Verified, VerifiedVersion(p))
-	}
-	r.Recoveries = ro.Status.Recoveries()
-	if behind, _, automatic := advice.Behind(f.State, ro); automatic || !r.Ended() {
-		r.Behind = behind
 	}
 	r.Required = slices.DeleteFunc(slices.Clone(f.Required()), func(i advice.Item) bool {
 		return i.Kind != "Rollout" || i.Namespace != ro.Namespace || i.Name != ro.Name

@@ -124,7 +124,8 @@ func (f *Fleet) fromInventory(member key, wc *fleetv1.WorkloadCluster) RolloutCl
 	c.Paused = meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition)
 	c.ClaimedBy = wc.Status.ClaimedBy
 	own := f.Cluster(wc.Namespace, wc.Path())
-	c.Health = own.Health
+	c.Health = own.Health()
+	c.IsFrozen = own.Progress.activeFreeze() != nil
 	if fault := own.Fault; fault != nil {
 		c.Broken = fault.Breaks
 		c.Suspected = fault.Suspected
@@ -146,17 +147,14 @@ func nodeGroupOf(o fleetv1.OwnerStatus, role fleetv1.OwnerRole) NodeGroup {
 		group.RefreshedOutside = o.Snap.RefreshedOutside
 	}
 	for _, c := range group.ByKubelet {
-		group.Total += c.Count
+		group.Total += int(c.Count)
 	}
 	return group
 }
 
-func counts(list []fleetv1.VersionCount) []Count {
-	all := []Count{}
-	for _, c := range list {
-		all = append(all, Count{Name: c.Name, Count: int(c.Count)})
-	}
-	return all
+// counts is never nil, so that JSON has a list.
+func counts(list []fleetv1.VersionCount) []fleetv1.VersionCount {
+	return append([]fleetv1.VersionCount{}, list...)
 }
 
 // nodeGroups merges the progress of an upgrade into the node groups of the inventory. It adds node groups that the inventory lacks.
@@ -166,7 +164,7 @@ func nodeGroups(cu *fleetv1.ClusterUpgrade, counted []NodeGroup) []NodeGroup {
 		if i := slices.IndexFunc(list, func(o NodeGroup) bool { return o.Kind == kind && o.Name == name }); i >= 0 {
 			return &list[i]
 		}
-		list = append(list, NodeGroup{Kind: kind, Name: name, Role: role, ByRelease: []Count{}, ByKubelet: []Count{}})
+		list = append(list, NodeGroup{Kind: kind, Name: name, Role: role, ByRelease: counts(nil), ByKubelet: counts(nil)})
 		return &list[len(list)-1]
 	}
 	for _, o := range cu.Spec.Owners {

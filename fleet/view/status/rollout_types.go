@@ -47,7 +47,7 @@ type Rollout struct {
 	// Why explains the phase, or why no further upgrade starts.
 	Why *advice.Why `json:"why,omitempty"`
 	// Verified lists the kubelet version of each architecture that a canary or a trial verified, or a resume accepted.
-	Verified []VerifiedVersion `json:"proven,omitempty"`
+	Verified []fleetv1.ProvenVersion `json:"proven,omitempty"`
 	// StartedAt and EndedAt are when the rollout started and finished.
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 	EndedAt   *metav1.Time `json:"endedAt,omitempty"`
@@ -55,8 +55,6 @@ type Rollout struct {
 	Required []advice.Item `json:"-"`
 	// Recoveries are the actions that the hub has taken by itself.
 	Recoveries []fleetv1.RecordedAction `json:"recoveries,omitempty"`
-	// Behind are the selected clusters that wait for a later rollout without requiring action.
-	Behind []advice.Cause `json:"-"`
 	// Waves lists the waves in order, starting with the canaries.
 	Waves []Wave `json:"waves"`
 	// Object is what the hub stores.
@@ -74,13 +72,6 @@ type Plan struct {
 	Minor      int `json:"minor"`
 	AtTarget   int `json:"atTarget"`
 	Ineligible int `json:"ineligible"`
-}
-
-// VerifiedVersion is a version that is verified on one architecture.
-type VerifiedVersion struct {
-	// Architecture and Version are, for example, amd64 and v1.33.9.
-	Architecture string `json:"architecture"`
-	Version      string `json:"version"`
 }
 
 // Wave is one ordered group of clusters.
@@ -128,6 +119,8 @@ type RolloutCluster struct {
 	Stage Stage `json:"-"`
 	// RequiresAction means that an action of the rollout names the cluster, which has no result yet.
 	RequiresAction bool `json:"-"`
+	// IsFrozen means that an active Freeze covers it.
+	IsFrozen bool `json:"-"`
 	// Healthy and Reachable are True, False or Unknown. An unreachable cluster is shown as it was last observed.
 	Healthy   string `json:"healthy"`
 	Reachable string `json:"reachable"`
@@ -193,8 +186,8 @@ type NodeGroup struct {
 	Done  int `json:"done"`
 	Total int `json:"total"`
 	// ByRelease and ByKubelet count its machines in descending order.
-	ByRelease []Count `json:"byRelease"`
-	ByKubelet []Count `json:"byKubelet"`
+	ByRelease []fleetv1.VersionCount `json:"byRelease"`
+	ByKubelet []fleetv1.VersionCount `json:"byKubelet"`
 	// RefreshedOutside names up to 20 machines whose snap was refreshed outside a rollout.
 	RefreshedOutside []string `json:"refreshedOutside,omitempty"`
 }
@@ -248,14 +241,6 @@ type Upgrades struct {
 	Skipped int `json:"skipped"`
 	// Proposed counts the clusters that await a merge. They are included in Total, but not in Active or Deferred.
 	Proposed int `json:"proposed,omitempty"`
-}
-
-// Count is the number of machines with the same release or version.
-type Count struct {
-	// Name is a release or a version, or "unknown" if none is reported.
-	Name string `json:"name"`
-	// Count is the number of machines.
-	Count int `json:"count"`
 }
 
 // Done counts the machines of a cluster that are done.

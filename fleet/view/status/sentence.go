@@ -33,10 +33,10 @@ func (c *Cluster) Sentence() string {
 		return now
 	}
 	u := c.NextInList()
-	if u == nil || u.Started || c.Progress.Activity == Holding {
+	if u == nil || u.Started || c.Progress.Stage == StageHolding {
 		return now
 	}
-	if u.Release == c.Release.Compared.Version && !c.Release.IsBehind() { // Its rollout has yet to verify it.
+	if c.Runs(u.Release) { // Its rollout has yet to verify it.
 		return strings.TrimSuffix("Already runs "+u.Release+". "+now, ". ")
 	}
 	if u.Stop != "" {
@@ -96,12 +96,14 @@ func (c wording) whyUnknown() string {
 		return c.outage()
 	case c.Fault != nil:
 		return c.fault()
-	case c.Health == HealthUnknown:
+	case !c.isHealthy():
 		return withReason("its health is unknown", messageOf(c.Object, fleetv1.HealthyCondition))
 	case c.Release.Compared.Stale:
 		return "catalog " + c.Release.Compared.Catalog + " has had no new release for months"
 	case c.Release.Compared.Newest == "":
 		return "no catalog offers a release of its minor version"
+	case c.Release.Compared.PatchesBehind > 0:
+		return "its policy does not install " + c.Release.Compared.Newest + " from catalog " + c.Release.Compared.Catalog
 	}
 	return "its node image or snap revision is not known"
 }
@@ -141,11 +143,15 @@ func (c wording) fault() string {
 
 func (c wording) damage() string {
 	// The upgrade names the machine that it has waited for in vain, while the health of the cluster may only count replicas.
-	if cu := c.Progress.Current(); c.Progress.Activity == Failed && cu.Status.Reason == policy.ReasonProgressDeadlineExceeded {
+	if cu := c.Progress.Current(); c.Progress.Stage == StageFailed && cu.Status.Reason == policy.ReasonProgressDeadlineExceeded {
 		return "since " + c.change(c.rolloutOf(cu).Spec.Target.Version, cu.Spec.From) + ", " + cmp.Or(cluster.Fault(cu.Status.Message), c.Fault.Message)
 	}
 	if c.Incident != nil && c.Incident.Broken {
-		return "since " + versionOf(c.Incident.Artifact) + ", " + c.Fault.Message
+		var before []string
+		if cu := model.ByName(c.history)[c.Incident.upgrade]; cu != nil {
+			before = cu.Spec.From
+		}
+		return "since " + c.change(versionOf(c.Incident.Artifact), before) + ", " + c.Fault.Message
 	}
 	if last := c.lastAttempt(); last != nil && last.Status.Phase == fleetv1.UpgradeFailed {
 		return "since " + c.change(c.rolloutOf(last).Spec.Target.Version, last.Spec.From) + ", " + c.Fault.Message
@@ -218,6 +224,8 @@ func (c wording) machinesUpgraded() string {
 		return progress + "; " + cause
 	case cu.Status.Phase == fleetv1.UpgradeHolding:
 		return progress + "; stops after " + cu.Status.CurrentMachine
+	case c.isUnhealthy() && c.unhealthyFor() > usualDisruption:
+		return progress + "; unhealthy for " + duration.ShortHumanDuration(c.unhealthyFor()) + ": " + c.Fault.Message
 	}
 	return progress
 }
@@ -233,7 +241,7 @@ func machinesDone(cu *fleetv1.ClusterUpgrade) string {
 
 // afterSomeMachines adds to the cause of a wait that the upgrade has stopped midway, if it has.
 func (c wording) afterSomeMachines(cause string) string {
-	if c.Progress.Activity != Holding {
+	if c.Progress.Stage != StageHolding {
 		return cause
 	}
 	return machinesDone(c.Progress.Current()) + " upgraded; " + cause
@@ -241,7 +249,7 @@ func (c wording) afterSomeMachines(cause string) string {
 
 // failure is empty unless the last upgrade has failed.
 func (c wording) failure() string {
-	if c.Progress.Activity != Failed {
+	if c.Progress.Stage != StageFailed {
 		return ""
 	}
 	cu := c.Progress.Current()
@@ -273,7 +281,7 @@ func withReason(what, reason string) string {
 // waitAfterFailure describes a cluster whose last upgrade has failed for good, and that waits for one by another rollout.
 func (c wording) waitAfterFailure() string {
 	last := c.history.LastChange()
-	if c.Incident == nil || c.Progress.Activity != Waiting || last == nil || last.Status.Phase != fleetv1.UpgradeFailed {
+	if c.Incident == nil || c.Progress.Stage != StageWaiting || last == nil || last.Status.Phase != fleetv1.UpgradeFailed {
 		return ""
 	}
 	if ro := c.rolloutOf(last); ro.Status.EndedAt != nil && last.Spec.RolledBackBy == "" {
@@ -284,11 +292,11 @@ func (c wording) waitAfterFailure() string {
 
 // recovery describes a fault that has ended, or a repair after which nothing else has happened.
 func (c wording) recovery() string {
-	if c.Incident != nil && c.Progress.Activity != Failed {
+	if c.Incident != nil && c.Progress.Stage != StageFailed {
 		return c.Incident.Outlook
 	}
 	last := c.history.LastChange()
-	if last == nil || last.Status.Phase != fleetv1.UpgradeSucceeded || c.Progress.Activity == Waiting {
+	if last == nil || last.Status.Phase != fleetv1.UpgradeSucceeded || c.Progress.Stage == StageWaiting {
 		return ""
 	}
 	if ro := c.rolloutOf(last); ro.IsRollback() {
@@ -299,20 +307,17 @@ func (c wording) recovery() string {
 
 // wait says what a planned upgrade waits for. It is empty if none is planned.
 func (c wording) wait() string {
-	cu := c.Progress.Current()
-	switch c.Progress.Activity {
-	case Deferred, Holding:
-		return policy.Phrase(cu.Status.Reason)
-	case Waiting:
-		return c.waitInRollout(cu)
-	case AwaitingRollout:
-		if patch := c.Progress.NextPatch(); patch != nil && c.Progress.CatchesUpIn == nil {
-			return policy.Phrase(patch.Reason)
-		}
+	switch p := c.Progress; {
+	case p.Stage == StageDeferred, p.Stage == StageHolding:
+		return policy.Phrase(p.Current().Status.Reason)
+	case p.Stage == StageWaiting:
+		return c.waitInRollout(p.Current())
+	case !p.AwaitsRollout:
+		return ""
+	case p.CatchesUpIn != nil:
 		return "waits to catch up"
-	case Upgrading, Failed, Idle:
 	}
-	return ""
+	return policy.Phrase(c.Progress.NextPatch().Reason)
 }
 
 // waitInRollout has the reason of an upgrade, or that of its wave or its rollout while it only waits for its turn.
@@ -350,7 +355,7 @@ func (c wording) lack() string {
 		return "runs a blocked release"
 	case c.halfUpgraded() != "":
 		return c.halfUpgraded()
-	case r.State == AwaitingCorrection:
+	case r.AwaitsCorrection:
 		return strings.TrimPrefix(c.recovery()+"; "+c.withoutFix(), "; ")
 	case !r.IsBehind():
 		return "unsupported since " + text.Date(r.Compared.EndOfLife) + ", the end of life of " + version.MinorOf(r.Compared.Version)

@@ -70,15 +70,15 @@ func (c *Cluster) State() State {
 		return StateNotManaged
 	case !c.observed:
 		return StateUnknown
-	case c.Health == Broken:
+	case c.IsBroken():
 		return StateBroken
 	case c.RequiresAction(), c.hasHaltedItsRollout():
 		return StateNeedsAction
-	case c.Progress.Activity == Upgrading:
+	case c.Progress.Stage == StageUpgrading:
 		return StateUpgrading
-	case c.Health == Unhealthy:
+	case c.isUnhealthy():
 		return StateUnhealthy
-	case c.Health == HealthUnknown:
+	case !c.isHealthy():
 		return StateUnknown
 	}
 	return c.stateOfRelease()
@@ -90,13 +90,13 @@ func (c *Cluster) IsRoutine() bool {
 	if state != StateWaiting {
 		return c.Incident == nil && slices.Contains([]State{StateUpToDate, StateNotManaged}, state)
 	}
-	isQueued := c.Progress.Activity == Waiting || c.Progress.Activity == AwaitingRollout
+	isQueued := c.Progress.Stage == StageWaiting || c.Progress.AwaitsRollout
 	return isQueued && c.Incident == nil && !c.hasOwnWait()
 }
 
 // hasOwnWait reports whether the upgrade of the cluster waits for another reason than its turn or its window.
 func (c *Cluster) hasOwnWait() bool {
-	if c.Progress.Activity != Waiting {
+	if c.Progress.Stage != StageWaiting {
 		return false
 	}
 	reason := cmp.Or(c.Progress.Current().Status.Reason, policy.ReasonWaiting)
@@ -105,18 +105,18 @@ func (c *Cluster) hasOwnWait() bool {
 
 // stateOfRelease is the state of a healthy cluster in which no machine changes.
 func (c *Cluster) stateOfRelease() State {
-	lacksRelease := c.Release.IsBehind() || c.Progress.Activity == Holding
+	lacksRelease := c.Release.IsBehind() || c.Progress.Stage == StageHolding || c.awaitsRelease()
 	isDelayed := c.Stop() != "" || c.isPausedByOwner()
 	switch {
-	case c.Release.State == AwaitingCorrection:
+	case c.Release.AwaitsCorrection:
 		return StateBehind
 	case lacksRelease && isDelayed:
 		return StateExempt
-	case c.Progress.Activity == Holding, c.awaitsRelease():
+	case c.Progress.Stage == StageHolding, c.awaitsRelease():
 		return StateWaiting
-	case c.Release.State == Current && !c.isUnsupported():
+	case c.Release.IsCurrent && !c.isUnsupported():
 		return StateUpToDate
-	case c.Release.State == ReleaseUnknown && !c.isUnsupported():
+	case c.Release.isUnknown() && !c.isUnsupported():
 		// This comes last, unlike the other causes of Unknown, since a missing catalog must not hide a fault or an upgrade.
 		return StateUnknown
 	}
@@ -125,23 +125,20 @@ func (c *Cluster) stateOfRelease() State {
 
 // hasHaltedItsRollout reports whether the cluster has failed, and its rollout requires action. That action names the cluster only in its message.
 func (c *Cluster) hasHaltedItsRollout() bool {
-	return c.Progress.Activity == Failed && slices.ContainsFunc(c.Actions(), func(item advice.Item) bool { return item.Kind == "Rollout" })
+	return c.Progress.Stage == StageFailed && slices.ContainsFunc(c.Actions(), func(item advice.Item) bool { return item.Kind == "Rollout" })
 }
 
 // awaitsRelease reports whether a rollout is going to upgrade the cluster. A minor upgrade counts only if the cluster needs it for fixes.
 func (c *Cluster) awaitsRelease() bool {
-	switch c.Progress.Activity {
-	case AwaitingRollout:
-		return true
-	case Waiting, Deferred:
+	switch stage := c.Progress.Stage; {
+	case stage == StageWaiting, stage == StageDeferred:
 		isPatch := release.SameMinor(c.rolloutOf(c.Progress.Current()).Spec.Target.Version, c.Release.Compared.Version)
-		return isPatch || c.Release.State != Current || c.isUnsupported()
-	case Failed:
+		return isPatch || !c.Release.IsCurrent || c.isUnsupported()
+	case stage == StageFailed:
 		// Without a required action, the hub retries it or has another release for it.
 		return c.rolloutOf(c.Progress.Current()).Status.EndedAt == nil || c.Progress.NextPatch() != nil || c.Progress.CatchesUpIn != nil
-	case Upgrading, Holding, Idle:
 	}
-	return false
+	return c.Progress.AwaitsRollout
 }
 
 // isUnsupported reports whether the minor version of the cluster has reached its end of life.
@@ -152,7 +149,7 @@ func (c *Cluster) isUnsupported() bool {
 
 // isPausedByOwner reports whether a pause of the Cluster or of a node group defers its upgrade.
 func (c *Cluster) isPausedByOwner() bool {
-	if c.Progress.Activity != Deferred {
+	if c.Progress.Stage != StageDeferred {
 		return false
 	}
 	reason := c.Progress.Current().Status.Reason

@@ -27,21 +27,21 @@ const (
 var figures = map[Figure]func(*Cluster) bool{
 	FigureClusters: func(*Cluster) bool { return true },
 
-	FigureHealthy:       func(c *Cluster) bool { return c.Health == Healthy },
-	FigureUnhealthy:     func(c *Cluster) bool { return c.Health == Unhealthy },
-	FigureBroken:        func(c *Cluster) bool { return c.Health == Broken },
-	FigureHealthUnknown: func(c *Cluster) bool { return c.Health == HealthUnknown },
+	FigureHealthy:       func(c *Cluster) bool { return c.Health() == Healthy },
+	FigureUnhealthy:     func(c *Cluster) bool { return c.Health() == Unhealthy },
+	FigureBroken:        func(c *Cluster) bool { return c.Health() == Broken },
+	FigureHealthUnknown: func(c *Cluster) bool { return c.Health() == HealthUnknown },
 
-	FigureUpToDate:           func(c *Cluster) bool { return c.Release.State == Current },
+	FigureUpToDate:           func(c *Cluster) bool { return c.Release.IsCurrent },
 	FigureBehind:             func(c *Cluster) bool { return c.Release.IsBehind() },
-	FigureAwaitingCorrection: func(c *Cluster) bool { return c.Release.State == AwaitingCorrection },
+	FigureAwaitingCorrection: func(c *Cluster) bool { return c.Release.AwaitsCorrection },
 	FigureBlocked:            func(c *Cluster) bool { return c.Release.Blocked != "" },
-	FigureReleaseUnknown:     func(c *Cluster) bool { return c.Release.State == ReleaseUnknown },
+	FigureReleaseUnknown:     func(c *Cluster) bool { return c.Release.isUnknown() },
 
 	FigureDelayed: func(c *Cluster) bool { return c.isLate() && !c.hasLongLag() },
 	FigureOverdue: func(c *Cluster) bool { return c.isLate() && c.hasLongLag() },
 
-	FigureUpgrading: func(c *Cluster) bool { return c.Progress.Activity == Upgrading },
+	FigureUpgrading: func(c *Cluster) bool { return c.Progress.Stage == StageUpgrading },
 }
 
 // Counts reports whether a figure includes a cluster. An unknown figure includes none.

@@ -71,7 +71,7 @@ func (c *Cluster) whyUnplanned() string {
 			return "rollout " + ro.Name + " " + policy.Standstill(policy.Phase(ro.Status.Phase), ro.Status.Waiting.Reason)
 		}
 	}
-	if c.Release.State == AwaitingCorrection {
+	if c.Release.AwaitsCorrection {
 		return wording{c}.withoutFix()
 	}
 	for _, r := range c.Progress.Pending {

@@ -49,7 +49,7 @@ func upgradeTheMinorVersion(ctx SpecContext) {
 	Expect(fleet.Running("v1.36.2")).To(ConsistOf(stagedFleet))
 	expectOrder(start, "us-1", "us-2", "eu-2")
 	page.next("kubectl delete").run(ctx)
-	Eventually(ctx, output).WithArguments("windlass status --all").Should(And(HavePrefix("No action required"), Not(ContainSubstring("NEXT VERSIONS"))))
+	Eventually(ctx, output).WithArguments("windlass status --all").Should(And(HavePrefix("No action required"), Not(MatchRegexp("Next[:,] |No next release"))))
 }
 
 // shortenPatches removes the waits of days and hours from staging and production.
