@@ -30,6 +30,7 @@ func TestEachPageThatAFreezeConcernsOffersToThawIt(t *testing.T) {
 	})
 	paths := []string{
 		"/", "/agenda", "/fleet", "/policies", "/rollouts", rolloutPath, "/policy/fleet/prod", clusterPath("running"), "/approval/fleet/prod-1", "/act?w=approve&w=prod-1",
+		"/act?w=freeze&w=--all", "/act?w=thaw&w=disks",
 	}
 	for _, path := range paths {
 		t.Run(path, func(t *testing.T) {

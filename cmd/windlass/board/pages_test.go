@@ -341,6 +341,7 @@ func TestAnEndedRolloutShowsOnlySkippedClustersAsSkipped(t *testing.T) {
 	b, _ := newTest(t, in, others...)
 	visit(t, b, rolloutPath).expect(t, map[string][]string{
 		".tiles a@class": {"s-upgraded", "s-failed", "s-not-finished", "s-not-finished", "s-skipped", "s-ineligible"},
+		".sentence":      nil, ".pipeline > li:last-child .gates li:nth-last-child(-n+2)": {"Check errors During the soak: no result", "Soak 1h not completed"},
 	})
 }
 

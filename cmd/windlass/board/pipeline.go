@@ -102,7 +102,8 @@ func (s *hubView) gatedPipeline(ctx context.Context, ro *show.Rollout) ([]gatedW
 	results, err := s.checkResults(ctx, ro.Object)
 	for i := range waves {
 		w := &waves[i]
-		if stored.Waves[i].SoakSeconds > 0 || stored.Waves[i].Soak != nil {
+		hasSoak := stored.Waves[i].SoakSeconds > 0 || stored.Waves[i].Soak != nil
+		if hasSoak && w.Planned > 0 {
 			w.Soak = soakOf(&stored.Waves[i], s.status.Time)
 			if w.Soak.State == soakDone && waitsForSoak(stored, i) {
 				w.Soak.State = soakPending // its time has passed, but health or checks have not confirmed it

@@ -53,6 +53,15 @@ type mark struct {
 	Extra   int
 }
 
+// Sentence is for a mark of one cluster. It is true today, so it does not explain a version, or the result in a rollout.
+func (m mark) Sentence() string {
+	hasEnded := m.parameter == "progress" && m.Cluster.Rollout.EndedAt != nil
+	if hasEnded || m.value == string(status.StageUpgraded) || m.parameter == "version" {
+		return ""
+	}
+	return m.Cluster.Sentence()
+}
+
 // category determines the color and label of a tile.
 type category struct {
 	// Class is for the style sheet. Text is written on the tile, unless the class has a symbol.

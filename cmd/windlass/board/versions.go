@@ -189,7 +189,8 @@ func (s *hubView) nextVersions() (all []nextVersion) {
 			steps = []fleetv1.PolicyStep{s.onlyStep(p)}
 		}
 		for _, step := range steps {
-			next := nextVersion{PolicyStep: show.WithEarliestStart(step), Namespace: p.Namespace, Policy: p.Name, NextImage: s.imageOf(s.Policy(p.Namespace, p.Name), step.Next)}
+			next := nextVersion{PolicyStep: show.WithEarliestStart(step), Namespace: p.Namespace, Policy: p.Name}
+			next.NextImage = s.imageOf(s.Policy(p.Namespace, p.Name), step.Next)
 			if ro := s.Rollout(p.Namespace, step.Rollout); ro != nil {
 				next.Phase = ro.Status.Phase
 				next.Image = findings.ImageLabel(ro.Spec.Target)
