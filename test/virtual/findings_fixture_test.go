@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -217,11 +218,12 @@ func (f *fixture) status() string {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	r, err := show.ReportOf(state, "", f.Clock.Now())
+	fleet := status.Of(state, f.Clock.Now())
+	r, err := show.ReportFrom(fleet, "")
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	r.AddNextUpgrades()
+	r.AddNextUpgrades(fleet)
 	var out strings.Builder
 	if err := errors.Join(r.Text(&out, false), r.Text(&out, true)); err != nil {
 		f.t.Fatal(err)

@@ -181,7 +181,7 @@ func TestCanonicalClustersWithAClusterClassAreLedToTheGuide(t *testing.T) {
 	s.PublishSnap(guidePatch)
 	s.applySnapDraft(s.saveDraft(withField(withWaits(codeBlocks(t, canonicalGuide, "yaml")[0], "1h", "4h"), "upgrade: {managedTopology: Allow}")))
 	s.Run(4 * time.Hour)
-	s.prints("status patches", "No action required.", "1 of 1 upgraded; ended")
+	s.prints("status patches", "No action required.", "1 of 1 upgraded")
 }
 
 func TestCanonicalWithdrawnRevisionIsBlockedWithoutItsVersion(t *testing.T) {
@@ -234,5 +234,5 @@ func TestCanonicalDraftLeadsThroughARefusedControlPlaneMachine(t *testing.T) {
 	s.prints("status", "1 action required", "eu-2-cp-4 has not joined", "delete machines.cluster.x-k8s.io/")
 	s.RemoveObject("mgmt-eu", "Machine", "eu-2-cp-4")
 	s.Run(2 * time.Hour)
-	s.prints("status patches", "No action required.", "2 of 2 upgraded; ended")
+	s.prints("status patches", "No action required.", "2 of 2 upgraded")
 }

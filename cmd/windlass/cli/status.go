@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 // findingError means that a command ran successfully and found a problem.
@@ -66,12 +67,13 @@ func (o *options) report(c *cobra.Command, policy, hubNamespace string) (show.Re
 	if err != nil {
 		return show.Report{}, withAdvice(err)
 	}
-	r, err := show.ReportOf(s, policy, o.Now())
+	fleet := status.Of(s, o.Now())
+	r, err := show.ReportFrom(fleet, policy)
 	if err != nil {
 		return r, err
 	}
 	r.HubFlags = hubFlags(c)
-	r.AddNextUpgrades()
+	r.AddNextUpgrades(fleet)
 	return r, nil
 }
 

@@ -35,7 +35,7 @@ func ReportFrom(fleet *status.Fleet, policyName string) (Report, error) {
 	}
 	r := Report{
 		APIVersion: APIVersion, Kind: reportKind, Time: metav1.NewTime(now.UTC().Truncate(time.Second)), Namespace: s.Namespace, Policy: policyName,
-		ManagementClusters: []ManagementCluster{}, Policies: x.policies(now), Rollouts: []Rollout{}, status: fleet,
+		ManagementClusters: []ManagementCluster{}, Policies: x.policies(now), Rollouts: []Rollout{},
 	}
 	required := slices.Clone(fleet.Required())
 	for _, ro := range s.Relevant() {

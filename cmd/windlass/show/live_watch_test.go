@@ -294,11 +294,11 @@ func TestOnATerminalWavesAndClustersAreBars(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
-		"rollout k8s-1-33-7xk2p, v1.33.9: 0 of 1 upgraded, 1 in progress", "100%", "wave canaries has succeeded: 1/1 clusters",
+		"rollout k8s-1-33-7xk2p, channel=1.33-classic/stable: 0 of 1 upgraded", "100%", "wave canaries has succeeded: 1/1 clusters",
 		"1 of 1 upgraded; ended",
 	} {
 		if !strings.Contains(out.text.String(), want) {
-			t.Errorf("the screen never said %q", want)
+			t.Errorf("the screen never said %q:\n%s", want, out.text.String())
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/next"
+	"github.com/windlass-dev/windlass/fleet/view/status"
 )
 
 // NextUpgrade is the next upgrade of a cluster, with what a user may not expect of it.
@@ -30,9 +31,9 @@ func NextUpgradeOf(s *hubstate.State, u *next.Upgrade, now time.Time) *NextUpgra
 }
 
 // AddNextUpgrades sets NextUpgrades. That can take a simulation for each policy, so a report that is redrawn on each change omits it.
-func (r *Report) AddNextUpgrades() {
+func (r *Report) AddNextUpgrades(fleet *status.Fleet) {
 	for _, c := range r.Clusters {
-		if u := NextUpgradeOf(r.status.State, r.status.Cluster(c.Namespace, c.Cluster).Next(), r.Time.Time); u != nil {
+		if u := NextUpgradeOf(fleet.State, fleet.Cluster(c.Namespace, c.Cluster).Next(), r.Time.Time); u != nil {
 			r.NextUpgrades = append(r.NextUpgrades, *u)
 		}
 	}

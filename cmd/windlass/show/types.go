@@ -78,8 +78,6 @@ type Report struct {
 	Warnings []string      `json:"warnings,omitempty"`
 	// OtherClusters lists the clusters that are in none of the rollouts. It is empty in the report of a policy.
 	OtherClusters []status.RolloutCluster `json:"otherClusters,omitempty"`
-
-	status *status.Fleet
 }
 
 // ClusterState sums up one cluster.
