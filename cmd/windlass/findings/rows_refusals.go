@@ -116,6 +116,31 @@ func withRelease(u next.Planned) string {
 	return "with the next release of policy " + u.Policy.Name + ", "
 }
 
+// refusalFix returns the fix for a reason of IsRefused. A plan stores only the reason and the message.
+func refusalFix(reason string) string {
+	switch reason {
+	case policy.ReasonSkewTooWide:
+		return "upgrade it in the order that the problem names, with one rollout for each step"
+	case policy.ReasonSingleControlPlane:
+		return "scale its control plane to three machines, or accept its downtime"
+	case policy.ReasonManagedTopology:
+		return "upgrade it with target.clusterAPI, or set upgrade.managedTopology: Allow"
+	case policy.ReasonDrainNotPermitted:
+		return "register its management cluster with --drain, or set upgrade.noDrain: true"
+	case policy.ReasonFailedBefore:
+		return "publish a correction, or restart the rollout"
+	case policy.ReasonVersionPinned:
+		return "remove the field that pins the version"
+	case policy.ReasonTemplatesDiffer:
+		return "put ${pool} into the name of the workers' template, or set mergePools"
+	case policy.ReasonVariableRefused:
+		return "correct the variables or the images in target.clusterAPI of the policy"
+	case policy.ReasonValueInvalid:
+		return "correct the value in the VersionCatalog"
+	}
+	return ""
+}
+
 func ineligible(in *Input) (all List) {
 	for _, u := range in.Upgrades {
 		if !IsRefused(u.Upgrade) {
@@ -124,7 +149,7 @@ func ineligible(in *Input) (all List) {
 		why := u.Upgrade.Spec.Ineligible
 		cause := text.WithoutSubject(why.Message, u.Cluster.Path())
 		f := Finding{Object: u.Cluster.Path(), Message: withRelease(u) + "the plan omits it (" + policy.Phrase(why.Reason) + "): " + cause}
-		f.Obstacle.Finding = fleetv1.Finding{Object: "Cluster/" + u.Cluster.Spec.Cluster.Name, Problem: "is refused: " + cause}
+		f.Obstacle.Finding = fleetv1.Finding{Object: "Cluster/" + u.Cluster.Spec.Cluster.Name, Problem: "is refused: " + cause, Fix: refusalFix(why.Reason)}
 		all = append(all, f)
 	}
 	return all

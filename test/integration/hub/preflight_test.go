@@ -129,7 +129,8 @@ func (c checkedCluster) preflight(ctx context.Context) {
 		for _, r := range results {
 			c.Expect(r.Result).NotTo(Equal("Unknown"), "%+v", r)
 			if r.Check == "KnownObstacles" { // The machines run v1.33, so each of these targets skips a minor version.
-				c.Expect(r.Findings).To(ContainElement(And(HaveField("Problem", HavePrefix("is refused: the control plane at v1.33.9 cannot skip a minor version")), HaveField("Warning", false))))
+				c.Expect(r.Findings).To(ContainElement(And(HaveField("Problem", HavePrefix("is refused: the control plane at v1.33.9 cannot skip a minor version")), HaveField("Warning", false),
+					HaveField("Fix", ContainSubstring("one rollout for each")))))
 				continue
 			}
 			for _, f := range r.Findings {
