@@ -351,3 +351,25 @@ func TestAPauseOutlivesItsPolicy(t *testing.T) {
 		f.want("report --cluster p1", "!paused")
 	})
 }
+
+func TestAPauseBetweenRolloutsOutlivesItsPolicy(t *testing.T) {
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
+		f.editBoth(atOnce)
+		f.publish(urgentPatch)
+		f.await(3*time.Hour, urgentPatch, "s1", "s2")
+		f.Run(2 * time.Hour)
+		for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
+			f.require(ro.Spec.Policy.Name != "staging" || ro.Status.EndedAt != nil, "staging still has a running rollout")
+		}
+		for _, paused := range []bool{true, false} {
+			f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Paused = paused })
+			f.Run(10 * time.Minute)
+		}
+		f.want("report --cluster s1", "policy is paused")
+		f.Delete(f.policyNamed("staging"))
+		f.Run(10 * time.Minute)
+
+		f.want("report --cluster s1", "policy is paused")
+		f.want("report --cluster p1", "!paused")
+	})
+}

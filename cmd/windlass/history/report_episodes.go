@@ -105,3 +105,16 @@ func (e episode) event(at time.Time) Event {
 	}
 	return event
 }
+
+// laterEpisodes returns those that a Rollout, which may be nil, has got after its record. The end of one that lasts is known only
+// from its policy, or from a later record.
+func laterEpisodes(ro *fleetv1.Rollout) (all []fleetv1.Episode) {
+	if ro == nil || ro.Status.EndedAt == nil {
+		return nil
+	}
+	for _, e := range ro.Status.Episodes {
+		e.Until = cmp.Or(e.Until, new(e.From))
+		all = append(all, e)
+	}
+	return all
+}

@@ -48,6 +48,7 @@ func rolloutsOf(s *hubstate.State, now time.Time) (all []*recordedRollout) {
 			r.valuesRecalled = s.Recalls(spec.Version, spec.Values)
 			r.published = published
 			r.Clusters = nil
+			r.Episodes = slices.Concat(r.Episodes, laterEpisodes(s.Rollout(part.Namespace, spec.Rollout.Name)))
 			byName[spec.Rollout.Name] = r
 			all = append(all, r)
 		}

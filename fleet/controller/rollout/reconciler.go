@@ -90,7 +90,7 @@ func (r *Reconciler) actionRunner() actionRunner {
 }
 
 // Reconcile plans a new Rollout, or decides which clusters of a planned one may start. Pending RolloutActions are
-// handled first. The status of a Rollout that has ended is written only to migrate it.
+// handled first. The status of a Rollout that has ended is written here only to migrate it.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	ro, err := r.read(ctx, req.NamespacedName)
 	if apierrors.IsNotFound(err) {

@@ -42,7 +42,27 @@ func (r *PolicyReconciler) storeStaging(ctx context.Context, s model.Series, sta
 	existing := slices.DeleteFunc(slices.Clone(s.CheckRuns), func(run *fleetv1.CheckRun) bool {
 		return !run.Spec.Observes || run.Labels[model.PolicyLabel] != p.Name
 	})
-	return cmp.Or(check.SyncRuns(ctx, r.Hub, staging.Runs, existing), keepBaselines(ctx, r.Hub, s, staging))
+	return cmp.Or(check.SyncRuns(ctx, r.Hub, staging.Runs, existing), keepBaselines(ctx, r.Hub, s, staging), r.keepEpisodes(ctx, s))
+}
+
+// keepEpisodes copies the episodes that no record has to the Rollout that has ended last, so that they outlive the policy. A running
+// Rollout makes its own copy.
+func (r *PolicyReconciler) keepEpisodes(ctx context.Context, s model.Series) error {
+	if len(s.OwnRollouts) == 0 || slices.ContainsFunc(s.OwnRollouts, func(ro *fleetv1.Rollout) bool { return ro.Status.EndedAt == nil }) {
+		return nil
+	}
+	last := slices.MaxFunc(s.OwnRollouts, func(a, b *fleetv1.Rollout) int {
+		return cmp.Or(a.Status.EndedAt.Compare(b.Status.EndedAt.Time), cmp.Compare(a.Name, b.Name))
+	}).DeepCopy()
+	status := *last.Status.DeepCopy()
+	status.Episodes = nil
+	for _, e := range s.Policy.Status.Episodes {
+		if cmp.Or(e.Until, &e.From).After(status.EndedAt.Time) {
+			status.Episodes = append(status.Episodes, *e.DeepCopy())
+		}
+	}
+	_, err := kube.WriteStatus(ctx, r.Hub, last, &last.Status, status, client.MergeFromWithOptimisticLock{})
+	return client.IgnoreNotFound(err)
 }
 
 // recoveryEvents omits the faults that were too short for any message.
