@@ -15,6 +15,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
+// BrokenCluster returns the path of a cluster that the status of a policy has seen break and not recover, or an empty string.
+func BrokenCluster(s *fleetv1.RolloutPolicyStatus) string {
+	isBroken := func(x release.Incident) bool { return x.IsBroken() && x.Cause.IsObserved() }
+	return policy.First(Incidents(&fleetv1.RolloutPolicy{Status: *s}), isBroken).Cluster
+}
+
 // Incidents converts status.incidents of a policy, which may be nil.
 func Incidents(p *fleetv1.RolloutPolicy) (all []release.Incident) {
 	if p == nil {

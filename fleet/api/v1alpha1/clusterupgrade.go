@@ -31,7 +31,7 @@ import (
 // +kubebuilder:printcolumn:name="Why",type=string,JSONPath=`.status.reason`
 // +kubebuilder:printcolumn:name="Since",type=date,JSONPath=`.status.since`
 // +kubebuilder:printcolumn:name="Until",type=string,JSONPath=`.status.summary.until`
-// +kubebuilder:printcolumn:name="Action-Required",type=string,JSONPath=`.status.conditions[?(@.type=="Stalled")].status`
+// +kubebuilder:printcolumn:name="Stalled",type=string,JSONPath=`.status.conditions[?(@.type=="Stalled")].status`
 // +kubebuilder:printcolumn:name="Machine",type=string,JSONPath=`.status.currentMachine`
 // +kubebuilder:printcolumn:name="Last-Error",type=string,JSONPath=`.status.lastError`
 // +kubebuilder:printcolumn:name="Message",type=string,JSONPath=`.status.message`,priority=1

@@ -179,6 +179,8 @@ const (
 	ClustersBehindReason = "ClustersBehind"
 	// UpgradeUnfinishedReason means that the clusters run the release, but an upgrade has yet to succeed.
 	UpgradeUnfinishedReason = "UpgradeUnfinished"
+	// ClusterBrokenReason means that a cluster has broken after its upgrade.
+	ClusterBrokenReason = "ClusterBroken"
 	// InvalidReason means that the object is invalid. The message names the field, the value and an accepted form.
 	InvalidReason = "Invalid"
 )

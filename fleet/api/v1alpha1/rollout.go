@@ -26,7 +26,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:printcolumn:name="Why",type=string,JSONPath=`.status.waiting.reason`
 // +kubebuilder:printcolumn:name="Since",type=date,JSONPath=`.status.waiting.since`
 // +kubebuilder:printcolumn:name="Until",type=string,JSONPath=`.status.waiting.until`
-// +kubebuilder:printcolumn:name="Action-Required",type=string,JSONPath=`.status.conditions[?(@.type=="Stalled")].status`
+// +kubebuilder:printcolumn:name="Stalled",type=string,JSONPath=`.status.conditions[?(@.type=="Stalled")].status`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Message",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].message`,priority=1
 type Rollout struct {
@@ -265,7 +265,7 @@ type RolloutStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	Waits []TimedWait `json:"waits,omitempty"`
-	// episodes is a copy of those of the policy, so that the record has them even if the policy is deleted. It is removed at the end.
+	// episodes is a copy of those of the policy, so that they outlive it. After the end, it has those that are later than the record.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200

@@ -22,6 +22,7 @@ import (
 // +kubebuilder:printcolumn:name="Stalled",type=string,JSONPath=`.status.conditions[?(@.type=="Stalled")].status`
 // +kubebuilder:printcolumn:name="Action-Required",type=string,JSONPath=`.status.actionRequired.reason`
 // +kubebuilder:printcolumn:name="Up-To-Date",type=string,JSONPath=`.status.conditions[?(@.type=="UpToDate")].status`
+// +kubebuilder:printcolumn:name="State",type=string,JSONPath=`.status.conditions[?(@.type=="UpToDate")].reason`
 // +kubebuilder:printcolumn:name="Oldest-Version",type=string,JSONPath=`.status.oldestVersion`
 // +kubebuilder:printcolumn:name="Selected",type=integer,JSONPath=`.status.selected`
 // +kubebuilder:printcolumn:name="Behind",type=integer,JSONPath=`.status.outdated`

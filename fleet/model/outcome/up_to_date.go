@@ -34,7 +34,7 @@ func setUpToDate(s *fleetv1.RolloutPolicyStatus, series model.Series, now time.T
 	}
 	current := metav1.Condition{Status: metav1.ConditionTrue, Reason: fleetv1.UpToDateReason, Message: "every selected cluster runs its release"}
 	c := cmp.Or(whyBehind(s, series, clusters), whyUnplanned(s, series), whyUncompared(series, clusters, now), current)
-	setCondition(s, fleetv1.UpToDateCondition, c, now)
+	setCondition(s, fleetv1.UpToDateCondition, withTrouble(c, s, series), now)
 }
 
 // whyBehind returns the False condition, or the zero value if no cluster is known to lack its release.
@@ -58,6 +58,23 @@ func whyBehind(s *fleetv1.RolloutPolicyStatus, series model.Series, clusters []*
 		}
 	}
 	return metav1.Condition{}
+}
+
+// withTrouble names a halted Rollout or a broken cluster in a condition, whose status it keeps. Stalled names them only once they
+// require action.
+func withTrouble(c metav1.Condition, s *fleetv1.RolloutPolicyStatus, series model.Series) metav1.Condition {
+	if path := model.BrokenCluster(s); path != "" {
+		c.Reason = fleetv1.ClusterBrokenReason
+		c.Message = path + " is broken; " + c.Message
+	}
+	isHalted := func(ro *fleetv1.Rollout) bool {
+		return ro.Status.Phase == fleetv1.RolloutHalted && ro.Status.Waiting != nil
+	}
+	if ro := policy.First(series.OwnRollouts, isHalted); ro != nil {
+		c.Reason = string(fleetv1.RolloutHalted)
+		c.Message = "Rollout " + ro.Name + " " + policy.Standstill(policy.PhaseHalted, ro.Status.Waiting.Reason) + "; " + c.Message
+	}
+	return c
 }
 
 // whyUnplanned returns the Unknown condition while the lags may omit a release, and otherwise the zero value.

@@ -74,7 +74,7 @@ func isHalt(s *hubstate.State, item advice.Item, p *fleetv1.RolloutPolicy) bool 
 
 // isBreakage reports whether an item names a broken cluster. One without a policy counts for the policies of that cluster.
 func isBreakage(fleet func() *status.Fleet, item advice.Item, p *fleetv1.RolloutPolicy) bool {
-	if item.Reason == "ClusterBroken" && item.Affects(p) {
+	if item.Reason == fleetv1.ClusterBrokenReason && item.Affects(p) {
 		return true
 	}
 	return slices.ContainsFunc(item.Causes, func(cause advice.Cause) bool {

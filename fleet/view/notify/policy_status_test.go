@@ -126,14 +126,14 @@ func TestTheConditionsOfAPolicy(t *testing.T) {
 			spec: ", change: {requestedBy: kim}, waves: [{name: rest, rest: true, approval: {count: 1}}]", arrange: install("new"),
 			want: reading{kstatus.CurrentStatus, isBehind, "v1.33.4", "AwaitingApproval"},
 		},
-		"the canary has failed": {arrange: install("bad"), want: reading{kstatus.FailedStatus, isBehind, "v1.33.4", "CanaryFailed"}},
+		"the canary has failed": {arrange: install("bad"), want: reading{kstatus.FailedStatus, "False Halted", "v1.33.4", "CanaryFailed"}},
 		"a cluster breaks after the rollout": {
 			arrange: func(f policyFleet) {
 				install("new")(f)
 				f.SetWorkloads("mgmt", "eu", virtual.WorkloadsBroken)
 				f.Run(3 * time.Hour)
 			},
-			want: reading{kstatus.FailedStatus, isCurrent, "v1.33.5", "ClusterBroken"},
+			want: reading{kstatus.FailedStatus, "True ClusterBroken", "v1.33.5", "ClusterBroken"},
 		},
 		"the installed image is blocked": {
 			arrange: func(f policyFleet) {
@@ -199,6 +199,17 @@ func TestAPolicyIsNotUpToDateFromAChangeUntilItsClustersRunIt(t *testing.T) {
 				t.Errorf("it was True too early at %v; in the end (-want +got):\n%s", early, diff)
 			}
 		})
+	}
+}
+
+func TestUpToDateNamesAHaltedRollout(t *testing.T) {
+	f := newPolicyFleet(t, following)
+	f.publish("v1.33.5", "bad")
+	f.Run(5 * time.Hour)
+	halted := f.policy().Status.Steps[0].Rollout
+	want := "Rollout " + halted + " is halted: the canary has failed; a release is missing in 2 clusters"
+	if diff := cmp.Diff(want, meta.FindStatusCondition(f.policy().Status.Conditions, fleetv1.UpToDateCondition).Message); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
 

@@ -51,7 +51,7 @@ spec:
       name: Until
       type: string
     - jsonPath: .status.conditions[?(@.type=="Stalled")].status
-      name: Action-Required
+      name: Stalled
       type: string
     - jsonPath: .status.currentMachine
       name: Machine

@@ -41,6 +41,9 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="UpToDate")].status
       name: Up-To-Date
       type: string
+    - jsonPath: .status.conditions[?(@.type=="UpToDate")].reason
+      name: State
+      type: string
     - jsonPath: .status.oldestVersion
       name: Oldest-Version
       type: string

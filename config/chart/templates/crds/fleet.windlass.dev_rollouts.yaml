@@ -54,7 +54,7 @@ spec:
       name: Until
       type: string
     - jsonPath: .status.conditions[?(@.type=="Stalled")].status
-      name: Action-Required
+      name: Stalled
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
