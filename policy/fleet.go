@@ -266,6 +266,10 @@ type Cluster struct {
 	// Phase, Reason and Message are reported by the upgrade controller. An empty phase means Pending.
 	Phase           ClusterPhase
 	Reason, Message string
+	// Fault is Message without its advice. It may be empty.
+	Fault string `json:",omitempty"`
+	// OwnerReason is why its owner defers it, if known.
+	OwnerReason string `json:",omitempty"`
 	// Since is when Reason was first reported, and Until is when it expires, if known. RequiresAction means that user action is
 	// required.
 	Since, Until   time.Time

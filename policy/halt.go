@@ -9,7 +9,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -36,8 +35,7 @@ const maxErrorLength = 400
 // failureMessage returns the fault of a failed cluster without the advice that follows it, or else its truncated error.
 func (c *Cluster) failureMessage() string {
 	if c.Message != "" {
-		fault, _ := text.FirstSentence(c.Message)
-		return fault
+		return cmp.Or(c.Fault, c.Message)
 	}
 	quoted := []rune(c.lastError())
 	if len(quoted) > maxErrorLength {

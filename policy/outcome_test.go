@@ -141,6 +141,7 @@ func checkStable(t interface {
 func TestAHaltQuotesTheWholeFaultWithoutItsAdvice(t *testing.T) {
 	f := build(fleet(1, 1), is(0, "Run Failed settled"))
 	fault := "machine m has no Node, and " + strings.Repeat("a condition is long, ", 30) + "too"
+	f.Clusters[0].Fault = fault
 	f.Clusters[0].Message = fault + ". Correct it in the catalog"
 	want := "canary a/ns/c0 failed: " + fault + "; 1 other cluster was not started"
 	if diff := cmp.Diff(want, policy.Decide(f, noon).Message); diff != "" {

@@ -80,7 +80,7 @@ func hasOtherSource(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) boo
 		return t.ClusterClass != "" && t.ClusterClass != wc.Status.ClusterClass
 	}
 	return slices.ContainsFunc(cu.Spec.Owners, func(o fleetv1.UpgradeOwner) bool {
-		group := groupStatus(o, wc)
+		group := GroupStatus(o, wc)
 		return group != nil && NewTemplate(&wc.Status, *group, t) != ""
 	})
 }
@@ -95,7 +95,7 @@ func hasOtherChannel(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bo
 		mayBeOwn := func(last string) bool {
 			return last == o.Target || !strings.HasPrefix(last, string(protocol.Channel)+"=")
 		}
-		refreshes := names(value(groupStatus(o, wc)).ByRelease)
+		refreshes := names(value(GroupStatus(o, wc)).ByRelease)
 		return wasRequested && len(refreshes) > 0 && !slices.ContainsFunc(refreshes, mayBeOwn)
 	})
 }

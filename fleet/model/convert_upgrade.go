@@ -13,7 +13,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/cluster/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/model/stored"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -80,7 +79,7 @@ func failureSummary(s *fleetv1.ClusterUpgradeStatus) string {
 	if s.Phase != fleetv1.UpgradeFailed {
 		return s.Message
 	}
-	fault := cmp.Or(cluster.Fault(s.Message), policy.Phrase(s.Reason))
+	fault := cmp.Or(s.Fault(), policy.Phrase(s.Reason))
 	if s.Reason == policy.ReasonCheckFailed || text.Unrepeated(fault, s.CurrentMachine) == "" {
 		return fault
 	}

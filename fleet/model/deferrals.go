@@ -20,6 +20,14 @@ func OwnerDefers(wc *fleetv1.WorkloadCluster, at time.Time) bool {
 	return wc.Status.Hold != "" || at.Before(fleetv1.Instant(wc.Status.DeferUntil))
 }
 
+// ownerReason returns why the owner of a cluster defers it. wc may be nil.
+func ownerReason(wc *fleetv1.WorkloadCluster) string {
+	if wc == nil {
+		return ""
+	}
+	return cmp.Or(wc.Status.Hold, wc.Status.DeferReason)
+}
+
 // AddDeferrals gives the clusters of a rollout that only a forecast has planned the waits that their upgrades would report.
 func AddDeferrals(f *policy.Fleet, h Hub, now time.Time) {
 	clusters, upgrades := ByName(h.WorkloadClusters), ByName(h.ClusterUpgrades)
@@ -43,7 +51,7 @@ func AddDeferrals(f *policy.Fleet, h Hub, now time.Time) {
 		}
 		c.Phase = policy.Deferred
 		c.Reason = policy.ReasonDeferredByOwner
-		c.Message = "the cluster owner defers it: " + cmp.Or(wc.Status.Hold, wc.Status.DeferReason, "no reason was given")
+		c.Message = "the cluster owner defers it: " + cmp.Or(c.OwnerReason, "no reason was given")
 		c.Since = now
 		if wc.Status.Hold == "" {
 			c.Until = wc.Status.DeferUntil.Time

@@ -193,7 +193,7 @@ func NextGroup(h Hub, cu *fleetv1.ClusterUpgrade) (role fleetv1.OwnerRole, pool 
 func (e workEstimator) machinesLeft(
 	cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner, wc *fleetv1.WorkloadCluster,
 ) int32 {
-	seen := groupStatus(o, wc)
+	seen := GroupStatus(o, wc)
 	if seen == nil {
 		return 0
 	}
@@ -235,7 +235,8 @@ func (e workEstimator) fits(kubelet, want string) bool {
 	return fits
 }
 
-func groupStatus(o fleetv1.UpgradeOwner, wc *fleetv1.WorkloadCluster) *fleetv1.OwnerStatus {
+// GroupStatus returns what the inventory has of a node group, or nil. wc may be nil.
+func GroupStatus(o fleetv1.UpgradeOwner, wc *fleetv1.WorkloadCluster) *fleetv1.OwnerStatus {
 	if wc == nil {
 		return nil
 	}

@@ -140,7 +140,7 @@ func newBuilder(h *Hub) *builder {
 			b.ownUpgrades = append(b.ownUpgrades, cu)
 		}
 	}
-	sortByPosition(b.ownUpgrades)
+	SortByPosition(b.ownUpgrades)
 	next := slices.IndexFunc(b.ownUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Intent == fleetv1.IntentWait })
 	for _, cu := range h.ClusterUpgrades {
 		isOwn := cu.Spec.Rollout.UID == h.Rollout.UID
@@ -229,6 +229,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others 
 		c.Review = reviewOf(b.hub.Repositories, cu, func() bool { return len(c.Work) > 0 && c.Work[0].Whole && !c.Work[0].Pool })
 		c.Health, c.HealthSince = health(wc, b.hub.Members[cu.Spec.ManagementCluster])
 		c.PausedSince, c.UnpausedAt = pause(wc)
+		c.OwnerReason = ownerReason(wc)
 		c.Removed, c.Rival = wc == nil, competitors[cu.Spec.WorkloadCluster]
 		c.PastMinor = c.Health == policy.Healthy && isPastMinor(b.hub.Rollout, wc)
 		hasLostArtifact := stored.RevertedSince(wc, cu) || b.isOverwritten(cu)
@@ -272,7 +273,7 @@ func clusterOf(cu *fleetv1.ClusterUpgrade, wave int) policy.Cluster {
 		ID: cu.Name, Path: cu.Path(), Member: cu.Spec.ManagementCluster, Wave: wave,
 		Artifact: cu.Spec.Artifact, Lookup: cu.Spec.Lookup, Trial: cu.Spec.Trial, Failures: int(cu.Spec.Failures), Starts: int(cu.Status.Starts),
 		Intent: policy.Intent(cu.Spec.Intent), ReleasingSlot: releasingSlot(cu),
-		Phase: policy.ClusterPhase(cu.Status.Phase), Reason: cu.Status.Reason, Message: cu.Status.Message,
+		Phase: policy.ClusterPhase(cu.Status.Phase), Reason: cu.Status.Reason, Message: cu.Status.Message, Fault: cu.Status.Fault(),
 		Since: fleetv1.Instant(cu.Status.Since), LastError: cu.Status.LastError, Versions: VerifiedVersions(cu.Status.Versions),
 		EndedAt: fleetv1.Instant(cu.Status.EndedAt), Settled: cu.Status.Settled, PendingCommit: PendingCommit(cu),
 		NotAfter: fleetv1.Instant(cu.Spec.NotAfter), LastProgressAt: fleetv1.Instant(cu.Status.LastProgressAt),
@@ -284,6 +285,7 @@ func clusterOf(cu *fleetv1.ClusterUpgrade, wave int) policy.Cluster {
 	switch {
 	case cu.TriedAgain():
 		c.Phase, c.Reason, c.Message, c.EndedAt, c.Settled = policy.Pending, "", "", time.Time{}, false
+		c.Fault = ""
 	case cu.LeftOut():
 		c.Phase = policy.Skipped
 	}
@@ -329,8 +331,8 @@ func setIfGiven(d *time.Duration, given *metav1.Duration) {
 	}
 }
 
-// sortByPosition sorts upgrades by their position in the plan.
-func sortByPosition(upgrades []*fleetv1.ClusterUpgrade) {
+// SortByPosition sorts upgrades by their position in the plan.
+func SortByPosition(upgrades []*fleetv1.ClusterUpgrade) {
 	slices.SortFunc(upgrades, func(a, b *fleetv1.ClusterUpgrade) int {
 		return cmp.Or(cmp.Compare(a.Spec.Position, b.Spec.Position), cmp.Compare(a.Name, b.Name))
 	})

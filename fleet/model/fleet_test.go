@@ -184,6 +184,7 @@ func TestFleetConvertsHubObjects(t *testing.T) {
 	}
 	a, b := cluster("a", 0, policy.Run), cluster("b", 1, policy.Run)
 	a.Phase, a.Reason, a.Message, a.LastError, a.Settled = policy.Succeeded, "Proven", "m", "once", true
+	a.Fault = "m"
 	a.Since, a.EndedAt, a.Versions = now, now.Add(time.Minute), map[string]string{"amd64": "v1.33.9"}
 	b.Phase, b.Versions = policy.Progressing, map[string]string{}
 	c, d := cluster("c", 1, policy.Wait), cluster("d", -1, policy.Wait)

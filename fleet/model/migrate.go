@@ -104,7 +104,7 @@ func cancelledEverywhere(t fleetv1.Target, clusters map[string]*fleetv1.Workload
 // and the Rollout has completed all soaks. A cancellation after failures concerns only their artifacts.
 func finalEvidence(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade, clusters map[string]*fleetv1.WorkloadCluster) (all []fleetv1.RolloutArtifact) {
 	upgrades = slices.DeleteFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Ineligible != nil })
-	sortByPosition(upgrades)
+	SortByPosition(upgrades)
 	passedIn, failed := map[string]string{}, map[string]bool{}
 	for _, cu := range slices.Backward(upgrades) {
 		installed := cu.Status.Phase == fleetv1.UpgradeSucceeded && cu.Status.Reason != policy.ReasonUpgradedElsewhere

@@ -17,6 +17,7 @@ func (s *clusterSnapshot) cleanUp(during, end Step) Step {
 		if step, found := s.rules().awaitUnstoppable(s, during); found && s.Intent == policy.Withdraw && !Final(during.Phase) {
 			return step
 		}
+		end.Fault = cmp.Or(end.Fault, end.Message)
 		end.Message += s.rules().unfinishedText(s)
 		return end
 	}

@@ -288,19 +288,17 @@ func (c *Commit) toolText() string {
 // revertedCommit returns the failure of a cluster whose target was changed after the commit, in Git or else in the management cluster.
 func (s *clusterSnapshot) revertedCommit() (Step, bool) {
 	c, id := s.Replacement.Commit, s.Replacement.Reverted
-	step := Step{Phase: policy.Failed, Reason: policy.ReasonChangedByOther, CurrentMachine: id}
+	const keep = "To keep that change, skip the cluster or update spec.target of the policy. "
 	if c.Reverted != "" && c.Proposal.State == ProposalMerged && c.Phase == CommitPushed {
-		step.Message = s.otherResult()
-		return step, true
+		fault := s.proposalName() + " was edited before its merge, or the marked values were changed in another commit: " + c.Reverted
+		return failedWithAdvice(policy.ReasonChangedByOther, id, fault, keep+"To propose the target again, retry the cluster"), true
 	}
 	if c.Reverted != "" {
-		step.Message = fmt.Sprintf("%s was changed in Git: %s. To keep that change, skip the cluster or update spec.target of the policy. "+
-			"To commit the target again, retry the cluster", c.name(), c.Reverted)
-		return step, true
+		return failedWithAdvice(policy.ReasonChangedByOther, id, c.name()+" was changed in Git: "+c.Reverted, keep+"To commit the target again, retry the cluster"), true
 	}
-	step.Message = fmt.Sprintf("%s was applied, and then rolled back in the management cluster, not in Git: %s%s. Helm does that after a failure "+
-		"or a wait for the machines. Turn off its wait and its rollback (in a HelmRelease, set spec.upgrade.strategy.name to RetryOnFailure), let it apply "+
-		"the commit again, then retry the cluster", c.name(), cmp.Or(c.Missing, id+" lacks the target"), c.toolText())
+	fault := c.name() + " was applied, and then rolled back in the management cluster, not in Git: " + cmp.Or(c.Missing, id+" lacks the target") + c.toolText()
+	step := failedWithAdvice(policy.ReasonChangedByOther, id, fault, "Helm does that after a failure or a wait for the machines. Turn off its wait and its "+
+		"rollback (in a HelmRelease, set spec.upgrade.strategy.name to RetryOnFailure), let it apply the commit again, then retry the cluster")
 	return step, (id != "" || c.rolledBack()) && !s.repositoryUnread()
 }
 

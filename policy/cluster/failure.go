@@ -4,8 +4,8 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -27,10 +27,9 @@ func (s *clusterSnapshot) failure() (Step, bool) {
 	return s.rules().failure(s, timedOut && (unfinished || s.Replacement.TopologyPending))
 }
 
-// Fault returns what is wrong with a cluster from the message of its failed upgrade, without the advice and the consequences that follow.
-func Fault(message string) string {
-	fault, _ := text.FirstSentence(WithoutUnfinished(message))
-	return strings.TrimSuffix(fault, "; "+policy.PartialUpgradeWarning)
+// failedWithAdvice returns the step of a failure whose message continues with advice.
+func failedWithAdvice(reason, machine, fault, advice string) Step {
+	return Step{Phase: policy.Failed, Reason: reason, CurrentMachine: machine, Fault: fault, Message: fault + ". " + advice}
 }
 
 func (s *clusterSnapshot) notVerifiedInTime(group, why string) Step {
@@ -79,7 +78,7 @@ func (s *clusterSnapshot) recovered() Step {
 		return step
 	}
 	step.Phase, step.Reason, step.Versions, step.AllVerified = policy.Succeeded, policy.ReasonUpgradedElsewhere, s.planned.versions(), true
-	step.Message = "the cluster reached the target after it had failed: " + Fault(s.Message) + s.evidenceText()
+	step.Message = "the cluster reached the target after it had failed: " + cmp.Or(s.Fault, s.Message) + s.evidenceText()
 	return step
 }
 

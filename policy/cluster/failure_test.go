@@ -141,15 +141,3 @@ func TestProgressDeadlineCountsOnlyAllowedTime(t *testing.T) {
 		}
 	})
 }
-
-func TestFaultOmitsAdviceAndConsequences(t *testing.T) {
-	for message, want := range map[string]string{
-		"machine m has no Node. There was no progress for 30m (machine.timeout). Check its log": "machine m has no Node",
-		"machine m failed 3 times: no space; " + policy.PartialUpgradeWarning:                   "machine m failed 3 times: no space",
-		"not verified after 1h: no Node; not upgraded: MachineDeployment/md":                    "not verified after 1h: no Node",
-	} {
-		if got := cluster.Fault(message); got != want {
-			t.Errorf("Fault(%q) = %q, want %q", message, got, want)
-		}
-	}
-}

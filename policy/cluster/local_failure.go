@@ -93,6 +93,7 @@ func (s *clusterSnapshot) failOrDefer() (Step, bool) {
 		return Step{}, false
 	}
 	if s.NewPods.Status == False {
+		step.Fault = cmp.Or(step.Fault, step.Message)
 		step.Message += ". The release may be the cause: " + s.NewPods.Message
 	}
 	return s.cleanUp(step, step), true

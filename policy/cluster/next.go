@@ -75,6 +75,9 @@ func Next(o Observation, now time.Time) Step {
 	if !Final(step.Phase) && step.Phase != policy.Verifying || step.Phase == policy.Failed {
 		step.NextMachine = s.rules().nextMachine(s)
 	}
+	if step.Phase != policy.Failed && step.Reason != policy.ReasonReplacementBlocked {
+		step.Fault = "" // A later rule has replaced the result.
+	}
 	if step.Phase != policy.Succeeded {
 		step.LastError = cmp.Or(step.LastError, s.all.lastError(), o.LastError)
 	}
@@ -209,7 +212,7 @@ func (s *clusterSnapshot) stopped() bool {
 
 // stored returns a step that repeats the stored result.
 func (s *clusterSnapshot) stored(settled bool) Step {
-	step := Step{Phase: s.Phase, Reason: s.Reason, Message: s.Message, LastError: s.LastError, Settled: settled}
+	step := Step{Phase: s.Phase, Reason: s.Reason, Message: s.Message, Fault: s.Fault, LastError: s.LastError, Settled: settled}
 	if s.Phase == policy.Succeeded {
 		step.Versions = s.planned.versions()
 	}

@@ -40,9 +40,9 @@ type Observation struct {
 	// WaveOpen means that the cluster's wave is open, so the cluster may be started at any time.
 	WaveOpen bool
 
-	// Phase, Reason, Message and LastError are the stored status, which preserves a final result.
-	Phase                      policy.ClusterPhase
-	Reason, Message, LastError string
+	// Phase, Reason, Message, Fault and LastError are the stored status, which preserves a final result.
+	Phase                             policy.ClusterPhase
+	Reason, Message, Fault, LastError string
 	// Since is when Phase or Reason last changed.
 	Since time.Time
 	// Settled is the stored Step.Settled. A finished upgrade that is settled needs no further cleanup.

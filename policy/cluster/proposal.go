@@ -284,9 +284,3 @@ func (c *Commit) announcesMerge() bool {
 	isPending := c.Proposal.OtherResultPending || c.Missing != "" && c.Reverted == ""
 	return c.Proposal.State == ProposalMerged && c.Phase == CommitPushed && !c.Announced && isPending
 }
-
-// otherResult is the message of a proposal after which Git does not have the target.
-func (s *clusterSnapshot) otherResult() string {
-	return fmt.Sprintf("%s was edited before its merge, or the marked values were changed in another commit: %s. To keep that change, skip "+
-		"the cluster or update spec.target of the policy. To propose the target again, retry the cluster", s.proposalName(), s.Replacement.Commit.Reverted)
-}

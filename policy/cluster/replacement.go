@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -138,6 +137,7 @@ func (r Replacement) awaitTopology() Step {
 func (b Blocker) explain(step Step) Step {
 	if b.Cause != "" && !b.Routine {
 		step.Reason, step.Message, step.RequiresAction = policy.ReasonReplacementBlocked, b.Cause+". "+b.Advice, b.ActionRequired
+		step.Fault = b.Cause
 	} else if b.Quoted {
 		step.Message += "; " + b.Cause
 	}
@@ -173,10 +173,8 @@ func (replacement) failure(s *clusterSnapshot, timedOut bool) (Step, bool) {
 	} else if n := s.Replacement.PoolNodes; n > 1 {
 		setting += fmt.Sprintf(" for each of %d nodes", n)
 	}
-	return Step{
-		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: b.Machine,
-		Message: fmt.Sprintf("%s. There was no progress for %s (%s). %s", b.Cause, text.Duration(s.ProgressDeadline), setting, b.Advice),
-	}, true
+	advice := fmt.Sprintf("There was no progress for %s (%s). %s", text.Duration(s.ProgressDeadline), setting, b.Advice)
+	return failedWithAdvice(policy.ReasonProgressDeadlineExceeded, b.Machine, b.Cause, advice), true
 }
 
 func (s *clusterSnapshot) reverted() (Step, bool) {
@@ -187,11 +185,8 @@ func (s *clusterSnapshot) reverted() (Step, bool) {
 	case id == "":
 		return Step{}, false
 	}
-	return Step{
-		Phase: policy.Failed, Reason: policy.ReasonChangedByOther, CurrentMachine: id,
-		Message: cmp.Or(s.ChangedBy, id+" was changed after the hub wrote the target") + ". To keep that change, update spec.target of " +
-			"the policy. To overwrite it, stop that client from managing the field, then retry the cluster",
-	}, true
+	return failedWithAdvice(policy.ReasonChangedByOther, id, cmp.Or(s.ChangedBy, id+" was changed after the hub wrote the target"),
+		"To keep that change, update spec.target of the policy. To overwrite it, stop that client from managing the field, then retry the cluster"), true
 }
 
 func (replacement) observesDrains() bool { return true }
@@ -281,22 +276,6 @@ func (s *clusterSnapshot) stopDeadline() time.Time {
 	return last.Add(s.ProgressDeadline)
 }
 
-// These start the clauses of unfinishedText.
-const (
-	continuesText         = "; Cluster API continues to upgrade "
-	providerContinuesText = "; its provider continues to upgrade "
-	notUpgradedText       = "; not upgraded: "
-)
-
-// WithoutUnfinished returns the stored message of an upgrade without the node groups that it has left unfinished, for example after
-// its rollback.
-func WithoutUnfinished(message string) string {
-	for _, clause := range []string{continuesText, providerContinuesText, notUpgradedText} {
-		message, _, _ = strings.Cut(message, clause)
-	}
-	return message
-}
-
 func (replacement) unfinishedText(s *clusterSnapshot) string {
 	var text string
 	var behind []string
@@ -305,15 +284,15 @@ func (replacement) unfinishedText(s *clusterSnapshot) string {
 		case o.Role == ControlPlane && o.Replacement.Spec == SpecOutdated:
 			return ""
 		case o.Role == ControlPlane && o.hasTarget():
-			text = continuesText + o.ID() + " whenever it can"
+			text = "; Cluster API continues to upgrade " + o.ID() + " whenever it can"
 		case o.machinePool() && o.hasTarget() && o.HasVersion:
-			text += providerContinuesText + o.ID()
+			text += "; its provider continues to upgrade " + o.ID()
 		case o.Role == Workers && !o.done():
 			behind = append(behind, o.ID())
 		}
 	}
 	if len(behind) > 0 {
-		text += notUpgradedText + policy.JoinNames(behind) + ". Cluster API may not remediate these pools until they are upgraded"
+		text += "; not upgraded: " + policy.JoinNames(behind) + ". Cluster API may not remediate these pools until they are upgraded"
 	}
 	return text + s.Replacement.Reminder
 }

@@ -79,6 +79,8 @@ type Step struct {
 	// Phase, Reason and Message are the status to report.
 	Phase           policy.ClusterPhase
 	Reason, Message string
+	// Fault is the cause of a failure or of a blocked replacement. Message has it too, followed by advice and consequences.
+	Fault string
 	// WaitUntil is when the wait expires. It is zero if only an event or a user can end the wait.
 	WaitUntil time.Time
 	// RequiresAction means that user action is required.

@@ -33,12 +33,8 @@ func (s *clusterSnapshot) brokenByRefresh() (Machine, bool) {
 
 // failUnready has the reason of a machine that does not join, so that the cluster is retried once if the Node becomes ready.
 func (s *clusterSnapshot) failUnready(m Machine) Step {
-	step := Step{
-		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: m.Name,
-		Message: fmt.Sprintf("machine %s is NotReady after its upgrade. It has not been ready for %s (machine.timeout). If the release is the "+
-			"cause, the next one refreshes that machine again",
-			m.Name, text.Duration(s.MachineTimeout)),
-	}
+	step := failedWithAdvice(policy.ReasonProgressDeadlineExceeded, m.Name, "machine "+m.Name+" is NotReady after its upgrade",
+		"It has not been ready for "+text.Duration(s.MachineTimeout)+" (machine.timeout)")
 	return s.cleanUp(step, step)
 }
 

@@ -51,7 +51,7 @@ func effects() map[EventKind]effect {
 		OwnerDefers: {
 			"the cluster owner defers {cluster} until {until}",
 			onCluster(func(c *sharedCluster, e Event) {
-				c.ownerRequest = cluster.OwnerRequest{DeferUntil: e.Until, Hold: e.Until.IsZero(), DeferReason: e.Text}
+				c.ownerRequest = cluster.OwnerRequest{DeferUntil: e.Until, Hold: e.Until.IsZero(), DeferReason: e.Text, HoldReason: e.Text}
 			}),
 		},
 		ClusterLeaves: {"{cluster} is deleted", onCluster(func(c *sharedCluster, _ Event) { c.deleted = true })},

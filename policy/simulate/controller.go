@@ -124,6 +124,7 @@ func (rc *rolloutCluster) store(step cluster.Step) (changed bool) {
 		o.Since = rc.now
 	}
 	o.Phase, o.Reason, o.Message = step.Phase, step.Reason, step.Message
+	o.Fault = step.Fault
 	o.LastError, o.Settled = step.LastError, step.Settled
 	o.Worked = o.Worked.Run(step.WorkAllowed && o.ProgressDeadline > 0, rc.now)
 	o.Blocked = step.CountBlocked(o.Blocked, rc.now)

@@ -42,7 +42,8 @@ type ClusterResult struct {
 	Spans []window.Span
 	// Began is when the first machine started. Ended is when the cluster reached a final phase. Zero means never.
 	Began, Ended time.Time
-	// Phase, Reason and Message are the final status of the cluster.
+	// Phase, Reason and Message are the final status of the cluster. Fault is Message without its advice, or empty.
+	Fault           string `json:"-"`
 	Phase           policy.ClusterPhase
 	Reason, Message string
 	// FailedMachine is the name of the machine that a MachineFails event has hit, if any.

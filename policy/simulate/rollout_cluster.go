@@ -82,7 +82,7 @@ func newRolloutCluster(r *rollout, index int, shared *sharedCluster) *rolloutClu
 		rollout: r, sharedCluster: shared, index: index, status: c, planned: c.Work, work: slices.Clone(c.Work),
 		nodeGroups: r.in.Details[c.ID].NodeGroups,
 		stored: cluster.Observation{
-			Phase: c.Phase, Reason: c.Reason, Message: c.Message, LastError: c.LastError, Settled: c.Settled,
+			Phase: c.Phase, Reason: c.Reason, Message: c.Message, Fault: c.Fault, LastError: c.LastError, Settled: c.Settled,
 			Since: cmp.Or(c.Since, r.now), // A blocked cluster is deferred some time after that.
 			Brief: true,                   // the plan has the warning
 		},
@@ -201,6 +201,7 @@ func (rc *rolloutCluster) requeueAt(at time.Time) {
 func (rc *rolloutCluster) report(step cluster.Step) {
 	previous, status := rc.status, rc.status
 	status.Phase, status.Reason, status.Message = step.Phase, step.Reason, step.Message
+	status.Fault = step.Fault
 	status.Until, status.RequiresAction = step.WaitUntil, step.RequiresAction
 	status.LastError, status.Settled = step.LastError, step.Settled
 	status.Changed = status.Changed || rc.granted > 0
@@ -218,6 +219,7 @@ func (rc *rolloutCluster) report(step cluster.Step) {
 		rc.logPhase(status)
 	}
 	rc.status = status
+	rc.result.Fault = status.Fault
 	rc.result.Phase, rc.result.Reason, rc.result.Message = status.Phase, status.Reason, status.Message
 	rc.reportNumber++
 	reportNumber, read := rc.reportNumber, rc.read

@@ -56,7 +56,7 @@ func newSharedCluster(c policy.Cluster, now time.Time) *sharedCluster {
 	case policy.ReasonClaimedByOther:
 		shared.claimedBy = "another"
 	case policy.ReasonDeferredByOwner:
-		shared.ownerRequest = cluster.OwnerRequest{DeferUntil: c.Until, Hold: c.Until.IsZero()}
+		shared.ownerRequest = cluster.OwnerRequest{DeferUntil: c.Until, Hold: c.Until.IsZero(), DeferReason: c.OwnerReason, HoldReason: c.OwnerReason}
 	default:
 		blocked := c.Phase == policy.Deferred || c.Phase == policy.Pending && defers(c.Reason)
 		if blocked && !policy.ReasonIs(c.Reason, policy.ForHealth) && !endsByGate(c) {

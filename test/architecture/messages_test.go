@@ -48,10 +48,7 @@ var messageReaders = map[string]string{
 
 	// Typesetting, which decides nothing.
 	"cmd/windlass/board.clipSentences": "shortens a message between two sentences",
-	"policy/cluster.WithoutUnfinished": "omits a clause of a stored message that a rollback has outdated",
 	"policy/text.WithTimes":            "shows timestamps in the format for people; a stored message has them only as text",
-	"policy/text.FirstSentence":        "shortens a message to its first sentence",
-	"policy/cluster.Fault":             "omits the warning that follows the fault in a stored message",
 	"policy/text.Unrepeated":           "omits a repeated detail",
 	"policy/text.WithoutSubject":       "omits a repeated name",
 	"cmd/windlass/findings.line":       "omits a repeated name",

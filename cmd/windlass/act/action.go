@@ -106,14 +106,7 @@ func (p *Commands) actOnRollout(ctx context.Context, a Action) error {
 		p.suggestContinuing(ctx, a.Verb, ro.Name)
 		return err
 	}
-	role := editor
-	if a.Verb == fleetv1.VerbUpgradeNow {
-		role = emergency
-	}
-	done, err := p.submit(ctx, request{
-		kind: "RolloutAction", object: o, list: &fleetv1.RolloutActionList{}, role: role, exact: exact,
-		result: func() (string, error) { return actionResult(o) },
-	})
+	done, err := p.submit(ctx, actionRequest(o, exact))
 	switch {
 	case done && a.Verb == fleetv1.VerbUpgradeNow:
 		p.suggest("Check its remaining start conditions with:", fmt.Sprintf("%s explain %s -n %s", p.Program, named[0], p.Namespace))
@@ -156,15 +149,22 @@ func (p *Commands) rolloutOf(ctx context.Context, a Action) (*fleetv1.Rollout, e
 	return p.rollout(ctx, a.Rollout, a.Clusters...)
 }
 
-// actionResult returns the outcome from the status of a RolloutAction.
-func actionResult(o *fleetv1.RolloutAction) (string, error) {
-	switch o.Status.Result {
-	case fleetv1.ActionDone:
-		return "Done: " + o.Status.Message, nil
-	case fleetv1.ActionRefused:
-		return "", &RefusedError{o.Status.Message}
+// actionRequest returns the request for a RolloutAction. exact is as in request.
+func actionRequest(o *fleetv1.RolloutAction, exact []string) request {
+	role := editor
+	if o.Spec.Verb == fleetv1.VerbUpgradeNow || o.Spec.Verb == fleetv1.VerbExpedite {
+		role = emergency
 	}
-	return "", nil
+	result := func() (string, error) {
+		switch o.Status.Result {
+		case fleetv1.ActionDone:
+			return "Done: " + o.Status.Message, nil
+		case fleetv1.ActionRefused:
+			return "", &RefusedError{o.Status.Message}
+		}
+		return "", nil
+	}
+	return request{kind: "RolloutAction", object: o, list: &fleetv1.RolloutActionList{}, role: role, exact: exact, result: result}
 }
 
 // selectedClusters returns the paths of the clusters that an action applies to.

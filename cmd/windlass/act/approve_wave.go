@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -108,7 +109,7 @@ func phaseOrStart(cu *fleetv1.ClusterUpgrade, now time.Time) string {
 	case begins == nil || begins.StartAt == nil:
 		return ""
 	default:
-		return ": expected " + term.StartTime(begins.StartAt.In(now.Location()), now)
+		return ": expected " + term.StartTime(policy.Later(begins.StartAt.Time, now).In(now.Location()), now)
 	}
 }
 

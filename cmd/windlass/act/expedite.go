@@ -64,9 +64,7 @@ func (p *Commands) submitExpedites(ctx context.Context, specs []fleetv1.RolloutA
 			_, _ = io.WriteString(p.Out, "---\n")
 		}
 		p.printf("%s requests Expedite in policy %s.", by, spec.Policy)
-		done, err := p.submit(ctx, request{
-			kind: "RolloutAction", object: a, list: &fleetv1.RolloutActionList{}, role: emergency, result: func() (string, error) { return actionResult(a) },
-		})
+		done, err := p.submit(ctx, actionRequest(a, nil))
 		if err != nil {
 			return err
 		}

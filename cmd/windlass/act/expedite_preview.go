@@ -147,9 +147,9 @@ func (v *preview) add(s *scope, f policyForecast) {
 		return
 	}
 	why := "policy " + p.Name + " starts no rollout of " + s.version
-	for _, line := range f.Waiting {
-		if wait, found := strings.CutPrefix(line, p.Name+", "+s.version+": "); found {
-			why = "policy " + p.Name + " does not start it: " + wait
+	for _, step := range f.Pending[p.Name] {
+		if step.Next == s.version {
+			why = "policy " + p.Name + " does not start it: " + policy.Cause(step.Reason, step.Message)
 		}
 	}
 	for _, step := range f.Steps {
@@ -183,7 +183,7 @@ func (v *preview) addRollout(step forecast.StepSummary) {
 			first = policy.Earlier(first, c.Began)
 			last = policy.Later(last, c.Ended)
 			v.fixedAt[c.Path] = c.Ended
-		case c.Message != "" && !policy.ReasonIs(c.Reason, policy.Routine):
+		case c.Message != "" && c.Reason != policy.ReasonWaiting && !policy.ReasonIs(c.Reason, policy.Routine):
 			v.whyNot[c.Path] = policy.Cause(c.Reason, c.Message)
 		default:
 			v.whyNot[c.Path] = "its rollout stops: " + step.Message

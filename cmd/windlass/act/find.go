@@ -15,6 +15,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -110,9 +111,7 @@ func (p *Commands) upgrades(ctx context.Context, ro *fleetv1.Rollout) ([]*fleetv
 	all = slices.DeleteFunc(all, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.Rollout.UID != ro.UID || cu.Spec.Ineligible != nil
 	})
-	slices.SortFunc(all, func(a, b *fleetv1.ClusterUpgrade) int {
-		return cmp.Or(cmp.Compare(a.Spec.Position, b.Spec.Position), cmp.Compare(a.Name, b.Name))
-	})
+	model.SortByPosition(all)
 	return all, err
 }
 

@@ -57,11 +57,7 @@ func (p rollbackCommand) rollBack(ctx context.Context, a Action) error {
 		},
 	}
 	p.printf("%s requests %s of %s in rollout %s.", by, a.Verb, wc.Path(), undo.Rollout)
-	done, err := p.submit(ctx, request{
-		kind: "RolloutAction", object: o, list: &fleetv1.RolloutActionList{}, role: editor,
-		exact:  []string{Command(a.Verb), wc.Path(), "--digest=" + digest},
-		result: func() (string, error) { return actionResult(o) },
-	})
+	done, err := p.submit(ctx, actionRequest(o, []string{Command(a.Verb), wc.Path(), "--digest=" + digest}))
 	if !done {
 		return err
 	}

@@ -68,7 +68,7 @@ func TestABrokenCanaryLeadsToItsMachineAndItsRemedy(t *testing.T) {
 	b := boardOf(t, e, time.UTC)
 	visit(t, b, "/").expect(t, map[string][]string{".headline .title a": {"a is broken"}, ".headline .title a@href": {clusterPath("a")}})
 	for _, path := range []string{"/", clusterPath("a"), rolloutLink(virtual.Namespace, virtual.List[*fleetv1.Rollout](e)[0].Name)} {
-		wantTexts(t, b, [2]string{path, "If the release is the cause, the next one refreshes that machine again"})
+		wantTexts(t, b, [2]string{path, "which refreshes the unready machine first"})
 	}
 	visit(t, b, clusterPath("a")).expect(t, map[string][]string{
 		"[aria-labelledby=machines] tbody .tag":    {"Done", "Done", "Done", "Failed"},

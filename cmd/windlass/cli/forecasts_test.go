@@ -52,6 +52,7 @@ func TestNoForecastPassesAHold(t *testing.T) {
 	v.env.Run(time.Minute)
 	v.says("clusters", "Deferred", "!Gets")
 	v.agendaSays("!will be upgraded", "its owner to remove the hold")
+	v.says("plan prod -o json", "without a date: sale", "!no reason was given")
 }
 
 func TestADeferralShowsTheDateOnWhichItsLimitEndsIt(t *testing.T) {
@@ -174,4 +175,30 @@ func TestTheRollbackOfAClusterClassCountsItsMachines(t *testing.T) {
 	s.quietly("catalog add images v1.33.4 --value image=node-b")
 	s.env.Run(2 * time.Hour)
 	s.wantText(s.quietly("rollback eu-1 --reason=test --dry-run=server"), "up to 4 machines will be replaced, also healthy ones")
+}
+
+func TestExpediteNamesWhatStopsTheRollout(t *testing.T) {
+	v := viewSituations["worker-not-ready"](t)
+	v.says("expedite v1.33.5 --reason=fix --dry-run=server", "its rollout stops", "!has not started it yet")
+}
+
+func TestNoPolicyIsSaidToBeFirstOnceAnotherHasUpgradedTheCluster(t *testing.T) {
+	v := newViews(t, "a", "b")
+	v.addPolicy("prod", followsReleases, canaryAndRest, unattended)
+	v.publish("v1.33.5")
+	v.await("prod", "a", fleetv1.UpgradeSucceeded)
+	v.addPolicy("urgent", followsReleases, "priority: 10, clusters: {names: [mgmt/shop/b]}, canaries: {names: [mgmt/shop/b]}", unattended)
+	v.await("urgent", "b", fleetv1.UpgradeSucceeded)
+	v.env.Run(time.Minute)
+	v.says("explain b", "!upgrades it first")
+}
+
+func TestAClusterWaitsForItsPolicyToBeUnpaused(t *testing.T) {
+	v := newViews(t, "a", "b")
+	v.addPolicy("prod", followsReleases, canaryAndRest, unattended)
+	v.publish("v1.33.5")
+	v.await("prod", "a", fleetv1.UpgradeSucceeded)
+	virtual.Edit(v.env, "prod", func(p *fleetv1.RolloutPolicy) { p.Spec.Paused = true })
+	v.env.Run(time.Minute)
+	v.says("explain b", "waits for policy prod to be unpaused")
 }

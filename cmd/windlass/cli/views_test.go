@@ -296,3 +296,20 @@ func TestExplainNamesTheContactAndSaysThatTheHubIsDown(t *testing.T) {
 	s.StopHub()
 	s.expect("explain eu-1", exitOK, "Unknown. The hub is not running.", "Action required")
 }
+
+func TestThePrintedStepRepairsABrokenCanaryWithANewerRelease(t *testing.T) {
+	v := viewSituations["worker-not-ready"](t)
+	v.env.Run(2 * time.Hour)
+	const step = "windlass catalog add k8s v1.33.… -n fleet"
+	if out := v.windlass("status"); !strings.Contains(out, step) {
+		t.Fatalf("want %q in:\n%s", step, out)
+	}
+	v.env.OnRefresh = func(node, _ string) { v.env.EditNode(node, func(n *virtual.Node) { n.NotReady = false }) }
+	v.env.PublishSnap("v1.33.6", virtual.AMD64)
+	v.publish("v1.33.6")
+	for range 30 {
+		v.env.Run(2 * time.Second)
+		v.says("status", "!its repair has not started")
+	}
+	v.await("prod", "a", fleetv1.UpgradeSucceeded)
+}

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/window"
 )
@@ -88,12 +88,8 @@ func (r route) passedBefore(s stage, published time.Time, depth int) time.Time {
 	if !found || depth == 0 {
 		return published
 	}
-	spec := &earlier.policy.Spec
-	soaks := spec.CanarySoak(nil)
-	for _, w := range spec.Waves {
-		soaks += ptr.Deref(w.SoakDuration, metav1.Duration{}).Duration
-	}
-	return upgradedAt(earlier.all, r.passedBefore(earlier, published, depth-1).Add(spec.MinAge(r.catalog))).Add(soaks)
+	ready := r.passedBefore(earlier, published, depth-1).Add(earlier.policy.Spec.MinAge(r.catalog))
+	return upgradedAt(earlier.all, ready).Add(advice.SoaksOf(earlier.policy))
 }
 
 // upgradedAt returns when clusters with some windows have a release that may start at a time.

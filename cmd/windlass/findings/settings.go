@@ -163,7 +163,7 @@ func (p PolicySpec) WithoutDefaults() fleetv1.RolloutPolicySpec {
 	return *p.RolloutPolicySpec
 }
 
-// Text prints the settings in force with one line for each topic, and the default of each that the policy overrides.
+// Text prints the settings in force by topic, and the default of each that the policy overrides.
 func (p PolicySpec) Text(name string) string {
 	var topics []string
 	var advice string
@@ -182,12 +182,27 @@ func (p PolicySpec) Text(name string) string {
 		}
 		byTopic[s.topic] = append(byTopic[s.topic], s.field+": "+value)
 	}
-	const width = 118
 	var b strings.Builder
 	b.WriteString("Settings in force for policy " + name + ":\n")
 	for _, topic := range topics {
-		label := fmt.Sprintf("  %-10s", topic)
-		b.WriteString(term.Wrap(width, label, strings.Repeat(" ", len(label)), strings.Join(byTopic[topic], ", ")))
+		b.WriteString(topicText(topic, byTopic[topic]))
 	}
 	return b.String() + advice
+}
+
+// topicText breaks its lines between two settings, and within one only if that is longer than a line.
+func topicText(topic string, settings []string) (lines string) {
+	label := fmt.Sprintf("  %-10s", topic)
+	indent := strings.Repeat(" ", len(label))
+	line := settings[0]
+	for _, setting := range settings[1:] {
+		if longer := line + ", " + setting; len(indent+longer) < term.Width() {
+			line = longer
+			continue
+		}
+		lines += term.Wrap(term.Width(), label, indent, line+",")
+		label = indent
+		line = setting
+	}
+	return lines + term.Wrap(term.Width(), label, indent, line)
 }

@@ -4,6 +4,7 @@
 package forecast
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -101,16 +102,5 @@ func groupStartedAt(cu *fleetv1.ClusterUpgrade) time.Time {
 
 // nodeGroup returns the status of a node group, or an empty one if the group or its cluster was deleted.
 func nodeGroup(wc *fleetv1.WorkloadCluster, o fleetv1.UpgradeOwner) *fleetv1.OwnerStatus {
-	if wc == nil {
-		return &fleetv1.OwnerStatus{}
-	}
-	if o.Role == fleetv1.RoleControlPlane && wc.Status.ControlPlane != nil {
-		return wc.Status.ControlPlane
-	}
-	for i := range wc.Status.Pools {
-		if pool := &wc.Status.Pools[i]; pool.Kind == o.Kind && pool.Name == o.Name {
-			return pool
-		}
-	}
-	return &fleetv1.OwnerStatus{}
+	return cmp.Or(model.GroupStatus(o, wc), &fleetv1.OwnerStatus{})
 }

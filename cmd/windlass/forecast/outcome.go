@@ -115,7 +115,7 @@ func (s *Series) recordProgress(step *seriesStep) {
 		}
 		status.Phase = fleetv1.UpgradePhase(c.Phase)
 		status.Reason = c.Reason
-		status.Message = c.Message
+		status.Message = cmp.Or(c.Fault, c.Message) // The policy quotes only the fault.
 		status.CurrentMachine = c.FailedMachine
 		status.EndedAt = fleetv1.WholeSeconds(c.Ended)
 		if cu := step.Hub.ClusterUpgrades[i]; !c.Began.IsZero() && step.repairsVersion(cu) {

@@ -84,10 +84,7 @@ type ReplayState struct {
 func (r *Replay) At(at time.Time) ReplayState {
 	env, current := r.environmentAt(at), r.policies.at(at)
 	s := ReplayState{Namespace: cmp.Or(r.Namespace, config.FleetNamespace), Fleets: map[string]policy.Fleet{}}
-	byName := make(map[string]*fleetv1.WorkloadCluster, len(env.WorkloadClusters))
-	for _, wc := range env.WorkloadClusters {
-		byName[wc.Name] = wc
-	}
+	byName := model.ByName(env.WorkloadClusters)
 	var hubs []model.Hub
 	for _, h := range r.Ended {
 		h.Rollout = h.Rollout.DeepCopy()

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -44,6 +46,9 @@ func statusOf(c policy.Cluster) fleetv1.ClusterUpgradeStatus {
 	status := fleetv1.ClusterUpgradeStatus{
 		Phase: fleetv1.UpgradePhase(c.Phase), Reason: c.Reason, Message: c.Message, LastError: c.LastError, Settled: c.Settled,
 		Since: fleetv1.WholeSeconds(c.Since), EndedAt: fleetv1.WholeSeconds(c.EndedAt),
+	}
+	if c.Fault != "" {
+		status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionFalse, Reason: c.Reason, Message: c.Fault}}
 	}
 	if c.RequiresAction || !c.Until.IsZero() {
 		status.Until = fleetv1.UntilText(fleetv1.WholeSeconds(c.Until))

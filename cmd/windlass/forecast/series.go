@@ -123,12 +123,7 @@ func (s *Series) chosen() *fleetv1.RolloutPolicy { return s.state.Policies[len(s
 
 // firstStep returns the first step of a policy that is no rollback, or nil.
 func (s *Series) firstStep(p *fleetv1.RolloutPolicy) *seriesStep {
-	for _, step := range s.steps {
-		if step.Policy == p && !step.Hub.Rollout.IsRollback() {
-			return step
-		}
-	}
-	return nil
+	return policy.First(s.steps, func(step *seriesStep) bool { return step.Policy == p && !step.Hub.Rollout.IsRollback() })
 }
 
 // note adds a note, unless the series has it.

@@ -36,6 +36,9 @@ type SeriesSummary struct {
 	Versions map[string]int `json:"versions"`
 	Verdict  `json:",inline"`
 
+	// Pending has the steps that Waiting describes, by the name of their policy.
+	Pending map[string][]fleetv1.PolicyStep `json:"-"`
+
 	// blocked is why the policy does not start the rollout of its next version.
 	blocked string
 	patched bool
@@ -67,7 +70,7 @@ type StepSummary struct {
 }
 
 func (s *Series) summary() SeriesSummary {
-	o := SeriesSummary{Policy: s.chosen().Name, From: s.in.From, Steps: []StepSummary{}, Versions: map[string]int{}}
+	o := SeriesSummary{Policy: s.chosen().Name, From: s.in.From, Steps: []StepSummary{}, Versions: map[string]int{}, Pending: map[string][]fleetv1.PolicyStep{}}
 	for _, step := range s.steps {
 		if !step.finished {
 			s.updateInventory(step)
@@ -120,6 +123,7 @@ func (o *SeriesSummary) addStatus(p *fleetv1.RolloutPolicy) {
 		pending := step.Next != "" || step.Reason == policy.ReasonStepCancelled
 		if pending || step.Rollout == "" && step.Reason != policy.ReasonNoVersion || !o.hasRollout(p.Name) {
 			o.Waiting = append(o.Waiting, line)
+			o.Pending[p.Name] = append(o.Pending[p.Name], step)
 		}
 		if pending && p.Name == o.Policy {
 			o.blocked = cmp.Or(o.blocked, line)

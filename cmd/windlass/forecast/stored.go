@@ -122,9 +122,7 @@ func (s *Series) addEnded(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrad
 
 // continued returns a rollout whose plan the hub has committed.
 func (s *Series) continued(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) *Rollout {
-	slices.SortFunc(upgrades, func(a, b *fleetv1.ClusterUpgrade) int { // ineligible clusters have the last positions
-		return cmp.Or(cmp.Compare(a.Spec.Position, b.Spec.Position), cmp.Compare(a.Name, b.Name))
-	})
+	model.SortByPosition(upgrades) // ineligible clusters have the last positions
 	hub := s.hub(p, ro)
 	hub.ClusterUpgrades = upgrades
 	hub.Approvals, hub.AuthorsVerified = s.objects.Approvals, func(*fleetv1.Approval) bool { return true }

@@ -159,3 +159,6 @@ func (d *Day) countStart(wave string) {
 		d.Waves = append(d.Waves, wave)
 	}
 }
+
+// dayOf returns the date of a time in a time zone.
+func dayOf(at time.Time, zone *time.Location) string { return at.In(zone).Format(time.DateOnly) }

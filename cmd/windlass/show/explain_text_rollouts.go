@@ -15,7 +15,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -126,7 +125,7 @@ func (p *explanationPage) started(where string, in InRollout) {
 	p.printf("%s in %s.", cmp.Or(phases[s.Phase], "Its upgrade is starting"), where)
 	message := s.Message
 	if in.Upgrade.Spec.RolledBackBy != "" {
-		message = cluster.WithoutUnfinished(message)
+		message = s.Fault() // The rollback has outdated the advice.
 	}
 	p.row("why", p.reason(s.Reason, message))
 	if !s.Since.IsZero() {

@@ -133,8 +133,7 @@ func (p summary) waitOf(ro Rollout, why *advice.Why) string {
 	if hasOtherLines || why.Message == "" {
 		return wait
 	}
-	cause, _ := text.FirstSentence(why.Message)
-	return cause
+	return why.Message
 }
 
 // waitsFor reports whether a reason applies to a cluster itself. A Freeze also applies to one whose turn has not come.

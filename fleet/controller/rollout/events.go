@@ -32,7 +32,8 @@ func (r *Reconciler) reportStatus(
 			e.Message += ". For the next steps, run windlass status " + ro.Spec.Policy.Name + " -n " + ro.Namespace
 		}
 		if e.What == "ApprovalWanted" {
-			e.Message = fmt.Sprintf("%s: %s. To approve it, run %s", ro.Spec.Target.Version, e.Message, approveCommand(ro))
+			e.Subject = ro.Spec.Target.Version
+			e.Message += ". To approve it, run " + approveCommand(ro)
 		}
 		r.event(ro, e)
 	}
@@ -91,7 +92,7 @@ func countNotStarted(f policy.Fleet) int {
 
 func (r *Reconciler) event(ro *fleetv1.Rollout, e outcome.Event) {
 	if r.Events != nil {
-		r.Events.Eventf(ro, nil, e.Type, e.What, e.Action, "%s", e.Message)
+		r.Events.Eventf(ro, nil, e.Type, e.What, e.Action, "%s", e)
 	}
 }
 

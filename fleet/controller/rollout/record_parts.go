@@ -79,9 +79,7 @@ func part(ro *fleetv1.Rollout, number, parts int) *fleetv1.RolloutRecord {
 // clusters returns the clusters of the rollout in plan order.
 func clusters(h model.Hub, end time.Time) []fleetv1.RecordedCluster {
 	mine := model.OwnUpgrades(h)
-	slices.SortFunc(mine, func(a, b *fleetv1.ClusterUpgrade) int {
-		return cmp.Or(cmp.Compare(a.Spec.Position, b.Spec.Position), cmp.Compare(a.Name, b.Name))
-	})
+	model.SortByPosition(mine)
 	runs := map[string][]*fleetv1.CheckRun{}
 	for _, run := range h.CheckRuns {
 		runs[run.Spec.ClusterUpgrade] = append(runs[run.Spec.ClusterUpgrade], run)

@@ -144,6 +144,7 @@ func baseObservation(cu *fleetv1.ClusterUpgrade, reach Reach, w *workload.Cluste
 		Phase:            policy.ClusterPhase(cu.Status.Phase),
 		Reason:           cu.Status.Reason,
 		Message:          cu.Status.Message,
+		Fault:            cu.Status.Fault(),
 		Since:            fleetv1.Instant(cu.Status.Since),
 		LastError:        cu.Status.LastError,
 		Settled:          cu.Status.Settled,

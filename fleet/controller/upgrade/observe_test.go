@@ -127,7 +127,7 @@ func TestObserveReadsTheClusterUpgrade(t *testing.T) {
 	cu.Spec.Upgrade.BeforeStart = fleetv1.BeforeStartWait
 	want := cluster.Observation{
 		Intent: policy.Run, NotAfter: start.Add(time.Hour), NotAfterFor: cluster.NoRole, Order: policy.ControlPlaneFirst, AllowSingleControlPlane: true,
-		Phase: policy.Verifying, Reason: "Confirming", Message: "m", LastError: "e", Settled: true,
+		Phase: policy.Verifying, Reason: "Confirming", Message: "m", Fault: "m", LastError: "e", Settled: true,
 		StartedAt: start.Add(time.Minute), VerifiedSince: start.Add(2 * time.Minute), ReachMessage: "no answer", Access: true,
 		ProgressDeadline: 4 * time.Hour, MachineTimeout: 45 * time.Minute, Worked: policy.Clock{Elapsed: 90 * time.Second, Since: at(3).Time},
 		WaveOpen: true, Deferral: cluster.Deferral{Since: at(4).Time, Max: 168 * time.Hour}, BeforeStart: cluster.BeforeStartWait, UnreachableSince: start,

@@ -160,16 +160,6 @@ func (s *clusterSnapshot) committedValues() string {
 	return strings.Join(entries, ",")
 }
 
-func verifiedValues(wc *fleetv1.WorkloadCluster) map[string]string {
-	values := map[string]string{}
-	for entry := range strings.SplitSeq(wc.Annotations[fleetv1.CommittedValuesAnnotation], ",") {
-		if name, value, found := strings.Cut(entry, "="); found {
-			values[name] = value
-		}
-	}
-	return values
-}
-
 func replacedValues(wc *fleetv1.WorkloadCluster) (values []string) {
 	_ = json.Unmarshal([]byte(wc.Annotations[fleetv1.ReplacedValuesAnnotation]), &values) // An invalid list counts as one that was removed.
 	return values

@@ -114,7 +114,7 @@ func (o observer) faults() (all []fleetv1.Episode) {
 		if !x.IsBroken() || x.Cause == release.CauseFinal {
 			continue
 		}
-		cu, wc := o.upgrade(x.Upgrade), o.cluster(x.Cluster)
+		cu, wc := model.Named(o.ClusterUpgrades, x.Upgrade), o.cluster(x.Cluster)
 		if cu != nil && wc != nil && model.Breaks(x, model.ByName(o.OwnRollouts)[cu.Spec.Rollout.Name], cu, wc) {
 			all = append(all, fleetv1.Episode{
 				Kind: fleetv1.EpisodeBroken, Cluster: x.Cluster, Rollout: cu.Spec.Rollout.Name, From: metav1.NewTime(x.BrokeAt.Truncate(time.Second)),
@@ -233,7 +233,7 @@ func (o observer) healthDecides(wc *fleetv1.WorkloadCluster) (had bool) {
 		if x.Cluster != wc.Path() {
 			continue
 		}
-		if x.Cause == release.CauseCheck || x.Cause == release.CauseFinal && !hasFailedAtMachine(o.upgrade(x.Upgrade)) {
+		if x.Cause == release.CauseCheck || x.Cause == release.CauseFinal && !hasFailedAtMachine(model.Named(o.ClusterUpgrades, x.Upgrade)) {
 			return false
 		}
 		had = true
@@ -261,19 +261,5 @@ func (o observer) passesItsChecks(wc *fleetv1.WorkloadCluster) (passes bool) {
 }
 
 func (o observer) cluster(path string) *fleetv1.WorkloadCluster {
-	for _, wc := range o.WorkloadClusters {
-		if wc.Status.Path == path {
-			return wc
-		}
-	}
-	return nil
-}
-
-func (o observer) upgrade(name string) *fleetv1.ClusterUpgrade {
-	for _, cu := range o.ClusterUpgrades {
-		if cu.Name == name {
-			return cu
-		}
-	}
-	return nil
+	return policy.First(o.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.Path == path })
 }

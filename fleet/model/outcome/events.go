@@ -30,7 +30,20 @@ type Event struct {
 	// What is the reason of the event, and Action is the operation that the hub was performing.
 	What, Action string
 	Message      string
+	// Subject precedes Message in the event, such as "action required". A chat has that in its headline or title. It may be empty.
+	Subject string
 }
+
+// String returns the note of the event.
+func (e Event) String() string {
+	if e.Subject == "" {
+		return e.Message
+	}
+	return e.Subject + ": " + e.Message
+}
+
+// ActionRequired is the Subject of the events for a halt and for a stall.
+const ActionRequired = "action required"
 
 // WindowMissed reports a maintenance window in which no cluster started.
 func WindowMissed(m policy.Missed) Event {
@@ -70,7 +83,7 @@ func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
 		}
 		emit(kind, "Ended", "%s: %d of %d clusters are at the target, %d failed%s", after.Phase, after.Done, after.Total, after.Failed, skipped)
 	case isHalted(&after) && !isHalted(&before):
-		emit(eventWarning, "Halted", "action required: %s", why)
+		all = append(all, Event{Type: eventWarning, What: "Halted", Action: "Deciding", Subject: ActionRequired, Message: why})
 	case after.Phase == fleetv1.RolloutAwaitingApproval && moved:
 		emit(eventNormal, "ApprovalWanted", "%s", why)
 	}

@@ -59,7 +59,7 @@ func TestEachNotableStatusChangeEmitsOneEvent(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var got []string
 			for _, e := range outcome.Changes(c.before, c.after, now) {
-				got = append(got, e.Type+" "+e.What+": "+e.Message)
+				got = append(got, e.Type+" "+e.What+": "+e.String())
 			}
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)

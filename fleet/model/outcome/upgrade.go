@@ -94,6 +94,9 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 		Reason: cmp.Or(step.Reason, string(step.Phase)), Message: step.Message, ObservedGeneration: cu.Generation,
 		LastTransitionTime: at,
 	}, step.Phase == policy.Succeeded, working, step.Phase == policy.Failed || step.RequiresAction)
+	if step.Fault != "" {
+		meta.FindStatusCondition(s.Conditions, fleetv1.ReadyCondition).Message = fleetv1.Bound(step.Fault)
+	}
 	return s
 }
 

@@ -400,6 +400,23 @@ func holding(conditions []metav1.Condition) []string {
 	return is
 }
 
+func TestTheFaultOfAnUpgradeIsKeptApartFromItsAdvice(t *testing.T) {
+	const message = "cp-2 has no Node; repair it"
+	for name, tc := range map[string]struct{ fault, want string }{
+		"a step with a fault":                      {"cp-2 has no Node", "cp-2 has no Node"},
+		"a step without, as in an earlier release": {"", message},
+	} {
+		t.Run(name, func(t *testing.T) {
+			in := working(inFlight("cp-2"))
+			in.Step = cluster.Step{Phase: policy.Progressing, Reason: policy.ReasonReplacementBlocked, Message: message, Fault: tc.fault}
+			status := newHistory().report(0, in)
+			if diff := cmp.Diff([]string{tc.want, message}, []string{status.Fault(), status.Message}); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
 func TestUpgradeUntilShowsHowAWaitEnds(t *testing.T) {
 	cases := map[string]struct {
 		step cluster.Step

@@ -37,5 +37,5 @@ func failedStops(before, after *fleetv1.RolloutStatus) []Event {
 	if current.Reason != policy.ReasonStopFailed || previous.Reason == current.Reason {
 		return nil
 	}
-	return []Event{{Type: eventWarning, What: "Stalled", Action: "Deciding", Message: fleetv1.Bound("action required: " + current.Message)}}
+	return []Event{{Type: eventWarning, What: "Stalled", Action: "Deciding", Subject: ActionRequired, Message: current.Message}}
 }

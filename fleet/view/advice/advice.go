@@ -151,7 +151,25 @@ type subject struct {
 }
 
 func (a advisor) subjectOf(o metav1.Object) subject {
-	return subject{advisor: a, kind: reflect.TypeOf(o).Elem().Name(), namespace: o.GetNamespace(), name: o.GetName()}
+	s := subject{advisor: a, kind: kindOf(o), namespace: o.GetNamespace(), name: o.GetName()}
+	switch o := o.(type) {
+	case *fleetv1.WorkloadCluster:
+		s.name = o.Path()
+	case *fleetv1.RolloutPolicy:
+		s.policyName = o.Name
+	case *fleetv1.ManagementCluster:
+		s.member = o.Name
+	}
+	return s
+}
+
+func kindOf(o metav1.Object) string { return reflect.TypeOf(o).Elem().Name() }
+
+// inRolloutOf adds an upgrade, its rollout and its policy to the subject of a cluster.
+func (s subject) inRolloutOf(cu *fleetv1.ClusterUpgrade) subject {
+	s.rollout = cu.Spec.Rollout.Name
+	s.policyName = s.ownRollout().Spec.Policy.Name
+	return s.with(cu)
 }
 
 // ownRollout returns the Rollout of the subject, or an empty one if it has none.
@@ -179,7 +197,12 @@ func (a advisor) outlasted(reason string, since time.Time) bool {
 func (s subject) label() string { return s.Qualify(s.namespace, s.name) }
 
 func (s subject) item(reason, what string, causes ...Cause) Item {
-	return Item{Kind: s.kind, Namespace: s.namespace, Name: s.name, Policy: s.policyName, Reason: reason, What: what, Causes: causes, Steps: s.steps(reason)}
+	return s.itemWith(s.steps(reason), reason, what, causes...)
+}
+
+// itemWith is item for a problem whose steps are not those of its reason.
+func (s subject) itemWith(steps []Step, reason, what string, causes ...Cause) Item {
+	return Item{Kind: s.kind, Namespace: s.namespace, Name: s.name, Policy: s.policyName, Reason: reason, What: what, Causes: causes, Steps: steps}
 }
 
 // itemsFor returns the item for the object's own reason, or no item if why is nil.

@@ -27,6 +27,9 @@ const flapPatience = 30 * time.Minute
 // rollbackPatience is how long a rollback may take to start if nothing holds it.
 const rollbackPatience = 10 * time.Minute
 
+// handOverPatience is how long the next rollout may take to start the repair of a cluster.
+const handOverPatience = time.Minute
+
 // broken returns an item for a cluster that a rollout has left unhealthy, until another upgrade has started there. It omits
 // a cluster that is already listed.
 func (a advisor) broken(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
@@ -43,19 +46,16 @@ func (a advisor) broken(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
 			return nil
 		}
 	}
-	s, next := a.subjectOf(wc), upgrades[len(upgrades)-1]
-	s.name = wc.Path()
+	s := a.subjectOf(wc).inRolloutOf(upgrades[len(upgrades)-1])
 	s.isBroken = true
-	s.rollout = next.Spec.Rollout.Name
-	s.policyName = s.ownRollout().Spec.Policy.Name
 	what := "cluster " + s.label() + " is unhealthy after rollout " + last.Spec.Rollout.Name + ", and its repair has not started"
-	return []Item{s.with(next).item(clusterBroken, what, Cause{wc.Path(), action(clusterBroken, why.Message, why.Since)})}
+	return []Item{s.item(clusterBroken, what, Cause{wc.Path(), action(clusterBroken, why.Message, why.Since)})}
 }
 
 // hasBroken reports whether the ill health of a cluster counts against its last upgrade. A running rollout reports that itself,
 // until it leaves the cluster to a rollback.
 func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, unhealthy *Why) bool {
-	ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
+	ro := a.rolloutOf(cu)
 	unstable := meta.IsStatusConditionFalse(wc.Status.Conditions, fleetv1.StableCondition)
 	switch rollback := a.rollbackOf(cu); {
 	case ro != nil && a.isExplained(ro, cu):
@@ -63,6 +63,8 @@ func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClust
 	case rollback != nil:
 		return a.now.Sub(rollback.CreationTimestamp.Time) >= rollbackPatience
 	case ro == nil, !outcome.Ended(ro.Status.Phase), cu.Spec.Skip, a.mayBeFlap(ro, wc, unhealthy):
+		return false
+	case ro.Status.Phase == fleetv1.RolloutSuperseded && a.now.Sub(fleetv1.Instant(ro.Status.EndedAt)) < handOverPatience:
 		return false
 	case cu.Status.Phase == fleetv1.UpgradeFailed:
 		return model.LeftUnhealthy(cu, wc)
@@ -73,17 +75,23 @@ func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClust
 	return unstable || !isPaused(wc) && a.now.Sub(unhealthy.Since.Time) >= unfinishedPatience
 }
 
-// awaitNextRelease applies to a cluster that a failed refresh has left unhealthy. The next patch of its policy starts there despite that.
-func awaitNextRelease(s subject) []Step {
-	ro := s.ownRollout()
-	if s.follow().Catalog == "" || ro.Status.Phase != fleetv1.RolloutCancelled || s.ownPolicy().HasPatchPolicies() {
-		return nil
-	}
+// replaceRelease applies to a cluster that a failed refresh has left unhealthy. The next patch of its policy starts there despite that.
+func replaceRelease(s subject) []Step {
+	p, ro := s.Policy(s.namespace, s.policyName), s.ownRollout()
 	isRepairable := func(cu *fleetv1.ClusterUpgrade) bool {
 		return isFailed(cu) && !model.Traits(cu).WritesVersion && model.LeftUnhealthy(cu, s.ClusterOf(cu))
 	}
-	when := "if the release is at fault, wait for the next one, which refreshes the unready machine first. See the releases"
-	return stepsIf(slices.ContainsFunc(s.stoppedChanges(), isRepairable), Step{When: when, Verb: "versions", ReadOnly: true})
+	if p == nil || p.HasPatchPolicies() || len(cancelForSuccessor(s)) > 0 || !slices.ContainsFunc(s.stoppedChanges(), isRepairable) {
+		return nil
+	}
+	const cause, effect = "if the release is at fault, ", ", which refreshes the unready machine first"
+	switch next := s.ownStep().Next; {
+	case p.Spec.Target.Follow == nil:
+		return kubectl(cause+"set a newer one as the target"+effect, "edit", []string{"rolloutpolicy", p.Name})
+	case version.Newer(next, ro.Spec.Target.Version):
+		return []Step{{When: cause + "wait for " + next + effect + ". See the releases", Verb: "versions", ReadOnly: true}}
+	}
+	return []Step{addToCatalog(cause+"add a newer one"+effect, s.catalogName(), version.MinorOf(ro.Spec.Target.Version)+".…")}
 }
 
 // mayBeFlap reports whether a cluster has been healthy since a rollout ended, until a moment ago.
@@ -110,7 +118,7 @@ func (item Item) concerns(wc *fleetv1.WorkloadCluster) bool {
 // awaitsFinish reports whether the hub finishes the version of a cluster after a running rollout of a newer one.
 func (a advisor) awaitsFinish(wc *fleetv1.WorkloadCluster) bool {
 	return slices.ContainsFunc(a.UpgradesOf(wc.Namespace, wc.Path()), func(cu *fleetv1.ClusterUpgrade) bool {
-		ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
+		ro := a.rolloutOf(cu)
 		if ro == nil || ro.Status.EndedAt != nil || cu.Spec.Ineligible == nil || wc.Status.ControlPlane == nil {
 			return false
 		}

@@ -18,7 +18,6 @@ func (a advisor) withoutCalendar(p *fleetv1.RolloutPolicy, listed []Item) []Item
 		return nil
 	}
 	s, calendars := a.subjectOf(p), a.In(p.Namespace).Calendars
-	s.policyName = p.Name
 	var all []Cause
 	for _, wc := range a.Series(p).WithoutCalendar() {
 		if slices.ContainsFunc(listed, func(item Item) bool { return item.concerns(wc) }) {

@@ -8,7 +8,6 @@ import (
 	"path"
 	"slices"
 
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 )
@@ -39,9 +38,7 @@ func (a causedHolds) movedIn(listed []Item) []Item {
 
 // failureBehind returns the index of the failure that has left a hold, or -1, and what speaks against releasing the hold.
 func (a causedHolds) failureBehind(held Item, listed []Item) (i int, objection string) {
-	wc := a.WorkloadClusters[slices.IndexFunc(a.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool {
-		return wc.Namespace == held.Namespace && wc.Path() == held.Name
-	})]
+	wc := a.Cluster(held.Namespace, held.Name)
 	if len(a.shortPools(wc)) > 0 {
 		return -1, ""
 	}

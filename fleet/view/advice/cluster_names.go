@@ -22,7 +22,6 @@ func (a advisor) unmatchedNames(p *fleetv1.RolloutPolicy, listed []Item) []Item 
 		return nil
 	}
 	s := a.subjectOf(p)
-	s.policyName = p.Name
 	what := "policy " + s.label() + " has a cluster name that has never matched"
 	if unmatched.Blocks {
 		what = "policy " + s.label() + " plans no further rollout, because a cluster name has never matched"

@@ -49,7 +49,6 @@ type expiringCluster struct {
 func (a advisor) expiringClusters() (all []expiringCluster) {
 	for _, p := range a.Policies {
 		s := a.subjectOf(p)
-		s.policyName = p.Name
 		catalog := s.Catalog(s.namespace, s.follow().Catalog)
 		if catalog == nil || len(catalog.Spec.Minors)+len(catalog.Status.Minors) == 0 || p.HasPatchPolicies() {
 			continue
@@ -212,10 +211,7 @@ func startMinorUpgrade(s subject, to minorVersion) []Step {
 }
 
 func addFirstRelease(s subject, minor minorVersion) []Step {
-	step := Step{When: "Add a release of " + minor.String(), Verb: "catalog add", Args: []string{s.catalogName(), minor.String() + ".…"}}
-	for _, name := range s.ownPolicy().Spec.Target.ClusterAPI.ValueNames() {
-		step.Flags = append(step.Flags, "--value", name+"=…")
-	}
+	step := addToCatalog("Add a release of "+minor.String(), s.catalogName(), minor.String()+".…", s.ownPolicy().Spec.Target.ClusterAPI.ValueNames()...)
 	return stepsIf(!s.hasRelease(minor), step)
 }
 

@@ -33,9 +33,8 @@ func (a advisor) skippedWindows(ro *fleetv1.Rollout) []Item {
 		return nil
 	}
 	s := a.rolloutSubject(ro)
-	item := s.item(policy.ReasonWindowTooShort, fmt.Sprintf("rollout %s lets usable windows pass for %s", s.label(), text.Count(len(causes), "cluster")), causes...)
-	item.Steps = s.offer(s.offer(nil, lengthenWindows), allowSeveralWindows)
-	return []Item{item}
+	what := fmt.Sprintf("rollout %s lets usable windows pass for %s", s.label(), text.Count(len(causes), "cluster"))
+	return []Item{s.itemWith(s.offer(nil, lengthenWindows, allowSeveralWindows), policy.ReasonWindowTooShort, what, causes...)}
 }
 
 func allowSeveralWindows(s subject) []Step {

@@ -76,10 +76,3 @@ func (a halfway) onlyAwaitsEarlierUpgrades(item Item) bool {
 	}
 	return true
 }
-
-func explainEarlierUpgrade(s subject) []Step {
-	if len(s.clusters) == 0 {
-		return nil
-	}
-	return []Step{{When: "finish the earlier upgrade, and it continues. See its next steps", Verb: "explain", Args: []string{s.clusters[0].Path()}, ReadOnly: true}}
-}

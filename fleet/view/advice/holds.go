@@ -171,11 +171,9 @@ func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
 		return nil
 	}
 	s := a.subjectOf(wc)
-	s.name = wc.Path()
 	for _, cu := range a.UpgradesOf(wc.Namespace, s.name) {
-		if ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name); ro != nil && (cu.Status.StartedAt != nil || cu.Status.Starts > 0) {
-			s = s.with(cu)
-			s.policyName, s.rollout = ro.Spec.Policy.Name, ro.Name
+		if a.rolloutOf(cu) != nil && (cu.Status.StartedAt != nil || cu.Status.Starts > 0) {
+			s = s.inRolloutOf(cu)
 		}
 	}
 	if p := a.Policy(wc.Namespace, s.policyName); p == nil || !a.Selects(p, wc) {

@@ -85,7 +85,6 @@ func Problem(mc *fleetv1.ManagementCluster) *Why {
 
 func (a advisor) managementCluster(mc *fleetv1.ManagementCluster) (items []Item) {
 	s := a.subjectOf(mc)
-	s.member = mc.Name
 	name, clusters := "management cluster "+s.label(), text.Count(int(ptr.Deref(mc.Status.Clusters, 0)), "cluster")
 	ready := meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReadyCondition)
 	switch why := Problem(mc); {

@@ -118,11 +118,7 @@ func (r repair) isListedAsBroken(p *fleetv1.RolloutPolicy) bool {
 // addBroken adds a further cluster that an artifact has broken to the item of the first.
 func (item *Item) addBroken(cause Cause, artifact string) {
 	item.Causes = append(item.Causes, cause)
-	var paths []string
-	for _, c := range item.Causes {
-		paths = append(paths, c.Cluster)
-	}
-	item.What = "clusters " + policy.JoinNames(paths) + " have broken after their upgrade to " + artifact
+	item.What = "clusters " + policy.JoinNames(item.clusters()) + " have broken after their upgrade to " + artifact
 }
 
 // covers reports whether an item stands for an incident. next is the last upgrade of its cluster.
@@ -158,7 +154,6 @@ func (a advisor) upgradesBy(p *fleetv1.RolloutPolicy, path string) []*fleetv1.Cl
 func (a advisor) incidentItem(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, x release.Incident, all []release.Incident) Item {
 	upgrades := a.upgradesBy(p, x.Cluster)
 	s := a.subjectOf(wc).with(nextUpgrade(x, upgrades))
-	s.name = x.Cluster
 	s.isBroken = x.Result != release.NotHealed // A fault that outlasts a rollback is not one of the release.
 	s.policyName = p.Name
 	s.rollout = s.clusters[0].Spec.Rollout.Name

@@ -43,10 +43,8 @@ func allowSingleControlPlane(s subject) []Step {
 	if s.clusters[0].Spec.Upgrade.SingleControlPlane != fleetv1.SingleControlPlaneAllowMarked {
 		return editForNextRollout("to accept that for single clusters, remove any upgrade.singleControlPlane: Refuse from the policy")(s)
 	}
-	steps := inManagementCluster("accept that its API is unavailable during upgrades, until you remove this annotation", "annotate")(s)
-	steps[0].Flags = []string{"--overwrite", fleetv1.AllowSingleControlPlaneAnnotation + "=true"}
-	steps[0].ReadOnly = false
-	return steps
+	return inManagementCluster("accept that its API is unavailable during upgrades, until you remove this annotation", "annotate",
+		"--overwrite", fleetv1.AllowSingleControlPlaneAnnotation+"=true")(s)
 }
 
 // deleteRefusedMachine applies once all other machines are upgraded. Until then, k8sd would refuse the replacement too.

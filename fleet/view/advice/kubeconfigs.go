@@ -18,11 +18,9 @@ func expiringKubeconfigs(s *hubstate.State) []Item {
 		if why == nil {
 			return nil
 		}
-		return []Item{{
-			Kind: "WorkloadCluster", Namespace: wc.Namespace, Name: wc.Path(), Reason: why.Reason,
-			What:   "the kubeconfig of cluster " + s.Qualify(wc.Namespace, wc.Path()) + " must be renewed",
-			Causes: []Cause{{wc.Path(), why}}, Steps: []Step{renewKubeconfig(wc, why.Reason)},
-		}}
+		own := advisor{State: s}.subjectOf(wc)
+		what := "the kubeconfig of cluster " + own.label() + " must be renewed"
+		return []Item{own.itemWith([]Step{renewKubeconfig(wc, why.Reason)}, why.Reason, what, Cause{wc.Path(), why})}
 	})
 }
 

@@ -31,7 +31,6 @@ func isIntended(reason string) bool {
 // owner's pause has lasted too long.
 func (a advisor) overdue(p *fleetv1.RolloutPolicy, listed []Item) (items []Item) {
 	s := a.subjectOf(p)
-	s.policyName = p.Name
 	var outpaced, unexplained, leftOut []model.ClusterLag
 	var reasons []Cause
 	explained := slices.ContainsFunc(listed, s.isStoppedBy)
@@ -89,7 +88,8 @@ func (s subject) leftOutItems(lags []model.ClusterLag, reasons []Cause) []Item {
 	for i := range items {
 		items[i].Causes = append(items[i].Causes, reasons...)
 		if isOwnerStop(reasons[0].Why.Reason) {
-			items[i].Steps = s.offer(nil, endOwnerStop(lags[0].Cluster))
+			items[i].Steps = s.offer(nil, fixed(
+				onCluster(lags[0].Cluster.Spec.Cluster, "ask the cluster owner to end the pause or the deferral. See the state of the cluster", "describe")))
 		}
 	}
 	return items
@@ -199,21 +199,13 @@ func (a advisor) hasJustFailedLocally(cu *fleetv1.ClusterUpgrade) bool {
 
 // stepOf returns the step for the minor version of a cluster, or the zero value.
 func stepOf(p *fleetv1.RolloutPolicy, l model.ClusterLag) fleetv1.PolicyStep {
-	for _, step := range p.Status.Steps {
-		if minorOf(step.Minor) == minorOf(model.ReleaseMinor(p, l.Cluster)) {
-			return step
-		}
-	}
-	return fleetv1.PolicyStep{}
+	return policy.First(p.Status.Steps, func(step fleetv1.PolicyStep) bool {
+		return minorOf(step.Minor) == minorOf(model.ReleaseMinor(p, l.Cluster))
+	})
 }
 
 func (a advisor) upgradeIn(rollout string, wc *fleetv1.WorkloadCluster) *fleetv1.ClusterUpgrade {
-	for _, cu := range a.UpgradesOf(wc.Namespace, wc.Path()) {
-		if cu.Spec.Rollout.Name == rollout {
-			return cu
-		}
-	}
-	return nil
+	return policy.First(a.UpgradesOf(wc.Namespace, wc.Path()), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.Name == rollout })
 }
 
 // isLeftOut reports whether a rollout continues without a cluster for a reason that lies in that cluster.

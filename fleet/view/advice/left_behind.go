@@ -79,12 +79,7 @@ func (s subject) awaitsNextRelease(c Cause) bool {
 
 // ownStep returns the step of the subject's rollout, or the zero value.
 func (s subject) ownStep() fleetv1.PolicyStep {
-	for _, step := range s.ownPolicy().Status.Steps {
-		if step.Rollout == s.rollout {
-			return step
-		}
-	}
-	return fleetv1.PolicyStep{}
+	return policy.First(s.ownPolicy().Status.Steps, func(step fleetv1.PolicyStep) bool { return step.Rollout == s.rollout })
 }
 
 // Behind returns the selected clusters that a rollout does not upgrade, except those that failed in it, and how many more there are.
@@ -112,9 +107,7 @@ func Behind(s *hubstate.State, ro *fleetv1.Rollout) (clusters []Cause, more int,
 
 // isReplaced reports whether another cluster has the name of the one that an upgrade was planned for, as after clusterctl move.
 func isReplaced(s *hubstate.State, cu *fleetv1.ClusterUpgrade) bool {
-	return s.ClusterOf(cu) == nil && slices.ContainsFunc(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool {
-		return wc.Namespace == cu.Namespace && wc.Path() == cu.Path()
-	})
+	return s.ClusterOf(cu) == nil && s.Cluster(cu.Namespace, cu.Path()) != nil
 }
 
 func isOmittedFromCatchUp(cu *fleetv1.ClusterUpgrade) bool {

@@ -48,14 +48,11 @@ func damageOf(l release.Leftover) string {
 // leftBroken returns an item for each cluster that a lost hub has left broken, until an upgrade has started there.
 func (a advisor) leftBroken(p *fleetv1.RolloutPolicy, listed []Item) (items []Item) {
 	for _, l := range a.Series(p).LeftBroken() {
-		wc := a.WorkloadClusters[slices.IndexFunc(a.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool {
-			return wc.Namespace == p.Namespace && wc.Path() == l.Cluster
-		})]
+		wc := a.Cluster(p.Namespace, l.Cluster)
 		if wc.Status.ClaimedBy != "" || wc.Status.ControlPlane == nil || slices.ContainsFunc(listed, func(item Item) bool { return item.standsFor(wc) }) {
 			continue
 		}
 		s := a.subjectOf(wc)
-		s.name = l.Cluster
 		s.policyName = p.Name
 		s.version = releaseOf(wc.Status.ControlPlane.Version, model.ReleasesOf(a.Series(p).Catalog).Seen)
 		s.failures = l.Failures
@@ -65,9 +62,7 @@ func (a advisor) leftBroken(p *fleetv1.RolloutPolicy, listed []Item) (items []It
 		}
 		// Another policy may have a record of that upgrade.
 		what := "cluster " + s.label() + " is broken after an upgrade that policy " + p.Name + " has no record of, and its repair has not started"
-		item := s.item(clusterBroken, what, Cause{l.Cluster, why})
-		item.Steps = s.repairSteps(wc)
-		items = append(items, item)
+		items = append(items, s.itemWith(s.repairSteps(wc), clusterBroken, what, Cause{l.Cluster, why}))
 	}
 	return items
 }
@@ -118,17 +113,13 @@ func (item Item) standsFor(wc *fleetv1.WorkloadCluster) bool {
 }
 
 // repairSteps returns the steps for a cluster that has no upgrade to act on.
-func (s subject) repairSteps(wc *fleetv1.WorkloadCluster) (steps []Step) {
-	s.clusters = []*fleetv1.ClusterUpgrade{{Spec: fleetv1.ClusterUpgradeSpec{Cluster: wc.Spec.Cluster}}}
-	remedies := []remedy{startWaitingRelease, publishImage, repairByHand, dismissFailures}
+func (s subject) repairSteps(wc *fleetv1.WorkloadCluster) []Step {
+	s = s.with(unplanned(wc))
 	if ro := s.Latest(s.namespace, s.policyName); ro != nil && ro.Spec.Target.Version == s.version && ro.Status.Plan == nil {
 		// Its target cannot be applied, and another image would not change that.
-		remedies = []remedy{repairByHand, dismissFailures}
+		return s.offer(nil, repairByHand, dismissFailures)
 	}
-	for _, r := range remedies {
-		steps = s.offer(steps, r)
-	}
-	return steps
+	return s.offer(nil, startWaitingRelease, publishImage, repairByHand, dismissFailures)
 }
 
 // startWaitingRelease offers the next release of the subject's minor version, if that waits only for follow.after or follow.minAge.
@@ -149,10 +140,7 @@ func publishImage(s subject) []Step {
 	if target.Follow == nil && target.Version != s.version && !slices.Contains(target.Versions, s.version) {
 		return nil
 	}
-	step := Step{When: "publish the previous image or a corrected one", Verb: "catalog add", Args: []string{s.catalogName(), s.version}}
-	for _, name := range target.ClusterAPI.ValueNames() {
-		step.Flags = append(step.Flags, "--value", name+"=…")
-	}
+	step := addToCatalog("publish the previous image or a corrected one", s.catalogName(), s.version, target.ClusterAPI.ValueNames()...)
 	isBlocked := model.ReleasesOf(s.Series(s.ownPolicy()).Catalog).Block(s.version) != ""
 	return stepsIf(len(step.Flags) > 0 && !isBlocked, step)
 }

@@ -16,16 +16,9 @@ func (a lostTemplates) items(wc *fleetv1.WorkloadCluster) []Item {
 	if cu == nil || len(cu.Status.LostTemplates) == 0 {
 		return nil
 	}
-	s := a.subjectOf(wc).with(cu)
-	s.name = wc.Path()
-	s.rollout = cu.Spec.Rollout.Name
-	s.policyName = s.ownRollout().Spec.Policy.Name
-	return []Item{{
-		Kind: s.kind, Namespace: s.namespace, Name: s.name, Policy: s.policyName, Reason: poolHeld,
-		What: "a held pool of cluster " + s.label() + " cannot replace a lost worker, because its old template was deleted: " +
-			policy.JoinNames(cu.Status.LostTemplates),
-		Steps: s.offer(s.offer(nil, restoreTemplates), continueHeldUpgrade),
-	}}
+	s := a.subjectOf(wc).inRolloutOf(cu)
+	what := "a held pool of cluster " + s.label() + " cannot replace a lost worker, because its old template was deleted: " + policy.JoinNames(cu.Status.LostTemplates)
+	return []Item{s.itemWith(s.offer(nil, restoreTemplates, continueHeldUpgrade), poolHeld, what)}
 }
 
 // restoreTemplates keeps the old template out of Git. A rollback, like a revert by hand, gives the marked template its old name again,

@@ -137,7 +137,7 @@ func (r *replay) passedBefore(p *fleetv1.RolloutPolicy) time.Time {
 			if r.hurriesStaging {
 				r.addWindow(t, ready)
 			}
-			passed = policy.Later(passed, r.finish(t, ready).Add(soaksOf(stage)))
+			passed = policy.Later(passed, r.finish(t, ready).Add(SoaksOf(stage)))
 		}
 	}
 	return passed.Add(r.lead)
@@ -147,7 +147,8 @@ func minAgeOf(s *hubstate.State, p *fleetv1.RolloutPolicy) time.Duration {
 	return p.Spec.MinAge(s.Catalog(p.Namespace, p.Spec.Target.Catalog()))
 }
 
-func soaksOf(p *fleetv1.RolloutPolicy) (sum time.Duration) {
+// SoaksOf returns the sum of the soaks of a policy.
+func SoaksOf(p *fleetv1.RolloutPolicy) (sum time.Duration) {
 	sum = p.Spec.CanarySoak(nil)
 	for _, w := range p.Spec.Waves {
 		sum += ptr.Deref(w.SoakDuration, metav1.Duration{}).Duration

@@ -41,7 +41,6 @@ func (a advisor) asMinorPolicy(p *fleetv1.RolloutPolicy) *minorPolicy {
 		return nil
 	}
 	m := &minorPolicy{subject: a.subjectOf(p), object: p, last: a.Latest(p.Namespace, p.Name)}
-	m.policyName = p.Name
 	m.rollout = p.Status.Rollout
 	if m.last != nil {
 		m.rollout = m.last.Name

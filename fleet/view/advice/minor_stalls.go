@@ -42,9 +42,8 @@ func (a advisor) stalledMinorUpgrade(p *fleetv1.RolloutPolicy, listed []Item) []
 	m.lagging = waiting[0].Path()
 	if race := newChannelRace(m, waiting, since); race != nil {
 		if steps := race.remedy(); len(steps) > 0 {
-			item := m.item(minorUpgradeStalled, what, Cause{Why: action(minorUpgradeStalled, race.describe(), &metav1.Time{Time: since})})
-			item.Steps = m.offer(nil, func(subject) []Step { return steps })
-			return []Item{item}
+			why := action(minorUpgradeStalled, race.describe(), &metav1.Time{Time: since})
+			return []Item{m.itemWith(m.offer(nil, fixed(steps...)), minorUpgradeStalled, what, Cause{Why: why})}
 		}
 		limit *= 2 // A window may have just been added, and needs its chance.
 	}

@@ -123,7 +123,6 @@ func (a advisor) reportsCluster(item Item, wc *fleetv1.WorkloadCluster) bool {
 // subject is the current rollout of the policy, or the first cluster if that is gone.
 func (u *abandonedUpgrade) subject() subject {
 	s := u.subjectOf(u.clusters[0])
-	s.name = u.clusters[0].Path()
 	if m := u.minorPolicy(); m != nil && m.last != nil {
 		s = u.rolloutSubject(m.last)
 	}
@@ -203,8 +202,9 @@ func (u *abandonedUpgrade) addTo(item *Item) {
 		item.Steps = s.offer(item.Steps, u.accept)
 	}
 	item.addHolds(u.holds)
-	for i := len(item.Steps) - len(u.holds); i < len(item.Steps); i++ {
-		if step := &item.Steps[i]; !strings.HasPrefix(step.When, "Or ") { // It was the only step of its hold.
+	for i, held := range u.holds {
+		if len(held.Steps) == 1 { // Otherwise it is worded as an alternative already.
+			step := &item.Steps[len(item.Steps)-len(u.holds)+i]
 			step.When = "Or " + strings.ToLower(step.When[:1]) + step.When[1:]
 		}
 	}
@@ -224,14 +224,16 @@ func (u *abandonedUpgrade) finish(s subject) []Step {
 	return []Step{draftMinorUpgrade(s, minorOf(u.record.Version), when)}
 }
 
+// accept omits a cluster whose control plane runs two minor versions, since no patch policy upgrades that.
 func (u *abandonedUpgrade) accept(subject) (steps []Step) {
 	when := "accept %s as it is. Its patch policy then upgrades the remaining machines, without the approvals and checks of the minor upgrade"
-	for _, wc := range u.clusters[:min(len(u.clusters), maxAcceptSteps)] {
+	for _, wc := range u.clusters {
+		kubelets := hubstate.Kubelets(wc, policy.ControlPlaneOnly)
+		if len(steps) == maxAcceptSteps || slices.ContainsFunc(kubelets, func(v string) bool { return minorOf(v) != minorOf(kubelets[0]) }) {
+			continue
+		}
 		c := wc.Spec.Cluster
-		steps = append(steps, Step{
-			When: fmt.Sprintf(when, c.Name), Tool: MemberKubectl, Verb: "annotate", Args: []string{"clusters.cluster.x-k8s.io/" + c.Name}, Namespace: c.Namespace,
-			Flags: []string{"--overwrite", fleetv1.MinorUpgradeAnnotation + "=" + fleetv1.MinorUpgradeAccepted},
-		})
+		steps = append(steps, onCluster(c, fmt.Sprintf(when, c.Name), "annotate", "--overwrite", fleetv1.MinorUpgradeAnnotation+"="+fleetv1.MinorUpgradeAccepted))
 		when = "And %s"
 	}
 	return steps

@@ -27,7 +27,6 @@ func omittedClusters(state *hubstate.State, listed []Item) (items []Item) {
 			continue
 		}
 		s := advisor{State: state}.subjectOf(p)
-		s.policyName = p.Name
 		var all []Cause
 		for _, wc := range OmittedByAll(state, p) {
 			if !slices.ContainsFunc(items, func(item Item) bool { return item.concerns(wc) }) {
@@ -55,14 +54,6 @@ func OmittedByAll(state *hubstate.State, p *fleetv1.RolloutPolicy) []*fleetv1.Wo
 		}
 	}
 	return omitted
-}
-
-// connectRepository leads to a ClusterRepository for an omitted cluster. What that takes depends on its tool.
-func connectRepository(s subject) []Step {
-	if len(s.clusters) == 0 {
-		return nil
-	}
-	return []Step{{When: "see how to upgrade the cluster by commits", Verb: "explain", Args: []string{s.clusters[0].Path()}, ReadOnly: true}}
 }
 
 func acceptOmission(s subject) []Step {

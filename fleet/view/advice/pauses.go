@@ -96,13 +96,6 @@ func (a advisor) isBriefPause(why *Why) bool {
 	return why.Reason == policy.ReasonClusterPaused && a.observedFor(why.Since.Time) < unfinishedPatience
 }
 
-// endOwnerStop leads to a cluster that its owner has stopped.
-func endOwnerStop(wc *fleetv1.WorkloadCluster) remedy {
-	return func(s subject) []Step {
-		return inManagementCluster("ask the cluster owner to end the pause or the deferral. See the state of the cluster", "describe")(s.with(unplanned(wc)))
-	}
-}
-
 // isPostponedByOwner reports whether a deferral postpones PatchOverdue. One to a date does so by at most deferral.max, and without that
 // limit any does so until it has lasted for policy.DeferralPatience. Both count from the first deferral of the lag, since an owner who
 // defers each release again would otherwise hide it for ever.

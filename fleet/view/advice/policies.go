@@ -18,7 +18,6 @@ import (
 
 func (a advisor) policy(p *fleetv1.RolloutPolicy) (items []Item) {
 	s := a.subjectOf(p)
-	s.policyName = p.Name
 	name, why := "policy "+s.label(), conditionProblem(p.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue)
 	switch catalog, ro := s.catalogName(), a.Latest(p.Namespace, p.Name); {
 	case catalog != "" && a.Catalog(p.Namespace, catalog) == nil && !a.Lacks(model.KindCatalog):
@@ -71,11 +70,6 @@ func (s subject) nextVersions(p *fleetv1.RolloutPolicy) (items []Item) {
 	return items
 }
 
-// isSuspensionExplained reports whether the suspension of a version ends by itself, or its cluster requires action instead.
-func (s subject) isSuspensionExplained(version string) bool {
-	return isSuspendedElsewhere(s, version) || s.isUndoneInStaging(version) || s.Series(s.ownPolicy()).ExplainsSuspension(version)
-}
-
 // nextVersion finds the versions of a step that never start by themselves. cancelled is the rollout of an earlier step, if any.
 func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items []Item) {
 	what := "policy " + s.label() + " does not start "
@@ -104,7 +98,8 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 	case step.Reason == policy.ReasonReleaseFailed:
 		return append(items, s.failedRelease()...)
 	case step.Reason == policy.ReasonVersionSuspended:
-		if s.isSuspensionExplained(step.Next) {
+		// The suspension ends by itself, or its cluster requires action instead.
+		if isSuspendedElsewhere(s, step.Next) || s.isUndoneInStaging(step.Next) || s.Series(s.ownPolicy()).ExplainsSuspension(step.Next) {
 			return items
 		}
 	case !awaitsUser(step.Reason):

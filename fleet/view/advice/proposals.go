@@ -37,12 +37,10 @@ func (s subject) proposal() *fleetv1.Proposal {
 }
 
 func mergeProposal(s subject) []Step {
-	p := s.proposal()
-	if p == nil {
-		return nil
+	if p := s.proposal(); p != nil {
+		return explain("merge the pull request of branch " + p.Branch + ", and it continues. See the result")(s)
 	}
-	when := "merge the pull request of branch " + p.Branch + ", and it continues. See the result"
-	return []Step{{When: when, Verb: "explain", Args: []string{s.clusters[0].Path()}, ReadOnly: true}}
+	return nil
 }
 
 // hurryWorkers is offered with the merge of a repair, which would otherwise leave the cluster broken until its next window.

@@ -21,12 +21,8 @@ type refusedSync struct {
 }
 
 func (r refusedSync) item() Item {
-	r.name = r.cluster.Path()
-	return Item{
-		Kind: r.kind, Namespace: r.namespace, Name: r.name, Reason: policy.ReasonSyncBlocked, Steps: r.offer(nil, r.steps),
-		What: "cluster " + r.label() + " has earlier values in Git that would undo its upgrade, so the guard refuses every sync of " +
-			r.cluster.Status.GitOps.Object,
-	}
+	what := "cluster " + r.label() + " has earlier values in Git that would undo its upgrade, so the guard refuses every sync of " + r.cluster.Status.GitOps.Object
+	return r.itemWith(r.offer(nil, r.steps), policy.ReasonSyncBlocked, what)
 }
 
 func (r refusedSync) steps(subject) []Step {

@@ -37,16 +37,9 @@ func (a advisor) rejectedSync(wc *fleetv1.WorkloadCluster, listed []Item) []Item
 		return nil // Its upgrade commits the version, or reports why it does not.
 	}
 	s := a.subjectOf(wc)
-	s.name = wc.Path()
-	item := Item{Kind: s.kind, Namespace: s.namespace, Name: s.name, Reason: policy.ReasonSyncBlocked, What: "cluster " + s.label() + " " + problem}
-	item.Steps = s.offer(nil, func(subject) []Step {
-		commit := Step{
-			When: "commit its current values: " + topologyValues(wc.Status) + ". See its whole topology", Tool: MemberKubectl, Verb: "get",
-			Args: []string{"clusters.cluster.x-k8s.io/" + wc.Spec.Cluster.Name}, Namespace: wc.Spec.Cluster.Namespace, Flags: []string{"-o", "yaml"}, ReadOnly: true,
-		}
-		return append([]Step{commit}, stepsIf(!declared, addRepository)...)
-	})
-	return []Item{item}
+	commit := onCluster(wc.Spec.Cluster, "commit its current values: "+topologyValues(wc.Status)+". See its whole topology", "get", "-o", "yaml")
+	steps := s.offer(nil, fixed(append([]Step{commit}, stepsIf(!declared, addRepository)...)...))
+	return []Item{s.itemWith(steps, policy.ReasonSyncBlocked, "cluster "+s.label()+" "+problem)}
 }
 
 var addRepository = Step{

@@ -33,7 +33,9 @@ var (
 	bypassCalendar = bypass("calendar", "upgrade a cluster outside its maintenance windows")
 	editCluster    = inManagementCluster("fix the cause in its management cluster, and it continues", "edit")
 	inspectCluster = inManagementCluster("fix the cause, and it continues. See the state of the cluster", "describe")
-	repairByHand   = inManagementCluster("repair it yourself. See its state", "describe")
+	pauseCluster   = inManagementCluster("stop it now by pausing the Cluster, which also stops its remediation until you unpause it", "patch",
+		"--type=merge", "-p", `{"spec":{"paused":true}}`)
+	repairByHand = inManagementCluster("repair it yourself. See its state", "describe")
 )
 
 func retry(s subject) []Step {
@@ -84,14 +86,41 @@ func kubectl(when, verb string, args []string, flags ...string) []Step {
 	return []Step{{When: when, Tool: Kubectl, Verb: verb, Args: args, Flags: flags, ReadOnly: verb == "get" || verb == "describe"}}
 }
 
-func inManagementCluster(when, verb string) remedy {
+// onCluster returns a kubectl command for a Cluster in its management cluster.
+func onCluster(c fleetv1.ObjectRef, when, verb string, flags ...string) Step {
+	return Step{
+		When: when, Tool: MemberKubectl, Verb: verb, Args: []string{"clusters.cluster.x-k8s.io/" + c.Name}, Flags: flags, Namespace: c.Namespace,
+		ReadOnly: verb == "get" || verb == "describe",
+	}
+}
+
+// inManagementCluster is onCluster for the first cluster of a subject.
+func inManagementCluster(when, verb string, flags ...string) remedy {
 	return func(s subject) []Step {
 		if len(s.clusters) == 0 {
 			return nil
 		}
-		c := s.clusters[0].Spec.Cluster
-		return []Step{{When: when, Tool: MemberKubectl, Verb: verb, Args: []string{"clusters.cluster.x-k8s.io/" + c.Name}, Namespace: c.Namespace, ReadOnly: verb != "edit"}}
+		return []Step{onCluster(s.clusters[0].Spec.Cluster, when, verb, flags...)}
 	}
+}
+
+// explain leads to the first cluster of a subject.
+func explain(when string) remedy {
+	return func(s subject) []Step {
+		if len(s.clusters) == 0 {
+			return nil
+		}
+		return []Step{{When: when, Verb: "explain", Args: []string{s.clusters[0].Path()}, ReadOnly: true}}
+	}
+}
+
+// addToCatalog returns the step that publishes a release, with a placeholder for each of its values.
+func addToCatalog(when, catalog, version string, valueNames ...string) Step {
+	step := Step{When: when, Verb: "catalog add", Args: []string{catalog, version}}
+	for _, name := range valueNames {
+		step.Flags = append(step.Flags, "--value", name+"=…")
+	}
+	return step
 }
 
 // inspectSoakingCluster leads to the upgraded cluster that is not healthy, or else to the one that has recovered last.

@@ -33,7 +33,7 @@ func repairControlPlane(s subject) []Step {
 
 // awaitsRetry reports whether a cluster has timed out so recently that the hub may still retry it by itself.
 func (a advisor) awaitsRetry(cu *fleetv1.ClusterUpgrade) bool {
-	ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
+	ro := a.rolloutOf(cu)
 	return ro != nil && ro.Status.EndedAt == nil && a.now.Before(model.RetryExpectedBy(a.Policy(ro.Namespace, ro.Spec.Policy.Name), ro, cu))
 }
 

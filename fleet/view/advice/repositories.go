@@ -5,7 +5,6 @@ package advice
 
 import (
 	"math"
-	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -17,10 +16,7 @@ func (s subject) repository() (name string, repo *fleetv1.ClusterRepository) {
 		return "", nil
 	}
 	name = s.clusters[0].Spec.Repository.Name
-	if i := slices.IndexFunc(s.Repositories, func(r *fleetv1.ClusterRepository) bool { return r.Namespace == s.namespace && r.Name == name }); i >= 0 {
-		repo = s.Repositories[i]
-	}
-	return name, repo
+	return name, model.Named(s.In(s.namespace).Repositories, name)
 }
 
 func editRepository(s subject) []Step {
@@ -40,7 +36,7 @@ func allowPush(s subject) []Step {
 	if again := onClusters(math.MaxInt, fix+", then retry", "retry"); len(s.clusters) == 0 || len(s.offer(nil, again)) > 0 {
 		return again(s)
 	}
-	return []Step{{When: fix + ", and it retries by itself. See the result", Verb: "explain", Args: []string{s.clusters[0].Path()}, ReadOnly: true}}
+	return explain(fix + ", and it retries by itself. See the result")(s)
 }
 
 func applyCredentials(s subject) []Step {
@@ -93,7 +89,7 @@ func fixCommit(s subject) []Step {
 	if s.clusters[0].Status.Commit.RevertHash() != "" {
 		when = "fix that error in Git, and retry the cluster once it is deferred. See its state"
 	}
-	return []Step{{When: when, Verb: "explain", Args: []string{s.clusters[0].Path()}, ReadOnly: true}}
+	return explain(when)(s)
 }
 
 // unfinishedCleanup returns the items of a rollout that would have ended but for commits or cleanups that are overdue.

@@ -48,34 +48,15 @@ func (a advisor) failedCleanup(wc *fleetv1.WorkloadCluster) []Item {
 	if message == "" && !wc.HasOtherHub() {
 		return nil
 	}
-	deleted := &fleetv1.ClusterUpgrade{Spec: fleetv1.ClusterUpgradeSpec{ManagementCluster: wc.Spec.ManagementCluster, Cluster: wc.Spec.Cluster}}
-	s := a.subjectOf(wc).with(deleted)
-	s.name = wc.Path()
+	s := a.subjectOf(wc).with(unplanned(wc))
 	if wc.HasOtherHub() {
 		message = wc.Status.ClaimedBy + " is unknown here, and its annotations have returned after their removal; this hub leaves the cluster alone"
-		item := s.item(policy.ReasonClaimedByOther, "another hub with the same ID is upgrading cluster "+s.label(),
-			Cause{Why: action(policy.ReasonClaimedByOther, message, nil)})
-		item.Steps = s.offer(nil, takeOver(wc))
-		return []Item{item}
+		takeOver := kubectl("stop the other hub. If the cluster is still listed then, let this one take it over", "annotate",
+			[]string{"workloadcluster", wc.Name}, fleetv1.OtherHubAnnotation+"-")
+		return []Item{s.itemWith(s.offer(nil, fixed(takeOver...)), policy.ReasonClaimedByOther, "another hub with the same ID is upgrading cluster "+s.label(),
+			Cause{Why: action(policy.ReasonClaimedByOther, message, nil)})}
 	}
 	return s.itemsFor(action(policy.ReasonStopFailed, message, nil), "the upgrade of cluster "+s.label()+" was deleted, and may still continue")
-}
-
-// takeOver lets the hub clean up a cluster that it has left to another hub with its ID.
-func takeOver(wc *fleetv1.WorkloadCluster) remedy {
-	return func(subject) []Step {
-		return kubectl("stop the other hub. If the cluster is still listed then, let this one take it over", "annotate",
-			[]string{"workloadcluster", wc.Name}, fleetv1.OtherHubAnnotation+"-")
-	}
-}
-
-// pauseCluster stops Cluster API and the engine without the hub.
-func pauseCluster(s subject) []Step {
-	steps := inManagementCluster("stop it now by pausing the Cluster, which also stops its remediation until you unpause it", "patch")(s)
-	for i := range steps {
-		steps[i].Flags, steps[i].ReadOnly = []string{"--type=merge", "-p", `{"spec":{"paused":true}}`}, false
-	}
-	return steps
 }
 
 // inspectAdmission lists the usual causes of a failed write, in the management cluster or else on the hub.

@@ -40,7 +40,9 @@ func (a restore) unfinished() []Item {
 	if len(unfinished) == 0 {
 		return nil
 	}
-	return []Item{a.subjectOf(unfinished[0]).item(restoreUnfinished, "the restore from a backup has not finished, so no policy upgrades its clusters")}
+	o := unfinished[0]
+	s := subject{advisor: a.advisor, kind: kindOf(o), namespace: o.GetNamespace(), name: o.GetName()}
+	return []Item{s.item(restoreUnfinished, "the restore from a backup has not finished, so no policy upgrades its clusters")}
 }
 
 // finishedPolicies omits those for which the restore has its item.
@@ -77,9 +79,6 @@ func (a restore) withRejection(ro *fleetv1.Rollout, item Item) Item {
 	}
 	why := action(policy.ReasonApprovalRejected, f.Reason, nil)
 	why.Freeze = f.Name
-	item = s.item(why.Reason, "rollout "+s.label()+" waits", Cause{Why: why})
-	item.Steps = s.withCancel(s.offer(nil, func(subject) []Step {
-		return []Step{{When: "if the rejection no longer stands, " + f.By + " must lift its Freeze", Verb: "thaw", Args: []string{f.Name}}}
-	}))
-	return item
+	lift := Step{When: "if the rejection no longer stands, " + f.By + " must lift its Freeze", Verb: "thaw", Args: []string{f.Name}}
+	return s.itemWith(s.withCancel(s.offer(nil, fixed(lift))), why.Reason, "rollout "+s.label()+" waits", Cause{Why: why})
 }

@@ -38,18 +38,14 @@ func (a advisor) returnedRelease(wc *fleetv1.WorkloadCluster, listed []Item) []I
 		return nil
 	}
 	s := a.subjectOf(wc).with(rollback)
-	s.name = wc.Path()
 	s.policyName = ro.Spec.Policy.Name
 	message := "another client has undone its " + ro.Spec.Rollback.Summary() + ", as by applying a file that has the release"
-	item := s.item(policy.ReasonWriteReverted, "cluster "+s.label()+" has got "+history[i].Spec.Artifact+" again, which was rolled back",
-		Cause{wc.Path(), action(policy.ReasonWriteReverted, message, nil)})
-	item.Steps = s.offer(nil, func(subject) []Step {
-		return []Step{{
-			When: "put " + ro.Spec.Rollback.To + " back into that file, and apply it. The next release ends this too. See what has changed",
-			Tool: MemberKubectl, Verb: "get", Args: groups, Flags: []string{"-o", "yaml"}, Namespace: wc.Spec.Cluster.Namespace, ReadOnly: true,
-		}}
-	})
-	return []Item{item}
+	steps := s.offer(nil, fixed(Step{
+		When: "put " + ro.Spec.Rollback.To + " back into that file, and apply it. The next release ends this too. See what has changed",
+		Tool: MemberKubectl, Verb: "get", Args: groups, Flags: []string{"-o", "yaml"}, Namespace: wc.Spec.Cluster.Namespace, ReadOnly: true,
+	}))
+	return []Item{s.itemWith(steps, policy.ReasonWriteReverted, "cluster "+s.label()+" has got "+history[i].Spec.Artifact+" again, which was rolled back",
+		Cause{wc.Path(), action(policy.ReasonWriteReverted, message, nil)})}
 }
 
 // groupsWithUndoneRelease names the objects that have the version or the images which a rollback has undone, for kubectl.

@@ -65,7 +65,6 @@ func (a advisor) revertOf(wc *fleetv1.WorkloadCluster) reverted {
 		r.record = nil
 	}
 	r.subject = a.subjectOf(wc)
-	r.name = wc.Path()
 	r.member = wc.Spec.ManagementCluster
 	r.declared = a.RepositoryOf(wc) != nil
 	if len(upgrades) > 0 {
@@ -207,13 +206,8 @@ func (r reverted) item(holds []Item) Item {
 	if r.record != nil {
 		what = "cluster " + r.label() + " was reverted by " + clientText(r.record.Writer)
 	}
-	item := Item{
-		Kind: r.kind, Namespace: r.namespace, Name: r.name, Policy: r.policyName, Reason: policy.ReasonWriteReverted, What: what,
-		Causes: []Cause{r.cause("that client")}, Steps: r.offer(nil, r.cures),
-	}
-	// These are no alternatives to the cures.
-	next := r.offer(r.offer(nil, r.upgradeAgain), r.acceptRevert)
-	item.Steps = slices.Concat(item.Steps, next)
+	steps := slices.Concat(r.offer(nil, r.cures), r.offer(nil, r.upgradeAgain, r.acceptRevert)) // These are no alternatives to the cures.
+	item := r.itemWith(steps, policy.ReasonWriteReverted, what, r.cause("that client"))
 	item.addHolds(holds)
 	return item
 }

@@ -17,7 +17,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -216,15 +215,20 @@ func (s subject) failureCauses(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.
 	return all
 }
 
-// withAdvice completes the message of a halt, which quotes only the fault, if that is all that the item shows of its failed cluster.
+// withAdvice replaces the message of a halt, which quotes only the fault, if that is all that the item shows of its failed cluster.
 func withAdvice(why *Why, failed []*fleetv1.ClusterUpgrade) *Why {
 	if !describes(why, failed) {
 		return why
 	}
-	_, details := text.FirstSentence(cluster.WithoutUnfinished(failed[0].Status.Message))
+	s := &failed[0].Status
+	mayHaveAdvice := s.Reason == policy.ReasonProgressDeadlineExceeded || s.Reason == policy.ReasonChangedByOther
+	if !mayHaveAdvice || s.Fault() == s.Message {
+		return why
+	}
 	complete := *why
-	if text.Unrepeated(why.Message, details) != "" {
-		complete.Message += ". " + details
+	complete.Message = failed[0].Path() + " failed: " + s.Message
+	if failed[0].Spec.Canary {
+		complete.Message = "canary " + complete.Message
 	}
 	return &complete
 }

@@ -79,20 +79,15 @@ func (a advisor) shortageUnder(wc *fleetv1.WorkloadCluster, h fleetv1.Hold) (sho
 
 func (a advisor) shortPool(wc *fleetv1.WorkloadCluster, pool fleetv1.ShortPool) Item {
 	s := a.subjectOf(wc)
-	s.name = wc.Path()
 	why := "an unfinished upgrade holds it"
 	if cu := a.lastStarted(wc); cu != nil {
-		s = s.with(cu)
-		s.rollout = cu.Spec.Rollout.Name
-		s.policyName = s.ownRollout().Spec.Policy.Name
+		s = s.inRolloutOf(cu)
 		why = "rollout " + s.rollout + " holds it (" + cu.Spec.Cluster.Name + ": " + policy.Phrase(cu.Status.Reason) + ")"
 	}
-	return Item{
-		Kind: s.kind, Namespace: s.namespace, Name: s.name, Policy: s.policyName, Reason: poolHeld,
-		What:  "MachineDeployment " + pool.Name + " of cluster " + s.label() + shortageOf(pool) + ": " + why,
-		Steps: s.offer(s.offer(nil, continueHeldUpgrade), refillPool(wc, pool)),
-		Hold:  new(holdOf(wc, pool.Holds[0], a.Catalogs)),
-	}
+	what := "MachineDeployment " + pool.Name + " of cluster " + s.label() + shortageOf(pool) + ": " + why
+	item := s.itemWith(s.offer(nil, continueHeldUpgrade, refillPool(wc, pool)), poolHeld, what)
+	item.Hold = new(holdOf(wc, pool.Holds[0], a.Catalogs))
+	return item
 }
 
 // lastStarted returns the latest upgrade of a cluster that has started, or nil.

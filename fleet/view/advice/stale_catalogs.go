@@ -43,22 +43,14 @@ func addRelease(s subject) []Step {
 			names = append(names, p.Spec.Target.ClusterAPI.ValueNames()...)
 		}
 	}
-	step := Step{When: "add the newest release of each minor version", Verb: "catalog add", Args: []string{s.name, "v1.…"}}
-	for _, name := range union(names) {
-		step.Flags = append(step.Flags, "--value", name+"=…")
-	}
-	return []Step{step}
+	return []Step{addToCatalog("add the newest release of each minor version", s.name, "v1.…", union(names)...)}
 }
 
 // addFirstReleasesOrEdit leaves the policy as it is if its catalog has no source, and lacks the minor versions of the clusters.
 func addFirstReleasesOrEdit(s subject) (steps []Step) {
 	when := "VersionCatalog " + s.catalogName() + " has no source. Add a release of "
 	for _, minor := range s.unlistedMinors() {
-		step := Step{When: when + minor.String(), Verb: "catalog add", Args: []string{s.catalogName(), minor.String() + ".…"}}
-		for _, name := range s.ownPolicy().Spec.Target.ClusterAPI.ValueNames() {
-			step.Flags = append(step.Flags, "--value", name+"=…")
-		}
-		steps = append(steps, step)
+		steps = append(steps, addToCatalog(when+minor.String(), s.catalogName(), minor.String()+".…", s.ownPolicy().Spec.Target.ClusterAPI.ValueNames()...))
 		when = "And one of "
 	}
 	if len(steps) == 0 {

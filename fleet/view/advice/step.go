@@ -140,20 +140,26 @@ func (a advisor) restartable(namespace, name string) bool {
 }
 
 // steps returns the accepted steps of a reason. A newer hub may report one that has no row.
-func (s subject) steps(reason string) (steps []Step) {
+func (s subject) steps(reason string) []Step {
 	row, found := table[reason]
 	if !found {
 		row = []remedy{skip, describe}
 	}
-	for _, r := range row {
-		steps = s.offer(steps, r)
-	}
-	return steps
+	return s.offer(nil, row...)
 }
 
-// offer appends the accepted steps of a remedy. An introduction in lower case is an alternative to the earlier steps.
-func (s subject) offer(steps []Step, r remedy) []Step {
-	for _, step := range r(s) {
+// fixed returns the remedy whose steps do not depend on the subject.
+func fixed(steps ...Step) remedy {
+	return func(subject) []Step { return steps }
+}
+
+// offer appends the accepted steps of some remedies. An introduction in lower case is an alternative to the earlier steps.
+func (s subject) offer(steps []Step, remedies ...remedy) []Step {
+	var candidates []Step
+	for _, r := range remedies {
+		candidates = append(candidates, r(s)...)
+	}
+	for _, step := range candidates {
 		if !slices.Contains([]Tool{MemberKubectl, WorkloadShell, Git}, step.Tool) && step.Verb != "cleanup" && step.Verb != "restore" {
 			step.Namespace = cmp.Or(step.Namespace, s.namespace)
 		}

@@ -56,7 +56,7 @@ func (s subject) isUndoneInStaging(version string) bool {
 
 // isRetried reports whether the retry of a cluster, or the soak after it, is in progress.
 func (a advisor) isRetried(cu *fleetv1.ClusterUpgrade) bool {
-	ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
+	ro := a.rolloutOf(cu)
 	if ro == nil || cu.Spec.Retries == 0 {
 		return false
 	}

@@ -19,7 +19,7 @@ const (
 	workloadsUnchecked = "WorkloadsUnchecked"
 	poolHeld           = "PoolHeld"
 	clusterFailed      = "ClusterFailed"
-	clusterBroken      = "ClusterBroken"
+	clusterBroken      = fleetv1.ClusterBrokenReason
 	clusterOmitted     = "ClusterOmitted"
 	leftBehind         = "LeftBehind"
 	partiallyUpgraded  = "PartiallyUpgraded"
@@ -54,7 +54,7 @@ var table = byReason(
 	on(notDecoded).offer(showManifest),
 	on(policy.ReasonInvalid, policy.ReasonUnknownField, policy.ReasonClusterNotFound, policy.ReasonCanaryIneligible, policy.ReasonClustersInNoWave).offer(
 		applyMissingPolicies, edit, plan),
-	on(clusterOmitted).offer(connectRepository, acceptOmission),
+	on(clusterOmitted).offer(explain("see how to upgrade the cluster by commits"), acceptOmission),
 	on(policy.ReasonNoClusters).offer(addFirstReleasesOrEdit),
 	on(fleetv1.SourceUnavailableReason, fleetv1.SourceWentBackwardsReason).offer(edit),
 	on(policy.ReasonCatalogNotReady).offer(editCatalog("correct its catalog")),
@@ -81,9 +81,10 @@ var table = byReason(
 	on(minorUpgradeStalled).offer(explainStall, act("cancel the minor upgrade, and restart it later", "cancel")),
 
 	// Rollouts. A stop also offers cancel, unless a user is expected to lift it.
-	on(policy.ReasonCanaryFailed).offer(cancelForSuccessor, goBack, correctTarget, retry,
+	on(policy.ReasonCanaryFailed).offer(cancelForSuccessor, goBack, correctTarget, retry, replaceRelease,
 		act("continue without it; if no canary has passed, another cluster goes first", "resume")),
-	on(policy.ReasonFailureBudgetExceeded).offer(cancelForSuccessor, goBack, correctTarget, retry, act("continue without the failed clusters", "resume")),
+	on(policy.ReasonFailureBudgetExceeded).offer(cancelForSuccessor, goBack, correctTarget, retry, replaceRelease,
+		act("continue without the failed clusters", "resume")),
 	on(policy.ReasonNothingProven).offer(cancelForSuccessor, goBack, correctTarget, retry,
 		act("continue without a cluster that this rollout has upgraded", "resume")),
 	on(policy.ReasonTargetMoved).offer(act("accept the new version and continue", "resume"), retry),
@@ -101,11 +102,11 @@ var table = byReason(
 	on(policy.ReasonFrozen, policy.ReasonWouldNotFinishBeforeFreeze).offer(thaw),
 	on(policy.ReasonWindowTooShort, policy.ReasonWorkersTooLate, policy.ReasonCalendarInvalid).offer(editCalendar, edit, bypassCalendar),
 	on(policy.ReasonCanaryDeferred, policy.ReasonNoSuccessYet, policy.ReasonRetrying).offer(editCluster, skip),
-	on(leftBehind, partiallyUpgraded, policy.ReasonFailedBefore).offer(undoFailure, correctValues, restartOrNewPolicy, undoStop, awaitNextRelease),
+	on(leftBehind, partiallyUpgraded, policy.ReasonFailedBefore).offer(undoFailure, correctValues, restartOrNewPolicy, undoStop, replaceRelease),
 
 	// Clusters.
-	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, goBack, correctTarget, retry, skip),
-	on(clusterBroken).offer(inspectBroken, hurryRepair, goBack, correctValues, awaitNextRelease, declareUnrelated),
+	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, goBack, correctTarget, retry, replaceRelease, skip),
+	on(clusterBroken).offer(inspectBroken, hurryRepair, goBack, correctValues, replaceRelease, declareUnrelated),
 	on(poolHeld).offer(cancelForSuccessor, undoFailure, correctValues, retry, act("continue the upgrade in a new rollout", "restart"), undoStop, releaseHold),
 	on(policy.ReasonWaitingForCheck).offer(allowChecksOfWave, checkRuns, repeatChecks, bypassChecks, editChecks),
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(allowChecks, checkRuns, repeatChecks, bypassChecks, editChecks, skip),
@@ -120,7 +121,7 @@ var table = byReason(
 		inspectCluster, hubLog, skip),
 	on(policy.ReasonKnownObstacle).offer(setImage, replaceValues, inspectCluster, skip, bypass("obstacles", "upgrade it anyway, if you have removed the cause in another way")),
 	on(policy.ReasonControlPlaneStuck).offer(correctEarlierVersion, repairControlPlane, skip),
-	on(policy.ReasonEarlierUpgradeUnfinished).offer(explainEarlierUpgrade, skip),
+	on(policy.ReasonEarlierUpgradeUnfinished).offer(explain("finish the earlier upgrade, and it continues. See its next steps"), skip),
 	on(policy.ReasonDrainBlocked).offer(
 		inManagementCluster("scale up the workload or relax its PodDisruptionBudget, and it continues. See the state of the cluster", "describe"), retry, skip),
 	on(policy.ReasonDeletionBlocked).offer(

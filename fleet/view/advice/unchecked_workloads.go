@@ -43,7 +43,6 @@ func uncheckedWorkloads(state *hubstate.State, mc *fleetv1.ManagementCluster) []
 		why = action(workloadsUnchecked, "its registration has no workload access, so a release that breaks workloads is not stopped", nil)
 	}
 	s := advisor{State: state}.subjectOf(mc)
-	s.member = mc.Name
 	return s.itemsFor(why, "management cluster "+s.label()+": only the nodes of "+policy.JoinNames(union(paths))+" are checked")
 }
 

@@ -38,7 +38,7 @@ func Undecodable(s *hubstate.State) []Item {
 func undecodable[P metav1.Object](a advisor, objects []P, problem func(P) string) []Item {
 	return each(objects, func(o P) []Item {
 		if why := problem(o); why != "" {
-			s := a.subjectOf(o)
+			s := subject{advisor: a, kind: kindOf(o), namespace: o.GetNamespace(), name: o.GetName()} // It describes no cluster or policy.
 			return []Item{s.item(notDecoded, fmt.Sprintf("%s %s in namespace %s cannot be decoded: %s", s.kind, s.name, s.namespace, why))}
 		}
 		return nil

@@ -52,7 +52,6 @@ func (a advisor) stoppedK8sd(wc *fleetv1.WorkloadCluster) []Item {
 
 func (a advisor) subjectOfUndo(wc *fleetv1.WorkloadCluster) subject {
 	s := a.subjectOf(wc)
-	s.name = wc.Path()
 	s.member = wc.Spec.ManagementCluster
 	s.undone = wc
 	return s

@@ -54,11 +54,8 @@ func addValues(s subject) []Step {
 	if p == nil {
 		return nil
 	}
-	step := Step{When: "add the value, with -l if it is only for some clusters", Verb: "catalog add", Args: []string{s.catalogName(), s.version}}
 	names, _ := s.Series(p).MissingValues(s.version)
-	for _, name := range names {
-		step.Flags = append(step.Flags, "--value", name+"=…")
-	}
+	step := addToCatalog("add the value, with -l if it is only for some clusters", s.catalogName(), s.version, names...)
 	return stepsIf(len(names) > 0, step)
 }
 
@@ -68,12 +65,9 @@ func replaceValues(s subject) []Step {
 	if s.catalogName() == "" || !slices.ContainsFunc(s.clusters, s.awaitsOtherImage) {
 		return nil
 	}
-	step := Step{When: "publish the right image, with -l if it is only for some clusters", Verb: "catalog add", Args: []string{s.catalogName(), ro.Spec.Target.Version}}
+	step := addToCatalog("publish the right image, with -l if it is only for some clusters", s.catalogName(), ro.Spec.Target.Version, ro.Spec.Target.ClusterAPI.ValueNames()...)
 	if !recovers(s) { // The hub supersedes no rollout then.
 		step.When += ", and then cancel the rollout as shown below"
-	}
-	for _, name := range ro.Spec.Target.ClusterAPI.ValueNames() {
-		step.Flags = append(step.Flags, "--value", name+"=…")
 	}
 	return stepsIf(len(step.Flags) > 0, step)
 }

@@ -24,7 +24,7 @@ import (
 func (s subject) unverifiable(own, after model.Series) []Item {
 	target := own.Target(s.version)
 	verified := slices.ContainsFunc(after.VerifiedForFollowers(s.now), matches(target))
-	if verified || s.timesOut(own.Policy) || s.mayYetVerify(after) || s.leavesMinor(own.Policy) || !own.Needs(s.version) {
+	if verified || timesOut(own.Policy, version.MinorOf(s.version)) || s.mayYetVerify(after) || s.leavesMinor(own.Policy) || !own.Needs(s.version) {
 		return nil
 	}
 	if _, missing := own.MissingValues(s.version); missing.Reason != "" { // It has to be complete before it can be verified or accepted.
@@ -33,10 +33,10 @@ func (s subject) unverifiable(own, after model.Series) []Item {
 	return s.notVerified(own, after, target)
 }
 
-// timesOut reports whether follow.afterTimeout limits the wait for the subject's minor version.
-func (s subject) timesOut(p *fleetv1.RolloutPolicy) bool {
+// timesOut reports whether follow.afterTimeout limits the wait for a minor version.
+func timesOut(p *fleetv1.RolloutPolicy, minor string) bool {
 	return slices.ContainsFunc(p.Status.Steps, func(step fleetv1.PolicyStep) bool {
-		return step.Minor == version.MinorOf(s.version) && step.AfterClock != nil
+		return step.Minor == minor && step.AfterClock != nil
 	})
 }
 
@@ -163,12 +163,7 @@ func inspectEarlierPolicy(s subject) []Step {
 
 // currentOf returns the current rollout of the subject's version in another policy, or nil.
 func (s subject) currentOf(other model.Series) *fleetv1.Rollout {
-	for _, ro := range other.OwnRollouts {
-		if ro.Spec.Target.Version == s.version && s.IsCurrent(ro) {
-			return ro
-		}
-	}
-	return nil
+	return policy.First(other.OwnRollouts, func(ro *fleetv1.Rollout) bool { return ro.Spec.Target.Version == s.version && s.IsCurrent(ro) })
 }
 
 // restartVerifies reports whether a restart of a rollout would have the values of a target, for a version that is already verified.

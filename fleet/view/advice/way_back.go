@@ -156,12 +156,9 @@ func (s subject) publishCorrection(target fleetv1.Target) []Step {
 	if !slices.Equal(fleetv1.Fingerprints(current.Values), fleetv1.Fingerprints(target.Values)) {
 		return nil // They have been replaced already.
 	}
-	step := Step{When: "if the node image is at fault, publish a corrected one", Verb: "catalog add", Args: []string{catalog.Name, target.Version}}
+	step := addToCatalog("if the node image is at fault, publish a corrected one", catalog.Name, target.Version, names...)
 	if slices.ContainsFunc(target.Values, func(v fleetv1.ReleaseValue) bool { return v.Clusters != nil }) {
 		step.When += ", with the same -l as before"
-	}
-	for _, name := range names {
-		step.Flags = append(step.Flags, "--value", name+"=…")
 	}
 	return []Step{step}
 }

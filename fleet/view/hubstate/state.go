@@ -138,6 +138,11 @@ func (s *State) RepositoryOf(wc *fleetv1.WorkloadCluster) *fleetv1.ClusterReposi
 	return model.RepositoryOf(s.In(wc.Namespace).Repositories, wc)
 }
 
+// Cluster returns the cluster with a path, or nil.
+func (s *State) Cluster(namespace, path string) *fleetv1.WorkloadCluster {
+	return policy.First(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Namespace == namespace && wc.Path() == path })
+}
+
 // ClusterOf returns the cluster of an upgrade, or nil if it was deleted, even if another one has its name now.
 func (s *State) ClusterOf(cu *fleetv1.ClusterUpgrade) *fleetv1.WorkloadCluster {
 	wc := s.clusters.find(s.WorkloadClusters, key{cu.Namespace, cu.Spec.WorkloadCluster.Name})

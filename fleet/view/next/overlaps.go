@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 )
 
 // Overlap is a cluster that two policies select, although neither is meant to complement the other.
@@ -22,6 +23,9 @@ type Overlap struct {
 func (f *Finder) addSelection(u *Upgrade, owner *policyView, wc *fleetv1.WorkloadCluster) {
 	if owner.selected()[wc.Name] == nil {
 		u.Planned.Unselected = u.Rollout != "" && !u.Planned.Rollout.IsRollback()
+		return
+	}
+	if u.Release == model.OldestKubelet(wc) { // The other policy may have been first.
 		return
 	}
 	for _, p := range f.policies {

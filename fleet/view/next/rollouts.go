@@ -112,6 +112,8 @@ func (f *Finder) omit(r *rollout, matches func(*fleetv1.WorkloadCluster, *fleetv
 func whyStopped(ro *fleetv1.Rollout) string {
 	why := cmp.Or(ro.Status.Waiting, &fleetv1.Waiting{Reason: string(ro.Status.Phase)})
 	switch {
+	case why.Reason == string(fleetv1.RolloutPaused):
+		return "policy " + ro.Spec.Policy.Name + " to be unpaused"
 	case ro.Status.Phase == fleetv1.RolloutHalted, ro.Status.Phase == fleetv1.RolloutPaused:
 	case why.Reason == policy.ReasonApprovalRejected: // Each cluster names the wave.
 		return ""

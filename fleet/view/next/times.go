@@ -165,7 +165,9 @@ func (r *rollout) openEndedWaits(c *policy.Cluster) (all []string) {
 	if r.delay != "" {
 		all = append(all, r.delay)
 	}
-	if policy.ReasonIs(c.Reason, policy.ReleasesSlot) && c.Reason != policy.ReasonDeferredByOwner {
+	if policy.ReasonIs(c.Reason, policy.ForHealth) {
+		all = append(all, "the cluster to be healthy")
+	} else if policy.ReasonIs(c.Reason, policy.ReleasesSlot) && c.Reason != policy.ReasonDeferredByOwner {
 		all = append(all, "the cluster to be ready ("+policy.Phrase(c.Reason)+")")
 	}
 	return all

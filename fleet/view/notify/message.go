@@ -6,7 +6,6 @@ package notify
 import (
 	"fmt"
 	"regexp"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -14,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -104,14 +104,14 @@ func rolloutObject(ro *fleetv1.Rollout) object {
 	return o
 }
 
-// newMessage words an event.
-func newMessage(regarding runtime.Object, about object, kind, reason, note string, now time.Time) message {
+// newMessage words an event. args are those of its note.
+func newMessage(regarding runtime.Object, about object, kind, reason, note string, now time.Time, args ...any) message {
 	m := message{
 		at: now, hold: holdOf(kind, reason), page: about.page,
 		text: fmt.Sprintf("%s: %s in namespace %s: %s", reason, about.name, about.namespace, note),
 	}
 	if ro, is := regarding.(*fleetv1.Rollout); is {
-		note = rolloutNote(ro, reason, note)
+		note = rolloutNote(ro, reason, note, args)
 		if reason == "Halted" {
 			for _, failed := range ro.Status.Failing {
 				m.clusters = append(m.clusters, failed.Name)
@@ -132,16 +132,21 @@ func newMessage(regarding runtime.Object, about object, kind, reason, note strin
 	return m
 }
 
-// rolloutNote returns the note of an event without the words that only make sense after its reason.
-func rolloutNote(ro *fleetv1.Rollout, reason, note string) string {
-	note = strings.TrimPrefix(note, "action required: ")
+// rolloutNote returns the note of an event without its subject, which the headline or the title has.
+func rolloutNote(ro *fleetv1.Rollout, reason, note string, args []any) string {
+	for _, arg := range args {
+		switch a := arg.(type) {
+		case outcome.Event:
+			note = a.Message
+		case problem:
+			note = a.String()
+		}
+	}
 	switch reason {
 	case "Ended":
 		return result(&ro.Status)
 	case "Halted":
 		return "halted: " + note
-	case "ApprovalWanted":
-		return strings.TrimPrefix(note, ro.Spec.Target.Version+": ")
 	}
 	return note
 }

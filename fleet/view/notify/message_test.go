@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 )
 
@@ -24,22 +25,23 @@ func TestPeopleGetPlainWords(t *testing.T) {
 	ro.Spec.Policy.Name = "k8s"
 	ro.Spec.Target.Version = "v1.35.9"
 	const title = "Policy fleet/k8s, v1.35.9: "
-	for name, tc := range map[string]struct{ reason, note, want string }{
+	for name, tc := range map[string]struct{ reason, subject, note, want string }{
 		"an end": {
-			"Ended", "CompletedWithFailures: …",
+			"Ended", "", "CompletedWithFailures: …",
 			title + "finished: 4 of 6 upgraded; mgmt/shop/eu-3 was frozen",
 		},
 		"a required action": {
-			"Stalled", "action required: MachineDeployment: no answer",
+			"Stalled", outcome.ActionRequired, "MachineDeployment: no answer",
 			"Action required. " + title + "MachineDeployment: no answer",
 		},
-		"an approval": {"ApprovalWanted", "v1.35.9: wave rest needs 1 approval", "Approval required. " + title + "wave rest needs 1 approval"},
+		"an approval": {"ApprovalWanted", "v1.35.9", "wave rest needs 1 approval", "Approval required. " + title + "wave rest needs 1 approval"},
 		"times, but not those in a command": {
-			"WindowMissed", "from 2026-12-01T14:45:00Z to Thu 2026-12-03 02:00 JST: until='2026-12-04T02:00:00Z; REASON'",
+			"WindowMissed", "", "from 2026-12-01T14:45:00Z to Thu 2026-12-03 02:00 JST: until='2026-12-04T02:00:00Z; REASON'",
 			title + "from 14:45 UTC to Thu 3 Dec 2026 02:00 JST: until='2026-12-04T02:00:00Z; REASON'",
 		},
 	} {
-		if diff := cmp.Diff(tc.want, newMessage(ro, rolloutObject(ro), "Warning", tc.reason, tc.note, noon).plain); diff != "" {
+		e := outcome.Event{Subject: tc.subject, Message: tc.note}
+		if diff := cmp.Diff(tc.want, newMessage(ro, rolloutObject(ro), "Warning", tc.reason, e.String(), noon, e).plain); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}

@@ -103,7 +103,7 @@ func (r *Recorder) send(regarding runtime.Object, kind, reason, note string, arg
 	if !isPosted {
 		return
 	}
-	m := newMessage(regarding, about, kind, reason, note, r.clock.Now())
+	m := newMessage(regarding, about, kind, reason, note, r.clock.Now(), args...)
 	for _, arg := range args {
 		switch a := arg.(type) {
 		case announcement:

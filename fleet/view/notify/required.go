@@ -120,14 +120,11 @@ func (r *RequiredActions) report(s *hubstate.State, item advice.Item, causes []c
 	case len(due) == 0:
 	case stalled:
 		r.Events.Eventf(s.Rollout(item.Namespace, item.Name), nil, corev1.EventTypeWarning, "Stalled", item.Reason,
-			"action required: %s. For the next steps, run windlass status %s -n %s", problem{item, due}, item.Policy, item.Namespace)
+			"%s: %s", outcome.ActionRequired, problem{item: item, clusters: due, ofPolicy: item.Policy + " "})
 	default:
-		r.Events.Eventf(referenceTo(s, item), nil, corev1.EventTypeWarning, "ActionRequired", item.Reason,
-			actionNote, problem{item, due}, item.Namespace)
+		r.Events.Eventf(referenceTo(s, item), nil, corev1.EventTypeWarning, "ActionRequired", item.Reason, "%s", problem{item: item, clusters: due})
 	}
 }
-
-const actionNote = "%s. For the next steps, run windlass status -n %s"
 
 // repeatOwnEvent posts an action whose controller records its event only once, since the previous leader may have crashed before
 // it had posted that. Kubernetes has the event already.
@@ -135,7 +132,7 @@ func (r *RequiredActions) repeatOwnEvent(s *hubstate.State, item advice.Item) {
 	webhooks, is := r.Events.(*Recorder)
 	if is && !isStalled(s, item) && hasOwnEvent(s, item) {
 		p := problem{item: item}
-		webhooks.send(referenceTo(s, item), corev1.EventTypeWarning, "ActionRequired", fmt.Sprintf(actionNote, p, item.Namespace), []any{p})
+		webhooks.send(referenceTo(s, item), corev1.EventTypeWarning, "ActionRequired", p.String(), []any{p})
 	}
 }
 
@@ -144,9 +141,13 @@ type problem struct {
 	item advice.Item
 	// clusters are those whose causes are new.
 	clusters []string
+	// ofPolicy limits the suggested command to a policy. It is empty, or ends with a space.
+	ofPolicy string
 }
 
-func (p problem) String() string { return describe(p.item, p.clusters) }
+func (p problem) String() string {
+	return describe(p.item, p.clusters) + ". For the next steps, run windlass status " + p.ofPolicy + "-n " + p.item.Namespace
+}
 
 // isStalled reports whether an item is a wait of a rollout that has exceeded its patience.
 func isStalled(s *hubstate.State, item advice.Item) bool {
@@ -203,12 +204,9 @@ func referenceTo(s *hubstate.State, item advice.Item) *corev1.ObjectReference {
 	case "VersionCatalog":
 		ref.UID = s.Catalog(item.Namespace, item.Name).UID
 	case clusterKind:
-		hasPath := func(wc *fleetv1.WorkloadCluster) bool {
-			return wc.Namespace == item.Namespace && wc.Path() == item.Name
-		}
-		if i := slices.IndexFunc(s.WorkloadClusters, hasPath); i >= 0 {
-			ref.Name = s.WorkloadClusters[i].Name
-			ref.UID = s.WorkloadClusters[i].UID
+		if wc := s.Cluster(item.Namespace, item.Name); wc != nil {
+			ref.Name = wc.Name
+			ref.UID = wc.UID
 		}
 	}
 	return ref

@@ -15,7 +15,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
 // fromUpgrade builds the report of a cluster in a rollout. Its machines come from the ClusterUpgrade, and its counts from the inventory.
@@ -74,7 +73,7 @@ func UpgradeWhy(cu *fleetv1.ClusterUpgrade, ofWave *advice.Why) *advice.Why {
 	}
 	s := cu.Status
 	if cu.Spec.RolledBackBy != "" {
-		s.Message = cluster.WithoutUnfinished(s.Message)
+		s.Message = s.Fault() // The rollback has outdated the advice.
 	}
 	turn := s.Reason == "" || s.Reason == policy.ReasonWaiting
 	pending := s.Phase == "" || s.Phase == fleetv1.UpgradePending

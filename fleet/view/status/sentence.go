@@ -15,7 +15,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -144,7 +143,7 @@ func (c wording) fault() string {
 func (c wording) damage() string {
 	// The upgrade names the machine that it has waited for in vain, while the health of the cluster may only count replicas.
 	if cu := c.Progress.Current(); c.Progress.Stage == StageFailed && cu.Status.Reason == policy.ReasonProgressDeadlineExceeded {
-		return "since " + c.change(c.rolloutOf(cu).Spec.Target.Version, cu.Spec.From) + ", " + cmp.Or(cluster.Fault(cu.Status.Message), c.Fault.Message)
+		return "since " + c.change(c.rolloutOf(cu).Spec.Target.Version, cu.Spec.From) + ", " + cmp.Or(cu.Status.Fault(), c.Fault.Message)
 	}
 	if c.Incident != nil && c.Incident.Broken {
 		var before []string
@@ -220,8 +219,7 @@ func (c wording) machinesUpgraded() string {
 	case cu.Status.Reason == policy.ReasonChecking && c.Fault != nil:
 		return progress + "; " + c.Fault.Message
 	case cu.Status.Reason == policy.ReasonReplacementBlocked:
-		cause, _ := text.FirstSentence(cu.Status.Message)
-		return progress + "; " + cause
+		return progress + "; " + cu.Status.Fault()
 	case cu.Status.Phase == fleetv1.UpgradeHolding:
 		return progress + "; stops after " + cu.Status.CurrentMachine
 	case c.isUnhealthy() && c.unhealthyFor() > usualDisruption:
@@ -256,7 +254,7 @@ func (c wording) failure() string {
 	if rollback := c.fleet.State.Rollout(cu.Namespace, cu.Spec.RolledBackBy); rollback != nil && rollback.Status.Done > 0 {
 		return rollback.Spec.Rollback.Result()
 	}
-	return "its upgrade to " + c.rolloutOf(cu).Spec.Target.Version + " has failed: " + cmp.Or(cluster.Fault(cu.Status.Message), policy.Phrase(cu.Status.Reason))
+	return "its upgrade to " + c.rolloutOf(cu).Spec.Target.Version + " has failed: " + cmp.Or(cu.Status.Fault(), policy.Phrase(cu.Status.Reason))
 }
 
 // Stop describes the Freeze or the request of the cluster owner that applies now. It is empty if none does.
