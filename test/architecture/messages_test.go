@@ -47,13 +47,11 @@ var messageReaders = map[string]string{
 	"engine/protocol.Undone":   "k8sd reports the failed tasks of snapd only as text",
 
 	// Typesetting, which decides nothing.
-	"cmd/windlass/board.clipSentences": "shortens a message between two sentences",
 	"policy/text.WithTimes":            "shows timestamps in the format for people; a stored message has them only as text",
 	"policy/text.Unrepeated":           "omits a repeated detail",
 	"policy/text.WithoutSubject":       "omits a repeated name",
 	"cmd/windlass/findings.line":       "omits a repeated name",
 	"cmd/windlass/show.withoutRepeats": "omits a cluster that the message above it names",
-	"cmd/windlass/board.phrases":       "shows timestamps as relative times; a stored message has them only as text",
 	"cmd/windlass/term.shellWords":     "breaks a long command outside its quotes",
 	"cmd/windlass/term.CommandLine":    "checks whether a command fits on one line",
 }

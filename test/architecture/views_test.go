@@ -26,7 +26,7 @@ var sourcesOfStatus = map[string][]string{
 	"Abandons":         nil,
 	"HealthyCondition": {"cmd/windlass/show/inventory.go"},        // An inventory has no hub.
 	"Lags":             {"cmd/windlass/cli/versions_releases.go"}, // It groups them by policy.
-	"NewFinder":        {"cmd/windlass/show/next_upgrades.go"},    // AddNextUpgrades takes only the objects.
+	"NewFinder":        nil,
 }
 
 func TestViewsDeriveNoStatusOfTheirOwn(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
-	"github.com/windlass-dev/windlass/fleet/view/status"
+	viewstatus "github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -218,7 +218,7 @@ func (f *fixture) status() string {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	fleet := status.Of(state, f.Clock.Now())
+	fleet := viewstatus.Of(state, f.Clock.Now())
 	r, err := show.ReportFrom(fleet, "")
 	if err != nil {
 		f.t.Fatal(err)

@@ -17,7 +17,7 @@ import (
 // annotation, so that date would be a false promise.
 
 // deferral describes the request of the cluster owner as far as the hub honors it. It is empty if none applies now.
-func (c *Cluster) deferral() string {
+func (c wording) deferral() string {
 	s, now := &c.Object.Status, c.fleet.Time
 	if !model.OwnerDefers(c.Object, now) {
 		return ""
@@ -41,7 +41,7 @@ func (c *Cluster) deferral() string {
 
 // deferralLimit returns deferral.max of the planned upgrade, or else the shortest one of the cluster's policies. since is when that time
 // has started to count, or zero if the cluster's wave has not opened yet.
-func (c *Cluster) deferralLimit() (limit time.Duration, since time.Time) {
+func (c wording) deferralLimit() (limit time.Duration, since time.Time) {
 	since = model.DeferredSince(c.Object, c.fleet.State.Policies, c.history, c.fleet.Time)
 	cu := c.Progress.Current()
 	if cu != nil && cu.Status.EndedAt == nil && cu.Spec.Upgrade.DeferralMax != nil {

@@ -266,7 +266,7 @@ func (c *Cluster) Stop() string {
 	case freeze != nil:
 		return withReason("frozen until "+text.When(freeze.Until.In(now.Location()), now), freeze.Reason)
 	}
-	return c.deferral()
+	return wording{c}.deferral()
 }
 
 func withReason(what, reason string) string {

@@ -26,7 +26,7 @@ func (c *Cluster) WhyBehind() string {
 	case u == nil && len(c.Policies) == 0:
 		return "no policy selects it"
 	}
-	outlook := c.patchOutlook(u)
+	outlook := wording{c}.patchOutlook(u)
 	// The reason why its last patch has left it out comes first.
 	last := c.lastPatch()
 	switch {
@@ -53,7 +53,7 @@ func (c *Cluster) lastPatch() *fleetv1.ClusterUpgrade {
 }
 
 // patchOutlook describes the next patch, which may be nil.
-func (c *Cluster) patchOutlook(u *next.Upgrade) string {
+func (c wording) patchOutlook(u *next.Upgrade) string {
 	switch {
 	case u == nil:
 		return withReason("no upgrade is planned", c.whyUnplanned())
@@ -65,14 +65,14 @@ func (c *Cluster) patchOutlook(u *next.Upgrade) string {
 	return "policy " + u.Policy + " is going to install " + u.Release
 }
 
-func (c *Cluster) whyUnplanned() string {
+func (c wording) whyUnplanned() string {
 	if last := c.lastPatch(); last != nil && last.Status.Phase != fleetv1.UpgradeSucceeded {
 		if ro := c.rolloutOf(last); ro.Status.EndedAt == nil && ro.Status.Waiting != nil {
 			return "rollout " + ro.Name + " " + policy.Standstill(policy.Phase(ro.Status.Phase), ro.Status.Waiting.Reason)
 		}
 	}
 	if c.Release.AwaitsCorrection {
-		return wording{c}.withoutFix()
+		return c.withoutFix()
 	}
 	for _, r := range c.Progress.Pending {
 		if r.gain != release.GainsMinor {

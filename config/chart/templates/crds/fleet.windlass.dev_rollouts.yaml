@@ -1375,9 +1375,9 @@ spec:
                 format: date-time
                 type: string
               episodes:
-                description: episodes is a copy of those of the policy, so that the
-                  record has them even if the policy is deleted. It is removed at
-                  the end.
+                description: episodes is a copy of those of the policy, so that they
+                  outlive it. After the end, it has those that are later than the
+                  record.
                 items:
                   description: Episode is a period that a report has to know, and
                     that leaves no other trace once it is over. No decision reads
