@@ -98,8 +98,8 @@ func (s SimulateCommand) Record(out io.Writer, now time.Time) (*Replay, *time.Lo
 
 func (s SimulateCommand) report(out io.Writer, r request, o SeriesSummary) error {
 	if s.SVG != "" {
-		if err := writeSVG(s.SVG, o.Chart(r.zone)); err != nil {
-			return err
+		if err := os.WriteFile(s.SVG, o.SVG(r.zone), 0o666); err != nil { //nolint:gosec // The umask applies, as to any other output.
+			return fmt.Errorf("--svg: %w", err)
 		}
 	}
 	for i := 0; s.Log && i < len(o.Steps); i++ {
@@ -134,12 +134,4 @@ func printLog(out io.Writer, prefix string, t *Simulation, zone *time.Location) 
 		}
 	}
 	return nil
-}
-
-func writeSVG(name string, chart Chart) error {
-	file, err := os.Create(name)
-	if err != nil {
-		return fmt.Errorf("--svg: %w", err)
-	}
-	return errors.Join(chart.SVG(file), file.Close())
 }
