@@ -42,10 +42,7 @@ func AssumeReleases(objects *model.Snapshot, stored []*fleetv1.VersionCatalog, h
 
 // assumption describes the assumed releases of a catalog, and how it gets real ones.
 func assumption(c *fleetv1.VersionCatalog, hubFlags string) string {
-	var versions []string
-	for _, v := range c.Spec.Versions {
-		versions = append(versions, v.Version)
-	}
+	versions := namesOf(c.Spec.Versions, func(v fleetv1.ListedVersion) string { return v.Version })
 	cause, duty := "Only a hub reads the releases of VersionCatalog "+c.Name, ""
 	if c.Spec.Source == "" {
 		cause, duty = "VersionCatalog "+c.Name+" has no source and no release", " Nothing is upgraded until you add a release:"

@@ -130,11 +130,7 @@ func (p PlanCommand) policies(fromFiles *model.Snapshot) []string {
 	if p.Policy != "" || len(fromFiles.Policies) < 2 || !p.printsText() {
 		return []string{p.Policy}
 	}
-	var names []string
-	for _, policy := range fromFiles.Policies {
-		names = append(names, policy.Name)
-	}
-	return names
+	return namesOf(fromFiles.Policies, (*fleetv1.RolloutPolicy).GetName)
 }
 
 // print omits the findings from text, so that they are printed once for all policies.
@@ -152,12 +148,8 @@ func (p PlanCommand) print(out io.Writer, r request, stored *fleetv1.RolloutPoli
 		p.Inspect(o)
 	}
 	if !p.printsText() {
-		return o, p.printForecast(out, r, o)
+		return o, p.printForecast(out, o, r.zone)
 	}
-	return o, p.printText(out, r, o, planned)
-}
-
-func (p PlanCommand) printText(out io.Writer, r request, o SeriesSummary, planned []string) error {
 	for i, step := range o.Steps {
 		if step.Policy != o.Policy && slices.Contains(planned, step.Policy) { // The plan of staging is printed once, as its own.
 			o.Steps[i].Plan = nil
@@ -166,8 +158,6 @@ func (p PlanCommand) printText(out io.Writer, r request, o SeriesSummary, planne
 	// The settings come first, so that the result stands at the end, next to the warnings.
 	spec := &model.ByName(r.objects.Policies)[o.Policy].Spec
 	inForce := findings.PolicySpec{RolloutPolicySpec: spec, Policies: r.objects.Policies, Catalogs: r.objects.Catalogs}
-	if _, err := io.WriteString(out, inForce.Text(o.Policy)+"\n"); err != nil {
-		return err
-	}
-	return p.printForecast(out, r, o)
+	_, _ = io.WriteString(out, inForce.Text(o.Policy)+"\n")
+	return o, p.printForecast(out, o, r.zone)
 }

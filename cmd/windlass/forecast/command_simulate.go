@@ -8,11 +8,11 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/policy/simulate"
-	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // SimulateCommand simulates a policy for an inventory.
@@ -74,15 +74,12 @@ func (s SimulateCommand) Run(out io.Writer, now time.Time) error {
 	if err != nil {
 		return err
 	}
-	return s.report(out, r, o)
+	return s.report(out, o, zone)
 }
 
 // Record calls Run, and returns the simulation for the dashboard, with the time zone in which to show it.
 func (s SimulateCommand) Record(out io.Writer, now time.Time) (*Replay, *time.Location, error) {
-	_, zone, err := s.parse(now)
 	switch {
-	case err != nil:
-		return nil, nil, err
 	case s.MustSucceed:
 		return nil, nil, errors.New("--board and --must-succeed are mutually exclusive")
 	case !s.printsText():
@@ -92,26 +89,20 @@ func (s SimulateCommand) Record(out io.Writer, now time.Time) (*Replay, *time.Lo
 	if err := s.Run(out, now); err != nil {
 		return nil, nil, err
 	}
-	_, err = fmt.Fprintln(out)
-	return s.recording, zone, err
+	_, err := fmt.Fprintln(out)
+	return s.recording, s.recording.series.zone, err
 }
 
-func (s SimulateCommand) report(out io.Writer, r request, o SeriesSummary) error {
+func (s SimulateCommand) report(out io.Writer, o SeriesSummary, zone *time.Location) error {
 	if s.SVG != "" {
-		if err := os.WriteFile(s.SVG, o.SVG(r.zone), 0o666); err != nil { //nolint:gosec // The umask applies, as to any other output.
+		if err := os.WriteFile(s.SVG, o.SVG(zone), 0o666); err != nil { //nolint:gosec // The umask applies, as to any other output.
 			return fmt.Errorf("--svg: %w", err)
 		}
 	}
-	for i := 0; s.Log && i < len(o.Steps); i++ {
-		step, prefix := o.Steps[i], ""
-		if len(o.Steps) > 1 || hasSteps(r.objects, s.Policy) {
-			prefix = fmt.Sprintf("%s %s: ", step.Name, step.Version)
-		}
-		if err := printLog(out, prefix, step.Result, r.zone); err != nil {
-			return err
-		}
+	if s.Log {
+		_, _ = io.WriteString(out, o.log(zone))
 	}
-	if err := s.printForecast(out, r, o); err != nil {
+	if err := s.printForecast(out, o, zone); err != nil {
 		return err
 	}
 	if s.printsText() {
@@ -123,15 +114,17 @@ func (s SimulateCommand) report(out io.Writer, r request, o SeriesSummary) error
 	return nil
 }
 
-func printLog(out io.Writer, prefix string, t *Simulation, zone *time.Location) error {
-	for _, e := range t.Log {
-		line := e.Text
-		if e.Cluster != "" {
-			line = e.Cluster + " " + line
+// log returns a line for each change of each rollout.
+func (o SeriesSummary) log(zone *time.Location) string {
+	p := &printer{zone: zone}
+	for _, step := range o.Steps {
+		prefix := ""
+		if len(o.Steps) > 1 || !o.oneVersion {
+			prefix = step.Name + " " + step.Version + ": "
 		}
-		if _, err := fmt.Fprintf(out, "%s  %s\n", text.Time(e.At.In(zone)), term.Line(prefix+line)); err != nil {
-			return err
+		for _, e := range step.Result.Log {
+			p.line("%s  %s", p.formatTime(e.At), term.Line(prefix+strings.TrimSpace(e.Cluster+" "+e.Text)))
 		}
 	}
-	return nil
+	return p.b.String()
 }

@@ -213,10 +213,9 @@ func TestThePlanFitsTheTerminalAndEndsWithItsResult(t *testing.T) {
 
 func TestAStepWithARefusedCommitIsNoSuccess(t *testing.T) {
 	plan := &forecast.Preview{Repositories: []forecast.Repository{{Commits: []forecast.Commit{{Reason: "CommitRefused"}, {}}}}}
-	var out strings.Builder
-	err := forecast.SeriesSummary{Steps: []forecast.StepSummary{{Phase: "Succeeded", Plan: plan}}}.Text(&out, time.UTC)
-	if err != nil || strings.Contains(out.String(), "Succeeded") || !strings.Contains(out.String(), "1 refused") {
-		t.Errorf("error %v, and the output:\n%s", err, &out)
+	out := forecast.SeriesSummary{Steps: []forecast.StepSummary{{Phase: "Succeeded", Plan: plan}}}.Text(time.UTC)
+	if strings.Contains(out, "Succeeded") || !strings.Contains(out, "1 refused") {
+		t.Errorf("the output:\n%s", out)
 	}
 }
 

@@ -72,7 +72,12 @@ func (s *Series) addCommits(o *SeriesSummary, read ReadRepository) (map[string]f
 	c := committer{read: read, declared: model.Declarations(s.state.Repositories, s.state.WorkloadClusters), markers: map[string]markedFiles{}}
 	c.committed = map[string]findings.Committed{}
 	c.members = s.members
-	c.branches = branchesOf(s.state.WorkloadClusters, c.declared)
+	c.branches = map[branch][]findings.DeclaredCluster{}
+	for _, wc := range s.state.WorkloadClusters {
+		if d := c.declared[wc.Name]; d.Repository != nil && d.Problem == "" {
+			c.branches[branchOf(d.Repository)] = append(c.branches[branchOf(d.Repository)], findings.DeclaredCluster{Cluster: wc, Path: d.Path})
+		}
+	}
 	if len(c.declared) > 0 {
 		c.scanner = commit.NewScanner(s.state.WorkloadClusters, s.objects.Catalogs).WithDeclarations(c.declared)
 	}
@@ -122,16 +127,6 @@ type committer struct {
 type branch struct{ url, name string }
 
 func branchOf(r *fleetv1.ClusterRepository) branch { return branch{r.Spec.URL, r.Spec.Branch} }
-
-func branchesOf(clusters []*fleetv1.WorkloadCluster, declared map[string]model.Declaration) map[branch][]findings.DeclaredCluster {
-	all := map[branch][]findings.DeclaredCluster{}
-	for _, wc := range clusters {
-		if d := declared[wc.Name]; d.Repository != nil && d.Problem == "" {
-			all[branchOf(d.Repository)] = append(all[branchOf(d.Repository)], findings.DeclaredCluster{Cluster: wc, Path: d.Path})
-		}
-	}
-	return all
-}
 
 // markedFiles are the markers of a cluster after the earlier steps, or the first refusal, which also stops the later steps.
 type markedFiles struct {

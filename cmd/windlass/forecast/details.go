@@ -18,17 +18,17 @@ import (
 // details returns the state of the clusters that the simulator needs in addition to the fleet.
 func (r *Rollout) details() map[string]simulate.Details {
 	all, clusters := make(map[string]simulate.Details, len(r.Hub.ClusterUpgrades)), model.ByName(r.Hub.WorkloadClusters)
-	groups := r.unfinishedGroups()
 	for i := range r.Fleet.Clusters {
 		cu, work := r.Hub.ClusterUpgrades[i], r.Fleet.Clusters[i].Work
-		d := simulate.Details{StartedAt: fleetv1.Instant(cu.Status.StartedAt), NodeGroups: groups[i]}
+		wc := clusters[cu.Spec.WorkloadCluster.Name]
+		d := simulate.Details{StartedAt: fleetv1.Instant(cu.Status.StartedAt), NodeGroups: r.unfinishedGroups(cu, wc, work)}
 		d.Running, d.RunningSince = machinesInProgress(cu)
 		if at := groupStartedAt(cu); d.Running == 0 && len(work) > 0 && work[0].Whole && !at.IsZero() { // it continues, with or without Machines
 			d.Running, d.RunningSince = 1, policy.Later(at, fleetv1.Instant(cu.Status.LastProgressAt))
 		}
 		r.addReview(&d, cu, &r.Fleet.Clusters[i])
 		for _, o := range cu.Spec.Owners {
-			for _, architecture := range nodeGroup(clusters[cu.Spec.WorkloadCluster.Name], o).ByArchitecture {
+			for _, architecture := range nodeGroup(wc, o).ByArchitecture {
 				if architecture.Name != inventory.Unknown && !slices.Contains(d.Architectures, architecture.Name) {
 					d.Architectures = append(d.Architectures, architecture.Name)
 				}
@@ -39,45 +39,30 @@ func (r *Rollout) details() map[string]simulate.Details {
 	return all
 }
 
-// unfinishedGroups names the items of each cluster's work. That omits the node groups without any, so where some are omitted, the
-// hub's code estimates an upgrade of each group alone.
-func (r *Rollout) unfinishedGroups() [][]simulate.NodeGroup {
-	all := make([][]simulate.NodeGroup, len(r.Fleet.Clusters))
-	single := r.Hub
-	single.ClusterUpgrades = nil
-	var clusterOf []int
-	for i, c := range r.Fleet.Clusters {
-		cu := r.Hub.ClusterUpgrades[i]
-		switch {
-		case len(cu.Status.Owners) > 0:
-			for _, o := range cu.Status.Owners {
-				if o.Done < o.Total {
-					all[i] = append(all[i], simulate.NodeGroup{Kind: o.Kind, Name: o.Name})
-				}
-			}
-		case len(c.Work) == len(cu.Spec.Owners):
-			for _, o := range cu.Spec.Owners {
-				all[i] = append(all[i], simulate.NodeGroup{Kind: o.Kind, Name: o.Name})
-			}
-		default:
-			for k := range cu.Spec.Owners {
-				part := *cu
-				part.Spec.Owners = cu.Spec.Owners[k : k+1]
-				part.Spec.Position = int32(len(clusterOf))
-				single.ClusterUpgrades = append(single.ClusterUpgrades, &part)
-				clusterOf = append(clusterOf, i)
-			}
+// unfinishedGroups names the items of a cluster's work, which omits the node groups that have nothing left to do.
+func (r *Rollout) unfinishedGroups(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, work []policy.Work) (all []simulate.NodeGroup) {
+	for _, o := range cu.Status.Owners {
+		if o.Done < o.Total {
+			all = append(all, simulate.NodeGroup{Kind: o.Kind, Name: o.Name})
 		}
 	}
-	if len(clusterOf) == 0 {
+	if len(cu.Status.Owners) > 0 {
 		return all
 	}
-	for k, c := range model.Fleet(single).Clusters {
-		if i, o := clusterOf[k], single.ClusterUpgrades[k].Spec.Owners[0]; len(c.Work) > 0 {
-			all[i] = append(all[i], simulate.NodeGroup{Kind: o.Kind, Name: o.Name})
+	for k, o := range cu.Spec.Owners {
+		if len(work) == len(cu.Spec.Owners) || wc == nil || hasWork(r.Hub, *cu, wc, k) {
+			all = append(all, simulate.NodeGroup{Kind: o.Kind, Name: o.Name})
 		}
 	}
 	return all
+}
+
+// hasWork reports whether the hub would start an upgrade that had only its k-th node group.
+func hasWork(h model.Hub, cu fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, k int) bool {
+	h.WorkloadClusters = []*fleetv1.WorkloadCluster{wc}
+	cu.Spec.Owners = cu.Spec.Owners[k : k+1]
+	role, _ := model.NextGroup(h, &cu)
+	return role != ""
 }
 
 // machinesInProgress counts the machines that are being upgraded, and returns when the last of them started.

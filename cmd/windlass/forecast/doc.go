@@ -5,6 +5,6 @@
 // writes to no cluster.
 //
 // The files command_*.go implement windlass plan and windlass simulate without their flags: they read files, forecast a policy and
-// print the result. The files replay_*.go record a simulation for the dashboard. The decisions are the hub's own, in
-// policy/simulate. Start with rollout.go.
+// print the result. The files replay*.go record a simulation for the dashboard. The decisions are the hub's own, in
+// policy/simulate. Start with series.go.
 package forecast

@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
@@ -39,11 +40,8 @@ func (s *Series) noteEarlierUpgrades(o *SeriesSummary, selected map[string]*flee
 			later.Add(wc.Path(), "the times here may not hold, because its next upgrade is "+strings.TrimSuffix(u.Describe(s.in.From), "."))
 		}
 	}
-	if last := o.Steps[len(o.Steps)-1]; last.Plan != nil {
-		last.Plan.Notes = append(last.Plan.Notes, later.Lines(policy.JoinNames)...)
-	} else {
-		last.Simulation.Notes = append(last.Simulation.Notes, later.Lines(policy.JoinNames)...)
-	}
+	last := o.Steps[len(o.Steps)-1].overview()
+	last.Notes = append(last.Notes, later.Lines(policy.JoinNames)...)
 }
 
 // start is when a policy starts a cluster in the forecast.
@@ -65,4 +63,22 @@ func firstStarts(steps []*seriesStep, from time.Time) map[string]start {
 		}
 	}
 	return first
+}
+
+// addEarlierPasses shows a minor upgrade that its release has passed staging in an earlier rollout, whose upgrades its Hub lacks.
+func addEarlierPasses(s *Series, r *Rollout) {
+	if !r.Policy.HasPatchPolicies() {
+		return
+	}
+	hub := r.Hub
+	hub.Rollouts = s.state.Rollouts
+	hub.ClusterUpgrades = s.state.ClusterUpgrades
+	awaited := map[string]string{}
+	for _, c := range model.Fleet(hub).Clusters {
+		awaited[c.ID] = c.Others.AwaitedStage
+	}
+	for i := range r.Fleet.Clusters {
+		c := &r.Fleet.Clusters[i]
+		c.Others.AwaitedStage = awaited[c.ID]
+	}
 }

@@ -16,23 +16,16 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// effect is when the edit of a field applies (docs/reference/rollout-rules.md).
-type effect string
-
-const (
-	atOnce      effect = "Applies now"
-	nextRollout effect = "Applies from the next rollout on"
-)
-
 // describeEdit returns what applying the chosen policy over a stored one does. It must be called before Simulate, and is empty if
 // nothing changes.
 func describeEdit(s *Series, stored *fleetv1.RolloutPolicy) string {
-	changed := changedFields(&stored.Spec, &s.chosen().Spec)
+	atOnce, nextRollout := changedFields(&stored.Spec, &s.chosen().Spec)
 	var lines []string
-	for _, when := range []effect{atOnce, nextRollout} {
-		if len(changed[when]) > 0 {
-			lines = append(lines, string(when)+": "+strings.Join(changed[when], ", "))
-		}
+	if len(atOnce) > 0 {
+		lines = append(lines, "Applies now: "+strings.Join(atOnce, ", "))
+	}
+	if len(nextRollout) > 0 {
+		lines = append(lines, "Applies from the next rollout on: "+strings.Join(nextRollout, ", "))
 	}
 	for _, ro := range s.objects.Rollouts {
 		if ro.Spec.Policy.UID == stored.UID && ro.Status.EndedAt == nil {
@@ -66,9 +59,8 @@ func effectOn(s *Series, ro *fleetv1.Rollout) (lines []string) {
 	return lines
 }
 
-// changedFields returns the names of the fields that differ.
-func changedFields(previous, current *fleetv1.RolloutPolicySpec) map[effect][]string {
-	changed := map[effect][]string{}
+// changedFields returns the names of the fields that differ, by when their edit applies (docs/reference/rollout-rules.md).
+func changedFields(previous, current *fleetv1.RolloutPolicySpec) (atOnce, nextRollout []string) {
 	before, after := fieldsOf(previous), fieldsOf(current)
 	all := maps.Clone(before)
 	maps.Copy(all, after)
@@ -81,12 +73,12 @@ func changedFields(previous, current *fleetv1.RolloutPolicySpec) map[effect][]st
 		switch {
 		case isOfOneSide: // The order of the waves has changed too.
 		case plannedField.MatchString(name), lowersApproval(name, before[name], after[name]):
-			changed[nextRollout] = append(changed[nextRollout], name)
+			nextRollout = append(nextRollout, name)
 		default:
-			changed[atOnce] = append(changed[atOnce], name)
+			atOnce = append(atOnce, name)
 		}
 	}
-	return changed
+	return atOnce, nextRollout
 }
 
 // lowersApproval reports whether a field is an approval, and has a lower count after an edit. An absent one has no JSON.

@@ -45,9 +45,51 @@ type eventFields struct {
 	Values       map[string]string  `json:"values"`
 }
 
-// ReadEvents reads a list of events from a YAML file. The error names the event and the field, and suggests a valid value. A
-// cluster or management cluster that is not in the rollout is an error, too.
-func (r *Rollout) ReadEvents(path string) ([]simulate.Event, error) {
+// eventReader knows what the events of a file may name.
+type eventReader struct {
+	series *Series
+	zone   *time.Location
+
+	clusters, members, waves, checks, freezes []string
+}
+
+// newEventReader takes the names from the plan of a policy with one version. Other plans depend on the events, so there any name of
+// the inventory and of the policies is valid.
+func newEventReader(s *Series, zone *time.Location) *eventReader {
+	r := &eventReader{series: s, zone: zone}
+	if !s.chosen().Spec.Target.HasSteps() {
+		step := s.firstStep(s.chosen())
+		r.clusters = namesOf(step.Fleet.Clusters, func(c policy.Cluster) string { return c.Path })
+		r.members = slices.Collect(maps.Keys(step.Fleet.Members))
+		r.waves = namesOf(step.Fleet.Waves, func(w policy.Wave) string { return w.Name })
+		r.checks = namesOf(step.Policy.Spec.ChecksOf(step.Hub.Rollout, step.Hub.Checks), checkName)
+		r.freezes = namesOf(step.Fleet.Freezes, func(f policy.Freeze) string { return f.Name })
+		return r
+	}
+	r.clusters = namesOf(s.state.WorkloadClusters, (*fleetv1.WorkloadCluster).Path)
+	r.members = slices.Collect(maps.Keys(s.members))
+	r.freezes = namesOf(s.objects.Freezes, (*fleetv1.Freeze).GetName)
+	r.waves = []string{fleetv1.WaveCanaries, fleetv1.WaveCatchUp}
+	for _, p := range s.state.Policies {
+		r.waves = append(r.waves, namesOf(p.Spec.WavesOrDefault(), func(w fleetv1.Wave) string { return w.Name })...)
+		r.checks = append(r.checks, namesOf(p.Spec.ChecksOf(nil, s.objects.Checks), checkName)...)
+	}
+	return r
+}
+
+func checkName(c fleetv1.PolicyCheck) string { return c.Name }
+
+func namesOf[T any](list []T, name func(T) string) (names []string) {
+	for _, item := range list {
+		names = append(names, name(item))
+	}
+	return names
+}
+
+// ReadEvents reads a list of events from a YAML file. The zone applies to times without an offset. The error names the event and the
+// field, and suggests a valid value. A cluster or management cluster that is not in the rollout is an error, too.
+func (s *Series) ReadEvents(path string, zone *time.Location) ([]simulate.Event, error) {
+	r := newEventReader(s, zone)
 	var events []simulate.Event
 	err := (&input.ManifestReader{Stdin: os.Stdin}).Read(func(d input.Document) error {
 		list, is := d.Value.([]any)
@@ -75,15 +117,12 @@ func (r *Rollout) ReadEvents(path string) ([]simulate.Event, error) {
 }
 
 // checkFreezeRemovals rejects an event that ends a freeze which neither the files nor an earlier event contain.
-func (r *Rollout) checkFreezeRemovals(path string, events []simulate.Event) error {
+func (r *eventReader) checkFreezeRemovals(path string, events []simulate.Event) error {
 	for i, thaw := range events {
 		if thaw.Kind != simulate.Thawed {
 			continue
 		}
-		var names []string
-		for _, f := range r.Fleet.Freezes {
-			names = append(names, f.Name)
-		}
+		names := slices.Clone(r.freezes)
 		for _, e := range events {
 			if e.Kind == simulate.Frozen && !e.At.After(thaw.At) {
 				names = append(names, e.Name)
@@ -98,7 +137,7 @@ func (r *Rollout) checkFreezeRemovals(path string, events []simulate.Event) erro
 }
 
 // event decodes and validates one event.
-func (r *Rollout) event(data []byte) (simulate.Event, error) {
+func (r *eventReader) event(data []byte) (simulate.Event, error) {
 	var h eventFields
 	unknown, err := kjson.UnmarshalStrict(data, &h, kjson.DisallowUnknownFields)
 	wrong := (*json.UnmarshalTypeError)(nil)
@@ -122,27 +161,14 @@ func (r *Rollout) event(data []byte) (simulate.Event, error) {
 	if len(h.Values) > 0 {
 		e.Values = &h.Values
 	}
-	err = errors.Join(r.parseTime(&e.At, "at", h.At), r.parseTime(&e.From, "from", h.From), r.parseTime(&e.Until, "until", h.Until),
-		parseDuration(&e.Takes, "takes", h.Takes), r.validateEvent(h))
-	return e, err
-}
-
-// parseTime parses a date or a time, as for --from. An empty field leaves it zero.
-func (r *Rollout) parseTime(into *time.Time, field, text string) (err error) {
-	*into, err = term.Instant(field+":", text, cmp.Or(r.zone, time.UTC), time.Time{})
-	return err
-}
-
-func parseDuration(into *time.Duration, field, text string) error {
-	if text == "" {
-		return nil
+	var atErr, fromErr, untilErr, takesErr error
+	e.At, atErr = term.Instant("at:", h.At, r.zone, time.Time{})
+	e.From, fromErr = term.Instant("from:", h.From, r.zone, time.Time{})
+	e.Until, untilErr = term.Instant("until:", h.Until, r.zone, time.Time{})
+	if e.Takes, _ = time.ParseDuration(h.Takes); h.Takes != "" && e.Takes <= 0 {
+		takesErr = fmt.Errorf("takes: %q is not a duration; write, for example, 45m or 2h30m", h.Takes)
 	}
-	d, err := time.ParseDuration(text)
-	if err != nil || d <= 0 {
-		return fmt.Errorf("%s: %q is not a duration; write, for example, 45m or 2h30m", field, text)
-	}
-	*into = d
-	return nil
+	return e, errors.Join(atErr, fromErr, untilErr, takesErr, r.validateEvent(h))
 }
 
 // requiredFields returns, for each kind of event, the fields that it requires in addition to at.
@@ -182,7 +208,7 @@ func (h eventFields) set() []string {
 }
 
 // validateEvent rejects an event with missing or unused fields, or with a name that is not in this fleet.
-func (r *Rollout) validateEvent(h eventFields) error {
+func (r *eventReader) validateEvent(h eventFields) error {
 	needs, known := requiredFields()[h.Kind]
 	set, used := h.set(), slices.Concat([]string{"at", "kind"}, needs, optionalFields(h.Kind), []string{"text"})
 	missing := slices.IndexFunc(needs, func(field string) bool { return !slices.Contains(set, field) })
@@ -213,53 +239,42 @@ func checkValues(values map[string]string) error {
 }
 
 // checkRelease rejects an event about a release that cannot have an effect.
-func (r *Rollout) checkRelease(h eventFields) error {
+func (r *eventReader) checkRelease(h eventFields) error {
 	ofCatalog := h.Kind == simulate.ReleasePublished || h.Kind == simulate.ReleaseBlocked
 	_, invalid := version.Parse(h.Version)
 	switch {
 	case !ofCatalog && (h.Kind != simulate.RolloutCancelled || h.Version == ""):
 	case invalid != nil || version.OnlyMinor(h.Version) || !strings.HasPrefix(h.Version, "v"):
 		return fmt.Errorf("version: %q must be a full version, for example v1.34.2", h.Version)
-	case ofCatalog && len(r.catalogs) == 0, r.Hub.Rollout != nil:
+	case ofCatalog && len(r.series.state.Catalogs) == 0, !r.series.chosen().Spec.Target.HasSteps():
 		return fmt.Errorf("%s with a version needs a policy with target.follow, and its VersionCatalog", h.Kind)
-	case h.Name != "" && model.Named(r.catalogs, h.Name) == nil:
+	case h.Name != "" && model.Named(r.series.state.Catalogs, h.Name) == nil:
 		return fmt.Errorf("name: VersionCatalog %q is not in the files", h.Name)
 	}
 	return nil
 }
 
 // checkNames rejects a name that is not in this fleet.
-func (r *Rollout) checkNames(h eventFields) error {
-	if h.Cluster != "" && !slices.ContainsFunc(r.Fleet.Clusters, func(c policy.Cluster) bool { return c.Path == h.Cluster }) {
+func (r *eventReader) checkNames(h eventFields) error {
+	isResult := h.Kind == simulate.CheckFails || h.Kind == simulate.CheckPasses
+	switch {
+	case h.Cluster != "" && !slices.Contains(r.clusters, h.Cluster):
 		return fmt.Errorf("cluster: %q is not in the plan; write <management cluster>/<namespace>/<name>", h.Cluster)
-	}
-	if _, there := r.Fleet.Members[h.Member]; h.Member != "" && !there {
+	case h.Member != "" && !slices.Contains(r.members, h.Member):
 		return fmt.Errorf("member: ManagementCluster %q is not in the inventory", h.Member)
-	}
-	if h.Wave != "" && !slices.ContainsFunc(r.Fleet.Waves, func(w policy.Wave) bool { return w.Name == h.Wave }) {
+	case h.Wave != "" && !slices.Contains(r.waves, h.Wave):
 		return fmt.Errorf("wave: %q is not in the plan", h.Wave)
-	}
-	if h.Kind == simulate.ReviewTakes && !slices.ContainsFunc(r.Hub.Repositories, proposes) {
+	case h.Kind == simulate.ReviewTakes && !slices.ContainsFunc(r.series.state.Repositories, proposes):
 		return errors.New("ReviewTakes needs a ClusterRepository with pushBranch in the files")
+	case !isResult, slices.Contains(r.checks, h.Name):
+		return nil
+	case len(r.checks) == 0:
+		return fmt.Errorf("name: %q is not a check of the rollout, which has none", h.Name)
 	}
-	if h.Kind == simulate.CheckFails || h.Kind == simulate.CheckPasses {
-		return r.requireCheck(h.Name)
-	}
-	return nil
+	available := slices.Compact(slices.Sorted(slices.Values(r.checks))) // The default check is in no file.
+	return fmt.Errorf("name: %q is not a check of the rollout; available: %s", h.Name, strings.Join(available, ", "))
 }
 
-// requireCheck rejects a check that the rollout does not run. The error lists the others, since the default check is in no file.
-func (r *Rollout) requireCheck(name string) error {
-	var names []string
-	for _, rule := range r.Policy.Spec.ChecksOf(r.Hub.Rollout, r.Hub.Checks) {
-		names = append(names, rule.Name)
-	}
-	if slices.Contains(names, name) {
-		return nil
-	}
-	if len(names) == 0 {
-		return fmt.Errorf("name: %q is not a check of the rollout, which has none", name)
-	}
-	slices.Sort(names)
-	return fmt.Errorf("name: %q is not a check of the rollout; available: %s", name, strings.Join(slices.Compact(names), ", "))
+func chronological(events []simulate.Event) []simulate.Event {
+	return slices.SortedStableFunc(slices.Values(events), func(a, b simulate.Event) int { return a.At.Compare(b.At) })
 }

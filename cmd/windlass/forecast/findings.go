@@ -45,7 +45,7 @@ func (s *Series) refusals() findings.List {
 }
 
 // addFindings completes the result of Simulate. committed may be nil.
-func (s *Series) addFindings(o *SeriesSummary, committed map[string]findings.Committed) {
+func (s *Series) addFindings(o *SeriesSummary, committed map[string]findings.Committed, hubFlags string) {
 	in := s.findingsInput()
 	in.Committed = committed
 	objects := in.Snapshot
@@ -73,7 +73,7 @@ func (s *Series) addFindings(o *SeriesSummary, committed map[string]findings.Com
 	o.Warnings = o.Findings.Lines()
 	for _, step := range advice.MissingAccess(input.Unregistered(objects)) {
 		if input.IsOffline(s.members[step.Args[0]]) {
-			o.Register = append(o.Register, step.Command("", s.HubFlags))
+			o.Register = append(o.Register, step.Command("", hubFlags))
 		}
 	}
 }
@@ -96,7 +96,7 @@ func (r *Rollout) Upgrades(t *Simulation) (all []next.Planned) {
 			u.Start = t.Clusters[i].Began
 			u.SkipsUntil = timetable.SkipsWindowsUntil(&r.Fleet.Clusters[i])
 			u.PausedUntil = continuesAt(t.Clusters[i], r.At)
-			u.OverrulesDeferral = !u.Start.Before(t.from) && model.OwnerDefers(u.Cluster, u.Start)
+			u.OverrulesDeferral = !u.Start.Before(r.At) && model.OwnerDefers(u.Cluster, u.Start)
 		}
 		all = append(all, u)
 	}

@@ -10,7 +10,6 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
@@ -35,7 +34,7 @@ func (s *Series) observingRuns(series model.Series) (runs []*fleetv1.CheckRun) {
 	series.CheckRuns = runs
 	for _, run := range series.Staging(s.now).Runs {
 		x, hasIncident := incidents[run.Spec.ClusterUpgrade]
-		e, isSet := s.lastCheckEvent(x.Cluster, run.Spec.Check, s.now)
+		e, isSet := lastCheckEvent(s.in.Events, x.Cluster, run.Spec.Check, s.now)
 		run.Status = fleetv1.CheckRunStatus{Result: fleetv1.CheckPassed, ObservedAt: fleetv1.WholeSeconds(s.now), Since: fleetv1.WholeSeconds(e.At)}
 		switch {
 		case e.Kind == simulate.CheckFails:
@@ -56,33 +55,14 @@ func (s *Series) isStored(x release.Incident) bool {
 }
 
 // lastCheckEvent returns the event that has set the result of a check in a cluster at a time.
-func (s *Series) lastCheckEvent(cluster, check string, at time.Time) (last simulate.Event, found bool) {
-	for _, e := range s.in.Events {
+func lastCheckEvent(events []simulate.Event, cluster, check string, at time.Time) (last simulate.Event, found bool) {
+	for _, e := range events {
 		isResult := e.Kind == simulate.CheckFails || e.Kind == simulate.CheckPasses
 		if isResult && e.Cluster == cluster && e.Name == check && !e.At.After(at) && !e.At.Before(last.At) {
 			last, found = e, true
 		}
 	}
 	return last, found
-}
-
-// recordChecks gives a Rollout its checks, and the runs that have failed an upgrade. Only a Job or a webhook fails finally.
-func (s *Series) recordChecks(step *seriesStep) {
-	status := &step.Hub.Rollout.Status
-	status.Checks = step.Hub.CheckRules()
-	for _, c := range step.simulation.Clusters {
-		if c.Reason != policy.ReasonCheckFailed || c.Ended.IsZero() || c.Ended.After(s.now) {
-			continue
-		}
-		for _, rule := range status.Checks {
-			e, _ := s.lastCheckEvent(c.Path, rule.Name, c.Ended)
-			failure := fleetv1.CheckFailure{Cluster: c.Path, Name: rule.Name, At: rule.At, Result: fleetv1.CheckFailed}
-			failure.Time.Time = c.Ended
-			if rule.RunsAt(fleetv1.AfterCluster) && e.Kind == simulate.CheckFails && !slices.Contains(status.CheckHistory.Failures, failure) {
-				status.CheckHistory.Failures = append(status.CheckHistory.Failures, failure)
-			}
-		}
-	}
 }
 
 // nextVerdict returns when to look again at an incident whose rollback has given no verdict, or zero.

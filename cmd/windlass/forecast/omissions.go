@@ -20,7 +20,7 @@ import (
 func (s *Series) omissions() (all []string) {
 	for _, step := range s.steps {
 		if step.simulation != nil {
-			all = slices.Concat(all, step.omittedRecoveries(), s.omittedDamage(step), s.omittedDrop(step), s.omittedTakeover(step), s.omittedHold(step))
+			all = slices.Concat(all, step.omittedRecoveries(), s.omittedDamage(step), s.omittedDrops(step), s.omittedHold(step))
 		}
 	}
 	for _, p := range s.state.Policies {
@@ -115,43 +115,31 @@ func (s *Series) omittedIncidents(p *fleetv1.RolloutPolicy) (all []string) {
 	return all
 }
 
-// omittedDrop is about a cluster whose check passes again while its rollback waits.
-func (s *Series) omittedDrop(step *seriesStep) []string {
+// omittedDrops is about a rollback that still waits when its check passes again, or when the next rollout of its cluster starts.
+func (s *Series) omittedDrops(step *seriesStep) (all []string) {
 	undo := step.Hub.Rollout.Spec.Rollback
 	if undo == nil || len(step.simulation.Clusters) == 0 {
 		return nil
 	}
 	began := step.simulation.Clusters[0].Began
-	recovers := func(e simulate.Event) bool {
-		waits := e.At.After(step.At) && (began.IsZero() || e.At.Before(began))
-		return waits && e.Kind == simulate.CheckPasses && e.Cluster == undo.Cluster
-	}
-	if !slices.ContainsFunc(s.in.Events, recovers) {
-		return nil
-	}
-	return []string{"the forecast omits that the hub drops the rollback of " + undo.Cluster + " if that recovers before it starts"}
-}
-
-// omittedTakeover is about a rollback that has not started when the next rollout of its cluster does.
-func (s *Series) omittedTakeover(step *seriesStep) []string {
-	undo := step.Hub.Rollout.Spec.Rollback
-	if undo == nil || len(step.simulation.Clusters) == 0 {
-		return nil
-	}
-	began := step.simulation.Clusters[0].Began
-	for _, later := range s.steps[slices.Index(s.steps, step)+1:] {
-		includes := slices.ContainsFunc(later.Fleet.Clusters, func(c policy.Cluster) bool { return c.Path == undo.Cluster })
-		if includes && (began.IsZero() || later.At.Before(began)) {
-			return []string{fmt.Sprintf("the forecast omits that the hub drops the %s of %s if Rollout %s reaches it first",
-				undo.Noun(), undo.Cluster, later.Hub.Rollout.Name)}
+	waitsAt := func(at time.Time) bool { return began.IsZero() || at.Before(began) }
+	for _, e := range s.in.Events {
+		if e.Kind == simulate.CheckPasses && e.Cluster == undo.Cluster && e.At.After(step.At) && waitsAt(e.At) {
+			all = append(all, "the forecast omits that the hub drops the rollback of "+undo.Cluster+" if that recovers before it starts")
 		}
 	}
-	return nil
+	for _, later := range s.steps[slices.Index(s.steps, step)+1:] {
+		if waitsAt(later.At) && slices.ContainsFunc(later.Fleet.Clusters, func(c policy.Cluster) bool { return c.Path == undo.Cluster }) {
+			return append(all, fmt.Sprintf("the forecast omits that the hub drops the %s of %s if Rollout %s reaches it first",
+				undo.Noun(), undo.Cluster, later.Hub.Rollout.Name))
+		}
+	}
+	return all
 }
 
 // omittedHold is about a suspension in the followed policy while a step is running.
 func (s *Series) omittedHold(step *seriesStep) (all []string) {
-	after := s.policy(cmp.Or(step.Policy.Spec.Target.Follow, &fleetv1.Follow{}).After)
+	after := model.Named(s.state.Policies, cmp.Or(step.Policy.Spec.Target.Follow, &fleetv1.Follow{}).After)
 	if after == nil {
 		return nil
 	}

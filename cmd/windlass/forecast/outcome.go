@@ -59,7 +59,7 @@ func (s *Series) finishSteps() {
 // finish writes the result of the simulation to the Rollout and its ClusterUpgrades.
 func (s *seriesStep) finish() {
 	t, status := s.simulation, &s.Hub.Rollout.Status
-	s.finished, status.Phase, status.Done, status.Proven = true, fleetv1.RolloutPhase(t.Phase), 0, nil
+	s.finished, status.Phase, status.Done, status.Proven = true, fleetv1.RolloutPhase(t.Phase), int32(t.count(policy.Succeeded)), nil
 	// The simulation continues after a halt, where a check may pass again only because of a rollback or a recovery.
 	keepsEvidence := t.Phase == policy.PhaseHalted && s.Fleet.Recovers && len(s.standstills) > 0
 	if !keepsEvidence {
@@ -74,10 +74,8 @@ func (s *seriesStep) finish() {
 		status.Proven = append(status.Proven, fleetv1.ProvenVersion{Architecture: architecture, Version: t.Verified[architecture]})
 	}
 	for i, c := range t.Clusters {
-		cu := s.Hub.ClusterUpgrades[i]
-		if cu.Status.Phase, cu.Status.Settled = fleetv1.UpgradePhase(c.Phase), true; c.Phase == policy.Succeeded {
-			status.Done++
-		}
+		s.Hub.ClusterUpgrades[i].Status.Phase = fleetv1.UpgradePhase(c.Phase)
+		s.Hub.ClusterUpgrades[i].Status.Settled = true
 	}
 }
 

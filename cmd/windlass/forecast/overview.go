@@ -135,9 +135,9 @@ func (r *Rollout) overviewOf(t *Simulation) Overview {
 		Members: r.members(), Selected: r.Plan.Total, Planned: r.Plan.Patch + r.Plan.Minor, Patch: r.Plan.Patch,
 		Minor: r.Plan.Minor, AtTarget: len(r.Plan.AtTarget), Ineligible: len(r.Plan.Ineligible), Skewed: r.Plan.Skewed,
 		Calendars: r.calendars(), Checks: r.Hub.CheckRules(), ReserveBudget: r.Fleet.ReserveBudget, Notes: r.recoveryNotes(),
-		Templates: r.templateChanges(), Values: target.Values, Variables: r.variableChanges(),
-		Repair: r.Hub.Rollout.Spec.Rollback.Summary(), Trials: r.trials(t), Reviews: r.reviews(t),
+		Values: target.Values, Repair: r.Hub.Rollout.Spec.Rollback.Summary(), Trials: r.trials(t), Reviews: r.reviews(t),
 	}
+	h.addReplacements(r.Hub)
 	if r.continued {
 		h.Continues, h.AtTarget = r.Hub.Rollout.Name, int(r.Hub.Rollout.Status.Plan.AtTarget)
 	}

@@ -82,7 +82,11 @@ func (r *Rollout) previewOf(t *Simulation) Preview {
 		for _, placed := range w.Clusters {
 			i := index[placed.ID]
 			c := r.preview(t.Clusters[i], r.Fleet.Clusters[i].Calendars)
-			c.Position, c.Groups = placed.Position, nodeGroups(r.Hub.ClusterUpgrades[i], recorded[placed.ID])
+			c.Position = placed.Position
+			for _, o := range r.Hub.ClusterUpgrades[i].Spec.Owners {
+				machines := nodeGroup(recorded[placed.ID], o).Replicas
+				c.Groups = append(c.Groups, NodeGroup{Kind: o.Kind, Name: o.Name, Role: o.Role, Machines: machines, Target: o.Target, Version: o.Version})
+			}
 			if c.End.IsZero() {
 				p.Untold++
 			}
@@ -97,7 +101,7 @@ func (r *Rollout) previewOf(t *Simulation) Preview {
 
 // preview returns the expected upgrade of a cluster with these calendars.
 func (r *Rollout) preview(c simulate.ClusterResult, calendars []string) PreviewCluster {
-	row := PreviewCluster{Path: c.Path}
+	row := PreviewCluster{Path: c.Path, Groups: []NodeGroup{}}
 	if c.Phase != policy.Succeeded {
 		row.Reason, row.Message = cmp.Or(c.Reason, string(cmp.Or(c.Phase, policy.Pending))), c.Message
 		return row
@@ -108,15 +112,4 @@ func (r *Rollout) preview(c simulate.ClusterResult, calendars []string) PreviewC
 		row.WindowStart, row.WindowEnd = new(c.Window.Start.In(zone)), new(c.Window.End.In(zone))
 	}
 	return row
-}
-
-// nodeGroups returns the node groups of a cluster in the order in which they are upgraded.
-func nodeGroups(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []NodeGroup {
-	list := make([]NodeGroup, 0, len(cu.Spec.Owners))
-	for _, o := range cu.Spec.Owners {
-		list = append(list, NodeGroup{
-			Kind: o.Kind, Name: o.Name, Role: o.Role, Machines: nodeGroup(wc, o).Replicas, Target: o.Target, Version: o.Version,
-		})
-	}
-	return list
 }

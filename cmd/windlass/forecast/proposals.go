@@ -57,13 +57,12 @@ func (r *Rollout) reviews(t *Simulation) *Reviews {
 	return &all
 }
 
-func (s StepSummary) hasReviews() bool { return s.Plan != nil && s.Plan.Reviews != nil }
-
-// reviewRules prints what a review changes about the rules of a policy.
+// reviewRules prints, once for all steps, what a review changes about the rules of a policy.
 func (p *printer) reviewRules(r *Reviews) {
-	if r == nil {
+	if r == nil || p.reviewsExplained {
 		return
 	}
+	p.reviewsExplained = true
 	p.line("PULL REQUESTS: the reviewer decides when machines change")
 	for _, rule := range []string{
 		"A merge starts the control plane, even outside a maintenance window. If the version is unchanged, the pools may start with it.",

@@ -72,15 +72,8 @@ func (s *seriesStep) watchStandstills(in simulate.Input, events bool) simulate.I
 	if !recovers && !moves && !s.awaited && in.Fleet.Expedite.YieldTo == "" {
 		return in
 	}
-	others := in.Watch
-	in.Brief, in.Watch = in.Brief || others == nil, func(step simulate.Step) {
-		if others != nil {
-			others(step)
-		}
-		if step.Decided {
-			s.noteStandstill(step)
-		}
-	}
+	in.Brief = in.Brief || in.Watch == nil
+	watch(&in, s.noteStandstill)
 	return in
 }
 
@@ -95,6 +88,9 @@ func standsStill(d policy.Decision) bool {
 }
 
 func (s *seriesStep) noteStandstill(step simulate.Step) {
+	if !step.Decided {
+		return
+	}
 	d := step.Decision
 	stands := standsStill(d)
 	var last standstill

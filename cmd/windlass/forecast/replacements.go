@@ -4,15 +4,14 @@
 package forecast
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/plan"
 )
 
 // TemplateChange is the move of node groups to another machine template, or of clusters to another ClusterClass.
@@ -25,71 +24,86 @@ type TemplateChange struct {
 	Objects []string `json:"objects"`
 }
 
-// replacement is a planned cluster whose machines Cluster API replaces. Its target has the values of that cluster.
-type replacement struct {
-	cluster *fleetv1.WorkloadCluster
-	upgrade *fleetv1.ClusterUpgrade
-	target  plan.Target
+// VariableChange is the change of a variable in several clusters. From is empty if the inventory does not have the variable.
+type VariableChange struct {
+	fleetv1.VariableChange `json:",inline"`
+
+	// InTemplate means that Name is not a variable, but an image field of the machine templates.
+	InTemplate bool `json:"inTemplate,omitempty"`
+	// Clusters are their paths.
+	Clusters []string `json:"clusters"`
 }
 
-func (r *Rollout) replaced() (all []replacement) {
+// addReplacements adds what changes in the planned clusters whose machines Cluster API replaces.
+func (h *Overview) addReplacements(hub model.Hub) {
 	planned := map[string]*fleetv1.ClusterUpgrade{}
-	for _, cu := range r.Hub.ClusterUpgrades {
+	for _, cu := range hub.ClusterUpgrades {
 		if cu.Spec.Ineligible == nil && model.Traits(cu).WritesVersion {
 			planned[cu.Spec.WorkloadCluster.Name] = cu
 		}
 	}
-	for _, wc := range r.Hub.WorkloadClusters {
-		if cu := planned[wc.Name]; cu != nil {
-			all = append(all, replacement{wc, cu, findings.UpgradeTarget(cu, r.Hub.Rollout.Spec.Target)})
+	index := map[string]int{} // Clusters with the same change share its entry.
+	for _, wc := range hub.WorkloadClusters {
+		cu := planned[wc.Name]
+		if cu == nil {
+			continue
 		}
-	}
-	return all
-}
-
-// writtenDirectly omits the clusters that Git declares, whose markers decide which fields change.
-func (r *Rollout) writtenDirectly() []replacement {
-	return slices.DeleteFunc(r.replaced(), func(candidate replacement) bool { return candidate.upgrade.Spec.Repository != nil })
-}
-
-func (r *Rollout) templateChanges() []TemplateChange {
-	var all []TemplateChange
-	index := map[string]int{}
-	add := func(c TemplateChange, object string) {
-		key := fmt.Sprint(c)
-		if _, found := index[key]; !found {
-			index[key], all = len(all), append(all, c)
+		class := wc.Status.ClusterClass
+		for _, c := range findings.PlannedImages(cu, wc) {
+			h.addVariable(index, VariableChange{VariableChange: c, InTemplate: class == ""}, wc.Path())
 		}
-		all[index[key]].Objects = append(all[index[key]].Objects, object)
-	}
-	for _, replaced := range r.writtenDirectly() {
-		wc, target := replaced.cluster, replaced.target
-		if changesClass(wc, target) {
-			add(TemplateChange{Class: true, From: wc.Status.ClusterClass, To: target.ClusterClass}, wc.Path())
+		if cu.Spec.Repository != nil { // Its markers decide which other fields change.
+			continue
+		}
+		target := findings.UpgradeTarget(cu, hub.Rollout.Spec.Target)
+		if class != "" && target.ClusterClass != "" && class != target.ClusterClass {
+			h.addTemplate(index, TemplateChange{Class: true, From: class, To: target.ClusterClass}, wc.Path())
 		}
 		for _, o := range model.NodeGroupsOf(wc, policy.ControlPlaneFirst) {
 			if to := model.NewTemplate(&wc.Status, o, target); to != "" {
-				add(TemplateChange{From: o.MachineTemplate, To: to}, wc.Path()+"/"+o.Name)
+				h.addTemplate(index, TemplateChange{From: o.MachineTemplate, To: to}, wc.Path()+"/"+o.Name)
 			}
 		}
 	}
-	return all
 }
 
-func changesClass(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
-	return wc.Status.ClusterClass != "" && t.ClusterClass != "" && wc.Status.ClusterClass != t.ClusterClass
+func (h *Overview) addTemplate(index map[string]int, c TemplateChange, object string) {
+	key := fmt.Sprint(c)
+	if _, found := index[key]; !found {
+		index[key] = len(h.Templates)
+		h.Templates = append(h.Templates, c)
+	}
+	h.Templates[index[key]].Objects = append(h.Templates[index[key]].Objects, object)
 }
 
-func (p *printer) templates(changes []TemplateChange) {
-	const maxListed = 20
-	for _, c := range changes[:min(len(changes), maxListed)] {
+func (h *Overview) addVariable(index map[string]int, c VariableChange, cluster string) {
+	key := fmt.Sprintf("%#v", c)
+	if _, found := index[key]; !found {
+		index[key] = len(h.Variables)
+		h.Variables = append(h.Variables, c)
+	}
+	h.Variables[index[key]].Clusters = append(h.Variables[index[key]].Clusters, cluster)
+}
+
+// replacements prints the first changes of templates, and the first of variables.
+func (p *printer) replacements(h Overview) {
+	const shown = 20
+	for _, c := range h.Templates[:min(len(h.Templates), shown)] {
 		kind := "Machine template"
 		if c.Class {
 			kind = "ClusterClass"
 		}
-		p.wrapped("  ", "    ", fmt.Sprintf("%s %s changes to %s in %s.", kind, c.From, c.To, policy.JoinNames(c.Objects)))
+		p.sentence("  %s %s changes to %s in %s.", kind, c.From, c.To, policy.JoinNames(c.Objects))
 	}
-	if more := len(changes) - maxListed; more > 0 {
-		p.line("  Use -o json to see %s.", term.Plural(more, "more template change"))
+	for _, c := range h.Variables[:min(len(h.Variables), shown)] {
+		kind := "Variable"
+		if c.InTemplate {
+			kind = "Image field"
+		}
+		p.wrapped("  ", "    ", term.Line(fmt.Sprintf("%s %s changes from %s to %s in %s.",
+			kind, c.Label(), cmp.Or(c.From, "an unknown value"), c.To, policy.JoinNames(c.Clusters))))
+	}
+	if more := max(0, len(h.Templates)-shown) + max(0, len(h.Variables)-shown); more > 0 {
+		p.line("  Use -o json to see %s.", term.Plural(more, "more change"))
 	}
 }

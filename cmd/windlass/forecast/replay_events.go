@@ -20,17 +20,17 @@ type environment model.Snapshot
 
 // environmentAt returns copies of the inventory after the events up to an instant.
 func (r *Replay) environmentAt(at time.Time) *environment {
-	env := new(environment(r.Inventory))
+	env := new(environment(*r.series.objects))
 	env.ManagementClusters = copies(env.ManagementClusters)
 	env.WorkloadClusters = copies(env.WorkloadClusters)
 	env.Freezes = copies(env.Freezes)
 	for _, mc := range env.ManagementClusters {
 		conditions := &mc.Status.Conditions
 		if meta.FindStatusCondition(*conditions, fleetv1.ReachableCondition) == nil && meta.IsStatusConditionTrue(*conditions, fleetv1.ReadyCondition) {
-			setCondition(conditions, fleetv1.ReachableCondition, metav1.ConditionTrue, fleetv1.AvailableReason, simulate.Event{At: r.From})
+			setCondition(conditions, fleetv1.ReachableCondition, metav1.ConditionTrue, fleetv1.AvailableReason, simulate.Event{At: r.series.in.From})
 		}
 	}
-	for _, e := range slices.SortedStableFunc(slices.Values(r.Events), func(a, b simulate.Event) int { return a.At.Compare(b.At) }) {
+	for _, e := range chronological(r.series.in.Events) {
 		if !e.At.After(at) {
 			env.apply(e)
 		}
@@ -77,11 +77,9 @@ func (env *environment) apply(e simulate.Event) {
 }
 
 func (env *environment) setReachable(e simulate.Event, status metav1.ConditionStatus, reason string) {
-	for _, mc := range env.ManagementClusters {
-		if mc.Name == e.Member {
-			setCondition(&mc.Status.Conditions, fleetv1.ReachableCondition, status, reason, e)
-			setCondition(&mc.Status.Conditions, fleetv1.ReadyCondition, status, reason, e)
-		}
+	if mc := model.Named(env.ManagementClusters, e.Member); mc != nil {
+		setCondition(&mc.Status.Conditions, fleetv1.ReachableCondition, status, reason, e)
+		setCondition(&mc.Status.Conditions, fleetv1.ReadyCondition, status, reason, e)
 	}
 }
 

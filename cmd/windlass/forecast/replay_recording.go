@@ -6,6 +6,7 @@ package forecast
 import (
 	"maps"
 	"slices"
+	"sort"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -144,3 +145,28 @@ func (r *Recording) rolloutAt(at time.Time, f policy.Fleet) *fleetv1.Rollout {
 	ro.Status.Checks = r.hub.CheckRules()
 	return ro
 }
+
+// history holds successive values, oldest first.
+type history[T any] []change[T]
+
+type change[T any] struct {
+	at    time.Time
+	value T
+}
+
+// set adds a value. It replaces one of the same instant.
+func (h *history[T]) set(at time.Time, value T) {
+	if n := len(*h); n > 0 && !at.After((*h)[n-1].at) {
+		(*h)[n-1].value = value
+		return
+	}
+	*h = append(*h, change[T]{at, value})
+}
+
+// at returns the value at an instant, or the first one if the instant is earlier.
+func (h *history[T]) at(instant time.Time) T {
+	later := sort.Search(len(*h), func(i int) bool { return (*h)[i].at.After(instant) })
+	return (*h)[max(0, later-1)].value
+}
+
+func (h *history[T]) last() *T { return &(*h)[len(*h)-1].value }

@@ -9,8 +9,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
@@ -123,44 +121,21 @@ func (s *Series) applyRollbacks(p *fleetv1.RolloutPolicy) {
 	}
 }
 
-// soakFailures returns the failed soak checks that have halted a rollout, or have failed an artifact.
-func soakFailures(step simulate.Step) (all []fleetv1.CheckFailure) {
-	failed := map[string]bool{}
-	for _, a := range step.Decision.Artifacts {
-		if a.Evidence == policy.EvidenceFailed {
-			failed[a.Name] = true
-		}
+// awaitNextImage replaces the wait of a simulated Rollout that requires action if the hub would report RolledBack instead.
+func awaitNextImage(h model.Hub, now time.Time) {
+	status := &h.Rollout.Status
+	if status.Waiting == nil {
+		return
 	}
-	halted := step.Decision.Reason == policy.ReasonSoakCheckFailed
-	if !halted && len(failed) == 0 {
-		return nil
+	reason := status.Waiting.Reason
+	if reason == policy.ReasonRolledBack { // It has replaced the reason of a failure, and its message follows the rollback.
+		reason = policy.ReasonCanaryFailed
+	} else if status.Until != fleetv1.UntilAct {
+		return
 	}
-	for i := range step.After.Clusters {
-		c := &step.After.Clusters[i]
-		for _, check := range c.Checks {
-			final := check.At == policy.DuringSoak && check.Result == policy.CheckFailed && check.Done
-			if final && (halted || failed[c.Artifact]) {
-				all = append(all, fleetv1.CheckFailure{
-					Time: metav1.NewTime(check.Since), Cluster: c.Path,
-					Name: check.Name, At: fleetv1.Soak, Result: fleetv1.CheckFailed, Message: check.Message,
-				})
-			}
-		}
-	}
-	return all
-}
-
-// recordSoakFailures adds the failed soaks until now to the history of a Rollout, from which the hub's code decides on a rollback.
-func (s *seriesStep) recordSoakFailures(now time.Time) {
-	history := &s.Hub.Rollout.Status.CheckHistory
-	for _, stop := range s.standstills {
-		for _, f := range stop.soakFailures {
-			same := func(other fleetv1.CheckFailure) bool {
-				return other.Cluster == f.Cluster && other.RecordedCheck == f.RecordedCheck && !other.PassedLater
-			}
-			if !stop.at.After(now) && !slices.ContainsFunc(history.Failures, same) {
-				history.Failures = append(history.Failures, f)
-			}
-		}
+	w := h.AwaitRecovery(&policy.Waiting{Reason: reason, RequiresAction: true}, now)
+	if w.Reason == policy.ReasonRolledBack {
+		status.Waiting = &fleetv1.Waiting{Reason: w.Reason, Message: w.Message, Since: status.Waiting.Since}
+		status.Until = fleetv1.UntilEvent
 	}
 }

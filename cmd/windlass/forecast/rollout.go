@@ -31,15 +31,9 @@ type Rollout struct {
 	Fleet policy.Fleet
 	// At is when it was planned.
 	At time.Time
-	// Progress, if set, receives the number of clusters that a simulation or preview has finished.
-	Progress func(done, total int)
 
 	// continued means that Hub has the objects of a hub, and At is when the forecast continues them.
 	continued bool
-	// zone applies to event times without an offset; nil means UTC.
-	zone *time.Location
-	// catalogs are the VersionCatalogs that events may name.
-	catalogs []*fleetv1.VersionCatalog
 	// initial are the details of the clusters at the first simulation. A series changes their objects later.
 	initial map[string]simulate.Details
 }
@@ -94,10 +88,7 @@ func policyIn(objects *model.Snapshot, name string) (*fleetv1.RolloutPolicy, err
 	if err != nil {
 		return nil, err
 	}
-	var namespaces []string
-	for _, mc := range objects.ManagementClusters {
-		namespaces = append(namespaces, mc.Namespace)
-	}
+	namespaces := namesOf(objects.ManagementClusters, (*fleetv1.ManagementCluster).GetNamespace)
 	slices.Sort(namespaces)
 	namespaces = slices.Compact(namespaces)
 	switch {
@@ -119,7 +110,6 @@ func policyIn(objects *model.Snapshot, name string) (*fleetv1.RolloutPolicy, err
 // Simulation is the result of Simulate.
 type Simulation struct {
 	simulate.Result
-	from  time.Time
 	zone  *time.Location
 	waits *waitLog
 	// reviewTime is how long the input assumes that a pull request stays open.
@@ -133,8 +123,9 @@ func (r *Rollout) prepare(in simulate.Input, zone *time.Location) (*Simulation, 
 	if spec := r.Hub.Rollout.Spec; spec.Step {
 		in.Step = spec.Target.Version
 	}
-	t := &Simulation{from: in.From, zone: zone, reviewTime: in.ReviewTime, waits: newWaitLog(r.Fleet, r.namedCalendars(), zone)}
-	in.Name, in.Fleet, in.Progress = r.Policy.Name, r.Fleet, r.Progress
+	t := &Simulation{zone: zone, reviewTime: in.ReviewTime, waits: newWaitLog(r.Fleet, r.namedCalendars(), zone)}
+	in.Name = r.Policy.Name
+	in.Fleet = r.Fleet
 	if r.Hub.Rollout.IsRollback() { // It is not superseded with the other rollouts of its policy, and takes none of their slots.
 		in.Name = r.Hub.Rollout.Name
 	}
@@ -156,38 +147,71 @@ func (r *Rollout) prepare(in simulate.Input, zone *time.Location) (*Simulation, 
 	return t, in
 }
 
+// finish stores the result. A cluster whose wave was complete without it counts for the last one, catch-up.
 func (t *Simulation) finish(result simulate.Result) {
 	t.Result = result
 	for i, c := range t.Clusters {
-		t.Clusters[i].Wave = t.waveOf(c)
-	}
-}
-
-// waveOf returns the wave in which a cluster was upgraded: the last one, catch-up, if its own wave was complete without it.
-func (t *Simulation) waveOf(c simulate.ClusterResult) string {
-	for _, w := range t.Waves {
-		if w.Name == c.Wave && !w.Complete.IsZero() && (c.Began.IsZero() || c.Began.After(w.Complete)) {
-			return t.Waves[len(t.Waves)-1].Name
+		complete := policy.First(t.Waves, func(w simulate.WaveResult) bool { return w.Name == c.Wave }).Complete
+		if !complete.IsZero() && (c.Began.IsZero() || c.Began.After(complete)) {
+			t.Clusters[i].Wave = t.Waves[len(t.Waves)-1].Name
 		}
 	}
-	return c.Wave
 }
 
 // selectPolicy finds the policy by name, or the only one.
 func selectPolicy(policies []*fleetv1.RolloutPolicy, name string) (*fleetv1.RolloutPolicy, error) {
-	names := make([]string, 0, len(policies))
-	for _, p := range policies {
-		if p.Name == name || name == "" && len(policies) == 1 {
-			return p, nil
-		}
-		names = append(names, p.Name)
-	}
-	slices.Sort(names)
+	names := slices.Sorted(slices.Values(namesOf(policies, (*fleetv1.RolloutPolicy).GetName)))
 	switch {
 	case len(policies) == 0:
 		return nil, errors.New("there is no RolloutPolicy; add one with -f policy.yaml")
-	case name == "":
+	case slices.Contains(names, name):
+		return model.Named(policies, name), nil
+	case name != "":
+		return nil, fmt.Errorf("there is no RolloutPolicy %q; available: %s", name, strings.Join(names, ", "))
+	case len(policies) > 1:
 		return nil, fmt.Errorf("there are %d policies: %s; choose one with --policy", len(names), strings.Join(names, ", "))
 	}
-	return nil, fmt.Errorf("there is no RolloutPolicy %q; available: %s", name, strings.Join(names, ", "))
+	return policies[0], nil
+}
+
+// namedCalendars returns the calendars that apply because a policy names them, and not through their selectors.
+func (r *Rollout) namedCalendars() []string {
+	names, _ := r.Policy.Spec.CalendarsOf(r.Hub.Rollout, r.Hub.Calendars)
+	for _, p := range r.Hub.PatchPolicies(r.Hub.Policy) {
+		common, _ := p.Spec.CalendarsOf(r.Hub.Rollout, r.Hub.Calendars)
+		names = slices.Concat(names, common)
+	}
+	return names
+}
+
+// Rollouts plans the rollouts of a policy at a point in time, without regard to running ones. It has one unless it has several versions.
+// The name may be empty if there is only one policy. The errors are those that the hub would show on the policy.
+func Rollouts(objects *model.Snapshot, name, hubNamespace string, at time.Time) (all []*Rollout, err error) {
+	idle := *objects
+	idle.Rollouts, idle.ClusterUpgrades = nil, nil
+	s, err := NewSeries(&idle, name, hubNamespace, at)
+	if err != nil {
+		return nil, err
+	}
+	if !s.chosen().Spec.Target.HasSteps() {
+		return []*Rollout{s.steps[0].Rollout}, nil
+	}
+	o, err := s.Simulate(simulate.Input{Approved: true, Quiet: true}, time.UTC)
+	for _, step := range o.Steps {
+		if step.Policy == o.Policy {
+			all = append(all, step.Rollout)
+		}
+	}
+	return all, err
+}
+
+// watch adds a function to those that receive each step of a simulation.
+func watch(in *simulate.Input, next func(simulate.Step)) {
+	earlier := in.Watch
+	in.Watch = func(step simulate.Step) {
+		if earlier != nil {
+			earlier(step)
+		}
+		next(step)
+	}
 }

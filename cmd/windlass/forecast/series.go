@@ -5,7 +5,6 @@ package forecast
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"time"
 
@@ -21,12 +20,6 @@ import (
 // Series simulates the rollouts of a policy, and of the policies that it follows or that patch its clusters.
 // The hub's own code decides which rollout starts.
 type Series struct {
-	// HubFlags select the hub in commands. Progress is passed on to each Rollout.
-	HubFlags string
-	Progress func(done, total int)
-	// Zone is the time zone in which ReadEvents reads times without an offset; nil means UTC.
-	Zone *time.Location
-
 	// objects are the input, in the namespace of the policy.
 	objects *model.Snapshot
 	// state is the simulated hub. Its policies are copies, those that are followed first. It has only their Rollouts: those that had
@@ -47,6 +40,8 @@ type Series struct {
 	now         time.Time
 	// recording is nil unless the simulation is recorded.
 	recording *Replay
+	// progress, if set, receives the number of clusters that the simulator has finished.
+	progress func(done, total int)
 }
 
 // seriesStep is one simulated Rollout.
@@ -66,12 +61,6 @@ type seriesStep struct {
 	rolledBackAt time.Time
 	// channelMoves are nil until the step is first simulated.
 	channelMoves []simulate.ChannelMove
-}
-
-// hasSteps reports whether the chosen policy has several versions.
-func hasSteps(objects *model.Snapshot, name string) bool {
-	p, err := selectPolicy(objects.Policies, name)
-	return err == nil && p.Spec.Target.HasSteps()
 }
 
 // NewSeries prepares the simulation of a policy with one version or several. It continues the Rollouts among the objects.
@@ -133,31 +122,6 @@ func (s *Series) note(text string) {
 	}
 }
 
-// Rollouts plans the rollouts of a policy at a point in time, without regard to running ones. It has one unless it has several versions.
-// The name may be empty if there is only one policy. The errors are those that the hub would show on the policy.
-func Rollouts(objects *model.Snapshot, name, hubNamespace string, at time.Time) (all []*Rollout, err error) {
-	idle := *objects
-	idle.Rollouts, idle.ClusterUpgrades = nil, nil
-	s, err := NewSeries(&idle, name, hubNamespace, at)
-	if err != nil {
-		return nil, err
-	}
-	if !s.chosen().Spec.Target.HasSteps() {
-		return []*Rollout{s.steps[0].Rollout}, nil
-	}
-	o, err := s.Simulate(simulate.Input{Approved: true, Quiet: true}, time.UTC)
-	for _, step := range o.Steps {
-		if step.Policy == o.Policy {
-			all = append(all, step.Rollout)
-		}
-	}
-	return all, err
-}
-
-func (s *Series) policy(name string) *fleetv1.RolloutPolicy {
-	return model.Named(s.state.Policies, name)
-}
-
 func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) model.Series {
 	series := s.state.Series(p)
 	series.CheckRuns = s.observingRuns(series)
@@ -168,7 +132,7 @@ func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) model.Series {
 func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary, error) {
 	in.From, in.Until = s.now, cmp.Or(in.Until, s.now.AddDate(1, 0, 0))
 	s.in, s.zone = in, zone
-	events := slices.SortedStableFunc(slices.Values(in.Events), func(a, b simulate.Event) int { return a.At.Compare(b.At) })
+	events := chronological(in.Events)
 	for {
 		for ; len(events) > 0 && !events[0].At.After(s.now); events = events[1:] {
 			for _, c := range s.state.Catalogs {
@@ -182,7 +146,7 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 		}
 		s.simulateOverlapping()
 		if s.recording != nil {
-			s.recording.SetPolicies(s.now, s.state.Policies, s.state.Catalogs)
+			s.recording.policies.set(s.now, policyState{copies(s.state.Policies), copies(s.state.Catalogs)})
 		}
 		if len(events) > 0 {
 			next = policy.Earlier(next, events[0].At)
@@ -200,33 +164,6 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 			return s.summary(), nil
 		}
 		s.now = next
-	}
-}
-
-func applyToCatalog(c *fleetv1.VersionCatalog, e simulate.Event) {
-	switch {
-	case e.Name != "" && e.Name != c.Name:
-	case e.Kind == simulate.ReleasePublished:
-		publishValues(c, e)
-		c.Status.Versions = model.WithListed(c, []string{e.Version}, e.At)
-	case e.Kind == simulate.ReleaseBlocked:
-		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: e.Version, Blocked: true})
-	}
-}
-
-// publishValues gives a release the values of an event, for all clusters. It keeps the values of other names.
-func publishValues(c *fleetv1.VersionCatalog, e simulate.Event) {
-	if e.Values == nil {
-		return
-	}
-	values := slices.DeleteFunc(slices.Clone(c.ValuesOf(e.Version)), func(v fleetv1.ReleaseValue) bool { return (*e.Values)[v.Name] != "" })
-	for _, name := range slices.Sorted(maps.Keys(*e.Values)) {
-		values = append(values, fleetv1.ReleaseValue{Name: name, Value: (*e.Values)[name]})
-	}
-	if i := slices.IndexFunc(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return v.Version == e.Version }); i >= 0 {
-		c.Spec.Versions[i].Values = values
-	} else {
-		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: e.Version, Values: values})
 	}
 }
 
@@ -279,7 +216,7 @@ func (s *Series) simulateOverlapping() {
 	var inputs []simulate.Input
 	for i, step := range s.overlapping {
 		in := s.in
-		step.Progress = s.Progress
+		in.Progress = s.progress
 		if in.From, in.Events = step.At, nil; i == 0 {
 			in.Events = slices.DeleteFunc(slices.Clone(s.in.Events), func(e simulate.Event) bool { return !s.affectsOverlapping(e) })
 		}
@@ -294,7 +231,8 @@ func (s *Series) simulateOverlapping() {
 			in.Priority = int(ptr.Deref(step.Policy.Spec.Priority, 0))
 		}
 		if step.simulation, in = step.prepare(in, s.zone); s.recording != nil {
-			in = step.simulation.record(step.Rollout, in)
+			step.simulation.recording = newRecording(step.Hub, step.Fleet, in.From)
+			watch(&in, step.simulation.recording.Watch)
 		}
 		inputs = append(inputs, step.watchStandstills(in, len(s.in.Events) > 0))
 	}
@@ -322,30 +260,4 @@ func (s *Series) affectsOverlapping(e simulate.Event) bool {
 	}
 	earlier := s.steps[:len(s.steps)-len(s.overlapping)]
 	return !slices.ContainsFunc(earlier, func(step *seriesStep) bool { return slices.ContainsFunc(step.simulation.Clusters, hasHit) })
-}
-
-// ReadEvents is Rollout.ReadEvents for all steps.
-func (s *Series) ReadEvents(path string) ([]simulate.Event, error) {
-	if !s.chosen().Spec.Target.HasSteps() { // the plan is known, so names are checked against it
-		first := s.firstStep(s.chosen())
-		first.zone = s.Zone
-		return first.ReadEvents(path)
-	}
-	all := &Rollout{zone: s.Zone, Policy: &fleetv1.RolloutPolicy{}, catalogs: s.state.Catalogs, Fleet: policy.Fleet{Members: map[string]policy.Member{}}}
-	all.Hub.Repositories = s.state.Repositories
-	for _, wc := range s.state.WorkloadClusters {
-		all.Fleet.Clusters, all.Fleet.Members[wc.Spec.ManagementCluster] = append(all.Fleet.Clusters, policy.Cluster{Path: wc.Path()}), policy.Member{}
-	}
-	for _, f := range s.objects.Freezes {
-		all.Fleet.Freezes = append(all.Fleet.Freezes, policy.Freeze{Name: f.Name})
-	}
-	all.Policy.Spec.CheckWorkloads = new(false) // Those of the policies are added.
-	all.Fleet.Waves = []policy.Wave{{Name: fleetv1.WaveCanaries}, {Name: fleetv1.WaveCatchUp}}
-	for _, p := range s.state.Policies {
-		all.Policy.Spec.Checks = append(all.Policy.Spec.Checks, p.Spec.ChecksOf(nil, s.objects.Checks)...)
-		for _, w := range p.Spec.WavesOrDefault() {
-			all.Fleet.Waves = append(all.Fleet.Waves, policy.Wave{Name: w.Name})
-		}
-	}
-	return all.ReadEvents(path)
 }

@@ -6,7 +6,6 @@ package forecast
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -42,6 +41,8 @@ type SeriesSummary struct {
 	// blocked is why the policy does not start the rollout of its next version.
 	blocked string
 	patched bool
+	// oneVersion means that the target of the policy is a single version, and no list or catalog.
+	oneVersion bool
 }
 
 // StepSummary is one rollout of a Series. plan sets Plan, and simulate Simulation.
@@ -80,25 +81,21 @@ func (s *Series) summary() SeriesSummary {
 		item := StepSummary{
 			Policy: step.Policy.Name, Version: step.Hub.Rollout.Spec.Target.Version, Planned: step.Plan.Patch + step.Plan.Minor, StartedAt: step.At,
 			Name: step.Hub.Rollout.Name, EndedAt: t.EndedAt, Phase: string(t.Phase), Message: cmp.Or(t.Stopped, t.Message), Rollout: step.Rollout, Result: t,
-			Image: findings.ImageLabel(step.Hub.Rollout.Spec.Target),
+			Succeeded: t.count(policy.Succeeded), Image: findings.ImageLabel(step.Hub.Rollout.Spec.Target),
 		}
 		if undo := step.Hub.Rollout.Spec.Rollback; undo != nil {
 			item.RollbackOf = undo.Rollout
 			item.Correction = undo.Correction
 		}
-		for _, c := range t.Clusters {
-			if c.Phase == policy.Succeeded {
-				item.Succeeded++
-			}
-		}
 		if s.in.Quiet {
 			item.Plan = new(step.previewOf(t))
 		} else {
-			item.Simulation = new(step.Summary(t))
+			item.Simulation = new(step.summaryOf(t))
 		}
 		o.Steps = append(o.Steps, item)
 	}
 	o.patched = s.isPatched(s.chosen())
+	o.oneVersion = !s.chosen().Spec.Target.HasSteps()
 	for _, p := range s.state.Policies {
 		if !slices.Contains(s.chosen().Spec.PatchedBy, p.Name) {
 			o.addStatus(p)
@@ -141,20 +138,12 @@ func (o SeriesSummary) hasRollout(policyName string) bool {
 	return slices.ContainsFunc(o.Steps, func(s StepSummary) bool { return s.Policy == policyName })
 }
 
-// Unsuccessful returns the first step that has not succeeded.
-func (o SeriesSummary) Unsuccessful() (StepSummary, bool) {
-	i := slices.IndexFunc(o.Steps, func(s StepSummary) bool { return s.Phase != string(fleetv1.RolloutSucceeded) })
-	if i < 0 {
-		return StepSummary{}, false
-	}
-	return o.Steps[i], true
-}
-
 // Failure returns the phase in which the policy stops short of its target, and the cause. Both are empty if it succeeds.
 func (o SeriesSummary) Failure() (phase, message string) {
 	const unfinished = "unfinished"
 	unusable := o.Findings.Where(func(f findings.Finding) bool { return f.Rule == findings.UnusableCheck })
-	step, found := o.Unsuccessful()
+	step := policy.First(o.Steps, func(s StepSummary) bool { return s.Phase != string(fleetv1.RolloutSucceeded) })
+	found := step.Rollout != nil
 	if found && step.Rollout.Hub.Rollout.Spec.Step {
 		step.Message = step.release() + ": " + step.Message
 	}
@@ -200,43 +189,52 @@ func (s StepSummary) result() string {
 	return text.Words(s.Phase)
 }
 
-// Text writes the plan or the simulation of a step.
-func (s StepSummary) Text(w io.Writer, zone *time.Location) error {
-	switch {
-	case s.Plan != nil:
-		return s.Plan.Text(w, zone)
-	case s.Simulation != nil:
-		return s.Simulation.Text(w, zone)
+// overview returns the part that a plan and a simulation share.
+func (s StepSummary) overview() *Overview {
+	if s.Plan != nil {
+		return &s.Plan.Overview
 	}
-	return nil
+	return &s.Simulation.Overview
 }
 
-// Text writes the plan or the simulation of each step that has one, and then one line for each step.
-func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
-	p, rows := &printer{zone: zone, from: o.From}, [][]any{{"STEP", "POLICY", "VERSION", "UPGRADED", "START", "END", "RESULT"}}
+func (p *printer) step(s StepSummary) {
+	p.from = s.StartedAt
+	if s.Plan != nil {
+		p.plan(*s.Plan)
+	} else {
+		p.simulation(*s.Simulation)
+	}
+}
+
+// Text returns the plan or the simulation of each step that has one, and then one line for each step. The only rollout of a policy with
+// one version needs no such line.
+func (o SeriesSummary) Text(zone *time.Location) string {
+	p := &printer{zone: zone}
+	if o.oneVersion && len(o.Steps) == 1 {
+		p.step(o.Steps[0])
+		return p.b.String()
+	}
 	for i, s := range o.Steps {
-		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.shortCell(s.StartedAt, time.Time{}), p.shortCell(s.EndedAt, s.StartedAt), s.result()})
-		if s.Plan == nil && s.Simulation == nil {
-			continue
+		if s.Plan != nil || s.Simulation != nil {
+			p.line("STEP %d: %s", i+1, s.release())
+			p.step(s)
+			p.line("")
 		}
-		p.line("STEP %d: %s", i+1, s.release())
-		if s.Plan != nil && slices.ContainsFunc(o.Steps[:i], StepSummary.hasReviews) {
-			s.Plan = new(*s.Plan)
-			s.Plan.Reviews = nil
-		}
-		_ = s.Text(&p.b, zone) // A strings.Builder does not fail.
-		p.line("")
 	}
+	p.from = o.From
 	p.sentence("RolloutPolicy %s: %s from %s; all times are in %s.", o.Policy, term.Plural(len(o.Steps), "rollout"), p.formatTime(o.From), zone)
-	if len(o.Steps) > 0 {
-		p.line("")
-		p.table(rows)
-	}
+	rows := [][]any{{"STEP", "POLICY", "VERSION", "UPGRADED", "START", "END", "RESULT"}}
 	var failures, versions []string
 	for i, s := range o.Steps {
+		upgraded := fmt.Sprintf("%d of %d", s.Succeeded, s.Planned)
+		rows = append(rows, []any{i + 1, s.Policy, s.release(), upgraded, p.shortCell(s.StartedAt, time.Time{}), p.shortCell(s.EndedAt, s.StartedAt), s.result()})
 		if s.Phase != string(fleetv1.RolloutSucceeded) {
 			failures = append(failures, fmt.Sprintf("step %d: %s", i+1, s.Message))
 		}
+	}
+	if len(o.Steps) > 0 {
+		p.line("")
+		p.table(rows)
 	}
 	p.list("NOT SUCCEEDED", failures)
 	p.list("WAITING AT THE END", o.Waiting)
@@ -245,9 +243,8 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 		versions = append(versions, fmt.Sprintf("%s (%d)", term.Line(v), o.Versions[v]))
 	}
 	p.line("")
-	p.wrapped("", "  ", "Clusters by version at the end: "+strings.Join(versions, ", ")+".")
-	_, err := io.WriteString(w, p.b.String())
-	return err
+	p.sentence("Clusters by version at the end: %s.", strings.Join(versions, ", "))
+	return p.b.String()
 }
 
 func (p *printer) list(title string, lines []string) {

@@ -78,18 +78,20 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 		before.ClusterUpgrades = append(before.ClusterUpgrades, own.upgrades[ro.Name]...)
 	}
 	for _, ro := range own.rollouts {
-		switch hub := before.Hub(ro); {
+		switch {
 		case ro.Spec.Policy.UID != p.UID:
 		case ro.Status.EndedAt != nil:
 			s.addEnded(ro, own.upgrades[ro.Name])
-		case ro.IsRollback():
-			s.restoreRollback(p, hub)
-		case hub.Superseded || !model.Wants(p, ro.Spec), ro.Status.Plan == nil && s.seriesOf(p).ValuesChanged(ro.Spec.Target):
-			s.notes = append(s.notes, fmt.Sprintf("the policy supersedes Rollout %s; the forecast assumes that its upgrades stop immediately", ro.Name))
+		case s.isSuperseded(p, before.Hub(ro)):
+			if !ro.IsRollback() {
+				s.note(fmt.Sprintf("the policy supersedes Rollout %s; the forecast assumes that its upgrades stop immediately", ro.Name))
+			}
 			ro.Status.Phase, ro.Status.EndedAt = fleetv1.RolloutSuperseded, fleetv1.WholeSeconds(s.now)
 			s.addEnded(ro, nil)
 		case ro.Status.Plan != nil:
 			s.addStep(s.continued(p, ro, own.upgrades[ro.Name]))
+		case ro.IsRollback():
+			s.startRollback(p, ro)
 		default:
 			if err := s.start(p, ro); err != nil {
 				return err
@@ -99,18 +101,15 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 	return nil
 }
 
-// restoreRollback continues a rollback that has not ended, unless another upgrade has taken over its cluster, or the hub drops it.
-func (s *Series) restoreRollback(p *fleetv1.RolloutPolicy, hub model.Hub) {
-	switch ro := hub.Rollout; {
-	case hub.RollbackIsObsolete(), model.Fleet(hub).Stopped == policy.PhaseSuperseded:
-		ro.Status.Phase = fleetv1.RolloutSuperseded
-		ro.Status.EndedAt = fleetv1.WholeSeconds(s.now)
-		s.addEnded(ro, nil)
-	case ro.Status.Plan != nil:
-		s.addStep(s.continued(p, ro, model.OwnUpgrades(hub)))
-	default:
-		s.startRollback(p, ro)
+// isSuperseded reports whether the hub would end a stored Rollout at once. That is so for a rollback if another upgrade has taken over
+// its cluster, or the hub drops it, and for a release if the policy no longer wants it.
+func (s *Series) isSuperseded(p *fleetv1.RolloutPolicy, hub model.Hub) bool {
+	ro := hub.Rollout
+	if ro.IsRollback() {
+		return hub.RollbackIsObsolete() || model.Fleet(hub).Stopped == policy.PhaseSuperseded
 	}
+	hasOldValues := ro.Status.Plan == nil && s.seriesOf(p).ValuesChanged(ro.Spec.Target)
+	return hub.Superseded || !model.Wants(p, ro.Spec) || hasOldValues
 }
 
 func (s *Series) addEnded(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) {

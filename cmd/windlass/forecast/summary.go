@@ -70,10 +70,9 @@ type Cluster struct {
 	Message string `json:"message,omitempty"`
 }
 
-// Summary summarizes a simulation.
-func (r *Rollout) Summary(t *Simulation) Summary {
+func (r *Rollout) summaryOf(t *Simulation) Summary {
 	o := Summary{
-		Overview: r.overviewOf(t), From: t.from, EndedAt: t.EndedAt, Phase: string(t.Phase), Message: t.Message,
+		Overview: r.overviewOf(t), From: r.At, EndedAt: t.EndedAt, Phase: string(t.Phase), Message: t.Message,
 		Reason: t.Reason, Stopped: t.Stopped, Peak: t.Peak, Days: t.days(),
 	}
 	for _, w := range t.Waves {
@@ -124,7 +123,11 @@ func (t *Simulation) days() []Day {
 	}
 	for _, c := range t.Clusters {
 		if !c.Began.IsZero() {
-			on(dayOf(c.Began, t.zone)).countStart(c.Wave)
+			day := on(dayOf(c.Began, t.zone))
+			day.Begun++
+			if !slices.Contains(day.Waves, c.Wave) {
+				day.Waves = append(day.Waves, c.Wave)
+			}
 		}
 		switch {
 		case c.Ended.IsZero():
@@ -152,13 +155,15 @@ func (t *Simulation) days() []Day {
 	return all
 }
 
-// countStart counts a cluster of a wave that started on the day.
-func (d *Day) countStart(wave string) {
-	d.Begun++
-	if !slices.Contains(d.Waves, wave) {
-		d.Waves = append(d.Waves, wave)
-	}
-}
-
 // dayOf returns the date of a time in a time zone.
 func dayOf(at time.Time, zone *time.Location) string { return at.In(zone).Format(time.DateOnly) }
+
+// count returns the number of clusters that end in a phase.
+func (t *Simulation) count(phase policy.ClusterPhase) (n int) {
+	for _, c := range t.Clusters {
+		if c.Phase == phase {
+			n++
+		}
+	}
+	return n
+}

@@ -6,7 +6,6 @@ package forecast
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -23,11 +22,10 @@ const (
 	minIdleDays = 4
 )
 
-// Text prints the summary as text, with times in a time zone.
-func (o Summary) Text(w io.Writer, zone *time.Location) error {
-	p := &printer{zone: zone, from: o.From}
+// simulation prints the result of a simulated rollout.
+func (p *printer) simulation(o Summary) {
 	p.overview(o.Overview)
-	p.line("Simulated from %s; all times are in %s.", p.formatTime(o.From), zone)
+	p.line("Simulated from %s; all times are in %s.", p.formatTime(o.From), p.zone)
 	p.reviewTime(o.Reviews)
 	p.line("")
 	p.waves(o)
@@ -35,8 +33,6 @@ func (o Summary) Text(w io.Writer, zone *time.Location) error {
 	p.notUpgraded(o)
 	p.ineligible(o.Overview)
 	p.end(o)
-	_, err := io.WriteString(w, p.b.String())
-	return err
 }
 
 func (p *printer) waves(o Summary) {
@@ -63,10 +59,7 @@ func (p *printer) days(all []Day) {
 	p.line("%-15s %7s %5s %6s  %s", "DAY", "STARTED", "DONE", "FAILED", "WAVES, EVENTS (*) AND REASONS FOR WAITING (-)")
 	var last time.Time
 	for _, d := range all {
-		day, err := time.ParseInLocation(time.DateOnly, d.Date, time.UTC)
-		if err != nil {
-			continue // it was written by this package
-		}
+		day, _ := time.Parse(time.DateOnly, d.Date) // dayOf has written it.
 		if quiet := int(day.Sub(last).Hours()/24) - 1; !last.IsZero() && quiet >= minIdleDays {
 			p.line("%-15s no changes for %s", "…", text.Count(quiet, "day"))
 		}
@@ -113,17 +106,13 @@ type printer struct {
 	zone *time.Location
 	// from is the start of the forecast, which its tables do not repeat.
 	from time.Time
+	// reviewsExplained is set once the rules of pull requests are printed.
+	reviewsExplained bool
 }
 
 func (p *printer) line(format string, args ...any) { fmt.Fprintf(&p.b, format+"\n", args...) }
 
-// formatTime formats a time, "-" if there is none.
-func (p *printer) formatTime(t time.Time) string {
-	if t.IsZero() {
-		return "-"
-	}
-	return text.Time(t.In(p.zone))
-}
+func (p *printer) formatTime(t time.Time) string { return text.Time(t.In(p.zone)) }
 
 // cell is formatTime for a table.
 func (p *printer) cell(t time.Time) string {

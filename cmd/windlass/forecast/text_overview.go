@@ -51,8 +51,7 @@ func (p *printer) overview(h Overview) {
 	if len(h.Values) > 0 {
 		p.wrapped("  ", "    ", "The release has "+strings.Join(findings.ImageValues(h.Values), ", ")+".")
 	}
-	p.templates(h.Templates)
-	p.variables(h.Variables)
+	p.replacements(h)
 	for _, text := range h.Notes {
 		p.wrapped("  ", "    ", "Note: "+text)
 	}

@@ -6,7 +6,7 @@ package forecast
 import (
 	"cmp"
 	"fmt"
-	"io"
+	"strconv"
 	"strings"
 	"time"
 
@@ -16,9 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Text prints the plan as text, with times in a time zone.
-func (v Preview) Text(w io.Writer, zone *time.Location) error {
-	p := &printer{zone: zone, from: v.From}
+// plan prints the expected times of a rollout.
+func (p *printer) plan(v Preview) {
 	p.overview(v.Overview)
 	verb := "starts"
 	if v.Continues != "" {
@@ -26,7 +25,7 @@ func (v Preview) Text(w io.Writer, zone *time.Location) error {
 	}
 	p.wrapped("", "  ", fmt.Sprintf("Expected times, if the rollout %s on %s, nothing fails and every wave is approved "+
 		"immediately. START and END are in %s. WINDOW is the maintenance window in which the upgrade starts, in the time zone of its "+
-		"calendar; (+1) means that one more window is needed.", verb, p.formatTime(v.From), zone))
+		"calendar; (+1) means that one more window is needed.", verb, p.formatTime(v.From), p.zone))
 	for _, wave := range v.Waves {
 		p.line("")
 		p.previewWave(wave)
@@ -42,12 +41,6 @@ func (v Preview) Text(w io.Writer, zone *time.Location) error {
 		p.wrapped("  ", "  ", strings.Join(v.AtTarget[:min(len(v.AtTarget), maxListed)], ", "))
 		p.endList(len(v.AtTarget))
 	}
-	p.previewEnd(v)
-	_, err := io.WriteString(w, p.b.String())
-	return err
-}
-
-func (p *printer) previewEnd(v Preview) {
 	if !v.EndsAt.Before(v.From) {
 		p.sentence("Expected end: %s, after %s. Nothing was created.", p.formatTime(v.EndsAt), days(v.EndsAt.Sub(v.From)))
 	}
@@ -114,4 +107,57 @@ func (c PreviewCluster) window() string {
 		span += fmt.Sprintf(" (+%d)", c.Windows-1)
 	}
 	return span
+}
+
+// repository prints the commits to a repository.
+func (p *printer) repository(r Repository) {
+	title := fmt.Sprintf("IN GIT (%d): ClusterRepository %s", len(r.Commits), r.Name)
+	if r.Head != "" {
+		title += fmt.Sprintf(", branch %s at %.12s", r.Branch, r.Head)
+	} else if r.Checkout != "" {
+		title += ", read from " + r.Checkout
+	}
+	if r.PushBranch != "" {
+		title += ", proposed below " + r.PushBranch + "/"
+	}
+	p.wrapped("", "  ", title)
+	for _, c := range r.Commits {
+		if r.Unread == "" || c.Started { // A finding names the others.
+			p.commit(c)
+		}
+	}
+	p.line("")
+}
+
+func (p *printer) commit(c Commit) {
+	line := c.Cluster
+	switch {
+	case c.Reason != "":
+		line += ": " + policy.Phrase(c.Reason) + "; see below. The times assume that you fix that first"
+	case c.Hash != "":
+		line += fmt.Sprintf(": already committed as %.12s", c.Hash)
+	case c.Branch != "":
+		line += ": already proposed on branch " + c.Branch
+	case c.Started:
+		line += ": the hub has started to push its commit"
+	case len(c.Edits) == 0:
+		line += ": no commit is needed, because Git already has the target"
+	case c.Reverted != "":
+		line += fmt.Sprintf(": commit %.12s was reverted, and a retry commits this again", c.Reverted)
+	}
+	p.wrapped("  ", "    ", line)
+	for _, e := range c.Edits {
+		p.line("    %s:%d: %s -> %s", literal(e.File), e.Line, literal(e.From), literal(e.To))
+	}
+	if c.Rendered != "" {
+		p.wrapped("    ", "      ", "rendered from "+term.Line(c.Rendered))
+	}
+}
+
+// literal quotes text from a repository unless it is one printable word.
+func literal(text string) string {
+	if quoted := strconv.Quote(text); text == "" || strings.Contains(text, " ") || quoted != `"`+text+`"` {
+		return quoted
+	}
+	return text
 }

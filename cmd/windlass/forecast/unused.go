@@ -7,8 +7,9 @@ import (
 	"fmt"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/findings"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -39,7 +40,7 @@ func checkInventory(s model.Snapshot) error {
 
 // Notes describes the input and the limits of a finished simulation, including the objects of the files that had no effect.
 func (s *Series) Notes(fromFiles *model.Snapshot) []string {
-	notes := slices.Concat(s.notes, s.omissions(), unused(s.chosen(), s.steps, fromFiles, s.state.HubNamespace), s.unusedRepositories(fromFiles))
+	notes := slices.Concat(s.notes, s.omissions(), s.unusedFreezes(fromFiles), s.unused(fromFiles))
 	for _, c := range s.objects.Catalogs {
 		if s.chosen().Spec.Target.Follow != nil && c.Spec.Source != "" && len(c.Status.Versions) == 0 && len(s.in.Events) == 0 {
 			notes = append(notes, "VersionCatalog "+c.Name+": its source is not read here; use the catalog of the hub, or list releases in spec.versions")
@@ -48,10 +49,41 @@ func (s *Series) Notes(fromFiles *model.Snapshot) []string {
 	return notes
 }
 
-func (s *Series) unusedRepositories(fromFiles *model.Snapshot) (notes []string) {
+func (s *Series) unusedFreezes(fromFiles *model.Snapshot) (notes []string) {
+	p := s.chosen()
+	for _, f := range fromFiles.Freezes {
+		covers := func(used policy.Freeze) bool {
+			return slices.Contains([]string{f.Name, f.Namespace + "/" + f.Name}, used.Name) && (used.All || len(used.Clusters) > 0)
+		}
+		switch named := f.Spec.Scope.Policies; {
+		case !slices.Contains([]string{"", p.Namespace, s.state.HubNamespace}, f.Namespace):
+			notes = append(notes, s.inOtherNamespace("Freeze", f))
+		case slices.ContainsFunc(s.steps, func(step *seriesStep) bool { return slices.ContainsFunc(step.Fleet.Freezes, covers) }):
+		case len(named) > 0 && !slices.ContainsFunc(named, func(name string) bool { return name == p.Name || slices.Contains(p.Spec.PatchedBy, name) }):
+			notes = append(notes, fmt.Sprintf("Freeze %s does not apply: spec.scope.policies has %s, and the policy is named %s", f.Name, policy.JoinNames(named), p.Name))
+		case len(s.steps) > 0:
+			notes = append(notes, "Freeze "+f.Name+" does not apply: spec.scope matches no cluster of the plan")
+		}
+	}
+	return notes
+}
+
+func (s *Series) unused(fromFiles *model.Snapshot) (notes []string) {
+	namespace := s.chosen().Namespace
+	for _, c := range fromFiles.Calendars {
+		if c.Namespace != "" && c.Namespace != namespace {
+			notes = append(notes, s.inOtherNamespace("MaintenanceCalendar", c))
+		}
+	}
+	if others := len(fromFiles.WorkloadClusters) - len(fromFiles.In(namespace).WorkloadClusters); others > 0 {
+		notes = append(notes, fmt.Sprintf("the policy in namespace %s cannot select the WorkloadClusters of other namespaces (%d)", namespace, others))
+	}
+	if len(fromFiles.Approvals) > 0 && !slices.ContainsFunc(s.steps, func(step *seriesStep) bool { return step.continued }) {
+		notes = append(notes, "Approvals in files have no effect: plan assumes all approvals, and simulate takes --approve or events")
+	}
 	for _, repo := range fromFiles.Repositories {
-		if namespace := s.chosen().Namespace; repo.Namespace != "" && repo.Namespace != namespace {
-			notes = append(notes, fmt.Sprintf("ClusterRepository %s does not apply: it is in namespace %s, and the policy is in %s", repo.Name, repo.Namespace, namespace))
+		if repo.Namespace != "" && repo.Namespace != namespace {
+			notes = append(notes, s.inOtherNamespace("ClusterRepository", repo))
 		} else if !findings.MatchesAny(repo, s.state.WorkloadClusters) {
 			notes = append(notes, "ClusterRepository "+repo.Name+" does not apply: spec.clusters matches no cluster")
 		}
@@ -59,40 +91,6 @@ func (s *Series) unusedRepositories(fromFiles *model.Snapshot) (notes []string) 
 	return notes
 }
 
-func unused(p *fleetv1.RolloutPolicy, steps []*seriesStep, objects *model.Snapshot, hubNamespace string) []string {
-	var notes []string
-	namespace := p.Namespace
-	for _, f := range objects.Freezes {
-		scope := f.Spec.Scope
-		switch {
-		case !slices.Contains([]string{"", namespace, hubNamespace}, f.Namespace):
-			notes = append(notes, fmt.Sprintf("Freeze %s does not apply: it is in namespace %s, and the policy is in %s", f.Name, f.Namespace, namespace))
-		case slices.ContainsFunc(steps, func(s *seriesStep) bool { return s.covered(f.Name, f.Namespace+"/"+f.Name) }):
-		case len(scope.Policies) > 0 && !slices.ContainsFunc(scope.Policies, func(name string) bool { return name == p.Name || slices.Contains(p.Spec.PatchedBy, name) }):
-			notes = append(notes, fmt.Sprintf("Freeze %s does not apply: spec.scope.policies has %s, and the policy is named %s",
-				f.Name, policy.JoinNames(scope.Policies), p.Name))
-		case len(steps) > 0:
-			notes = append(notes, fmt.Sprintf("Freeze %s does not apply: spec.scope matches no cluster of the plan", f.Name))
-		}
-	}
-	for _, c := range objects.Calendars {
-		if c.Namespace != "" && c.Namespace != namespace {
-			notes = append(notes, fmt.Sprintf("MaintenanceCalendar %s does not apply: it is in namespace %s, and the policy is in %s",
-				c.Name, c.Namespace, namespace))
-		}
-	}
-	if others := len(objects.WorkloadClusters) - len(objects.In(namespace).WorkloadClusters); others > 0 {
-		notes = append(notes, fmt.Sprintf("the policy in namespace %s cannot select the WorkloadClusters of other namespaces (%d)", namespace, others))
-	}
-	if len(objects.Approvals) > 0 && !slices.ContainsFunc(steps, func(s *seriesStep) bool { return s.continued }) {
-		notes = append(notes, "Approvals in files have no effect: plan assumes all approvals, and simulate takes --approve or events")
-	}
-	return notes
-}
-
-// covered reports whether a Freeze with one of the names covers a cluster of the plan.
-func (r *Rollout) covered(names ...string) bool {
-	return slices.ContainsFunc(r.Fleet.Freezes, func(f policy.Freeze) bool {
-		return slices.Contains(names, f.Name) && (f.All || len(f.Clusters) > 0)
-	})
+func (s *Series) inOtherNamespace(kind string, o metav1.Object) string {
+	return fmt.Sprintf("%s %s does not apply: it is in namespace %s, and the policy is in %s", kind, o.GetName(), o.GetNamespace(), s.chosen().Namespace)
 }

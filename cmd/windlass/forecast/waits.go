@@ -29,7 +29,6 @@ type Wait struct {
 
 // waitLog records why clusters wait during a simulation. It omits routine reasons, such as a closed calendar or a concurrency limit.
 type waitLog struct {
-	fleet policy.Fleet
 	// policyCalendars are the calendars that the policy names. Others apply by their own selector.
 	policyCalendars []string
 	zone            *time.Location
@@ -59,7 +58,7 @@ type dayWait struct {
 
 func newWaitLog(fleet policy.Fleet, calendars []string, zone *time.Location) *waitLog {
 	return &waitLog{
-		fleet: fleet, policyCalendars: calendars, zone: zone, waits: map[string][]*dayWait{}, lastMessage: map[waitKey]string{},
+		policyCalendars: calendars, zone: zone, waits: map[string][]*dayWait{}, lastMessage: map[waitKey]string{},
 		phases: make([]policy.ClusterPhase, len(fleet.Clusters)), holdingSince: map[string]time.Time{}, deferredAt: map[string][]time.Time{},
 	}
 }
@@ -83,7 +82,7 @@ func (l *waitLog) watch(m simulate.Step) {
 	notePhase := func(i int) {
 		if c := &m.After.Clusters[i]; l.phases[i] != c.Phase {
 			l.phases[i] = c.Phase
-			l.phaseChanged(m.At, c, currentWave(&m.After, c))
+			l.phaseChanged(m.At, c, m.After.Waves)
 		}
 	}
 	for _, i := range m.Changed {
@@ -97,20 +96,15 @@ func (l *waitLog) watch(m simulate.Step) {
 	}
 }
 
-// currentWave returns the wave to which a cluster belongs now: the last one, catch-up, after its own wave has closed.
-func currentWave(f *policy.Fleet, c *policy.Cluster) string {
-	w := f.Waves[c.Wave]
-	if last := f.Waves[len(f.Waves)-1]; last.CatchUp && !w.ClosedAt.IsZero() {
-		w = last
-	}
-	return w.Name
-}
-
 // shortHold is the longest hold that is not recorded: often the last machines finish just after the window closes.
 const shortHold = time.Hour
 
 // phaseChanged records that a cluster was deferred, holds or failed.
-func (l *waitLog) phaseChanged(at time.Time, c *policy.Cluster, wave string) {
+func (l *waitLog) phaseChanged(at time.Time, c *policy.Cluster, waves []policy.Wave) {
+	wave := waves[c.Wave].Name
+	if last := waves[len(waves)-1]; last.CatchUp && !waves[c.Wave].ClosedAt.IsZero() { // Its own wave has closed without it.
+		wave = last.Name
+	}
 	if since, wasHolding := l.holdingSince[c.ID]; wasHolding {
 		delete(l.holdingSince, c.ID)
 		if at.Sub(since) < shortHold {
@@ -139,7 +133,7 @@ func (l *waitLog) phaseChanged(at time.Time, c *policy.Cluster, wave string) {
 // closedCalendars records the clusters of the current wave for which only one of their calendars is closed.
 func (l *waitLog) closedCalendars(m simulate.Step, wave string) {
 	open := map[string]bool{}
-	for key, c := range l.fleet.Calendars {
+	for key, c := range m.After.Calendars {
 		open[key] = c.Hours != nil && c.Hours.Open(m.At)
 	}
 	day := dayOf(m.At, l.zone)
@@ -157,7 +151,7 @@ func (l *waitLog) closedCalendars(m simulate.Step, wave string) {
 		if len(closed) != 1 {
 			continue
 		}
-		name := l.fleet.Calendars[closed[0]].Name
+		name := m.After.Calendars[closed[0]].Name
 		if !slices.Contains(l.policyCalendars, name) {
 			l.add(m.At, waitKey{reason: policy.ReasonWindowClosed, wave: wave, detail: name},
 				fmt.Sprintf("calendar %s is closed for them, while the calendars of the policy are open", name), c.Path, false)

@@ -131,7 +131,7 @@ func TestAReplayOfSeveralVersions(t *testing.T) {
 		t.Fatal(err)
 	}
 	in, course := simulate.Input{Brief: true}, &forecast.Replay{}
-	if in.Events, err = s.ReadEvents(samples + "events/follow.yaml"); err != nil {
+	if in.Events, err = s.ReadEvents(samples+"events/follow.yaml", time.UTC); err != nil {
 		t.Fatal(err)
 	}
 	if _, err = s.Replay(in, time.UTC, course); err != nil {
