@@ -228,3 +228,29 @@ func TestPlanWarnsIfTheDefaultCheckCannotReadWorkloads(t *testing.T) {
 		})
 	}
 }
+
+func TestAResultMentionsFailuresOnlyIfAClusterFails(t *testing.T) {
+	held := strings.Replace(workloadCluster("c", "v1.35.1", "arm64"), "status:\n", "status:\n  hold: year-end sale\n", 1)
+	tolerant := strings.Replace(rolloutPolicy("p", twoVersions, noCanaries), "rest: true", "rest: true, maxFailures: 1", 1)
+	for name, tc := range map[string]struct{ events, want, wantNot string }{
+		"a held cluster":        {"[]", "Partially completed", "with failures"},
+		"also a failed cluster": {"[{at: 2026-12-28, kind: MachineFails, cluster: m/shop/b}]", "Completed with failures", "Partially"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			options := common(file(t, "fleet.yaml", twoClusters()+held+tolerant))
+			out := simulated(t, forecast.SimulateCommand{CommonOptions: options, Events: file(t, "events.yaml", tc.events)})
+			inTable := regexp.MustCompile(`(?m)^1 +p .* ` + tc.want + `$`).MatchString(out)
+			if !inTable || !strings.Contains(out, "\n"+tc.want+" on ") || strings.Contains(out, tc.wantNot) {
+				t.Errorf("want %q and not %q in:\n%s", tc.want, tc.wantNot, out)
+			}
+		})
+	}
+}
+
+func TestAllWavesWithoutAFailureBudgetHaveOneWording(t *testing.T) {
+	for _, terms := range []forecast.Terms{{Canary: true, MaxConcurrency: 1}, {MaxConcurrency: 1}} {
+		if diff := cmp.Diff("1 at once, none may fail", terms.String()); diff != "" {
+			t.Errorf("%#v (-want +got):\n%s", terms, diff)
+		}
+	}
+}

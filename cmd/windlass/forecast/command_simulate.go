@@ -13,6 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // SimulateCommand simulates a policy for an inventory.
@@ -123,8 +124,18 @@ func (o SeriesSummary) log(zone *time.Location) string {
 			prefix = step.Name + " " + step.Version + ": "
 		}
 		for _, e := range step.Result.Log {
-			p.line("%s  %s", p.formatTime(e.At), term.Line(prefix+strings.TrimSpace(e.Cluster+" "+e.Text)))
+			p.line("%s  %s", p.formatTime(e.At), term.Line(prefix+strings.TrimSpace(e.Cluster+" "+logText(e.Text, zone))))
 		}
 	}
 	return p.b.String()
+}
+
+// logText formats the times of an entry, and omits the end of a wait if the entry has named that time before.
+func logText(entry string, zone *time.Location) string {
+	for word := range strings.FieldsSeq(entry) {
+		if at, err := time.Parse(time.RFC3339, strings.TrimRight(word, ":;,)")); err == nil {
+			entry = strings.TrimSuffix(entry, " (until "+text.Time(at.In(zone))+")")
+		}
+	}
+	return text.WithTimes(entry, time.Time{}.In(zone)) // Seen from then, each time needs its day and its year.
 }

@@ -260,3 +260,20 @@ func TestFromTakesADateAnInstantAndALocalTime(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLogPrintsEachTimeOnceAndInWords(t *testing.T) {
+	for zone, want := range map[string]string{
+		"UTC":           "the next maintenance window opens at Mon 28 Dec 2026 21:00 UTC (Mon 22:00 Europe/Berlin), calendar nights\n",
+		"Europe/Berlin": "the cluster owner deferred it until Sun 3 Jan 2027 11:00 CET: year-end sale\n",
+	} {
+		c := common(fleet)
+		c.Zone = zone
+		out := simulated(t, forecast.SimulateCommand{CommonOptions: c, Events: "testdata/events.yaml", Log: true})
+		if !strings.Contains(out, want) {
+			t.Errorf("%q is missing in:\n%s", want, out)
+		}
+		if line := regexp.MustCompile(`.*(\dT\d\d:|\(until ).*`).FindString(out); line != "" {
+			t.Errorf("a raw or repeated time in %s: %s", zone, line)
+		}
+	}
+}

@@ -17,19 +17,27 @@ import (
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
+// policy/simulate runs rollouts that exist, but what a policy starts next depends on how the earlier ones end. A Series therefore
+// alternates: the hub's own code decides which rollouts start now, the simulator runs them to their end, and the clock jumps to the
+// next instant at which that decision may change. The hub's code only sees the results up to that instant.
+//
+// For example, production follows staging, and v1.36.7 is published on Monday. The rollout of staging starts, and its simulation ends
+// on Wednesday. The clock jumps there, the inventory gets the new version, and the hub's code starts the rollout of production.
+// Each such rollout is a step. If one starts while another is running, they may compete for clusters and slots, so both are simulated
+// again from the start of the first. That repeats the past exactly, because a step changes nothing before it starts.
+
 // Series simulates the rollouts of a policy, and of the policies that it follows or that patch its clusters.
-// The hub's own code decides which rollout starts.
 type Series struct {
 	// objects are the input, in the namespace of the policy.
 	objects *model.Snapshot
-	// state is the simulated hub. Its policies are copies, those that are followed first. It has only their Rollouts: those that had
-	// ended before the simulation, and those of the steps.
+	// state is the simulated hub at now. Its policies are copies, in the order of withEarlierStages. Its Rollouts are those of
+	// ended, which were over before the forecast, and those of steps, which are in the order of their start.
 	state model.Snapshot
 	// members are the ManagementClusters by name.
 	members map[string]*fleetv1.ManagementCluster
 	ended   []model.Hub
 	steps   []*seriesStep
-	// notes are about the input and the assumptions.
+	// notes tell the user what the forecast assumes.
 	notes []string
 	// given are the policies of state before the simulation has replaced their status.
 	given []*fleetv1.RolloutPolicy
@@ -53,13 +61,13 @@ type seriesStep struct {
 	finished   bool
 	// installed has the indexes of the clusters whose result is in the inventory.
 	installed map[int]bool
-	// standstills are recorded for a policy that recovers automatically, or whose channel moves.
+	// standstills are the instants before its end at which the hub may start another rollout, such as a recovery.
 	standstills []standstill
-	// awaited means that follow.afterTimeout of a later policy depends on what it is doing, so each change of that is a standstill too.
+	// awaited means that a later policy has follow.afterTimeout, whose clock depends on whether this step is upgrading or soaking.
 	awaited bool
-	// rolledBackAt is when it first had the reason RolledBack.
+	// rolledBackAt is when its Rollout first waited with the reason RolledBack, or zero.
 	rolledBackAt time.Time
-	// channelMoves are nil until the step is first simulated.
+	// channelMoves are the later releases of its snap channel. They are derived once, so that each simulation has the same.
 	channelMoves []simulate.ChannelMove
 }
 
@@ -110,25 +118,26 @@ func withEarlierStages(p *fleetv1.RolloutPolicy, others map[string]*fleetv1.Roll
 // chosen returns the policy that the forecast is about.
 func (s *Series) chosen() *fleetv1.RolloutPolicy { return s.state.Policies[len(s.state.Policies)-1] }
 
-// firstStep returns the first step of a policy that is no rollback, or nil.
+// firstStep returns the first step of a policy that is not a rollback, or nil.
 func (s *Series) firstStep(p *fleetv1.RolloutPolicy) *seriesStep {
 	return policy.First(s.steps, func(step *seriesStep) bool { return step.Policy == p && !step.Hub.Rollout.IsRollback() })
 }
 
-// note adds a note, unless the series has it.
 func (s *Series) note(text string) {
 	if !slices.Contains(s.notes, text) {
 		s.notes = append(s.notes, text)
 	}
 }
 
+// seriesOf returns the input of the hub's decision about a policy, with the check results that events have set.
 func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) model.Series {
 	series := s.state.Series(p)
 	series.CheckRuns = s.observingRuns(series)
 	return series
 }
 
-// Simulate runs until nothing more happens. Only Until, Events, Approved, ReviewTime, Brief, FullLog and Quiet of the input are used.
+// Simulate runs until nothing more happens, by default for at most a year.
+// Only Until, Events, Approved, ReviewTime, Brief, FullLog and Quiet of the input are used.
 func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary, error) {
 	in.From, in.Until = s.now, cmp.Or(in.Until, s.now.AddDate(1, 0, 0))
 	s.in, s.zone = in, zone
@@ -148,6 +157,7 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 		if s.recording != nil {
 			s.recording.policies.set(s.now, policyState{copies(s.state.Policies), copies(s.state.Catalogs)})
 		}
+		// Jump to the first of: a policy's own timer, an event, a failure, a verdict on an incident, and the end or standstill of a step.
 		if len(events) > 0 {
 			next = policy.Earlier(next, events[0].At)
 		}
@@ -178,7 +188,7 @@ func (s *Series) hub(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) model.Hub {
 func (s *Series) start(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) error {
 	ro.CreationTimestamp = metav1.NewTime(s.now)
 	hub := s.hub(p, ro)
-	if ro.IsRollback() { // Its reason is recorded from there.
+	if ro.IsRollback() { // Planning finds the reason of a rollback among the Rollouts.
 		hub.Rollouts = append(slices.Clip(hub.Rollouts), ro)
 	}
 	r, err := planned(hub, s.now)
@@ -208,7 +218,7 @@ func (s *Series) addStep(r *Rollout) {
 	s.steps, s.overlapping = append(s.steps, step), append(s.overlapping, step)
 }
 
-// simulateOverlapping repeats the simulation if there are new steps, which change nothing before their start.
+// simulateOverlapping simulates the overlapping steps together, each from its start, if one of them has no result yet.
 func (s *Series) simulateOverlapping() {
 	if !slices.ContainsFunc(s.overlapping, func(step *seriesStep) bool { return step.simulation == nil }) {
 		return
@@ -217,7 +227,7 @@ func (s *Series) simulateOverlapping() {
 	for i, step := range s.overlapping {
 		in := s.in
 		in.Progress = s.progress
-		if in.From, in.Events = step.At, nil; i == 0 {
+		if in.From, in.Events = step.At, nil; i == 0 { // The simulator applies the events of one input to all.
 			in.Events = slices.DeleteFunc(slices.Clone(s.in.Events), func(e simulate.Event) bool { return !s.affectsOverlapping(e) })
 		}
 		in.Events = append(in.Events, step.repairEvents()...)
@@ -243,7 +253,8 @@ func (s *Series) simulateOverlapping() {
 	}
 }
 
-// affectsOverlapping reports whether an event is part of the simulation of the overlapping steps.
+// affectsOverlapping reports whether the overlapping steps need an event. One from before their start counts only if it lasts, as a
+// Freeze does, or if no earlier step can have used it up.
 func (s *Series) affectsOverlapping(e simulate.Event) bool {
 	start := s.overlapping[0].At
 	switch {
@@ -254,7 +265,7 @@ func (s *Series) affectsOverlapping(e simulate.Event) bool {
 	case e.Kind != simulate.MachineFails:
 		return false
 	}
-	// It is meant for the next machine of its cluster, in whichever rollout.
+	// MachineFails hits the next machine of its cluster, in whichever rollout, and only once.
 	hasHit := func(c simulate.ClusterResult) bool {
 		return c.Path == e.Cluster && c.FailedMachine != "" && !c.Spans[len(c.Spans)-1].End.Before(e.At)
 	}

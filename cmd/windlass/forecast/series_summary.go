@@ -18,7 +18,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -186,7 +185,7 @@ func (s StepSummary) result() string {
 	if refused > 0 && s.Phase == string(fleetv1.RolloutSucceeded) {
 		return fmt.Sprintf("%d refused", refused)
 	}
-	return text.Words(s.Phase)
+	return s.Result.outcome()
 }
 
 // overview returns the part that a plan and a simulation share.
@@ -202,7 +201,7 @@ func (p *printer) step(s StepSummary) {
 	if s.Plan != nil {
 		p.plan(*s.Plan)
 	} else {
-		p.simulation(*s.Simulation)
+		p.simulation(*s.Simulation, s.result())
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Summary is the result of a simulated rollout, by wave and by day.
@@ -166,4 +167,13 @@ func (t *Simulation) count(phase policy.ClusterPhase) (n int) {
 		}
 	}
 	return n
+}
+
+// outcome returns the final phase in words. A rollout that only leaves out clusters, such as held ones, has no failures.
+func (t *Simulation) outcome() string {
+	hasFailed := func(a policy.ArtifactState) bool { return a.Evidence == policy.EvidenceFailed }
+	if t.Phase == policy.PhaseCompletedWithFailures && t.count(policy.Failed) == 0 && !slices.ContainsFunc(t.Artifacts, hasFailed) {
+		return "Partially completed"
+	}
+	return text.Words(t.Phase)
 }

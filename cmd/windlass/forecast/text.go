@@ -23,7 +23,7 @@ const (
 )
 
 // simulation prints the result of a simulated rollout.
-func (p *printer) simulation(o Summary) {
+func (p *printer) simulation(o Summary, result string) {
 	p.overview(o.Overview)
 	p.line("Simulated from %s; all times are in %s.", p.formatTime(o.From), p.zone)
 	p.reviewTime(o.Reviews)
@@ -32,7 +32,7 @@ func (p *printer) simulation(o Summary) {
 	p.days(o.Days)
 	p.notUpgraded(o)
 	p.ineligible(o.Overview)
-	p.end(o)
+	p.end(o, result)
 }
 
 func (p *printer) waves(o Summary) {
@@ -88,7 +88,7 @@ func (w Wait) text() string {
 	return subject + ": " + cmp.Or(w.Message, policy.Phrase(w.Reason))
 }
 
-func (p *printer) end(o Summary) {
+func (p *printer) end(o Summary, result string) {
 	if o.EndedAt.IsZero() {
 		p.wrapped("", "  ", "The rollout does not end: "+o.Stopped)
 		if o.Reason == policy.ReasonAwaitingApproval {
@@ -96,7 +96,7 @@ func (p *printer) end(o Summary) {
 		}
 		return
 	}
-	p.wrapped("", "  ", fmt.Sprintf("%s on %s, after %s, at most %s at once: %s", text.Words(o.Phase), p.formatTime(o.EndedAt),
+	p.wrapped("", "  ", fmt.Sprintf("%s on %s, after %s, at most %s at once: %s", result, p.formatTime(o.EndedAt),
 		days(o.EndedAt.Sub(o.From)), text.Count(o.Peak, "cluster"), o.Message))
 }
 

@@ -64,12 +64,9 @@ func (p *printer) overview(h Overview) {
 // String formats the rules of a wave as text.
 func (t Terms) String() string {
 	words := []string{fmt.Sprintf("%d at once", t.MaxConcurrency)}
-	switch {
-	case t.Canary:
+	if t.Canary || t.MaxFailures == 0 {
 		words = append(words, "none may fail")
-	case t.MaxFailures == 0:
-		words = append(words, "no failure allowed")
-	default:
+	} else {
 		words = append(words, fmt.Sprintf("%d may fail", t.MaxFailures))
 	}
 	if t.Approvals > 0 {
