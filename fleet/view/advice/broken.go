@@ -85,11 +85,14 @@ func replaceRelease(s subject) []Step {
 		return nil
 	}
 	const cause, effect = "if the release is at fault, ", ", which refreshes the unready machine first"
+	catalog := s.Catalog(s.namespace, s.catalogName())
 	switch next := s.ownStep().Next; {
 	case p.Spec.Target.Follow == nil:
 		return kubectl(cause+"set a newer one as the target"+effect, "edit", []string{"rolloutpolicy", p.Name})
 	case version.Newer(next, ro.Spec.Target.Version):
 		return []Step{{When: cause + "wait for " + next + effect + ". See the releases", Verb: "versions", ReadOnly: true}}
+	case catalog != nil && catalog.Spec.Source != "": // It lists the next release by itself.
+		return []Step{{When: cause + "wait for the next one" + effect + ". See the releases", Verb: "versions", ReadOnly: true}}
 	}
 	return []Step{addToCatalog(cause+"add a newer one"+effect, s.catalogName(), version.MinorOf(ro.Spec.Target.Version)+".…")}
 }

@@ -228,7 +228,8 @@ func (u *abandonedUpgrade) finish(s subject) []Step {
 func (u *abandonedUpgrade) accept(subject) (steps []Step) {
 	when := "accept %s as it is. Its patch policy then upgrades the remaining machines, without the approvals and checks of the minor upgrade"
 	for _, wc := range u.clusters {
-		kubelets := hubstate.Kubelets(wc, policy.ControlPlaneOnly)
+		// A machine without a Node has no version.
+		kubelets := slices.DeleteFunc(hubstate.Kubelets(wc, policy.ControlPlaneOnly), func(v string) bool { return minorOf(v) == 0 })
 		if len(steps) == maxAcceptSteps || slices.ContainsFunc(kubelets, func(v string) bool { return minorOf(v) != minorOf(kubelets[0]) }) {
 			continue
 		}

@@ -120,7 +120,7 @@ func (r *RequiredActions) report(s *hubstate.State, item advice.Item, causes []c
 	case len(due) == 0:
 	case stalled:
 		r.Events.Eventf(s.Rollout(item.Namespace, item.Name), nil, corev1.EventTypeWarning, "Stalled", item.Reason,
-			"%s: %s", outcome.ActionRequired, problem{item: item, clusters: due, ofPolicy: item.Policy + " "})
+			"%s: %s", outcome.ActionRequired, problem{item: item, clusters: due, ofPolicy: item.Policy})
 	default:
 		r.Events.Eventf(referenceTo(s, item), nil, corev1.EventTypeWarning, "ActionRequired", item.Reason, "%s", problem{item: item, clusters: due})
 	}
@@ -141,12 +141,16 @@ type problem struct {
 	item advice.Item
 	// clusters are those whose causes are new.
 	clusters []string
-	// ofPolicy limits the suggested command to a policy. It is empty, or ends with a space.
+	// ofPolicy limits the suggested command to a policy. It may be empty.
 	ofPolicy string
 }
 
 func (p problem) String() string {
-	return describe(p.item, p.clusters) + ". For the next steps, run windlass status " + p.ofPolicy + "-n " + p.item.Namespace
+	var argument string
+	if p.ofPolicy != "" {
+		argument = " " + p.ofPolicy
+	}
+	return describe(p.item, p.clusters) + ". For the next steps, run windlass status" + argument + " -n " + p.item.Namespace
 }
 
 // isStalled reports whether an item is a wait of a rollout that has exceeded its patience.
