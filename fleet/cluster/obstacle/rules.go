@@ -5,6 +5,20 @@ package obstacle
 
 import fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 
+// A control plane that has run a version never goes back, so known causes of failure are looked for before that version is written.
+// plan, preflight and the hub all use this table, which needs no access to the workload cluster.
+//
+// To add a rule, add a row. Its severity is Refusal only if no such cluster could work, and Note if a correct fleet has it too. Add a
+// case to cmd/windlass/cli/findings_obstacle_cases_test.go, and run those tests with -update to renew docs/reference/findings.md.
+// A new release of Talos goes into talos.go, and the removed flags of etcd into etcd.go.
+//
+// For a new minor version of Kubernetes, name its first release or a pre-release:
+//
+//	go run ./cmd/tools/dev removedflags v1.38.0
+//
+// That downloads its source, and rewrites its lines in removed.txt. make verify does not run it. Unless you have named a pre-release,
+// raise newestKnown, which turns those findings into refusals.
+
 // newestKnown is the newest minor version whose obstacles are in the table. removed.txt may also have the next one, from a
 // pre-release. Those lines only give warnings.
 const newestKnown = "v1.37"
