@@ -42,7 +42,7 @@ type way struct {
 	newVersion bool
 }
 
-// restoreGroups is restoration for single node groups.
+// restoreGroups returns the version and the images to which each node group goes back, or else why the cluster cannot.
 func (s *State) restoreGroups(back way) (r Restoration, whyNot string) {
 	if !back.requested && !s.Settings.RollsBackPatches {
 		return r, "the policy does not have rollback: Patches"
@@ -168,8 +168,8 @@ func (back way) whyNotAllowed(groups []GroupRestoration) string {
 	return ""
 }
 
-// wayBack is restoration for a rollback that is about to be created. One that exists waits while its control plane lacks machines,
-// and halts for a block.
+// wayBack returns the target of a rollback that is about to be created, or else why there is none. It also refuses a control plane with
+// too few machines for an abort, and a blocked target. A rollback that already exists waits for the former, and halts for the latter.
 func (s *State) wayBack(history []*Upgrade, w *Workload, requested bool) (r Restoration, whyNot string) {
 	r, whyNot = s.restoration(history, w, requested)
 	cp := w.controlPlane()

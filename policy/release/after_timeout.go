@@ -21,6 +21,9 @@ import (
 //
 // Each step has one clock, which runs while a release waits for staging. A newer release does not restart it, or frequent images would
 // never start. Any result of staging does, and so does the start of an unverified release.
+//
+// The timeout never overrules staging. It does not start a release that staging has suspended, failed or cancelled, has passed only with
+// overridden checks, or has left unhealthy in a cluster.
 
 // clockInterval is how often a running AfterClock is stored. A restart of the hub loses at most that much of its time.
 const clockInterval = 15 * time.Minute

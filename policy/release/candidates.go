@@ -46,8 +46,9 @@ func (s *State) candidateReleases(versions []plan.Release, last Rollout, values 
 	return all
 }
 
-// withoutValues is candidateReleases for one version of a policy that uses no values. An older version follows an abandoned one,
-// such as one that was mistyped, if it is published later. The abandoned one does not follow that in turn.
+// withoutValues returns the release of one version as a candidate for a policy that uses no values, unless the ledger stops it. An older
+// version follows an abandoned one, such as one that was mistyped, if it is published later. The abandoned one does not follow that in
+// turn.
 func (s *State) withoutValues(r plan.Release, target Target, last Rollout) []plan.Release {
 	switch order := version.CompareReleases(r.Version, last.Version); {
 	case last.Version == "", order == 0:

@@ -51,7 +51,7 @@ func (t Target) refreshesByRevision(w *Workload) bool {
 
 // Channel compares the target of a rollout with what its channel installs now.
 type Channel struct {
-	// KnownUntil is policy.Fleet.ChannelKnownUntil.
+	// KnownUntil is when the last read of the snap store becomes too old to show what the channel installs. Zero means never.
 	KnownUntil time.Time
 
 	target Target
@@ -110,7 +110,8 @@ func (c Channel) binds() bool {
 	return len(c.offers) > 0
 }
 
-// Moved returns policy.Cluster.ChannelMoved for a cluster that is refreshed by channel. architectures is called only if it matters.
+// Moved describes the other release that the channel would install in a cluster now. It is empty if there is none, or if the rollout
+// accepts any. architectures is called only if it matters.
 func (c Channel) Moved(architectures func() []string) string {
 	if !c.binds() {
 		return ""

@@ -14,6 +14,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// Clusters run v1.35.4, and a catalog has v1.35.7, so they are three patches behind. But the newest entry is not always the right measure:
+// it may be blocked, belong to another distribution, or be the last one that a pipeline added before it stopped months ago. This file
+// finds the release with which windlass versions and the metrics compare a running version.
+
 // Currency compares a version that clusters run with the catalogs of their namespace, whichever policies select them.
 type Currency struct {
 	// Related are the catalogs with releases of its minor version and distribution. Catalog is the one of them with Newest, or else the first.

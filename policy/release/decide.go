@@ -13,6 +13,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
+// In one reconcile, the canary may turn out to be broken while a catch-up of the same image is due. If the next rollout were chosen from
+// the stored status, that catch-up would start. Decide therefore reviews the upgraded clusters first, and chooses the rollbacks and the
+// next rollout with that result. This file also turns the chosen Proposal into a rollout, and plans it in advance to see whether any
+// cluster needs it.
+
 // Selection is the result of validating a policy, and of applying its selectors.
 type Selection struct {
 	// Candidates are its clusters. A policy with one version needs none, because its rollout reports on them.
@@ -82,7 +87,8 @@ func (s *State) Decide(selection Selection, now time.Time) Verdict {
 	return v
 }
 
-// NextRollout is Decide without the suspensions and the rollbacks.
+// NextRollout decides which rollout the policy creates now, and why its steps wait. It takes the suspensions as they are, and returns no
+// rollbacks.
 func (s *State) NextRollout(selection Selection, now time.Time) (v Verdict) {
 	if selection.Problem.Reason != "" {
 		return v

@@ -14,11 +14,9 @@
 //   - rules.go finds what each step would do on its own: start a rollout, supersede one, or wait.
 //   - order.go chooses the step that starts now, and tells the others what they wait for.
 //
-// Three questions have one answer each. findings.go says whether an artifact is bad, timeline.go what has last happened to a cluster,
+// Three questions have one answer each. finding.go says whether an artifact is bad, timeline.go what has last happened to a cluster,
 // and standing.go whether a cluster has a release. plan_input.go and behind.go choose the clusters of a rollout by that, and outlook.go
 // the release with which reports compare a cluster.
-//
-// The table in policy/release says which findings stop a start, a rollback or a recommendation.
 //
 // Four files keep what a decision needs to know about the past: evidence.go and verified.go for a policy's own clusters,
 // incident.go for those that have broken, and history.go for values that a catalog has replaced (see outpaced.go). lag.go is

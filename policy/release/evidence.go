@@ -22,7 +22,7 @@ type Entry struct {
 	// Target identifies the target without its values. The same version is another artifact with another ClusterClass.
 	Target   string
 	Artifact string
-	// Lookup is policy.Cluster.Lookup. A pass counts only for that, and a failure or a cancellation for all.
+	// Lookup is how the providers find the node images. A pass counts only for that lookup, and a failure or a cancellation for all.
 	Lookup   string
 	Evidence policy.Evidence
 	// Cluster is the path of the cluster that has tried the artifact. If that is still untested, its trial is unfinished.

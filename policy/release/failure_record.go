@@ -24,7 +24,7 @@ type Failure struct {
 	BrokeAt           time.Time
 }
 
-// Dismissal is Incident.Dismissal.
+// Dismissal returns the entry with which a user declares the fault unrelated to the artifact.
 func (f Failure) Dismissal() string {
 	return Incident{Cluster: f.Cluster, BrokeAt: f.BrokeAt}.Dismissal()
 }

@@ -5,8 +5,12 @@ package release
 
 import "github.com/windlass-dev/windlass/policy"
 
-// The code in finding*.go decides whether an artifact is bad. State collects the findings, and the table in this package says which
-// of them stop each use of an artifact.
+// ami-b was rolled back in the canary. No other cluster may start with it, no rollback may return to it, and no report should count a
+// cluster as behind for lacking it. If a user has only cancelled its rollout, it must not start either, but clusters still lack its fixes.
+// So whether an artifact is bad depends on what has happened, where, and what the hub wants to do with it.
+//
+// The code in finding*.go answers that in one place. finding_sources.go collects the facts against an artifact, and finding_table.go says
+// which of them stop each use.
 
 // Finding is one fact against an artifact.
 type Finding struct {
@@ -35,11 +39,12 @@ const (
 	FromCorrection FindingSource = "Correction"
 	// FromCluster is the last upgrade of a cluster to the artifact, by any policy.
 	FromCluster FindingSource = "Cluster"
-	// FromOtherWitness is like Cluster, but covers only the policy's clusters that have gone first in another policy.
+	// FromOtherWitness is the upgrade of one of the policy's clusters that has gone first in a rollout of another policy.
 	FromOtherWitness FindingSource = "OtherWitness"
 	// FromOwner is another client that has undone the upgrade of a cluster.
 	FromOwner FindingSource = "Owner"
-	// FromStagingWitness and StagingLedger are Witness and Ledger of the policy in follow.after.
+	// FromStagingWitness is an incident or a suspension of the policy in follow.after, and FromStagingLedger is the evidence of that
+	// policy.
 	FromStagingWitness FindingSource = "StagingWitness"
 	FromStagingLedger  FindingSource = "StagingLedger"
 	// FromLinkedPolicy is a failure in a policy that patchedBy links to this one, in either direction, or one that has left a minor upgrade

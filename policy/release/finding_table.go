@@ -3,6 +3,10 @@
 
 package release
 
+// The table below has a row for each kind of finding, which lists the uses that it stops, and how widely. For example, the row of
+// FromLedger and FoundFailed has UseStart: all. Once ami-us has failed its trial, that row keeps it out of all plans, but does not stop
+// ami-eu of the same release. With whole it would stop that too, and with here it would omit only the cluster that has failed.
+
 // Use is something that the hub does with an artifact.
 type Use int
 

@@ -11,8 +11,11 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// A verdict on a release follows the evidence. This file has the record of one broken cluster. witness.go finds what a cluster shows,
-// sequence.go what follows from that, verdict.go what a rollback has shown, and repeat.go how a release continues afterwards.
+// A Deployment in the canary fails at 14:00, hours after its upgrade. The release may be the cause, or a database that is down, and only
+// the next hours can show which. An incident stores what the hub has seen and done meanwhile, so that its clocks survive a restart.
+//
+// This file has that record. witness.go finds what a cluster shows, sequence.go what follows from that, verdict.go what a rollback has
+// shown, and repeat.go how a release continues afterwards.
 
 const (
 	// SuspendAfter is how long a witness must be broken until its artifact is suspended.
@@ -230,7 +233,7 @@ func (s *State) incidentOf(u *Upgrade) (Incident, bool) {
 	return policy.Last(s.Status.Incidents, func(x Incident) bool { return x.isOf(u) })
 }
 
-// incidentWith returns the last one of a cluster with an artifact.
+// incidentWith returns the last incident of a cluster with an artifact.
 func incidentWith(all []Incident, cluster, artifact string) (Incident, bool) {
 	return policy.Last(all, func(x Incident) bool { return x.Cluster == cluster && x.Artifact == artifact })
 }

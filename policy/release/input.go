@@ -73,10 +73,10 @@ type Step struct {
 // Offer is a version, and why it cannot start yet. Either may be empty.
 type Offer struct {
 	Version string
-	// Retained has the same meaning as in plan.Release.
+	// Retained identifies the values if the catalog has replaced and retained them. It is empty for the current ones.
 	Retained string
 	Waiting  policy.Waiting
-	// ExpeditedUntil has the same meaning as in plan.Release.
+	// ExpeditedUntil is until when minAge is waived for the release.
 	ExpeditedUntil time.Time
 }
 
@@ -110,7 +110,8 @@ type Rollout struct {
 	StartedAt, WaitingSince, WaitingUntil time.Time
 	// SoaksUntil is when its current soak ends, or zero unless the clock of one runs.
 	SoaksUntil time.Time
-	// SupersedableUntil has the same meaning as in policy.Decision.
+	// SupersedableUntil is set while its remaining clusters wait for a distant window. A successor that starts by then reaches them in
+	// time.
 	SupersedableUntil time.Time
 
 	// NewValues means that the catalog has replaced the values of one of its clusters.
@@ -133,7 +134,7 @@ func (r Rollout) completed() bool {
 type Preview struct {
 	// Upgrades counts the clusters that it would upgrade.
 	Upgrades int
-	// RaisesMinor has the same meaning as in Rollout.
+	// RaisesMinor means that it would take a cluster to another minor version.
 	RaisesMinor bool
 	// AtTarget means that its clusters already have the release.
 	AtTarget bool

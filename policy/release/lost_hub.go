@@ -165,7 +165,8 @@ func (s *State) inheritedOffer(step *Step, now time.Time) Offer {
 	return Offer{}
 }
 
-// namedOfferAfterLoss is inheritedOffer for a version that the policy names. A deleted rollout still cancels that.
+// namedOfferAfterLoss applies what a lost hub has left in the clusters to a version that the policy names. A deleted rollout still cancels
+// that version.
 func (s *State) namedOfferAfterLoss(step *Step) Offer {
 	hadRollout := step.Last.Name != "" && !step.Last.NewValues
 	if hadRollout || !step.Named.qualifies() {
@@ -174,7 +175,8 @@ func (s *State) namedOfferAfterLoss(step *Step) Offer {
 	return s.offerAfterLoss(s.Target(step.Named.Version), "", true)
 }
 
-// offerAfterLoss is inheritedOffer for one release. One that starts now, and has not failed, reaches broken clusters in its own rollout.
+// offerAfterLoss offers a release for the clusters that a lost hub has left broken with it, or else makes it wait if it has failed before.
+// The offer is empty otherwise. A release that starts now, and has not failed, reaches broken clusters in its own rollout.
 func (s *State) offerAfterLoss(t Target, retained string, starts bool) Offer {
 	offer, failures := Offer{Version: t.Version, Retained: retained}, s.inheritedWith(t)
 	switch {

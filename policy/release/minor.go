@@ -13,8 +13,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// A policy with several versions has a step for each minor version. Its rollouts follow each other within a step, and only the last
-// one of a step counts.
+// A policy has clusters on v1.34 and v1.35. If its rollouts formed one sequence, that of v1.35.6 would supersede that of v1.34.11. It
+// therefore has a step for each minor version. Rollouts follow each other within a step, and only the last one of a step counts.
+//
+// This file finds the steps of a policy, and the step of a cluster. With maxMinorsBehind: 1 and v1.37 in the catalog, a cluster on v1.34
+// needs those of v1.34, v1.35 and v1.36.
 
 // MinorNumber returns 34 for v1.34.2, and -1 for a string that is not a version.
 func MinorNumber(text string) int {

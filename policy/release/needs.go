@@ -20,7 +20,7 @@ import (
 // Needs reports whether an eligible cluster of the policy lacks a version or its current values.
 func (s *State) Needs(v string) bool { return s.inputFor(s.Target(v)).HasWork() }
 
-// inputFor is draftInput for a new rollout of a target.
+// inputFor returns the planner's input for a new rollout of a target.
 func (s *State) inputFor(t Target) plan.Input { return s.draftInput(*s.newRecord(t)) }
 
 // draftInput returns the planner's input for a rollout that does not exist. A cluster is at its target unless it needs that. An

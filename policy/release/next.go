@@ -11,6 +11,10 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// A policy has clusters on v1.34 and v1.35, so it has two steps. Each has a last rollout, and perhaps a release that could follow it,
+// which is called its offer. Next finds the offer of each step, applies rules.go to it, and lets order.go choose the one rollout that is
+// created now.
+
 // inventoryPoll is how often a decision is repeated while the inventory lags.
 const inventoryPoll = 2 * time.Second
 
@@ -49,7 +53,7 @@ const (
 type Proposal struct {
 	Action  Action
 	Version string
-	// Retained has the same meaning as in plan.Release.
+	// Retained identifies the values if the catalog has replaced and retained them. It is empty for the current ones.
 	Retained string
 	// Previous is the name of the step's last rollout, if it has one.
 	Previous string

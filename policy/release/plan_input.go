@@ -118,7 +118,8 @@ func kubeletsByArchitecture(c *plan.Candidate) map[string]string {
 	return kubelets
 }
 
-// StepInput is Candidates for a rollout. For a step, it includes only the clusters that run its minor version or are upgraded to it.
+// StepInput returns the planner's input for a rollout, without the clusters that are left to other policies. For a step, it includes only
+// the clusters that run its minor version or are upgraded to it.
 func (s *State) StepInput(r *Record, clusters []*Workload, upgrades []*Upgrade) (plan.Input, error) {
 	in, err := r.candidates(clusters, upgrades)
 	if err != nil {

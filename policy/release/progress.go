@@ -12,6 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A user asks whether ami-us2 has reached the fleet. No single object has the answer: the catalog has its publication, the ledger its
+// trial, an incident its suspension, and the inventory the clusters that run it. This file joins them into one row for each artifact,
+// which windlass versions prints.
+
 // Progress is how far an artifact has come in one policy.
 type Progress struct {
 	Artifact, Version string

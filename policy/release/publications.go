@@ -178,7 +178,7 @@ func (s *State) Lags(now time.Time) (all []ClusterLag) {
 	return all
 }
 
-// continuedLag is LagOf. A cluster that is new to the policy keeps the lag that it had in another one, as after a rename.
+// continuedLag returns the lag of a cluster. One that is new to the policy keeps the lag that it had in another one, as after a rename.
 func continuedLag(status *Status, w *Workload, in LagInput, now time.Time) Lag {
 	lag := LagOf(in, now)
 	isRecorded := in.Recorded != nil && !in.Recorded.Since.IsZero()

@@ -85,7 +85,8 @@ func (a Assignment) IsCompleteIn(w *Workload, included []NodeGroup, v string, ha
 	return !slices.ContainsFunc(included, lacksBuild) && ImageStandingOf(included, movedOn || hasValues()) == Has
 }
 
-// ImageStandingOf is StandingOf for the node images alone. hasValues means that the specs of the node groups have them.
+// ImageStandingOf reports whether the machines of node groups run their node images, whatever their version. hasValues means that the
+// specs of the node groups have those images.
 func ImageStandingOf(groups []NodeGroup, hasValues bool) Standing {
 	// The inventory counts one outdated machine in any group that is not ready.
 	ambiguous := func(g NodeGroup) bool { return g.Outdated == 1 && g.Unready }

@@ -144,7 +144,7 @@ type Upgrade struct {
 	// Version is its target, and empty if it has no node group. From are the kubelet versions at planning.
 	Version, Artifact string
 	From              []string
-	// Lookup is policy.Cluster.Lookup.
+	// Lookup is how the providers of the cluster find its node images. The artifact needs a trial for each lookup.
 	Lookup string
 	// WritesVersion means that Cluster API replaces the machines, and Declared that the target is committed to Git.
 	WritesVersion, Declared bool

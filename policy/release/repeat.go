@@ -71,7 +71,8 @@ func (s *State) lapseOf(r *Record) (l Lapse) { //nolint:cyclop // Each case has 
 	return l
 }
 
-// lossOfCanary is lapseOf for a rollout that needs another canary.
+// lossOfCanary returns the lapse with which a release continues in another rollout, because a correction has not repaired its canary and
+// another cluster has to go first. It is the zero value otherwise.
 func (s *State) lossOfCanary(r *Record) Lapse {
 	for _, f := range s.findings(UseContinue, r.Target, FromCorrection) {
 		if f.State == FoundUndecided && s.needsOtherCanary(r, f) && s.IsNoWitness(f.Cluster, "") && s.mayBeRepeated(r) {

@@ -57,7 +57,7 @@ func (s Blocks) AgainstReturn(path string) ReturnBlock {
 	return to.Block
 }
 
-// ofRollback is ofRestoration for a rollback that exists, and that is no correction.
+// ofRollback returns the block that halts an existing rollback, or the zero value. The rollback must not be a correction.
 func (s Blocks) ofRollback(r *Record) ReturnBlock {
 	undone := s.upgrade(r.Undoes.Upgrade)
 	if undone == nil || s.workloadOf(undone) == nil {

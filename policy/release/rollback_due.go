@@ -11,6 +11,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// The trial of ami-us has broken us-1, while Europe is halfway through ami-eu. Reversing the whole rollout would take a good image from
+// Europe, so only us-1 returns.
+//
 // A rollback is a rollout for one cluster, whose target has the previous values. It runs beside the rollout that has failed, so that
 // other regions continue. This file finds those that are due, and rollback_end.go their end. restoration.go and abort.go find the
 // way back, and correction.go the target of a cluster that has none.
@@ -20,7 +23,7 @@ type Rollback struct {
 	// Of is the rollout that has failed, and Upgrade its upgrade of the cluster.
 	Of      *Record
 	Upgrade *Upgrade
-	// Dropped is Undo.Dropped.
+	// Dropped counts the earlier rollbacks of the attempt that may have been dropped before their start, as after a recovery.
 	Dropped int
 	To      Restoration
 	// Correction is set in place of To if the cluster cannot go back. Artifact is what it gets from that.
@@ -50,14 +53,14 @@ func (s *State) upgrade(name string) *Upgrade {
 	return policy.First(s.Fleet.Upgrades(), func(u *Upgrade) bool { return u.Name == name })
 }
 
-// rollbackOf returns the newest one for the current suspension of an incident, or nil.
+// rollbackOf returns the newest rollback for the current suspension of an incident, or nil.
 func (s *State) rollbackOf(x Incident) *Record {
 	return s.newestRollback(func(undo *Undo) bool {
 		return undo.Upgrade == x.Upgrade && undo.Retries == x.Retries && (undo.Requested || undo.Dropped >= x.dropped())
 	})
 }
 
-// lastRollbackOf returns the newest one for the current attempt of an upgrade, or nil.
+// lastRollbackOf returns the newest rollback for the current attempt of an upgrade, or nil.
 func (s *State) lastRollbackOf(u *Upgrade) *Record {
 	return s.newestRollback(func(undo *Undo) bool { return undo.Upgrade == u.Name && undo.Retries == u.Retries })
 }

@@ -11,6 +11,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
+// v1.35.7 qualifies while the rollout of v1.35.6 is running. Several things can then be true at once: that rollout may have halted, a
+// cluster may be stuck halfway through it, and a user may have expedited the new release. The list below decides among them for one step.
+// A running rollout normally finishes first, so each exception to that stands above its rule.
+
 // BehindPause is the minimum time between the end of a rollout and the start of one for clusters that are behind. It
 // does not apply to an expedited release.
 const BehindPause = time.Hour

@@ -12,6 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// The canary fails a check. Giving up the release at once would let any short outage stop patching, and waiting for a user would leave the
+// cluster broken. The hub therefore acts in steps, which both count from the start of the fault: it suspends the artifact, and later rolls
+// the cluster back, which shows whether the artifact was the cause.
+//
 // This file has every change of an incident's state, in the order in which they happen:
 //
 //	Broken --30 minutes--> Suspended --2 hours--> rollback --it heals--> Failed
@@ -106,7 +110,7 @@ func (o *observer) next(x Incident) Incident { //nolint:cyclop,funlen // The cas
 	return o.whileInstalled(x, u)
 }
 
-// whileInstalled is next for a cluster that still has the artifact.
+// whileInstalled advances the incident of a cluster that still has the artifact, and decides whether it requires action.
 func (o *observer) whileInstalled(x Incident, u *Upgrade) Incident { //nolint:cyclop // See next.
 	seen := o.look(u, x)
 	isUnknown := seen.cause == "" && !seen.well && !seen.since.IsZero()
@@ -225,7 +229,8 @@ func (o *observer) whileWell(x Incident, u *Upgrade, seen sighting) Incident {
 	return x
 }
 
-// afterRollback is next once a rollback has started. Its result is taken once, and stored.
+// afterRollback advances an incident whose rollback has started. If that heals the cluster, the artifact has failed. If not, the release
+// continues once another witness vouches for it, or the cluster has recovered and may try again. The result is taken once, and stored.
 func (o *observer) afterRollback(x Incident, u *Upgrade) Incident { //nolint:cyclop // See next.
 	if x.Result == "" || x.Rollback != u.RolledBackBy {
 		x.Result = ""

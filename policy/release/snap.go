@@ -67,8 +67,8 @@ func (want Revisions) InstalledIn(wantVersion string, groups []NodeGroup) bool {
 	return c.older == 0 && (c.current > 0 || c.unknown == 0)
 }
 
-// HasRevisions is InstalledIn for the revisions of a target. Unless a user has asked for them, only a machine that is known to run an
-// older one lacks them: a new policy would otherwise refresh a whole fleet that may be up to date.
+// HasRevisions reports whether node groups count as running the snap revisions of a target. Unless a user has asked for them, only a
+// machine that is known to run an older one lacks them: a new policy would otherwise refresh a whole fleet that may be up to date.
 func (t Target) HasRevisions(groups []NodeGroup) bool {
 	if t.RevisionsByDefault {
 		return t.Revisions.compare(t.Version, groups).older == 0

@@ -43,7 +43,7 @@ func StandingOf(groups []NodeGroup, t Target, hasValues func() bool) Standing {
 	return Has
 }
 
-// standing is StandingOf for the node groups that the policy upgrades.
+// standing reports whether a cluster has a release, in the node groups that the policy upgrades.
 func (s *State) standing(w *Workload, t Target) Standing {
 	return StandingOf(w.Included(s.Settings.Order), t, func() bool { return t.Resolver.Installed(w) })
 }

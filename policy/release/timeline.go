@@ -81,7 +81,8 @@ func (t timeline) lastInstalled() *Upgrade {
 	return last
 }
 
-// lastArtifact is lastInstalled, unless that is so old that it names no artifact.
+// lastArtifact returns the last upgrade that has installed something in the cluster. It is nil if there is none, or if that is so old that
+// it names no artifact.
 func (t timeline) lastArtifact() *Upgrade {
 	if u := t.lastInstalled(); u != nil && !t.state.rollout(u.Rollout).Migrated {
 		return u

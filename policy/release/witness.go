@@ -107,8 +107,9 @@ func (u *Upgrade) isStoppedMidway() bool {
 // awaitsContinuation reports whether an upgrade that was stopped midway waits for its turn again.
 func (u *Upgrade) awaitsContinuation() bool { return u.Phase == policy.Pending && u.Written }
 
-// observesWitness is isObserved for a witness without an incident. An upgrade from before Status.ObservedSince is observed only for as
-// long as it was when it started.
+// observesWitness reports whether the hub still observes a witness that has no incident: during its trial, for ObservationPeriod, and
+// while other clusters await its release. An upgrade from before Status.ObservedSince is observed only for as long as it was when it
+// started.
 func (o *observer) observesWitness(u *Upgrade) bool {
 	r := o.rollout(u.Rollout)
 	switch {

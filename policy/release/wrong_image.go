@@ -52,8 +52,9 @@ func (w *Workload) VersionsFor(t plan.Target) (controlPlane, workers []string) {
 
 func (g NodeGroup) hasStrays() bool { return slices.ContainsFunc(g.Kubelets, g.strays) }
 
-// plannedKubelets is writtenKubelets, and those that stray if they limit the upgrade to a version. A newer one in the control plane
-// would determine the step of its cluster, so wrongImageRefusal reports that instead.
+// plannedKubelets returns the versions by which the planner judges a node group: those that were written to it, and those of a wrong image
+// that the upgrade to want cannot correct. A newer one in the control plane would determine the step of its cluster, so wrongImageRefusal
+// reports that instead.
 func (w *Workload) plannedKubelets(g NodeGroup, want string) []string {
 	all := g.writtenKubelets()
 	for _, kubelet := range g.Kubelets {
