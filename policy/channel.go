@@ -26,7 +26,8 @@ func (sc *scheduleCache) channelWait(c *Cluster) *Waiting {
 	return wait(ReasonVersionNotConfirmed, "the channel may have moved; no machine starts until the VersionCatalog has read the snap store again")
 }
 
-// mayContinue is schedule.mayStart for the next machine of a cluster, which also needs its channel.
+// mayContinue returns why the next machine of a cluster may not start, or else until when it may. Besides a window, that needs a snap
+// channel that still has the release.
 func (sc *scheduleCache) mayContinue(c *Cluster) (why *Waiting, until time.Time) {
 	if why := stagePaused(c); why != nil {
 		return why, time.Time{}

@@ -12,7 +12,7 @@ type decisionTime struct {
 	now time.Time
 	// recheck is the earliest known time at which the decision may change without an event, or zero.
 	recheck time.Time
-	// poll is like recheck, for the rules that an Incremental evaluates in each step.
+	// poll is the earliest time at which a rule that an Incremental evaluates in each step may change its result, or zero.
 	poll time.Time
 }
 

@@ -130,7 +130,7 @@ type Increment struct {
 	Unusual bool
 }
 
-// Next is like Decide, but returns only the intents.
+// Next makes a decision, and returns only what a simulation needs of it: the intents, the holds, and whether any wait is unusual.
 func (n *Incremental) Next(now time.Time) (Increment, bool) {
 	d, clusters, ok := n.Decide(now)
 	unusual := d.Waiting != nil && !ReasonIs(d.Waiting.Reason, Routine) ||

@@ -12,7 +12,8 @@ import (
 // Its slot is free now, but upgrading a2 would leave the site without a working cluster. A broken cluster therefore keeps counting against
 // the limit, and its partners are deferred.
 
-// brokenPartners is groupFull with the broken clusters, and with those whose overdue proposal may be merged at any time.
+// brokenPartners returns a wait if a limit has no slot left for a cluster once the broken ones with its label count. So do those whose
+// overdue proposal may be merged at any time.
 func (s *slots) brokenPartners(c *Cluster, now time.Time) (why *Waiting) {
 	if c.urgent(now) { // A user has named it.
 		return nil

@@ -147,7 +147,8 @@ func isOf(reason string, of Subject) bool {
 	return found && declared.all[i].Of == of
 }
 
-// patience is Patience, except that it also limits a soak, whose end moves with each restart.
+// patience returns how long a wait may last before it requires action. The end of a soak moves with each restart, so that gets the time of
+// several attempts.
 func (d *Decision) patience(f *Fleet, reason string) time.Duration {
 	if i := slices.IndexFunc(d.Waves, func(w WaveState) bool { return w.Soaking }); reason == ReasonSoaking && i >= 0 {
 		return soakAttempts*f.Waves[i].Soak + Patience(ReasonSoakStopped)

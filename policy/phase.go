@@ -10,6 +10,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// The canary has failed, and a user has also paused the policy. A rollout has one phase, and Paused would hide the failure. This file has
+// the order in which such facts count: a cancellation comes before each cause of a halt, and a pause comes last.
+
 // state is the phase of a rollout with its reason.
 type state struct {
 	phase           Phase

@@ -48,7 +48,7 @@ type waveHealth struct {
 	// at which a cluster entered either state.
 	unhealthy, unknown *Cluster
 	brokenSince        time.Time
-	// asOf is Fleet.HealthAsOf for the management clusters of these clusters.
+	// asOf is, by management cluster, the latest time at which the health of these clusters is known to have been current.
 	asOf map[string]time.Time
 	// checked means that the clusters have soak checks. checkedAt is the oldest evaluation time, and check is the most severe
 	// one that has not passed.

@@ -7,6 +7,10 @@ import (
 	"slices"
 )
 
+// A wave has the clusters eu-1, eu-2 and eu-3, and one free slot. The window of eu-1 is closed, which must not delay the others, so eu-2
+// starts. Now the wave is full, which holds for all further clusters, so the search ends. This file evaluates the gates of gates.go in
+// that way: the scope of a closed gate says whether the next cluster is still tried.
+
 // start selects the clusters of the current wave that start now, in plan order, until no slot is free. It adds
 // cluster-specific reasons to waits by index, and returns the wait of the wave as a whole. The caller must have checked that
 // the rollout is neither halted nor paused.

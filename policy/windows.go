@@ -260,7 +260,8 @@ func (h *schedule) firstFit(edge time.Time, each time.Duration) (time.Time, bool
 	return at, ok
 }
 
-// nextFit is like firstFit, but skips the search if no window is long enough. edge must be the next window boundary.
+// nextFit returns the first time from edge on at which work of some duration fits into a window. It skips the search if no window is long
+// enough. edge must be the next window boundary.
 func (h *schedule) nextFit(edge time.Time, each time.Duration) (time.Time, bool) {
 	if h.longest > 0 && requiredWindow(each) > h.longest {
 		return time.Time{}, false

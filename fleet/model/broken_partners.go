@@ -18,7 +18,8 @@ import (
 // A perLabel limit of one keeps the two clusters of a pair from being upgraded together. If an upgrade has left the first one broken, the
 // second is the only one that works, and must not start either. This file finds such pairs.
 
-// brokenByLabel returns policy.Limit.Broken. Clusters without the label share a slot, but are not partners.
+// brokenByLabel returns the paths of the clusters that their last upgrade has broken, by their value of a label. It omits those that are
+// skipped or in progress. Clusters without the label share a slot, but are not partners.
 func (b *builder) brokenByLabel(label string) (byValue map[string][]string) {
 	last := map[*fleetv1.WorkloadCluster]*fleetv1.ClusterUpgrade{}
 	for _, cu := range b.hub.ClusterUpgrades {
@@ -43,7 +44,8 @@ func (b *builder) brokenByLabel(label string) (byValue map[string][]string) {
 	return byValue
 }
 
-// overdueByLabel returns policy.Limit.Overdue.
+// overdueByLabel returns the paths of the clusters whose proposal has released its slot and can still be merged, by their value of a
+// label.
 func (b *builder) overdueByLabel(label string) (byValue map[string][]string) {
 	for _, cu := range b.hub.ClusterUpgrades {
 		wc := b.recorded(cu)

@@ -15,6 +15,10 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// The policy names the calendar weeknights, and the calendar eu-holidays selects eu-1 by a label. eu-1 may then start only while both are
+// open. In a minor upgrade, it also keeps the calendars of its patch policy. Doubt never opens a window: a calendar with an invalid
+// selector applies to every cluster.
+
 // calendarFinder finds the calendars of each cluster: those that the policy names, and those that select the cluster.
 type calendarFinder struct {
 	hub    *Hub

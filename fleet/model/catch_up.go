@@ -9,7 +9,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// othersAwaitCatchUp returns policy.Fleet.OthersAwaitCatchUp. The status of the policy names the clusters that its rollout leaves behind.
+// othersAwaitCatchUp reports whether the policy upgrades clusters that are not in the plan as soon as the rollout has ended. The status of
+// the policy names the clusters that its rollout leaves behind.
 func (b *builder) othersAwaitCatchUp() bool {
 	p, ro := b.hub.Policy, b.hub.Rollout
 	if p == nil || ro.IsRollback() || !p.Spec.UpgradesBehind() {

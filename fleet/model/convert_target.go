@@ -178,7 +178,8 @@ func artifactNamer(t fleetv1.Target) func(wc *fleetv1.WorkloadCluster, declared 
 	}
 }
 
-// targetID returns release.Entry.Target. It ignores the fields that do not change what a cluster installs.
+// targetID returns the hash under which the ledger keeps the evidence of a target. It ignores the values, and the fields that do not
+// change what a cluster installs.
 func targetID(t fleetv1.Target) string {
 	t.MinorUpgrade = ""
 	t.OnMoved = ""

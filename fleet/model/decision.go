@@ -79,7 +79,7 @@ type versionStep struct {
 // BehindPause is the minimum time between the end of a Rollout and the start of one for clusters that are behind.
 const BehindPause = release.BehindPause
 
-// Decide is release.State.Decide for the objects of a policy.
+// Decide returns the incidents, the rollbacks and the next rollout of a policy, as objects of the API.
 func Decide(s Series, now time.Time) Decision {
 	c := s.convertWithStages()
 	selection := c.selection()

@@ -12,6 +12,10 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// Upstream Kubernetes ends the support of v1.34 on one date, but AKS and Canonical each have their own. Calling the owner of an AKS
+// cluster on the upstream date would be a false alarm. This file decides which dates of a catalog apply to a cluster. A date in
+// spec.minors counts for any provider.
+
 // hasVendorSupport reports whether the vendor of a provider has its own support periods, so that the end-of-life dates of upstream
 // Kubernetes do not apply.
 func hasVendorSupport(p capi.Provider) bool {

@@ -165,7 +165,8 @@ func nextRole(h Hub, cu *fleetv1.ClusterUpgrade) fleetv1.OwnerRole {
 	return role
 }
 
-// NextGroup is nextRole, with the name of the MachinePool if one starts next.
+// NextGroup returns the role of the machine that starts next in a cluster, and the name of its MachinePool if it has one. The role is
+// empty if it is unknown.
 func NextGroup(h Hub, cu *fleetv1.ClusterUpgrade) (role fleetv1.OwnerRole, pool string) {
 	var wc *fleetv1.WorkloadCluster
 	if len(cu.Status.Owners) == 0 {

@@ -106,7 +106,7 @@ func (s Series) ExplainsSuspension(v string) bool {
 // HasFailed reports whether a witness has failed an artifact.
 func (s Series) HasFailed(artifact string) bool { return !s.state().MayKeep(artifact) }
 
-// Objection is release.State.Objection.
+// Objection returns why a user should not install an artifact in a cluster, such as "is blocked". It is empty if nothing is known.
 func (s Series) Objection(artifact, cluster string) string {
 	return s.state().Objection(artifact, cluster)
 }

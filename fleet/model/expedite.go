@@ -40,7 +40,7 @@ func Expedited(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) (e fleetv1.Expedit
 	return e, false
 }
 
-// expedite returns policy.Fleet.Expedite.
+// expedite returns how an Expedite action changes the rollout: it hurries, or yields to the expedited release.
 func (h Hub) expedite() policy.Expedite {
 	ro := h.Rollout
 	if undone := h.UndoneUpgrade(); undone != nil && undone.Spec.AnyTime {

@@ -47,8 +47,8 @@ func failuresOf(wc *fleetv1.WorkloadCluster, stored []fleetv1.FailedArtifact) (a
 	return all
 }
 
-// InheritedFailures is release.State.InheritedFailures.
+// InheritedFailures returns the failures that Clusters have recorded before a restore, and for which a version waits.
 func (s Series) InheritedFailures(v string) []release.Failure { return s.state().InheritedFailures(v) }
 
-// LeftBroken is release.State.LeftBroken.
+// LeftBroken returns the clusters of the policy that a lost hub has left unhealthy, or with a failed artifact.
 func (s Series) LeftBroken() []release.Leftover { return s.state().LeftBroken() }

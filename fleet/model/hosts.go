@@ -10,6 +10,10 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// The workload cluster infra-1 may also be a registered management cluster, under another name. The hub must know that, or it could
+// restart the controllers of an upgrade in progress (see policy/hosts.go). This file finds such clusters by what their status reports, or
+// else by a fingerprint that they share with a ManagementCluster.
+
 // Hosts finds the workload clusters that run Cluster API or the hub, among those of one namespace.
 type Hosts struct {
 	names         []string

@@ -42,7 +42,7 @@ type Hub struct {
 	// AuthorsVerified reports whether the API server verified the author of an Approval; nil means that none is
 	// verified.
 	AuthorsVerified func(*fleetv1.Approval) bool
-	// HealthAsOf is policy.Fleet.HealthAsOf.
+	// HealthAsOf is, by management cluster, the latest time at which the health of its clusters is known to have been current.
 	HealthAsOf map[string]time.Time
 	// Compiled caches calendars between decisions; it may be nil.
 	Compiled *Calendars

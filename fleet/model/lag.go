@@ -33,7 +33,7 @@ func (s Series) LackingSince(now time.Time) (since time.Time) {
 	return time.Time{}
 }
 
-// Lags returns release.LagOf for the clusters of the policy that lack a release, with the longest lag first.
+// Lags returns the clusters of the policy that lack a release, with the longest lag first.
 func (s Series) Lags(now time.Time) (all []ClusterLag) {
 	c := s.convert()
 	for _, l := range c.state.Lags(now) {

@@ -28,7 +28,8 @@ func (b *builder) limits() []policy.Limit {
 	return list
 }
 
-// changing returns policy.Fleet.Changing.
+// changing returns the clusters whose machines are being replaced although no upgrade has a slot for them, as after a restore. They count
+// against the limits too.
 func (b *builder) changing() (all []policy.ChangingCluster) {
 	for _, wc := range b.hub.WorkloadClusters {
 		if !wc.Status.Changing || b.hasSlot[wc.UID] {

@@ -16,7 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// This file relates a policy with patchedBy to its patch policies.
+// The policy minor-1-36 has patchedBy: [staging, production], so all three can install v1.36.3. If that breaks a cluster of one, the
+// others must stop too. This file relates a policy with patchedBy to its patch policies, in both directions.
 
 // patchPolicy is an entry of patchedBy.
 type patchPolicy struct {
@@ -80,7 +81,7 @@ func (h Hub) stageFinder(p *fleetv1.RolloutPolicy) func(*fleetv1.WorkloadCluster
 	}
 }
 
-// links returns release.State.Links.
+// links returns the policies in patchedBy, or for a patch policy those that name it there.
 func (c *converter) links() (all []release.Link) {
 	own := c.series.Policy
 	if !own.HasPatchPolicies() {

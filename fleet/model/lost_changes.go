@@ -11,6 +11,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
+// The hub is lost after it has written ami-b to eu-1, and with it the ClusterUpgrade that has recorded ami-a. The new hub resumes the
+// upgrade, finds ami-b in the specs, and would have nothing to return to.
+//
 // This file reconstructs the changes of an upgrade that was lost with its hub, so that the next one can be rolled back. A previous value
 // counts only if the hub's copy of a machine template or the catalog confirms it.
 
@@ -87,8 +90,8 @@ func (c *converter) lostVariableChanges(t fleetv1.Target, wc *fleetv1.WorkloadCl
 	return nil
 }
 
-// withCopiedImages is withLostChanges for machine templates. An upgrade and a rollback both start with the control plane, so a cluster
-// in which only pools have the target is on its way back.
+// withCopiedImages reconstructs the lost changes of images from the hub's copies of machine templates. An upgrade and a rollback both
+// start with the control plane, so a cluster in which only pools have the target is on its way back.
 func withCopiedImages(t fleetv1.Target, wc *fleetv1.WorkloadCluster, w *release.Workload) []fleetv1.VariableChange {
 	filled, missing := ClusterTarget(t, wc)
 	images, groups := filled.ClusterAPI.ImageList(), imageGroups(filled.ClusterAPI, wc)

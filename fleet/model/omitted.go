@@ -9,6 +9,9 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// Flux applies the manifest of eu-1, and no ClusterRepository lets the hub commit to it. If the hub wrote a new version to the objects,
+// Flux would write the old one back. A policy therefore omits such a cluster, unless it has clusters.continuouslyApplied: Include.
+
 // Omitted returns the clusters that the policy would select but for clusters.continuouslyApplied.
 func (s Series) Omitted() []*fleetv1.WorkloadCluster {
 	match, err := newMatcher(&s.Policy.Spec, s.Policies)

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// Predictions returns simulate.Expect for a committed rollout, by the name of each ClusterUpgrade.
+// Predictions returns when each cluster of a committed rollout is expected to start and to end, by the name of its ClusterUpgrade.
 func Predictions(f policy.Fleet, now time.Time) map[string]fleetv1.Prediction {
 	predictions, zones := simulate.Expect(f, now), zonesOf(f)
 	all := make(map[string]fleetv1.Prediction, len(predictions))

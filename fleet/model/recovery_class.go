@@ -12,6 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
+// The image of v1.35.6 is part of a ClusterClass, and does not boot, so the upgrade of eu-1 times out. A user corrects the class. No
+// catalog and no target has changed, so no new rollout would ever reach eu-1. This file detects the correction, and retries the cluster
+// once.
+
 // classRetryPrefix starts the name of a retry after a correction of a ClusterClass.
 const classRetryPrefix = "recovery-class-"
 

@@ -16,6 +16,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
+// A target can be valid and still be wrong for one cluster. Its provider may ignore the patch number, so that the upgrade could never be
+// verified. Or its pools have small and large machines, and one machine template would resize some of them. This file finds such cases
+// before anything is written.
+
 // replacementRules detect configurations in which replacing a cluster's machines would fail or do harm. The first match
 // wins.
 var replacementRules = [...]func(replacement) policy.Waiting{

@@ -13,6 +13,10 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// The hub proposes the upgrade of eu-1 on a branch, and its pull request stays open for two weeks. The hub does not choose when that is
+// merged, so no maintenance window applies to the proposal. And a baseline of its workloads would be two weeks old by then, so that is
+// recorded again meanwhile. This file derives the state of a review. policy/review.go decides what follows from it.
+
 // baselineInterval is how often the baseline of checks is recorded again during a review.
 const baselineInterval = 6 * time.Hour
 

@@ -143,7 +143,8 @@ func variablesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster) []f
 	return variables
 }
 
-// templateImagesWith is variablesWith for machine templates. One entry stands for all node groups, unless their images differ now.
+// templateImagesWith returns the images that a rollback writes to machine templates, from their previous values by field and pool. One
+// entry stands for all node groups, unless their images differ now.
 func templateImagesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster) []fleetv1.TemplateImage {
 	var changes []nodeimage.Change
 	groups := nodeimage.Groups(wc.Spec.Cluster.Name, &wc.Status)

@@ -10,6 +10,10 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// The rollout has just written the intent to start eu-1, whose status still shows Pending. Going by the status, its slot would be free,
+// and the next decision would start another cluster beyond the limit. The same gap exists when an intent is revoked. A slot is therefore
+// taken from the write of the intent until the upgrade controller has confirmed the end.
+
 // InFlight reports whether an upgrade occupies a concurrency slot, according to both its intent and its status
 // (invariant "Intent before effect").
 func InFlight(cu *fleetv1.ClusterUpgrade) bool {

@@ -12,6 +12,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// A patch soaks in eu-1 until Thursday, and a minor upgrade wants that cluster on Tuesday. Taking it would leave the patch without a
+// result.
+//
 // This file reads the soaks of a Rollout from its status and its CheckRuns, for the other rollouts that would change the same clusters.
 
 // soakConfirmation is the time that a rollout gets after the end of a soak, to confirm the health of its clusters and store the result.
@@ -25,7 +28,7 @@ func confirmedBy(soak *fleetv1.WaveSoak) time.Time {
 	return soak.Until.Add(soakConfirmation)
 }
 
-// soaksUntil returns release.Rollout.SoaksUntil.
+// soaksUntil returns when the last running soak of a wave or a trial will have its result, or zero if the clock of none runs.
 func soaksUntil(status *fleetv1.RolloutStatus) (until time.Time) {
 	for i := range status.Waves {
 		until = policy.Later(until, confirmedBy(status.Waves[i].Soak))

@@ -21,7 +21,8 @@ func (s Series) convertWithStages() *converter {
 	return c
 }
 
-// stages returns release.State.Stages. The policies may form a cycle.
+// stages returns the policy in follow.after and those that it follows, in that order. Only follow.afterTimeout needs them. The policies
+// may form a cycle.
 func (s Series) stages() (all []release.Stage) {
 	follow := value(s.Policy.Spec.Target.Follow)
 	if follow.AfterTimeout == nil {

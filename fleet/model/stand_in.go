@@ -17,7 +17,7 @@ import (
 // If the canary is deleted, or stays paused, its rollout would wait forever. With automatic recovery, another cluster stands in for it.
 // This file provides the facts for that decision.
 
-// pause returns policy.Cluster.PausedSince and UnpausedAt. wc may be nil.
+// pause returns since when a Cluster is paused, or else when its last pause ended. wc may be nil.
 func pause(wc *fleetv1.WorkloadCluster) (pausedSince, unpausedAt time.Time) {
 	if wc == nil {
 		return time.Time{}, time.Time{}

@@ -19,7 +19,8 @@ func Reached(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
 	return assignmentOf(cu).IsReachedBy(machinesOf(wc).Groups)
 }
 
-// Completed is Reached with the build and the images of the target of its Rollout.
+// Completed reports whether a cluster runs all that an upgrade was to install, including the build and the images of the target of its
+// Rollout.
 func Completed(t fleetv1.Target, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
 	w := machinesOf(wc)
 	hasValues := func() bool {

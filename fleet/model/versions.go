@@ -55,7 +55,7 @@ func ReleaseMinor(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) string 
 	return settingsOf(p).ReleaseMinor(machinesOf(wc))
 }
 
-// FleetVersionsAt is FleetVersionsWith without policies.
+// FleetVersionsAt groups clusters by version, and compares them with the catalogs, whatever their policies have abandoned.
 func FleetVersionsAt(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, now time.Time) []FleetVersion {
 	return FleetVersionsWith(clusters, catalogs, nil, now)
 }

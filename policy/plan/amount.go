@@ -45,7 +45,8 @@ func (a Amount) Of(planned int) int {
 	return planned/100*a.Value + planned%100*a.Value/100
 }
 
-// AtLeastOne is like Of, but returns at least 1, so that a concurrency limit never blocks a wave.
+// AtLeastOne returns the amount as a number of clusters that is at least 1 and at least Least, so that a concurrency limit never blocks a
+// wave.
 func (a Amount) AtLeastOne(planned int) int {
 	return max(1, a.Least, a.Of(planned))
 }

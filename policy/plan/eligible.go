@@ -12,6 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// The target is v1.36.2, and one of 300 clusters runs v1.34. Its upgrade would skip a minor version, so it is ineligible: the plan lists
+// it with that reason, and continues with the others. That is no failure. A cluster whose versions have not been read is different, since
+// it may well be eligible, so planning waits for it.
+
 // eligibility is the result of checking a candidate against the target.
 type eligibility struct {
 	// unknown describes the inventory data that is missing. Planning waits until it is available.

@@ -13,6 +13,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// With minAge: 72h, v1.35.6 is published on Monday and v1.35.7 on Wednesday. On Thursday a policy starts v1.35.6: waiting for the newest
+// release would patch nothing while releases come often. A snap channel can install only its newest release, so such a policy has to wait
+// until Saturday.
+//
+// This file chooses the newest release that has qualified. If none has, it finds the one that is expected first, and why that waits.
+
 // Release is a release of one minor version that a policy may follow.
 type Release struct {
 	Version   string
@@ -83,7 +89,8 @@ func (f Following) Next(releases []Release, last string, now time.Time) (next st
 	return chosen.Version, why
 }
 
-// Choose is Next for releases that may have the same version, of which the one with the newest values comes first.
+// Choose returns the newest release after last that may start now, or else the one that is expected first, with its wait. Releases may
+// have the same version; the caller lists the one with the newest values first.
 func (f Following) Choose(releases []Release, last string, now time.Time) (next Release, why policy.Waiting) {
 	releases = slices.SortedStableFunc(slices.Values(releases), func(a, b Release) int { return version.CompareReleases(b.Version, a.Version) })
 	if next, why = f.chooseComplete(slices.Clone(releases), last, now); next.Version != "" {
@@ -97,7 +104,7 @@ func (f Following) Choose(releases []Release, last string, now time.Time) (next 
 	return next, why
 }
 
-// chooseComplete is Choose among the releases that all architectures have. They are sorted, the newest first.
+// chooseComplete chooses among the releases that all architectures have. They must be sorted, the newest first.
 func (f Following) chooseComplete(releases []Release, last string, now time.Time) (next Release, why policy.Waiting) {
 	var ahead []Release
 	all := releases

@@ -14,6 +14,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// A user has approved a wave with maxConcurrency: 2. If every edit voided that, nobody could slow a rollout down without stopping it for
+// new approvals. If none did, an editor could raise it to 20. This file therefore compares the approved settings with the current ones,
+// and lists those that allow more. An edit whose direction it cannot tell, such as that of a calendar, counts as allowing more.
+
 // Widens reports whether the current settings allow anything that the covered ones do not, which invalidates an approval.
 func Widens(covered, now Settings) bool { return len(Wider(covered, now)) > 0 }
 

@@ -8,7 +8,7 @@ import "time"
 // ChannelMove is a change of the snap channel that the hub reads in its catalog.
 type ChannelMove struct {
 	At time.Time
-	// Moved has policy.Cluster.ChannelMoved from then on, by ID.
+	// Moved describes the other release that each cluster would install from then on, by ID.
 	Moved map[string]string
 }
 

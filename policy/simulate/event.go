@@ -25,7 +25,7 @@ type Event struct {
 	// From and Until limit a freeze. Until also ends an approval or a deferral. Zero means no limit.
 	From  time.Time `json:"from,omitzero"`
 	Until time.Time `json:"until,omitzero"`
-	// NewClustersOnly has the same meaning as in policy.Freeze.
+	// NewClustersOnly means that a Freeze lets clusters in progress continue.
 	NewClustersOnly bool `json:"newClustersOnly,omitempty"`
 	// Takes is the duration of each machine or review from now on.
 	Takes time.Duration `json:"takes,omitempty"`

@@ -11,6 +11,10 @@ import (
 	"strings"
 )
 
+// In cron, "0 2 1-7 * 0" looks like the first Sunday of the month, but matches each of the first seven days and every Sunday. A window
+// that opens on the wrong day upgrades clusters when no one expects it. This parser therefore accepts only expressions with one plain
+// meaning, and suggests a replacement for the others, such as an RRULE.
+
 // cronField describes one of the five fields of a cron expression.
 type cronField struct {
 	name      string

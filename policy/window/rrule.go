@@ -8,6 +8,14 @@ import (
 	"time"
 )
 
+// Cron cannot express every other Saturday, so a calendar also takes the lines of RFC 5545, such as DTSTART:20261205T020000 with
+// RRULE:FREQ=WEEKLY;INTERVAL=2. These cases are easy to misread:
+//
+//   - DTSTART supplies the parts that the rule omits, and the origin of INTERVAL and COUNT. It opens a window only if it matches the rule.
+//   - Times are in the zone of the calendar, which TZID can only repeat. RDATE, EXDATE and UNTIL may be in UTC.
+//   - UNTIL is inclusive. An EXDATE without a time removes all starts on that date, and COUNT includes the removed starts.
+//   - BYWEEKNO without BYDAY uses the weekday of DTSTART. BYSETPOS counts in the whole first period, also before DTSTART.
+
 // rruleWeekdays are the weekdays of RFC 5545, from Sunday on.
 var rruleWeekdays = []string{"SU", "MO", "TU", "WE", "TH", "FR", "SA"}
 

@@ -47,7 +47,7 @@ type numbers []int
 // has reports whether n is in the set. last is the last number, which -1 stands for.
 func (s numbers) has(n, last int) bool { return slices.Contains(s, n) || slices.Contains(s, n-last-1) }
 
-// allows is like has, but everything is in an empty set.
+// allows reports whether the set has n, or is empty. A part that a rule omits, such as BYMONTH, restricts nothing.
 func (s numbers) allows(n, last int) bool { return len(s) == 0 || s.has(n, last) }
 
 // nthWeekday is for example the second Monday of a month or year. A negative n counts from the end.

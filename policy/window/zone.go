@@ -14,6 +14,9 @@ import (
 	_ "time/tzdata" // for images without time zone data
 )
 
+// A user in New York writes timeZone: EST, and a window at 02:00. EST has no daylight saving time, so all summer that window would open at
+// 03:00 on the local clock. Only regions such as America/New_York, and UTC, are therefore accepted.
+
 // areas are the first parts of region names. Others, such as Etc, have fixed offsets or count leap seconds.
 var areas = []string{
 	"Africa", "America", "Antarctica", "Arctic", "Asia", "Atlantic", "Australia", "Brazil", "Canada", "Chile",

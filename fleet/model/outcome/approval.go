@@ -18,6 +18,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
+// Jane has approved a wave, and it still waits. Perhaps she has requested the change herself, her approval has expired, or someone has
+// raised maxConcurrency since. This file writes that cause into the condition Valid of her Approval. It changes no start:
+// policy/approval.go does the counting.
+
 // Gate holds the inputs that determine whether an Approval counts.
 type Gate struct {
 	// Rollout is the object that the Approval names, or nil.

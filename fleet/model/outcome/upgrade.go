@@ -26,9 +26,9 @@ type Input struct {
 	// Orders are the instructions for a provider's controllers on all node groups of the cluster.
 	Orders []cluster.ProviderOrders
 	Step   cluster.Step
-	// Together has the same meaning as in cluster.Observation.
+	// Together means that Cluster API upgrades the pools automatically after the control plane.
 	Together bool
-	// MissingNode has the same meaning as in cluster.Replacement.
+	// MissingNode is the last new machine that had no Node, even if it is gone.
 	MissingNode string
 	// Checked means that the rollout has checks.
 	Checked bool

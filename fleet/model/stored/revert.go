@@ -14,6 +14,13 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// The hub has verified v1.35.6 in eu-1, and someone then applies a manifest with v1.35.5. That is a revert: a node group gets a lower
+// version, or an image, a machine template or a variable that an upgrade has replaced. A rollback, a new pool, and an image that the
+// cluster has never had are none.
+//
+// This file records and counts reverts. Catch-up undoes the first. After the second it leaves the cluster alone, since each round would
+// replace all machines twice.
+
 // RevertInput is the input of Next.
 type RevertInput struct {
 	// Last is its stored status.verified, which may be nil.

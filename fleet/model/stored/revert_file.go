@@ -13,6 +13,10 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// An old manifest has reverted eu-1, and the hub has upgraded it again. The cluster looks right, but the next apply of that file would
+// revert it once more, so the required action has to last until the file is corrected. The hub cannot read the file. It infers a
+// correction from what an apply leaves on the object: its last-applied annotation, or its managed fields.
+
 const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"
 
 // IsHub reports whether a field manager is one of Windlass.

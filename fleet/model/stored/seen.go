@@ -141,7 +141,7 @@ func ValueHistory(c *fleetv1.VersionCatalog, v string) []fleetv1.PublishedValues
 	return valueHistory(c, v, history[len(history)-1].Since.Time)
 }
 
-// RevisionHistory is History for the snap revisions of a version.
+// RevisionHistory returns the snap revisions that a version has had, the oldest first.
 func RevisionHistory(c *fleetv1.VersionCatalog, v string) []fleetv1.PublishedValues {
 	return seenVersion(c, v).Revisions
 }

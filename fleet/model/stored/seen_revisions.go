@@ -10,6 +10,9 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// The snap store gets revision 4200 for amd64 in the morning, and 4201 for arm64 in the evening. They are one build, so they become one
+// release, whose minAge counts from the evening. This file keeps that history of revisions for each version of a catalog.
+
 const (
 	// keepRevisionsFor is the least time for which replaced revisions stay installable.
 	keepRevisionsFor = 60 * 24 * time.Hour
