@@ -269,6 +269,9 @@ func shortSeason(t *testing.T, spec seasonSpec) *season {
 }
 
 // BenchmarkSeason reports the figures of docs/reference/benchmarks.md.
+//
+// A call is given to a current cause in a cluster that it names, preferably one that has had no call. Where causes overlap, that can hide
+// a repetition, so the repeated and needless calls are lower bounds.
 func BenchmarkSeason(b *testing.B) {
 	for _, spec := range []seasonSpec{
 		{seed: 1, weeks: 13, staging: 2, cadence: week, delivery: byVariable},
