@@ -6,6 +6,10 @@
 // The interface is described as facts, one per line: a CRD field with its type, an enum value, a flag, a reason. Those show that a
 // name still exists. The directory cases has inputs that show what it means, and the decisions of the CLI for them are facts too.
 // Each recorded fact must still hold, unless breaks.txt declares its change.
+//
+// The facts of the last release are in the directory released. To add a case, record that release again:
+//
+//	go run ./test/compat -record <release> -root <checkout of the release>
 package main
 
 import (

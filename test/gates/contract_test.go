@@ -2,6 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package gates_test holds each gate of policy.Gates and cluster.Gates to one contract, with the real controllers and commands.
+//
+// A scenario closes its gate for one of four clusters, and must show that:
+//
+//   - no machine starts, and explain names the gate with the reason that the hub reports;
+//   - plan has the times of that cluster and of the next wave, unless the scenario names an assumption of forecasts;
+//   - after a reason that defers the cluster, the next wave starts;
+//   - the wait ends by itself without a required action, or else requires one within 36 hours;
+//   - upgrade-now starts the cluster only if the row of the gate says so;
+//   - the cluster is upgraded once the gate opens.
 package gates_test
 
 import (

@@ -4,6 +4,8 @@
 // Package lenient turns off the safe defaults of a policy, for tests that are about something else. A test of limits, for example, is
 // shorter and clearer without a soak, a check and an automatic retry. The years, the random fleets and the scenarios of the guarantees
 // do not use it.
+//
+// Add a new default here, and to the judge's copy in test/virtual/guarantee_defaults.go.
 package lenient
 
 import (

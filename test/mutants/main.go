@@ -5,6 +5,13 @@
 // which changes no file, and reports whether the test failed, and whether a judge objected. Run it in the root of the module:
 //
 //	go run ./test/mutants [name...]
+//
+// The test must pass without the mutant, and a compile error, panic, timeout or skip does not count. Run the command after you change a
+// judge, and delete a rule of a judge only if its mutants are still noticed. Each mutant compiles the hub again, so .ci/run only checks
+// that the table still fits the code.
+//
+// A gate that serves a guarantee gets a row in table.go, and a scenario in which only this gate holds back the cluster "held". That
+// cluster must be upgraded once the gate opens.
 package main
 
 import (

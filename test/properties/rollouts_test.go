@@ -1,8 +1,26 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package properties_test tests the controllers and the CLI together on random fleets. It is below cmd/windlass because
-// it runs the commands that windlass status prints.
+// Package properties_test tests the controllers and the CLI together on random fleets. It runs the commands that windlass status prints.
+//
+// Each case draws a small fleet with approvals, limits, staging, checks, edits, stops and faults. It fails on a violated guarantee, a
+// dead end, or views that disagree. Its judges read no reason or message: a rollout must proceed or be named by a required action within
+// 36 hours, and a healthy cluster must get its target without cancel or skip.
+//
+// Try new cases after you change a decision. A failure does not end the search:
+//
+//	go test ./test/properties -run 'TestRolloutsTell|TestDraftedSettingsT' -rapid.checks=667 -store -v -timeout 3h
+//
+// These are 1,000 cases, since the second property runs half of -rapid.checks. -rapid.seed sets the seed of the first case, and each
+// further case has the next one. -with 'in place: false; Git: true' fixes some choices.
+//
+// -store writes each case that fails to testdata/<property>/<seed>.case, with one choice in each line. Name the file after its fault, and
+// commit it with the fix. TestCasesThatASearchHasFound replays all of them, and prints their history in lines with ">":
+//
+//	go test ./test/properties -run TestCasesThat/<name> -v
+//
+// A replay fails if a stored choice no longer exists, or is not drawn. A draw that the file lacks takes its first value, so give a new
+// draw a new label, and list first the value that changes nothing.
 package properties_test
 
 import (

@@ -9,6 +9,47 @@
 //
 // The package does not simulate a machine's CK8sConfig (microclusterPort is the default), the bootstrap of new machines,
 // the conditions of unhealthy machines, or leader election.
+//
+// The following are the known faults of the real controllers, which Windlass works around.
+//
+// # Known faults: machines
+//
+//   - A failed refresh is repeated within 0.1 s, without a limit.
+//   - An unknown or empty change-id is polled forever.
+//   - "release" records the current "to", not the one that was sent.
+//   - Errors before the refresh leave no status or event, and "release" is lost.
+//   - A change-id without "status" is reported as failed twice, and sent again.
+//   - A Machine without a bootstrap config causes a panic.
+//   - If a Machine has "release" when "to" is set, its removal triggers another reconcile, which often sends a second refresh. The engine
+//     therefore removes it in the same patch. A template restores it, so an empty change-id that appears after the upgrade is ignored.
+//
+// # Known faults: node groups
+//
+//   - An old, empty MachineSet makes a MachineDeployment "done".
+//   - A node group's "release" downgrades newer machines.
+//   - Changing a control plane's target starts a second machine, or refreshes the first twice.
+//   - last-failed-attempt-at or in-progress from a cancelled upgrade blocks a MachineDeployment.
+//   - Manual upgrades of control plane machines are ignored.
+//   - A node group loses its "release" when a machine fails.
+//   - A control plane with an unready machine reports no failure.
+//   - The lock stays after a cancellation, and an unreadable one blocks forever.
+//   - A stale cache releases the lock.
+//   - Workers are neither drained nor checked for health.
+//   - Pauses, deletions and MachineHealthChecks are ignored.
+//   - A node group without machines is "done".
+//
+// # Known faults: connections
+//
+//   - One unreachable node blocks the only worker for a minute.
+//   - Any certificate is trusted.
+//   - Each call opens a new connection.
+//
+// # Known faults: reporting
+//
+//   - Events are repeated on each reconcile.
+//   - A controller that fails to start is only logged.
+//   - InPlaceUpgradeCancelled is never recorded.
+//   - Times are in the local time zone.
 package provider
 
 import (

@@ -2,7 +2,24 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package released records what a release of Windlass has stored in the middle of its rollouts, and restores that on real API servers.
-// docs/development/publishing-a-release.md says how a release is recorded.
+//
+// To record a release, run make build at its commit, and then:
+//
+//  1. In test/integration/upgrade/testdata/<release>, write install.yaml with windlass init --out and --set hubID=eu.
+//  2. Write member.yaml there, with the objects that windlass register --member-out produces for both engines and both values of
+//     --refresh, with --cluster-api --variables image, --workload-access Read and --namespaces shop. With --hub-out that needs no hub,
+//     and an agent has only --refresh K8sd. Their ServiceAccount must have the name windlass-member, without a suffix.
+//  3. Copy scenario.yaml from the previous release, and extend it. waits.go brings its policies waits-… to their states, and minor.go
+//     applies the minor upgrades that the release's CLI drafts. The policies of defaults.go and rollback.go must write the settings whose
+//     defaults have changed since.
+//  4. Run the command below. It runs the release's hub, agent and CLI, and writes what they have stored to stored.yaml, and the output of
+//     windlass backup to backup.json, without its credentials.
+//  5. Add the release to releases in test/integration/upgrade/upgrade_test.go, and make it newest. Leave its oldCRD empty until a CRD
+//     gains a field; the test then fails until you name that CRD.
+//
+// The command is:
+//
+//	go run ./test/released/cmd/record -dir <that directory> -bin bin -- --allow-member-addresses=127.0.0.0/8
 package released
 
 import (

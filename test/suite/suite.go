@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package suite runs a Ginkgo suite as the targets of the Makefile need it. A plain go test runs all specs.
+//
+// Create the clusters of a spec with the label Slow only if RunsSlowSpecs.
 package suite
 
 import (

@@ -9,6 +9,8 @@
 // it has read changes, except for a few frequent changes. Its watches are therefore tested only on real API servers.
 //
 // Run skips the periodic reconciles that would find nothing new, unless Settings.EveryPoll is set. Deadlines keep their instants.
+// A change that only time causes and only a poll notices is therefore found late; polls.go has the rules. Jump also passes the deadlines,
+// as if the hub were suspended, so the hub can act later than a real one, and a brief required action can go unnoticed.
 //
 // The hub polls for required actions only in the tests of notifications.
 //

@@ -39,6 +39,13 @@ const (
 
 // Judge checks the guarantees of docs/concepts/guarantees.md in one management cluster. It also checks each write of Windlass to that, and
 // each push or refresh for it, against docs/development/invariants.md.
+//
+// For the invariants it reads that cluster, its nodes, Git, the registration and the targets of Rollouts, and shares no code with the
+// controllers. Each rule is a function in judge_*.go. A write that takes effect after its timeout is compared only with its own object.
+//
+// A test states what the judge cannot derive without copying the hub, with Closed, VoidApprovals and Unreached. A cluster in or after a
+// wave with percent needs only the checks of all waves, and the gates of a trial. The order and the soak of later waves, and failure
+// budgets, have scenarios of their own.
 type Judge struct {
 	// Closed returns what forbids a start at this instant, such as a closed window; empty if nothing does. The judge finds Freezes, pauses,
 	// cancellations and blocks by itself, except for a start that is Unheld or a merge.
@@ -60,6 +67,9 @@ type Judge struct {
 }
 
 // Start is a write, a push or a refresh with which Windlass makes a machine start its upgrade.
+//
+// Such a write sets a version, a template or a variable, or removes a hold. A variable changes its cluster even if the ClusterClass
+// ignores it, and a proposal does so from its merge.
 type Start struct {
 	// Rollout is the name of the one that has claimed the cluster.
 	Cluster, Rollout, Version string

@@ -3,6 +3,16 @@
 
 // Package year_test lives through a year of a small fleet in virtual time, with the drafted policies and the real CLI. Scenarios try one
 // feature in a new fleet; here patches, minor upgrades, stops and failures meet in clusters that have a history.
+//
+// Its user does only what the manual and the required actions say. The year runs in place, with images, and with Git, where even seeds
+// have pull requests. In AYear/approvals, each patch needs an approval too.
+//
+//	go test ./test/year -run AYear/git/2 -v   # its history; -details adds the output of commands
+//	go test ./test/year -run AYear -seeds 10 -timeout 2h
+//
+// The judges compare the nodes, the views, the report, each cluster's history and the announcements with the test's own record. A new
+// demand is a rule in one of the files judge_*_test.go, and a new field or command gets an event in events_test.go. The clock moves with
+// Env.Jump, and no version nears its end of life.
 package year_test
 
 import (

@@ -3,6 +3,12 @@
 
 // Package tasks_test does everyday tasks in the sandbox, as a user would. Each spec is one task: it runs the commands of its page in the
 // manual, and judges what they print and what the machines do. The specs share one fleet, and each can run alone.
+//
+// A spec runs every "$" line of a section, and compares the output with the lines below it, in which "…" stands for any text.
+//
+// To add a task, write its section, and a function that takes its commands from readPage. Publish a newer version than the previous spec,
+// and end each wait, for example with windlass promote. Waits of days belong in test/virtual. A reader may start with a new sandbox, so
+// the page must name each step that the task needs there.
 package tasks_test
 
 import (

@@ -3,6 +3,8 @@
 
 // Package upgrade_test upgrades each release of Windlass to this version in the middle of its rollouts. The files in testdata were
 // recorded with the binaries of those releases (package released).
+//
+// If a correction makes a hub start or stop a rollout that waits, add it to exceptions in waits_test.go, and to the changelog.
 package upgrade_test
 
 import (

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command record runs the hub and the agent of a release on real API servers, and records what they have stored in the middle of their
-// rollouts: docs/development/publishing-a-release.md.
+// rollouts. Package released has the steps.
 package main
 
 import (
