@@ -13,6 +13,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// The engine revokes its request when the window closes, but the provider may be calling k8sd at that moment. The node is then refreshed
+// although no annotation shows it. The machine therefore stays protected from remediation, and its cluster keeps its claim, until such a
+// refresh has ended. If none appears, that takes up to 3m30s: responseTimeout and unreportedRefresh.
+
 const (
 	// responseTimeout is how long the provider may wait for k8sd: 60 s for the call, and 30 s for the lookups before it.
 	responseTimeout = 90 * time.Second

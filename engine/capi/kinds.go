@@ -43,7 +43,7 @@ const (
 	// SkipVersionCheckAnnotation on a Cluster, with any value, makes Cluster API's webhook accept any spec.topology.version. Windlass
 	// never sets it.
 	SkipVersionCheckAnnotation = "unsafe.topology." + Group + "/disable-update-version-check"
-	// holdSequenceAnnotation is like DeferAnnotation, for the pool and all after it.
+	// holdSequenceAnnotation on a pool in spec.topology keeps that pool and all after it at their version.
 	holdSequenceAnnotation = "topology." + Group + "/hold-upgrade-sequence"
 )
 

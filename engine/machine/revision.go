@@ -16,6 +16,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// Two revisions of the snap can have the same Kubernetes version, so the kubelet does not show whether a node has revision 4200 or 4310.
+// k8sd reports that in an annotation of the Node. The engine reads it before each attempt, and sends nothing if the node has the revision.
+// A failed read postpones the attempt without counting it. Without access to the Node, the record of the machine's last refresh takes its
+// place.
+
 // revisionReader is a Drainer that can read the snap revision of a Node. The revision is empty if k8sd reports none.
 type revisionReader interface {
 	NodeRevision(ctx context.Context, node k8sd.Node) (string, error)

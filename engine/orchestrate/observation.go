@@ -140,9 +140,9 @@ const (
 	MachineQuarantined Reason = "MachineQuarantined"
 	// MachineInFlight means that the maximum number of machines is being upgraded.
 	MachineInFlight Reason = "MachineInFlight"
-	// AskedByHand is like MachineInFlight, but the upgrade of one of the machines was not requested by this node group.
+	// AskedByHand means that the node group waits for the upgrade of a machine that it has not requested itself.
 	AskedByHand = Reason(safety.OtherTurn)
-	// ForeignUpgrade is like MachineInFlight, but other controllers upgrade one of the machines.
+	// ForeignUpgrade means that the node group waits while other controllers upgrade one of its machines.
 	ForeignUpgrade Reason = "ForeignUpgrade"
 	// RolloutRunning means that the node group is replacing its machines.
 	RolloutRunning Reason = "RolloutRunning"

@@ -66,7 +66,7 @@ func (r *Reconciler) groupsOfMachine(ctx context.Context, o *unstructured.Unstru
 	return r.groups(ctx, c)
 }
 
-// activeGroupsOfMachine is ownersOfMachine without those that are idle. The others may wait for any machine to become healthy.
+// activeGroupsOfMachine returns the node groups that a change of a machine concerns, except idle ones. They may be waiting for its health.
 func (r *Reconciler) activeGroupsOfMachine(ctx context.Context, o *unstructured.Unstructured) []Request {
 	return r.without(ctx, r.groupsOfMachine(ctx, o), protocol.IsIdle)
 }

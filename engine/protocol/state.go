@@ -19,7 +19,7 @@ const (
 	Leftover State = "Leftover"
 	// Requested means that an upgrade is requested and has no change yet.
 	Requested State = "Requested"
-	// Retrying is like Requested, after a failed attempt.
+	// Retrying means that an attempt has failed, and the next one has no change yet.
 	Retrying State = "Retrying"
 	// InProgress means that a change is running.
 	InProgress State = "InProgress"

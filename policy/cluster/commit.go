@@ -12,6 +12,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// For a cluster that Git declares, the hub pushes a commit, which a GitOps tool applies at a time of its own. The push is therefore the
+// start of the upgrade, and a stop cannot take it back: if a Freeze starts a minute later, the control plane is still replaced.
+//
+// One commit changes all node groups, so the pools are held before the push, and released one at a time after the control plane. The
+// upgrade keeps its claim, its slot and those holds for as long as the commit may arrive. It succeeds only if Git still has the target at
+// the end.
+
 // Commit is the state of a cluster whose target is committed to Git, from where a GitOps tool applies it.
 type Commit struct {
 	// Repository is the name of the ClusterRepository, and SyncTimeout its setting.

@@ -12,6 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A drain can take longer than the progress deadline without any fault, as when a pool gives its batch jobs hours with
+// nodeDrainTimeoutSeconds. The upgrade waits for such a drain, but only while the new nodes work: if evicted Pods do not become ready on
+// them, the release may be why a PodDisruptionBudget blocks the drain.
+
 // Drain is the oldest drain that Cluster API has in progress. The zero value means that there is none.
 type Drain struct {
 	// Message names the Machine and the remaining Pods.

@@ -9,6 +9,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// An exhausted quota and an image that the provider cannot find look alike: the new Machine exists, and never gets an instance. This file
+// detects that, so that the failure of the cluster can name both causes.
+
 // instanceDelay is how long a new machine may normally be without an instance.
 const instanceDelay = 5 * time.Minute
 

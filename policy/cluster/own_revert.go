@@ -12,6 +12,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// The hub pushes a commit at 02:00, in a window that closes at 06:00, and the GitOps tool is down until noon. It would then replace the
+// control plane in the middle of the day. After syncTimeout, the hub therefore pushes a second commit that restores the marked values, and
+// defers the cluster until the next attempt.
+//
+// A revert of a commit that the tool has applied would downgrade the control plane, so there is none once any part has arrived, or while
+// the tool may be applying it. A commit on which the tool has failed is tried again only by a user's retry, since it would fail again for
+// all clusters of that tool.
+
 // revertsBeforeAction is how many reverts in a row require action.
 const revertsBeforeAction = 3
 

@@ -13,6 +13,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// A proposal is a commit on a branch that a reviewer merges. The hub decides when to propose, but not when the merge happens: a branch
+// from Monday may be merged on Thursday, during a Freeze. The upgrade keeps its claim meanwhile, and holds no pool, since Cluster API
+// neither scales nor remediates a held one.
+//
+// After reviewTimeout, the cluster gives up its slot, unless it is a canary or a trial. A repair requires action at once, because its
+// cluster stays broken until the merge. A merge that the rollout would not have allowed upgrades the control plane anyway, so it is
+// reported, and only the pools wait.
+
 // WithdrawalTimeout is how long an upgrade waits for the deletion of its branch, before it ends anyway or requires action.
 const WithdrawalTimeout = 2 * time.Minute
 

@@ -100,7 +100,8 @@ func (s *clusterSnapshot) prepare(step Step) Step {
 	return s.rules().prepare(s, step)
 }
 
-// hasReplicasToUpgrade is needsRefresh for a node group that is verified as a whole.
+// hasReplicasToUpgrade reports whether a node group that is verified as a whole, not by its machines, has work and unverified replicas
+// left.
 func (o NodeGroup) hasReplicasToUpgrade() bool {
 	return o.Summary != nil && o.hasPendingWork() && o.Verified() < o.Replicas
 }

@@ -17,6 +17,10 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// The hub edits marked lines, and renders nothing. One such line can reach much further than it seems: a variable that two clusters share
+// upgrades both, and a renamed template leaves behind each reference that lacks a marker. This file compares the rendered objects before
+// and after a commit, and reports what has changed besides the release of its cluster, or should have changed with it.
+
 // objectChange is a changed object. Before is zero if the commit adds it, and After if the commit removes it.
 type objectChange struct{ Change }
 

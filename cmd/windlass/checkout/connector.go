@@ -43,7 +43,7 @@ type Connection struct {
 
 	dir, branch string
 	files       map[string][]byte
-	// created are those of the files that are new.
+	// created are the names in files that do not exist in the checkout yet.
 	created   []string
 	settings  []*setting
 	connected []markOutcome

@@ -13,6 +13,10 @@ import (
 	"strings"
 )
 
+// The text of a file does not show what a line does: v1.36.4 in a values file may set the version of one cluster, of several, or of an
+// add-on. A line is therefore probed before it is marked. It gets another value, and the rendered objects show whether that changes only
+// the release of this cluster.
+
 // effect is what some edited files do to the rendered objects.
 type effect struct {
 	// changes are those in the cluster's Source, without those of objects that only pass values on.

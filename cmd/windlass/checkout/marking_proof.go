@@ -17,6 +17,9 @@ import (
 	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
+// Markers that are each right can still be wrong together, as when an image has one and the name of its template has none. This file
+// applies all edits, reads them as the hub does, and renders the commit of an example release.
+
 // hubTrial reads a checkout, whose root is dir, as the hub does.
 type hubTrial struct {
 	dir     string

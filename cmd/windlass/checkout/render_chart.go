@@ -96,7 +96,7 @@ func (b *build) template(c *chart.Chart, values map[string]any, release common.R
 	return engine.Engine{CustomTemplateFuncs: functions}.RenderWithContext(context.Background(), c, all) // Only lookup would use it.
 }
 
-// capabilities are those of a management cluster. A chart may render nothing, or fail, without Cluster API.
+// capabilities returns the APIs that a chart finds in a management cluster. It may render nothing, or fail, without Cluster API.
 func capabilities() *common.Capabilities {
 	all := common.DefaultCapabilities.Copy()
 	all.APIVersions = slices.Clone(all.APIVersions)

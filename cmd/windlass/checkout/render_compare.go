@@ -30,7 +30,7 @@ func (c Change) Renamed() bool { return c.Before.GetName() != c.After.GetName() 
 
 // Field is a changed value. A string is given as it is, another value as JSON, and one that is absent as "".
 type Field struct {
-	// Path is like spec.files[0].content.
+	// Path locates the value in its object, for example spec.files[0].content.
 	Path          string
 	Before, After string
 }

@@ -45,7 +45,7 @@ type Source struct {
 	// Prune reports whether the tool deletes the objects that are no longer rendered.
 	Prune bool
 
-	// Recurse, Include and Exclude are those of an Application's directory.
+	// Recurse, Include and Exclude select the files of an Application's directory.
 	Recurse          bool
 	Include, Exclude string
 
@@ -62,7 +62,7 @@ type Source struct {
 	application string
 	// origin is what a source of an Application follows.
 	origin Origin
-	// chart is that of a HelmRelease.
+	// chart is the chart that a HelmRelease installs.
 	chart workload.ChartSpec
 	// focus also applies to the sources that this one leads to.
 	focus focus
@@ -98,7 +98,7 @@ type Reference struct {
 	Namespace string `json:"namespace,omitempty"`
 	Name      string `json:"name"`
 	Optional  bool   `json:"optional,omitempty"`
-	// ValuesKey, TargetPath and Literal are those of a HelmRelease's valuesFrom.
+	// ValuesKey, TargetPath and Literal are set only in valuesFrom of a HelmRelease.
 	ValuesKey  string `json:"valuesKey,omitempty"`
 	TargetPath string `json:"targetPath,omitempty"`
 	Literal    bool   `json:"literal,omitempty"`
@@ -138,7 +138,7 @@ type Rendering struct {
 	// Missing lists the inputs that only the management cluster has, such as "Secret flux-system/settings". The objects were
 	// rendered without them.
 	Missing []string
-	// charts are those of the HelmReleases, by the Name of their Source.
+	// charts has the chart that each HelmRelease installs, by the Name of its Source.
 	charts map[string]workload.ChartSpec
 }
 

@@ -22,7 +22,7 @@ import (
 type written struct {
 	draft
 	clusters []*fleetv1.WorkloadCluster
-	// others are those of its clusters that are no hosts, and testers those of them that it can upgrade now.
+	// others are its clusters that are not hosts. testers are the others that it can upgrade now.
 	others, testers []*fleetv1.WorkloadCluster
 }
 

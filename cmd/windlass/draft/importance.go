@@ -18,6 +18,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// A draft has to choose its canaries without knowing which clusters matter. It prefers a label such as tier=staging, and then a word in a
+// name such as shop-stage. It takes production last, and warns if nothing marks its choice as less important.
+
 // The values of importance.
 const (
 	labeledEarly = iota

@@ -17,6 +17,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A user has already ordered the fleet for patches: staging, and then production, each with its canaries, waves and checks. The draft of a
+// minor upgrade keeps that order in a single policy. This file finds those patch policies, and gives each cluster to one of them.
+// minor_waves.go joins their waves.
+
 // fleet is a policy that follows patches, and all that follow it. With several stages, the first is staging, and the others are production.
 type fleet struct {
 	stages []*minorStage

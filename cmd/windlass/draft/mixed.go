@@ -17,6 +17,10 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 )
 
+// A policy serves one distribution, and starts only when each of its clusters has its node image. A fleet with kubeadm on vSphere and on
+// AWS, and with RKE2, therefore gets several policies, with names such as patches-kubeadm-vsphere. A group that cannot be planned, for
+// example because its clusters are still provisioning, is omitted with a warning.
+
 // writeFunc completes a draft for the clusters of the objects, and returns its YAML.
 type writeFunc func(*model.Snapshot, capi.Provider, *draft, time.Time) (string, error)
 

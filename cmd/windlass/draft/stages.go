@@ -15,6 +15,10 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 )
 
+// A fleet with the labels tier=staging and tier=prod gets two policies: staging installs a release after one day, and production three
+// days after staging has verified it. That helps only if staging runs a minor version of production. If it has only 1.36 and production
+// only 1.35, it would verify no patch for production, so the draft has one policy.
+
 // Values of labels that tell the stages apart.
 var (
 	stagingValues    = []string{"dev", "development", "preprod", "qa", "stage", "staging", "test", "testing"}

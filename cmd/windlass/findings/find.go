@@ -129,7 +129,7 @@ func eachPolicy(find func(*Input, *fleetv1.RolloutPolicy) List) func(*Input) Lis
 	return each(func(in *Input) []*fleetv1.RolloutPolicy { return in.Chosen }, find)
 }
 
-// ofPolicy is eachPolicy for messages about the policy itself.
+// ofPolicy asks a question about each chosen policy, and makes each message a finding about that policy.
 func ofPolicy(find func(*Input, model.Series) []string) func(*Input) List {
 	return eachPolicy(func(in *Input, p *fleetv1.RolloutPolicy) List {
 		return about(in.name("policy", p), find(in, in.Series(p))...)
@@ -154,7 +154,7 @@ func eachCluster(find func(*Input, *fleetv1.WorkloadCluster) List) func(*Input) 
 	return each(func(in *Input) []*fleetv1.WorkloadCluster { return in.Clusters }, find)
 }
 
-// ofCluster is eachCluster for one message, which may be empty.
+// ofCluster asks a question about each cluster, and makes a message that is not empty a finding about that cluster.
 func ofCluster(find func(*Input, *fleetv1.WorkloadCluster) string) func(*Input) List {
 	return eachCluster(func(in *Input, wc *fleetv1.WorkloadCluster) List { return aboutCluster(wc, find(in, wc)) })
 }
@@ -169,12 +169,12 @@ func eachUpgrade(find func(*Input, next.Planned) List) func(*Input) List {
 	})
 }
 
-// ofUpgrade is eachUpgrade for one message, which may be empty.
+// ofUpgrade asks a question about each planned upgrade, and makes a message that is not empty a finding about its cluster.
 func ofUpgrade(find func(*Input, next.Planned) string) func(*Input) List {
 	return eachUpgrade(func(in *Input, u next.Planned) List { return aboutCluster(u.Cluster, find(in, u)) })
 }
 
-// aboutCluster is about, and builds no path for the many clusters that have no message.
+// aboutCluster returns a finding for each message. It builds no path for the many clusters that have none.
 func aboutCluster(wc *fleetv1.WorkloadCluster, messages ...string) List {
 	if cmp.Or(messages...) == "" {
 		return nil

@@ -75,7 +75,7 @@ func HasVersion(wc *fleetv1.WorkloadCluster, value string) bool {
 	return contains(value, number)
 }
 
-// contains is like strings.Contains, except that 1.33.10 does not contain 1.33.1.
+// contains reports whether the first occurrence of a part in a value has no digit after it: 1.33.10 does not contain 1.33.1.
 func contains(value, part string) bool {
 	_, rest, found := strings.Cut(value, part)
 	return found && part != "" && rest == strings.TrimLeft(rest, "0123456789")

@@ -23,7 +23,7 @@ const stageTime = time.Hour
 // route is the way of a new release to the remaining clusters of a minor upgrade. Staging tries it as a patch first.
 type route struct {
 	minor *fleetv1.RolloutPolicy
-	// catalog is that of the minor upgrade, which its patch policies follow too.
+	// catalog is the catalog that the minor upgrade and its patch policies follow.
 	catalog *fleetv1.VersionCatalog
 	stages  map[string]stage
 }

@@ -14,6 +14,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// If a rollout takes 13 days and a pipeline publishes an image each week, releases wait or are skipped. This file compares the duration of
+// a rollout with the median of the recent intervals between its catalog's releases. With fewer than four releases, a policy that follows
+// the catalog is compared with a week if it installs images, and otherwise with 30 days.
+
 const (
 	// patchInterval and imageInterval are assumed for a catalog with too little history.
 	patchInterval = 30 * 24 * time.Hour

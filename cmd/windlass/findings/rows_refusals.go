@@ -32,7 +32,7 @@ const (
 	fixedKubelet Rule = "FixedKubelet"
 )
 
-// obstacleCommands has those of its rules that only some commands show.
+// obstacleCommands names the commands that show an obstacle, for each rule that only some of them show.
 var obstacleCommands = map[Rule]Command{
 	"UpgradedByCloud":     Plan | Preflight | Draft,
 	AddOns:                Plan | Preflight,

@@ -25,7 +25,7 @@ import (
 // PolicySpec is a policy with the objects on which its defaults depend.
 type PolicySpec struct {
 	*fleetv1.RolloutPolicySpec
-	// Policies and Catalogs are those of its namespace.
+	// Policies and Catalogs are the objects in the namespace of the policy.
 	Policies []*fleetv1.RolloutPolicy
 	Catalogs []*fleetv1.VersionCatalog
 }

@@ -22,7 +22,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// HubID returns the ID in the hub's Deployment. stated is that of a hub which runs without one.
+// HubID returns the ID in the hub's Deployment. stated is the ID of a hub that runs without a Deployment.
 func HubID(ctx context.Context, hub client.Reader, stated string) (string, error) {
 	d := &appsv1.Deployment{}
 	key := client.ObjectKey{Namespace: config.Namespace, Name: "windlass-hub"}

@@ -41,7 +41,7 @@ type stop struct {
 	cluster string
 	// why is a sentence for users.
 	why string
-	// by and until are those of a rejection.
+	// by and until are set for a rejection: who has rejected the wave, and when that expires.
 	by    string
 	until *metav1.Time
 	// recorded means that a RolloutRecord keeps the cancellation for a policy that is created after it.

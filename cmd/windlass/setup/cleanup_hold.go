@@ -64,8 +64,8 @@ func (c Cleaner) isInClaimedCluster(ctx context.Context, o *unstructured.Unstruc
 	return cluster.GetAnnotations()[drive.ClaimKey] != "", client.IgnoreNotFound(err)
 }
 
-// pausesOf is holdsOf without the annotation that names the holder. That tells its upgrade not to pause the pool again, and is removed
-// when it ends.
+// pausesOf returns the fields that hold an object, except the annotation that names the holder. That tells its upgrade not to pause the
+// pool again, and is removed when it ends.
 func pausesOf(o *unstructured.Unstructured) leftovers {
 	l := holdsOf(o)
 	l.paths = slices.DeleteFunc(l.paths, func(path string) bool { return path == drive.AnnotationPath(protocol.OwnPrefix+"held") })

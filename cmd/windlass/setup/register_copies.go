@@ -62,7 +62,8 @@ func (r Registration) allowCopies(o *unstructured.Unstructured) error {
 	return nil
 }
 
-// missingCopyFlags is missingFlags for the kinds of machine templates.
+// missingCopyFlags returns the flag that would confirm spec.copyTemplates, if that is not given, and has a kind of machine template that
+// the management cluster does not let the hub create.
 func (m Member) missingCopyFlags(ctx context.Context, r Registration, given Settings, granted grants) ([]string, error) {
 	if !r.copiesTemplates() || given.CopyTemplates != nil {
 		return nil, nil

@@ -109,7 +109,8 @@ func (g grants) missingFlags(r Registration, given Settings) (flags []string) {
 	return flags
 }
 
-// missingAgentFlags is missingFlags for the agent, whose Pods run with its permissions. deployed is empty if there is no Deployment.
+// missingAgentFlags returns the flags that would confirm the settings of the agent that are neither given nor deployed, since its Pods run
+// with its permissions. deployed is empty if there is no Deployment.
 func missingAgentFlags(r Registration, given Settings, deployed corev1.PodTemplateSpec, network networkingv1.NetworkPolicySpec) (flags []string) {
 	a, container := r.Agent, append(deployed.Spec.Containers, corev1.Container{})[0]
 	hasArgument := func(name string, values []string) bool {

@@ -44,7 +44,8 @@ func (r Registration) limitGuard(o *unstructured.Unstructured) error {
 	})
 }
 
-// missingGuardFlag is missingFlags for the guard, which restricts the other clients of the management cluster.
+// missingGuardFlag returns --guard-versions if the registration asks for a guard that is neither given nor installed. A guard restricts
+// the other clients of the management cluster, so an edit on the hub alone must not add one.
 func (m Member) missingGuardFlag(ctx context.Context, r Registration, given Settings) ([]string, error) {
 	if !r.guardsVersions() || given.GuardVersions != nil {
 		return nil, nil

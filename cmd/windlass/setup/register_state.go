@@ -21,7 +21,7 @@ type state struct {
 	Agent    Agent    `json:"agent,omitzero"`
 	// Account is the hub's ServiceAccount in the management cluster. Earlier releases did not record it.
 	Account string `json:"account,omitempty"`
-	// GitOpsNamespaces are those of the last --gitops-namespaces.
+	// GitOpsNamespaces is the last value of --gitops-namespaces.
 	GitOpsNamespaces []string `json:"gitOpsNamespaces,omitempty"`
 	// Replaced are Secrets of earlier credentials. They are deleted once the hub has connected with the current one.
 	Replaced []string `json:"replaced,omitempty"`

@@ -12,6 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// The replicas and conditions in the status of a node group can be stale, so they can only contradict a target. The kubelet versions of
+// the Machines can confirm it, and so can the API server and the Nodes of the workload cluster. If all Machines report v1.35.9 and one
+// Node still has v1.35.4, the node group is not verified.
+
 // These are the names of the sources as they appear in statuses.
 const (
 	Kubelets        = "Kubelets"

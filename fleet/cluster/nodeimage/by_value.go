@@ -14,6 +14,10 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// The table of providers does not know every image field. For the others, such as that of CloudStack, the image is the string of the
+// machine template that contains the running version, as in ubuntu-kube-1.36.4 or kube-1-36-4. Labels, annotations and descriptions do not
+// count. Without such a string, a bootstrap command with that version is the source. Both are guesses, so they are marked as inferred.
+
 // candidate is a string of a machine template that selects the kubelet if it has the version of a node group.
 type candidate struct {
 	fleetv1.ImageField

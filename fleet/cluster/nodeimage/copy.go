@@ -19,6 +19,10 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// Machine templates are immutable, so a new node image needs a new template. The hub copies eu-1-cp to a name such as
+// eu-1-cp-wl-3f2a9c01de, and changes only the image. The suffix is a hash of the spec, so a retry finds the same copy. An annotation keeps
+// the values that the copy has replaced, which a rollback needs.
+
 const (
 	// CopyLabel of a machine template names the Cluster for which the hub has created it.
 	CopyLabel = "windlass.dev/copy-for"

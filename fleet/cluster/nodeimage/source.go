@@ -13,6 +13,10 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// A new version in a spec does not always bring a new kubelet. Talos downloads it, and some providers look up an image for it. But a
+// template that names the image ubuntu-kube-v1.34.2 boots that kubelet whatever the spec says, so Cluster API would replace its machines
+// in vain. This file finds where a node group gets its kubelet, which decides what else an upgrade has to change.
+
 // Object is an object from which machines are made. It has no name if the node group has no such object.
 type Object struct {
 	capi.Ref

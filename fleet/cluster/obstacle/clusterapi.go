@@ -12,6 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// The release of Cluster API has several sources: the image tag of capi-controller-manager, the CoreProvider, and the Provider of
+// clusterctl. If clusterctl has installed v1.9.3, and Helm has since upgraded the controller to v1.14.2, the Provider still has v1.9.3. A
+// cluster therefore waits only if every source is too old for its target.
+
 // lastWithoutV1beta2 is the last minor release of Cluster API that does not serve v1beta2.
 const lastWithoutV1beta2 = "v1.10"
 

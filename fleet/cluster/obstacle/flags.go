@@ -15,6 +15,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A component exits if it gets a setting that its version no longer accepts: a removed flag, such as --cloud-provider of the API server in
+// 1.33, a removed feature gate or admission plugin, or a gate that is locked to the other value. The first new machine would then never
+// join.
+//
+// A cluster waits only if that machine is certain to get the setting. A ClusterClass or a chart may omit it for the target version, which
+// makes the finding a warning. A removed gate of kubeadm itself is only a warning too, because kubeadm join ignores it.
+
 //go:embed removed.txt
 var removedList string
 

@@ -19,7 +19,7 @@ import (
 
 // Edit is a line that a commit changes.
 type Edit struct {
-	// Kind and Name are those of the manifest with the line. They are empty if the line may affect any object.
+	// Kind and Name identify the manifest with the line. They are empty if the line may affect any object.
 	Kind, Name string
 	// UsesValues means that it gets a value of the release.
 	UsesValues bool

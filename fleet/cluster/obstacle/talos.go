@@ -11,6 +11,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// Each release of Talos supports Kubernetes up to one minor version: Talos 1.11 rejects a machine configuration for 1.35. The upgrade then
+// needs an image with a newer Talos too. The hub knows the release only from the osImage that the current machines report.
+
 // newestOnTalos has the MaximumKubernetesVersion of each release, from pkg/machinery/compatibility in the source of Talos.
 var newestOnTalos = map[string]string{
 	"v1.2": "v1.25", "v1.3": "v1.26", "v1.4": "v1.27", "v1.5": "v1.28", "v1.6": "v1.29", "v1.7": "v1.30", "v1.8": "v1.31",

@@ -8,6 +8,9 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// A tool that keeps applying a cluster's version would undo a direct upgrade, so policies omit such a cluster. With a ClusterClass, the
+// version is in the Cluster. Without one, it is in each node group, and one MachineDeployment that Flux applies is enough.
+
 // maxDeclarer is the longest name of a fleetv1.Declarer.
 const maxDeclarer = 320
 

@@ -10,6 +10,9 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// The default syncTimeout is 15 minutes plus the time that the tool may take to notice a commit. With a GitRepository of 1m and a
+// Kustomization of 10m, that is 26 minutes.
+
 // Sync returns syncTimeout and onSyncTimeout of the ClusterRepository for this tool.
 func (t Tool) Sync() fleetv1.SyncSettings {
 	return t.repository.Sync(&fleetv1.GitOpsStatus{IntervalSeconds: t.intervalSeconds(), ManualSync: t.syncsByHand()})

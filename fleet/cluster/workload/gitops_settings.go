@@ -15,6 +15,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// The hub holds the pools of a cluster while its commit is applied, and a held pool does not become ready. A tool that waits for it times
+// out, and a HelmRelease that then remediates downgrades the control plane, or with the strategy uninstall deletes the Cluster.
+//
+// This file finds such settings before the push. One refuses the cluster only if the harm is certain. A long interval, for example, is
+// only a warning, because a webhook may trigger the tool.
+
 // difference is a setting in which an object differs from the configurations in docs/platforms/gitops.md.
 type difference struct {
 	// text continues the name of the object.

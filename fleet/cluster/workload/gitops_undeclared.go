@@ -13,6 +13,9 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// Argo CD may apply a cluster that no ClusterRepository declares. The hub can still upgrade that directly if the Application ignores each
+// field that an upgrade writes, such as /spec/topology/version. This file reads those rules, and where the cluster's files are in Git.
+
 // ToolField is a field of an object that an upgrade writes.
 type ToolField struct {
 	capi.Ref

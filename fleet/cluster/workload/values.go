@@ -11,6 +11,12 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
+// Machines do not report their node image, and each provider has it in another field. After a change from ami-1 to ami-2, the hub
+// therefore searches all strings and numbers of a node group's templates for both values.
+//
+// A template can contain both. If one field equals ami-1 and another only contains ami-2, the hub goes by the first. Likewise, a number
+// such as 101 counts more in a field that is named like an image than in one where it could be a disk size.
+
 // Finding is the result of searching the templates of a node group for a value that was changed.
 type Finding string
 

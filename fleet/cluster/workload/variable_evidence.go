@@ -13,6 +13,12 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// Cluster API accepts a new value of the variable amiID even if the ClusterClass ignores it. The version stays the same, so the cluster
+// would look upgraded although no machine has the new image. This file decides whether each changed variable has had an effect.
+//
+// A node group whose templates have the new value is verified once its earlier machines are replaced. One that keeps the previous value is
+// not, even if its templates have new names. If they have neither, the class may derive the image, so new templates count as the effect.
+
 // LacksValues reports whether the templates of the node group are not known to have the variables that Windlass has written.
 func (o NodeGroup) LacksValues() bool { return o.UnappliedVariable != "" || o.ValuesUnread }
 

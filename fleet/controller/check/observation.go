@@ -38,7 +38,8 @@ func (r *Reconciler) mayBeObserved(ctx context.Context, run *fleetv1.CheckRun) (
 	return s.IsObserved(ro, p), err
 }
 
-// observationDemand is demandFor for a run that observes a cluster. Its policy stops it.
+// observationDemand returns whether a run that observes a cluster is still needed. It is obsolete once it is stopped, its policy is gone,
+// or its Rollout has no checks.
 func observationDemand(ctx context.Context, hub client.Reader, run *fleetv1.CheckRun) (demand, error) {
 	ro, p, err := policyOf(ctx, hub, run)
 	if p == nil || run.Spec.Stopped || len(ro.Status.Checks) == 0 {

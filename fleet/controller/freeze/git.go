@@ -15,6 +15,9 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model/outcome"
 )
 
+// A Freeze stops the hub, but neither a reviewer nor a GitOps tool. A cluster with an open proposal, or with a commit that is not applied
+// yet, can still start, so the Freeze must not report that it holds that cluster.
+
 // gitInterval is how often a Freeze checks proposals and abandoned commits, which can stay open for days.
 const gitInterval = time.Minute
 

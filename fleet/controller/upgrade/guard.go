@@ -18,6 +18,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
+// A cluster can change after it was planned. The plan takes eu-1 from v1.35.4 to v1.35.9, and its owner installs v1.35.10 just before its
+// turn. The cache may not show that yet, so the hub reads the cluster again directly before each node group gets its target, and repeats
+// the version checks and the search for obstacles.
+
 // applyGuarded is apply, unless the step gives a node group its target and the current versions no longer allow that.
 func (r *Reconciler) applyGuarded(ctx context.Context, step cluster.Step, s *clusterSnapshot) (result reconcile.Result, refused bool, err error) {
 	if step.Action != cluster.GrantOwner {

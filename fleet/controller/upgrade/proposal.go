@@ -15,6 +15,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
+// With pushBranch, the hub pushes the commit for eu-1 to a branch of its own, and a reviewer merges that, perhaps days later. The hub sees
+// no pull request. It only reads the repository, where a missing branch can mean a merge, a reviewer who declines, or its own withdrawal.
+//
+// This file keeps status.commit.proposal, which tells those apart, also after a restart: the name of the branch is stored before the push,
+// and a withdrawal before the deletion. It also schedules the reads. replace/commit_proposal.go interprets them, and
+// policy/cluster/proposal.go decides the next step.
+
 const (
 	// withdrawalInterval is how often a repository is read while the hub deletes a branch.
 	withdrawalInterval = 5 * time.Second
@@ -40,8 +47,9 @@ func (s *clusterSnapshot) newProposal(now time.Time) *fleetv1.CommitStatus {
 	return c
 }
 
-// withdrawProposal records that the branch of an upgrade is to be deleted. The deletion follows from the stored status, so that it is
-// never taken for that of a user.
+// withdrawProposal records that the branch must no longer be merged: the upgrade has ended, is withdrawn or rolled back, its cluster is
+// being deleted, or its rollout holds it with ProposalWithdrawn. The deletion follows from the stored status, so that it is never taken
+// for a reviewer's refusal.
 func (s *clusterSnapshot) withdrawProposal(now time.Time) {
 	cu := s.Object
 	if p := cu.Status.UnmergedProposal(); p == nil || p.WithdrawnAt != nil || p.DeletedAt != nil {
@@ -65,7 +73,8 @@ func isMerge(before, after *fleetv1.ClusterUpgradeStatus) bool {
 	return before.UnmergedProposal() != nil && after.Commit != nil && after.Commit.Hash != ""
 }
 
-// recordMerge stores what the push of a direct commit does: from now on, the upgrade has changed the cluster.
+// recordMerge marks the upgrade and its control plane as started, as the push of a direct commit does. After a long review, it forgets
+// which workloads were unready at the proposal, since they may have recovered.
 func recordMerge(s *fleetv1.ClusterUpgradeStatus, now time.Time) {
 	stored.WriteRecord(s, stored.WriteSend, now)
 	stored.WriteRecord(s, stored.WriteAcknowledge, now)
@@ -89,7 +98,8 @@ func afterRetry(s fleetv1.ClusterUpgradeStatus) fleetv1.ClusterUpgradeStatus {
 	return s
 }
 
-// nextProposalRead is nextRepositoryRead before a merge. After the cleanup, only a change of the cluster causes a read.
+// nextProposalRead returns when the repository of an unmerged proposal is read again: each repositoryInterval, and more often while the
+// hub waits for the deletion of the branch. Once a stopped upgrade has cleaned up, only a change of the cluster causes a read.
 func nextProposalRead(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, last commit.State) (at time.Time, wanted bool) {
 	p := s.UnmergedProposal()
 	deletes := p.WithdrawnAt != nil && p.DeletedAt == nil && last.At.Before(p.WithdrawnAt.Add(cluster.WithdrawalTimeout))
@@ -104,7 +114,8 @@ func nextProposalRead(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatu
 	return last.At.Add(repositoryInterval), !s.Settled || cu.Spec.Intent == fleetv1.IntentRun
 }
 
-// readJob returns the next read. Those for proposals share the fetches of a repository, whenever their reviews have started.
+// readJob returns the next read of the repository. One for a proposal accepts any fetch of the last repositoryInterval that is newer than
+// its previous read, so that the open proposals of a repository share their fetches.
 func readJob(cu *fleetv1.ClusterUpgrade, specs string, last commit.State, now time.Time) commit.Job {
 	job := commit.Job{Upgrade: cu.DeepCopy(), Specs: specs}
 	if p := cu.Status.UnmergedProposal(); p != nil {

@@ -15,6 +15,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// An in-place upgrade has refreshed one control plane machine of three when Cluster API replaces another. k8sd refuses the new machine
+// while the versions of the Nodes differ, and the upgrade would wait for a healthy control plane, so each would wait for the other. The
+// upgrade therefore continues without that machine, which can join afterward.
+
 // withoutRefusedMachines returns a cluster without the control plane machines that k8sd refuses until it is upgraded in place, and the
 // name of the first. They are no members of the datastore, so the usual rules for health and quorum apply to the rest.
 func withoutRefusedMachines(cu *fleetv1.ClusterUpgrade, reach Reach, w workload.ClusterState) (workload.ClusterState, string) {

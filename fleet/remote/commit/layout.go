@@ -16,6 +16,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A commit for one cluster must not upgrade another. Suppose that eu-1 has the path "clusters", and that no ClusterRepository declares
+// us-1. With markers in values-eu-1.yaml and values-us-1.yaml, or in the entries eu-1 and us-1 of one file, the commit is refused. With
+// values.yaml and workers-us-1.yaml it only gets a warning, because that name may be a coincidence. So do base.yaml and override.yaml with
+// the version in the same key. If us-1 is declared at another path, the refusals are warnings too.
+
 // maxWords limits the search for the name of a cluster within another name.
 const maxWords = 16
 

@@ -9,6 +9,10 @@ import (
 	"strings"
 )
 
+// Before it commits, the hub checks that Git has the version that the cluster runs. Some platforms have no version in Git: k0rdent has the
+// name of a template, such as aws-1-0-4. If the catalogs list that value under v1.36.4 and no other version, its marker stands for
+// v1.36.4.
+
 var errNotImplied = fmt.Errorf("the cluster has no version marker, and no VersionCatalog has this value for exactly one version; add %q to each "+
 	"line that sets the Kubernetes version, or list the value under the version that the cluster runs", example)
 

@@ -18,6 +18,12 @@ import (
 	"github.com/windlass-dev/windlass/fleet/remote/git"
 )
 
+// A proposal's branch is named <pushBranch>/<management cluster>/<namespace>/<cluster>/<version>-<hash>. The hash differs for each upgrade
+// and each retry, so each attempt gets its own pull request.
+//
+// A new commit would dismiss the approvals of reviewers, so the hub replaces its commit only if EditsID changes. It never overwrites a
+// branch to which someone else has pushed.
+
 const (
 	// maxBranchLength and maxValues are the limits of fleetv1.Proposal.
 	maxBranchLength, maxValues = 255, 128

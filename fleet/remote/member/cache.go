@@ -128,7 +128,7 @@ func (c objectCache) GetInformer(_ context.Context, o client.Object, _ ...cache.
 	return c.kind(o.GetObjectKind().GroupVersionKind())
 }
 
-// GetInformerForKind is like GetInformer, but takes a GroupVersionKind.
+// GetInformerForKind returns the informer of a kind.
 func (c objectCache) GetInformerForKind(_ context.Context, gvk schema.GroupVersionKind, _ ...cache.InformerGetOption) (cache.Informer, error) {
 	return c.kind(gvk)
 }

@@ -28,7 +28,8 @@ func ReadHashKey(ctx context.Context, secrets client.Reader, mc *fleetv1.Managem
 	return secret.Data[hashKeyField], nil
 }
 
-// EnsureHashKey is like ReadHashKey, but creates a missing key. Its Secret is garbage-collected with the ManagementCluster.
+// EnsureHashKey returns the key that seals the hidden values of a management cluster, and creates it if it is missing. Its Secret is
+// garbage-collected with the ManagementCluster.
 func EnsureHashKey(ctx context.Context, secrets client.Reader, hub client.Writer, mc *fleetv1.ManagementCluster) ([]byte, error) {
 	if key, err := ReadHashKey(ctx, secrets, mc); len(key) > 0 || err != nil {
 		return key, err

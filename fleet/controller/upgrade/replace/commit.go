@@ -177,7 +177,7 @@ func revertedAt(u method.Upgrade) *metav1.Time {
 	}
 }
 
-// hasTarget reports whether the files were read, and all marked values are those of the target.
+// hasTarget reports whether the files were read, and a commit of the target would change no marked value.
 func hasTarget(u method.Upgrade) bool {
 	edits, err := fill(u.Repository.Markers, u.Object, declaredStatus(u))
 	return len(u.Repository.Markers) > 0 && err == nil && len(edits) == 0

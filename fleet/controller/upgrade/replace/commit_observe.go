@@ -27,7 +27,7 @@ func observeCommit(u method.Upgrade) *cluster.Commit {
 	return c
 }
 
-// observePush is observeCommit without regard to a proposal.
+// observePush returns the state of an upgrade's commit, from its stored status and the last read of the repository. It ignores a proposal.
 func observePush(u method.Upgrade) *cluster.Commit {
 	r, previous := u.Repository, u.Object.Status.Commit
 	c := &cluster.Commit{

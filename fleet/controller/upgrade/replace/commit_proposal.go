@@ -14,6 +14,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// The hub sees no pull request, and a squash or a rebase leaves nothing of its commit. It therefore recognizes a merge by the marked
+// values, in the branch that the GitOps tool applies or in the cluster. Once v1.36.4 has become v1.36.7 there, the proposal is merged,
+// also if someone has made that edit by hand. After an unrelated edit next to a marked line, the proposal would conflict, so the hub
+// rewrites it.
+
 // A branch counts as deleted once it has been missing for this long, without a merge. A forge deletes it with the merge, and may show
 // the two in any order. The deletion by the hub itself only has to be followed by another read.
 const confirmDeletionAfter, confirmWithdrawalAfter = time.Minute, time.Second

@@ -19,6 +19,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// The specs show the version of a commit, but not its node image. A commit may replace ami-0a4 with ami-0b7 in all templates but one,
+// whose line lacks a marker. That pool would keep booting the old image, so this file reads the machine templates too, and looks for the
+// new and the replaced values in them.
+
 // inspectTemplates completes the observation of a commit that seems to be applied, or of a cluster that seems to need none.
 func inspectTemplates(ctx context.Context, u method.Upgrade, c *cluster.Commit) (err error) {
 	switch {
