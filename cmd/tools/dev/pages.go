@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -44,19 +43,12 @@ func writeReasons(file string) error {
 		if patience := policy.Patience(r.Name); patience > 0 {
 			until += ", " + text.Duration(patience)
 		}
-		columns := []string{"`" + r.Name + "`", until, r.Means}
-		if hasFailures(r.Of) {
-			columns = append(columns, failureClass(r))
-		}
+		columns := []string{"`" + r.Name + "`", until, r.Means + failureClass(r)}
 		tables[r.Of] += "| " + strings.Join(columns, " | ") + " |\n"
 	}
 	page := string(content)
 	for of, rows := range tables {
-		header := "| Reason | Until | Meaning |\n|---|---|---|\n"
-		if hasFailures(of) {
-			header = "| Reason | Until | Meaning | [Failure](concepts/failures.md#a-fault-of-one-cluster) |\n|---|---|---|---|\n"
-		}
-		table := header + strings.ReplaceAll(rows, "|  |", "| |")
+		table := "| Reason | Until | Meaning |\n|---|---|---|\n" + strings.ReplaceAll(rows, "|  |", "| |")
 		if page, err = replaceSection(page, "reasons", string(of), table); err != nil {
 			return fmt.Errorf("%s: %w", file, err)
 		}
@@ -64,16 +56,12 @@ func writeReasons(file string) error {
 	return os.WriteFile(file, []byte(page), 0o644)
 }
 
-func hasFailures(of policy.Subject) bool {
-	return slices.ContainsFunc(policy.Reasons(), func(r policy.Reason) bool { return r.Of == of && failureClass(r) != "" })
-}
-
 func failureClass(r policy.Reason) string {
 	switch {
 	case policy.ReasonIs(r.Name, policy.Local):
-		return "Local"
+		return " (Local)"
 	case policy.ReasonIs(r.Name, policy.AgainstArtifact):
-		return "Artifact"
+		return " (Artifact)"
 	}
 	return ""
 }
