@@ -50,6 +50,7 @@ var messageReaders = map[string]string{
 	"policy/text.WithTimes":            "shows timestamps in the format for people; a stored message has them only as text",
 	"policy/text.Unrepeated":           "omits a repeated detail",
 	"policy/text.WithoutSubject":       "omits a repeated name",
+	"fleet/view/advice.withAdvice":     "omits the fault, which the halt has quoted",
 	"cmd/windlass/findings.line":       "omits a repeated name",
 	"cmd/windlass/show.withoutRepeats": "omits a cluster that the message above it names",
 	"cmd/windlass/term.shellWords":     "breaks a long command outside its quotes",

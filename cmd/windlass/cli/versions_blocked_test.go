@@ -76,7 +76,7 @@ func TestAClusterIsComparedWithTheCatalogThatItFollows(t *testing.T) {
 			v.env.AddCluster(mgmt, virtual.Cluster{Name: "a", ControlPlane: 3, Pools: []int{1}})
 			v.create(&fleetv1.VersionCatalog{}, "{metadata: {name: k8s}, spec: {versions: [{version: "+tc.followed+"}]}}")
 			v.create(&fleetv1.VersionCatalog{}, "{metadata: {name: other}, spec: {versions: [{version: v1.33.9}]}}")
-			v.addPolicy("prod", "target: {follow: {catalog: k8s}, channel: '${minor}-classic/stable'}", canaryAndRest)
+			v.addPolicy("prod", "target: {follow: {catalog: k8s}, channel: '${minor}-classic/stable'}", canaryAndRest, unattended)
 			v.env.Run(time.Minute)
 			v.says("clusters -o wide", tc.want)
 		})

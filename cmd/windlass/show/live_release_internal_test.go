@@ -77,11 +77,11 @@ func TestAWatchJudgesByTheClusters(t *testing.T) {
 		want                  string
 	}{
 		"all have the patch":           {release: "v1.33.5", want: "true <nil>"},
-		"one is exempt from the patch": {release: "v1.33.5", before: hold("us"), want: "true only deferred clusters lack v1.33.5: mgmt/shop/us .its owner has deferred it: sale"},
+		"one is exempt from the patch": {release: "v1.33.5", before: hold("us"), want: "true only deferred clusters lack v1.33.5: mgmt/shop/us .its owner has deferred it: sale."},
 		"the minor upgrade is over":    {release: "v1.34.2", want: "true <nil>"},
 		"it has only its canary":       {release: "v1.34.2", gate: needsApproval, want: "false <nil>"},
 		"it has reached no cluster":    {release: "v1.34.2", follow: ", minAge: 72h", want: "false <nil>"},
-		"one is exempt from it":        {release: "v1.34.2", before: hold("us"), want: "true only deferred clusters lack v1.34.2: mgmt/shop/us .its owner has deferred it: sale"},
+		"one is exempt from it":        {release: "v1.34.2", before: hold("us"), want: "true only deferred clusters lack v1.34.2: mgmt/shop/us .its owner has deferred it: sale."},
 		"it is cancelled": {
 			release: "v1.34.2", gate: needsApproval,
 			after: func(e *virtual.Env) { imageFleet{e, t}.request("minor", "verb: Cancel") },

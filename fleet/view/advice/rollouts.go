@@ -215,21 +215,19 @@ func (s subject) failureCauses(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.
 	return all
 }
 
-// withAdvice replaces the message of a halt, which quotes only the fault, if that is all that the item shows of its failed cluster.
+// withAdvice completes the message of a halt, which quotes only the fault, if that is all that the item shows of its failed cluster.
 func withAdvice(why *Why, failed []*fleetv1.ClusterUpgrade) *Why {
 	if !describes(why, failed) {
 		return why
 	}
 	s := &failed[0].Status
 	mayHaveAdvice := s.Reason == policy.ReasonProgressDeadlineExceeded || s.Reason == policy.ReasonChangedByOther
-	if !mayHaveAdvice || s.Fault() == s.Message {
+	advice, followsFault := strings.CutPrefix(s.Message, s.Fault())
+	if !mayHaveAdvice || !followsFault {
 		return why
 	}
 	complete := *why
-	complete.Message = failed[0].Path() + " failed: " + s.Message
-	if failed[0].Spec.Canary {
-		complete.Message = "canary " + complete.Message
-	}
+	complete.Message += advice
 	return &complete
 }
 

@@ -365,7 +365,7 @@ func (c wording) lack() string {
 	case last != nil && last.Spec.Ineligible != nil:
 		return "lacks " + versionOf(c.Release.Wants) + ": " + policy.Phrase(last.Spec.Ineligible.Reason)
 	case last != nil && last.Status.Phase == fleetv1.UpgradeSkipped:
-		return "lacks " + versionOf(c.Release.Wants) + ": it was skipped"
+		return "lacks " + versionOf(c.Release.Wants) + ": it was skipped; a restart or the next release includes it"
 	}
 	return withReason("no upgrade is planned", c.whyUnplanned())
 }
