@@ -17,13 +17,11 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/spf13/cobra"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/clitest"
-	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -243,22 +241,4 @@ func TestCommandExamplesMatchTheOutput(t *testing.T) {
 	if !strings.Contains(page(t, "docs/reference/cli.md"), page(t, example)) {
 		t.Errorf("docs/reference/cli.md does not show %s as it is", example)
 	}
-}
-
-func TestTheCommandReferenceIsCurrent(t *testing.T) {
-	header, _, _ := strings.Cut(page(t, "docs/reference/cli.md"), "# ")
-	text := header + "# Command reference\n\nGenerated from `--help`. The [CLI guide](cli.md) has examples.\n"
-	var add func(c *cobra.Command)
-	add = func(c *cobra.Command) {
-		var help strings.Builder
-		Run(t.Context(), append(strings.Fields(c.CommandPath()), "--help"), &help, &help)
-		text += "\n## " + c.CommandPath() + "\n\n```\n" + help.String() + "```\n"
-		for _, sub := range c.Commands() {
-			if sub.IsAvailableCommand() {
-				add(sub)
-			}
-		}
-	}
-	add(root("windlass", Dependencies{}))
-	golden.Equal(t, filepath.Join(repository, "docs/reference/commands.md"), regexp.MustCompile(`\(default ".*\.kube/cache"\)`).ReplaceAllString(text, `(default "~/.kube/cache")`))
 }

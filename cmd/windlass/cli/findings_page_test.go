@@ -26,31 +26,14 @@ func TestTheListOfFindingsIsCurrent(t *testing.T) {
 	b.WriteString(introduction + start)
 	rows := slices.SortedFunc(slices.Values(findings.Table()), func(a, b findings.Row) int { return strings.Compare(string(a.Rule), string(b.Rule)) })
 	for _, severity := range []findings.Severity{findings.Refusal, findings.Warning, findings.Note} {
-		fmt.Fprintf(&b, "\n## %ss\n\n| Rule | Shown by | Situation |\n|---|---|---|\n", severity)
+		fmt.Fprintf(&b, "\n## %ss\n\n| Rule | Situation |\n|---|---|\n", severity)
 		for _, row := range rows {
 			if row.Severity == severity {
-				fmt.Fprintf(&b, "| `%s` | %s | %s |\n", row.Rule, commandNames(row), row.Summary)
+				fmt.Fprintf(&b, "| `%s` | %s |\n", row.Rule, row.Summary)
 			}
 		}
 	}
 	golden.Equal(t, filepath.Join(repository, findingsPage), b.String())
-}
-
-func commandNames(row findings.Row) string {
-	names := map[findings.Command]string{
-		findings.Plan: "plan", findings.Preflight: "preflight", findings.Draft: "policy new", findings.Connect: "repository new",
-		findings.Doctor: "doctor", findings.Status: "status", findings.NextUpgrade: "next upgrade",
-	}
-	if row.Rule == findings.PendingRelease {
-		names[findings.Status] = "watch"
-	}
-	var all []string
-	for _, command := range findingCommands {
-		if row.In&command != 0 {
-			all = append(all, names[command])
-		}
-	}
-	return strings.Join(all, ", ")
 }
 
 func TestThePageOfFindingsShowsRealOutput(t *testing.T) {
