@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -33,10 +34,6 @@ func pagesCommand([]string) error {
 
 // writeReasons writes a table for each subject that has reasons.
 func writeReasons(file string) error {
-	content, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
 	tables := map[policy.Subject]string{}
 	for _, r := range policy.Reasons() {
 		until := string(r.Ends)
@@ -46,14 +43,13 @@ func writeReasons(file string) error {
 		columns := []string{"`" + r.Name + "`", until, r.Means + failureClass(r)}
 		tables[r.Of] += "| " + strings.Join(columns, " | ") + " |\n"
 	}
-	page := string(content)
 	for of, rows := range tables {
 		table := "| Reason | Until | Meaning |\n|---|---|---|\n" + strings.ReplaceAll(rows, "|  |", "| |")
-		if page, err = replaceSection(page, "reasons", string(of), table); err != nil {
-			return fmt.Errorf("%s: %w", file, err)
+		if err := writeSection(file, "reasons", string(of), table); err != nil {
+			return err
 		}
 	}
-	return os.WriteFile(file, []byte(page), 0o644)
+	return nil
 }
 
 func failureClass(r policy.Reason) string {
@@ -68,20 +64,12 @@ func failureClass(r policy.Reason) string {
 
 // writeValues copies the chart's values, without their license header.
 func writeValues(file string) error {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
 	chart, err := os.ReadFile("config/chart/values.yaml")
 	if err != nil {
 		return err
 	}
 	_, values, _ := strings.Cut(string(chart), "\n\n")
-	page, err := replaceSection(string(text), "values", "chart", "```yaml\n"+values+"```\n")
-	if err != nil {
-		return fmt.Errorf("%s: %w", file, err)
-	}
-	return os.WriteFile(file, []byte(page), 0o644)
+	return writeSection(file, "values", "chart", "```yaml\n"+values+"```\n")
 }
 
 // writeAPIPages writes the page of each CRD: <plural>.md.
@@ -109,20 +97,29 @@ func writeAPIPages(crds, pages string) error {
 	return nil
 }
 
+// writtenByHub are the kinds that no user writes. Their pages name the fields for scripts, and leave the rest to kubectl explain.
+var writtenByHub = []string{"ClusterUpgrade", "Rollout", "RolloutRecord", "WorkloadCluster"}
+
+// writePage describes each field of the spec, and the top level of the status.
 func writePage(file string, crd apiextensionsv1.CustomResourceDefinition) error {
-	text, err := os.ReadFile(file)
+	if slices.Contains(writtenByHub, crd.Spec.Names.Kind) {
+		return nil
+	}
+	parts := crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties
+	return errors.Join(
+		writeSection(file, "fields", "spec", specTable(parts["spec"])),
+		writeSection(file, "fields", "status", statusTable(parts["status"])),
+	)
+}
+
+func writeSection(file, what, part, table string) error {
+	content, err := os.ReadFile(file)
 	if err != nil {
 		return err
 	}
-	page := string(text)
-	for _, part := range []string{"spec", "status"} {
-		schema, has := crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties[part]
-		if !has {
-			continue // a kind without a status
-		}
-		if page, err = replaceSection(page, "fields", part, table(schema)); err != nil {
-			return fmt.Errorf("%s: %w", file, err)
-		}
+	page, err := replaceSection(string(content), what, part, table)
+	if err != nil {
+		return fmt.Errorf("%s: %w", file, err)
 	}
 	return os.WriteFile(file, []byte(page), 0o644)
 }

@@ -11,7 +11,6 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -55,7 +54,7 @@ func writeConstants(reasons, annotations string) error {
 			file, header = annotations, "| Annotation | Object | Value |\n"
 			slices.Sort(rows)
 		}
-		errs = append(errs, fill(file, key, header, rows))
+		errs = append(errs, writeSection(file, key.what, key.part, header+"|---|---|---|\n"+strings.Join(rows, "")))
 	}
 	return errors.Join(errs...)
 }
@@ -132,17 +131,5 @@ func writeMetrics(file string) error {
 		rows = append(rows, row(m[1], strings.Join(labels, ", "), m[2]))
 	}
 	slices.Sort(rows)
-	return fill(file, tableKey{"metrics", "hub"}, "| Metric | Labels | Meaning |\n", rows)
-}
-
-func fill(file string, key tableKey, header string, rows []string) error {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	page, err := replaceSection(string(text), key.what, key.part, header+"|---|---|---|\n"+strings.Join(rows, ""))
-	if err != nil {
-		return fmt.Errorf("%s: %w", file, err)
-	}
-	return os.WriteFile(file, []byte(page), 0o644)
+	return writeSection(file, "metrics", "hub", "| Metric | Labels | Meaning |\n|---|---|---|\n"+strings.Join(rows, ""))
 }

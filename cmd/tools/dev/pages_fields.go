@@ -21,8 +21,26 @@ var (
 	defaultValue = regexp.MustCompile(`(\w+) \(default[:)]`)
 )
 
-func table(schema apiextensionsv1.JSONSchemaProps) string {
+func specTable(schema apiextensionsv1.JSONSchemaProps) string {
 	return "| Field | Type | Required | Default | Description |\n|---|---|---|---|---|\n" + strings.Join(rows(schema, ""), "")
+}
+
+// statusTable describes only the top level. The fields below it are left to kubectl explain.
+func statusTable(schema apiextensionsv1.JSONSchemaProps) string {
+	table := "| Field | Description |\n|---|---|\n"
+	for _, name := range slices.Sorted(maps.Keys(schema.Properties)) {
+		field := schema.Properties[name]
+		if field.Items != nil {
+			name += "[]"
+		}
+		table += fmt.Sprintf("| `%s` | %s |\n", name, cell(field.Description)+enumValues(field))
+	}
+	return table
+}
+
+// cell escapes a text for a table cell.
+func cell(text string) string {
+	return strings.NewReplacer("|", `\|`, "<", "&lt;").Replace(strings.Join(strings.Fields(text), " "))
 }
 
 // rows describes the fields below a schema, depth first, each by its path.
@@ -38,10 +56,10 @@ func rows(schema apiextensionsv1.JSONSchemaProps, prefix string) []string {
 			required = "yes"
 		}
 		text, value := splitDefault(field)
-		line := fmt.Sprintf("| `%s` | %s | %s | %s | %s |", path, typeName(name, field), required, value, text+enumValues(element))
+		line := fmt.Sprintf("| `%s` | %s | %s | %s | %s |", path, typeName(field), required, value, text+enumValues(element))
 		all = append(all, strings.Join(strings.Fields(line), " ")+"\n")
-		// Kubernetes documents the fields of Condition and LabelSelector.
-		if typeName(name, element) == "object" {
+		// Kubernetes documents the fields of LabelSelector.
+		if typeName(element) == "object" {
 			all = append(all, rows(element, path+".")...)
 		}
 	}
@@ -55,15 +73,13 @@ func isRequired(parent apiextensionsv1.JSONSchemaProps, name string) bool {
 	})
 }
 
-func typeName(name string, schema apiextensionsv1.JSONSchemaProps) string {
+func typeName(schema apiextensionsv1.JSONSchemaProps) string {
 	_, selector := schema.Properties["matchLabels"]
 	switch {
 	case schema.Items != nil:
-		return "[]" + typeName(name, *schema.Items.Schema)
+		return "[]" + typeName(*schema.Items.Schema)
 	case selector:
 		return "LabelSelector"
-	case name == "conditions":
-		return "Condition"
 	case schema.XIntOrString:
 		return "integer or string"
 	case schema.Format == "date-time":
@@ -74,7 +90,7 @@ func typeName(name string, schema apiextensionsv1.JSONSchemaProps) string {
 
 // splitDefault returns the description of a field and its default, both escaped for a table cell.
 func splitDefault(field apiextensionsv1.JSONSchemaProps) (text, value string) {
-	text = strings.NewReplacer("|", `\|`, "<", "&lt;").Replace(strings.Join(strings.Fields(field.Description), " "))
+	text = cell(field.Description)
 	if m := defaultValue.FindStringSubmatch(text); m != nil {
 		value = m[1]
 	}

@@ -4,8 +4,7 @@
 package main
 
 import (
-	"fmt"
-	"os"
+	"errors"
 	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -14,10 +13,6 @@ import (
 
 // writeGates writes the start conditions of a rollout, and those of a cluster.
 func writeGates(file string) error {
-	content, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
 	const header = "| Condition | Reasons | Bypassed by |\n|---|---|---|\n"
 	ofRollout, ofCluster := header, header
 	for _, g := range policy.Gates() {
@@ -26,14 +21,7 @@ func writeGates(file string) error {
 	for _, g := range cluster.Gates() {
 		ofCluster += gateRow(g.Name, g.Reasons, string(g.BypassedBy))
 	}
-	page, err := replaceSection(string(content), "gates", "rollouts", ofRollout)
-	if err == nil {
-		page, err = replaceSection(page, "gates", "clusters", ofCluster)
-	}
-	if err != nil {
-		return fmt.Errorf("%s: %w", file, err)
-	}
-	return os.WriteFile(file, []byte(page), 0o644)
+	return errors.Join(writeSection(file, "gates", "rollouts", ofRollout), writeSection(file, "gates", "clusters", ofCluster))
 }
 
 func gateRow(name string, reasons []string, bypass string) string {

@@ -6,7 +6,6 @@ package main
 import (
 	"cmp"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
@@ -15,10 +14,6 @@ import (
 
 // writeProviders writes the support matrix.
 func writeProviders(file string) error {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
 	var table strings.Builder
 	table.WriteString("| Provider | Kind | Version | Machine template | Verified by | Tested with |\n|---|---|---|---|---|---|\n")
 	for _, p := range append(capi.Providers(), capi.ProviderOf("")) {
@@ -44,11 +39,7 @@ func writeProviders(file string) error {
 		kinds := cmp.Or(strings.Join(p.Kinds, ", "), "any other")
 		fmt.Fprintf(&table, "| %s | %s | %s | %s | %s | %s |\n", cmp.Or(p.Name, "other"), kinds, form, template, evidence, cmp.Or(p.Tested, "model only"))
 	}
-	page, err := replaceSection(string(text), "matrix", "providers", table.String())
-	if err != nil {
-		return fmt.Errorf("%s: %w", file, err)
-	}
-	return os.WriteFile(file, []byte(page), 0o644)
+	return writeSection(file, "matrix", "providers", table.String())
 }
 
 // templateFields names the fields in which the hub looks for a provider's machine template.

@@ -10,7 +10,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 )
 
-func TestTable(t *testing.T) {
+func TestSpecTable(t *testing.T) {
 	text := apiextensionsv1.JSONSchemaProps{Type: "string", Description: "name of\nit: a | b, <c>"}
 	mode := apiextensionsv1.JSONSchemaProps{
 		Type: "string", Description: "mode.", Default: &apiextensionsv1.JSON{Raw: []byte(`"Off"`)},
@@ -24,15 +24,14 @@ func TestTable(t *testing.T) {
 	list := apiextensionsv1.JSONSchemaProps{
 		Type: "array", Description: "a list.", Items: &apiextensionsv1.JSONSchemaPropsOrArray{Schema: &inner},
 	}
-	got := table(object(map[string]apiextensionsv1.JSONSchemaProps{
-		"waves": list, "mode": mode, "conditions": list,
+	got := specTable(object(map[string]apiextensionsv1.JSONSchemaProps{
+		"waves": list, "mode": mode,
 		"max":      {XIntOrString: true, Description: "max. Default 0.5. It is rounded."},
 		"onMoved":  {Type: "string", Description: "Halt (default) or Continue."},
 		"until":    {Type: "string", Format: "date-time", Description: "until. Default: no end."},
 		"selector": object(map[string]apiextensionsv1.JSONSchemaProps{"matchLabels": text}),
 	}))
 	want := "| Field | Type | Required | Default | Description |\n|---|---|---|---|---|\n" +
-		"| `conditions[]` | []Condition | | | a list. |\n" +
 		"| `max` | integer or string | | 0.5 | max. It is rounded. |\n" +
 		"| `mode` | string | | Off | mode. Values: `On`, `Off`. |\n" +
 		"| `onMoved` | string | | Halt | Halt (default) or Continue. |\n" +
@@ -40,6 +39,23 @@ func TestTable(t *testing.T) {
 		"| `until` | time | | no end | until. |\n" +
 		"| `waves[]` | []object | | | a list. |\n" +
 		"| `waves[].name` | string | yes | | name of it: a \\| b, &lt;c> |\n"
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("table (-want +got):\n%s", diff)
+	}
+}
+
+func TestStatusTableHasOnlyTheTopLevel(t *testing.T) {
+	type fields = map[string]apiextensionsv1.JSONSchemaProps
+	wave := apiextensionsv1.JSONSchemaProps{Type: "object", Description: "a wave.", Properties: fields{"name": {Type: "string"}}}
+	got := statusTable(apiextensionsv1.JSONSchemaProps{Properties: fields{
+		"phase": {Type: "string", Description: "phase of\n<it>.", Enum: []apiextensionsv1.JSON{{Raw: []byte(`"Halted"`)}}},
+		"wave":  wave,
+		"waves": {Type: "array", Description: "a list.", Items: &apiextensionsv1.JSONSchemaPropsOrArray{Schema: &wave}},
+	}})
+	want := "| Field | Description |\n|---|---|\n" +
+		"| `phase` | phase of &lt;it>. Values: `Halted`. |\n" +
+		"| `wave` | a wave. |\n" +
+		"| `waves[]` | a list. |\n"
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("table (-want +got):\n%s", diff)
 	}
