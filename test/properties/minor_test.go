@@ -43,7 +43,7 @@ func TestPatchesContinueBesideADraftedMinorUpgrade(t *testing.T) {
 		f.publish(urgentPatch)
 		f.RunUntil(2*time.Hour, func() bool { return !f.started[[2]string{"p2", urgentPatch}].IsZero() })
 		f.Run(time.Minute)
-		f.want("status", "^1 action required", "of 4 upgraded.*of 4 upgraded", "!ClaimedByOther")
+		f.want("status", "^1 action required", "1 of 5 upgraded.* 1 of 3 upgraded", "!ClaimedByOther")
 		f.wantOnly(2*time.Hour, urgentPatch, "s2", "p1", "p2", "p3")
 		f.want("status", "^1 action required", "approve", "!Warning|Refused:")
 		f.approveMinor()
@@ -66,7 +66,7 @@ func TestStatusHasNoWaitForWhatAMinorUpgradeHasInstalled(t *testing.T) {
 		f.want("status", "^No action required", "!Next[:,] ", "!No next release")
 		f.publish("v1.34.3")
 		f.Run(61 * time.Minute)
-		f.want("status", `production v1.34.3 - policy staging has not verified .* \(afterTimeout\)`, "staging v1.34.3 Thu 3 Sep.*minAge")
+		f.want("status", `production v1.34.3 Next: policy staging has not verified .* \(afterTimeout\)`, "staging v1.34.3 Next, from Thu 3 Sep")
 		f.want("status production -o json", `"selected": 3, "canaries": 1`)
 	})
 }

@@ -10,6 +10,9 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/golden"
@@ -300,10 +303,16 @@ func TestExplainNamesTheContactAndSaysThatTheHubIsDown(t *testing.T) {
 func TestThePrintedStepRepairsABrokenCanaryWithANewerRelease(t *testing.T) {
 	v := viewSituations["worker-not-ready"](t)
 	v.env.Run(2 * time.Hour)
-	const step = "windlass catalog add k8s v1.33.… -n fleet"
-	if out := v.windlass("status"); !strings.Contains(out, step) {
-		t.Fatalf("want %q in:\n%s", step, out)
+	v.says("status", "wait for the next one", "!catalog add")
+
+	// Without a source, a user has to add the release.
+	v.publish("v1.33.5")
+	withoutSource := client.RawPatch(types.MergePatchType, []byte(`{"spec": {"source": null}}`))
+	if err := v.env.Operator().Patch(t.Context(), virtual.List[*fleetv1.VersionCatalog](v.env)[0], withoutSource); err != nil {
+		t.Fatal(err)
 	}
+	v.env.Run(time.Minute)
+	v.says("status", "windlass catalog add k8s v1.33.… -n fleet")
 	v.env.OnRefresh = func(node, _ string) { v.env.EditNode(node, func(n *virtual.Node) { n.NotReady = false }) }
 	v.env.PublishSnap("v1.33.6", virtual.AMD64)
 	v.publish("v1.33.6")

@@ -58,7 +58,9 @@ func (p *page) rollout(ro Rollout) {
 	p.table("WAVES", "WAVE DONE RUNNING FAILED DEFERRED WHY", waves)
 	if p.Policy == "" {
 		for c := range ro.Clusters {
-			if !isUneventful(*c) && c.Branch == "" { // Proposals have a list of their own.
+			// Proposals have a list of their own, and the rollout that upgrades a cluster says more than one that waits for it.
+			isListedElsewhere := c.Branch != "" || (c.IsUpgrading && c.Stage != status.StageUpgrading)
+			if !isUneventful(*c) && !isListedElsewhere {
 				p.text.WriteString(p.cluster(*c))
 			}
 		}

@@ -124,6 +124,7 @@ func (f *Fleet) fromInventory(member key, wc *fleetv1.WorkloadCluster) RolloutCl
 	c.ClaimedBy = wc.Status.ClaimedBy
 	own := f.Cluster(wc.Namespace, wc.Path())
 	c.Health = own.Health()
+	c.IsUpgrading = own.Progress.Stage == StageUpgrading
 	c.IsFrozen = own.Progress.activeFreeze() != nil
 	if fault := own.Fault; fault != nil {
 		c.Broken = fault.Breaks

@@ -121,6 +121,8 @@ type RolloutCluster struct {
 	RequiresAction bool `json:"-"`
 	// IsFrozen means that an active Freeze covers it.
 	IsFrozen bool `json:"-"`
+	// IsUpgrading means that its machines are changing, in this rollout or in another.
+	IsUpgrading bool `json:"-"`
 	// Healthy and Reachable are True, False or Unknown. An unreachable cluster is shown as it was last observed.
 	Healthy   string `json:"healthy"`
 	Reachable string `json:"reachable"`
