@@ -54,6 +54,8 @@ func (c ControlPlane) Health() Verdict {
 		return bad("control plane %s is being deleted", c.Name)
 	case c.Replicas == nil:
 		return unknown("control plane %s does not report its number of replicas", c.Name)
+	case c.StatusReplicas > *c.Replicas: // "1 of 1 ready" would read as healthy.
+		return bad("control plane %s has %d machines instead of %d, with %d ready", c.Name, c.StatusReplicas, *c.Replicas, c.ReadyReplicas)
 	case *c.Replicas != c.StatusReplicas || *c.Replicas != c.ReadyReplicas:
 		return bad("control plane %s has %d of %d replicas ready (%d exist)", c.Name, c.ReadyReplicas, *c.Replicas,
 			c.StatusReplicas)
