@@ -6,6 +6,7 @@ package show
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"testing"
 	"time"
 
@@ -82,6 +83,14 @@ func TestAWatchJudgesByTheClusters(t *testing.T) {
 		"it has only its canary":       {release: "v1.34.2", gate: needsApproval, want: "false <nil>"},
 		"it has reached no cluster":    {release: "v1.34.2", follow: ", minAge: 72h", want: "false <nil>"},
 		"one is exempt from it":        {release: "v1.34.2", before: hold("us"), want: "true only deferred clusters lack v1.34.2: mgmt/shop/us .its owner has deferred it: sale."},
+		"its last cluster has the kubelets, and is not verified yet": {
+			release: "v1.34.2", before: hold("us"), want: "false <nil>",
+			after: func(e *virtual.Env) {
+				e.Annotate("mgmt", "Cluster", "us", nil, fleetv1.HoldAnnotation)
+				lacksIt := func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.Kubelets != "v1.34.2" }
+				e.RunUntil(3*time.Hour, func() bool { return !slices.ContainsFunc(virtual.List[*fleetv1.WorkloadCluster](e), lacksIt) })
+			},
+		},
 		"it is cancelled": {
 			release: "v1.34.2", gate: needsApproval,
 			after: func(e *virtual.Env) { imageFleet{e, t}.request("minor", "verb: Cancel") },

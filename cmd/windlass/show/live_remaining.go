@@ -92,7 +92,7 @@ func remainingIn(fleet *status.Fleet, p *fleetv1.RolloutPolicy, wanted string) r
 		// A hosted control plane may report no patch, and only its rollout can judge that.
 		lacksVersion := version.LaterMinor(wanted, runs) || version.Newer(wanted, runs) && !version.OnlyMinor(runs)
 		lacksValues := runs == wanted && lacked == wanted
-		if lacksVersion || lacksValues {
+		if lacksVersion || lacksValues || isGetting(c, wanted) {
 			rest.clusters = append(rest.clusters, c)
 		}
 		rest.isBusy = rest.isBusy || c.Progress.Stage == status.StageUpgrading
@@ -103,6 +103,13 @@ func remainingIn(fleet *status.Fleet, p *fleetv1.RolloutPolicy, wanted string) r
 		}
 	}
 	return rest
+}
+
+// isGetting reports whether the upgrade that brings a release to a cluster is still running. Its kubelets may have the version already.
+func isGetting(c *status.Cluster, wanted string) bool {
+	return c.Progress.Stage == status.StageUpgrading && slices.ContainsFunc(c.Progress.Current().Spec.From, func(before string) bool {
+		return version.LaterMinor(wanted, before) || version.Newer(wanted, before)
+	})
 }
 
 // whyNotComing is empty while each cluster may still get the release, or is exempt. finished means that the policy's own rollouts are over.
