@@ -183,6 +183,8 @@ func (v *preview) addRollout(step forecast.StepSummary) {
 			first = policy.Earlier(first, c.Began)
 			last = policy.Later(last, c.Ended)
 			v.fixedAt[c.Path] = c.Ended
+		case c.Reason == policy.ReasonDeferredByOwner: // Its message is from the end of the forecast, when the hold is overdue.
+			v.whyNot[c.Path] = "its owner has deferred it"
 		case c.Message != "" && c.Reason != policy.ReasonWaiting && !policy.ReasonIs(c.Reason, policy.Routine):
 			v.whyNot[c.Path] = policy.Cause(c.Reason, c.Message)
 		default:

@@ -46,7 +46,11 @@ func headlineOf(r *show.Report) headline {
 	} else if len(r.Broken) > 0 {
 		actions += " yet"
 	}
-	sentences := strings.Join(append(r.Headline(func(t time.Time) string { return t.Format(time.RFC3339) }), actions+"."), " ")
+	all := r.Headline(func(t time.Time) string { return t.Format(time.RFC3339) })
+	if r.NeedsActionSummary() {
+		all = append(all, actions+".")
+	}
+	sentences := strings.Join(all, " ")
 	harm, detail, _ := strings.Cut(sentences, ". ")
 
 	switch {

@@ -27,7 +27,7 @@ func TestTheHeadlineIsTheMostUrgentFact(t *testing.T) {
 	}{
 		"a cluster may still recover": {
 			show.Report{Broken: []show.BrokenCluster{broken}, States: counts{status.StateBroken: 1}},
-			headline{status.StateBroken, "eu-1 is broken", "Action is required from 2026-12-01T12:00:00Z, unless it recovers. No action is required yet.", clusterPath("eu-1")},
+			headline{status.StateBroken, "eu-1 is broken", "Action is required from 2026-12-01T12:00:00Z, unless it recovers.", clusterPath("eu-1")},
 		},
 		"broken clusters come before blocked releases and actions": {
 			show.Report{Broken: []show.BrokenCluster{{Namespace: "fleet", Cluster: "a"}, {Namespace: "fleet", Cluster: "b"}}, Blocked: blocked, Required: make([]advice.Item, 2)},

@@ -104,7 +104,10 @@ func (s *hubView) gatedPipeline(ctx context.Context, ro *show.Rollout) ([]gatedW
 		w := &waves[i]
 		hasSoak := stored.Waves[i].SoakSeconds > 0 || stored.Waves[i].Soak != nil
 		if hasSoak && w.Planned > 0 {
-			w.Soak = soakOf(&stored.Waves[i], s.status.Time)
+			w.Soak = soakOf(&stored.Waves[i], cmp.Or(fleetv1.Instant(ro.EndedAt), s.status.Time))
+			if w.Soak.State == soakRunning && ro.Ended() {
+				w.Soak = &soak{Duration: w.Soak.Duration, State: soakStopped}
+			}
 			if w.Soak.State == soakDone && waitsForSoak(stored, i) {
 				w.Soak.State = soakPending // its time has passed, but health or checks have not confirmed it
 			}

@@ -53,6 +53,7 @@ func TestNoForecastPassesAHold(t *testing.T) {
 	v.says("clusters", "Deferred", "!Gets")
 	v.agendaSays("!will be upgraded", "its owner to remove the hold")
 	v.says("plan prod -o json", "without a date: sale", "!no reason was given")
+	v.says("expedite v1.33.5 --reason=fix --dry-run=server", "mgmt/shop/b: its owner has deferred it", "!has lasted")
 }
 
 func TestADeferralShowsTheDateOnWhichItsLimitEndsIt(t *testing.T) {

@@ -72,6 +72,19 @@ func TestAnEndedRolloutKeepsItsSoaksAndNamesWhoHasActed(t *testing.T) {
 	v.shows(v.firstRolloutPage(), "Soak 1h", "!Soak 9h", "Promote "+by, "urgent-fix")
 }
 
+func TestTheSoakOfACancelledRolloutStaysStopped(t *testing.T) {
+	v := newViews(t, "a", "b")
+	v.addPolicy("prod", followsReleases, unattended, canaryAndRest)
+	v.publish("v1.33.5")
+	v.await("prod", "a", fleetv1.UpgradeSucceeded)
+	v.env.Run(time.Minute)
+	v.silently("cancel prod --reason=test")
+	for _, later := range []time.Duration{time.Minute, 3 * time.Hour} {
+		v.env.Run(later)
+		v.shows(v.firstRolloutPage(), "Soak 1h stopped")
+	}
+}
+
 func TestAFrozenClusterIsUpgradingOnlyWhileAMachineChanges(t *testing.T) {
 	for _, delay := range []time.Duration{0, 5 * time.Second, time.Minute} {
 		t.Run(delay.String(), func(t *testing.T) {

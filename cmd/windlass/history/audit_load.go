@@ -39,6 +39,9 @@ type RolloutReport struct {
 
 // LoadRollout reads the record of a Rollout, which may no longer exist.
 func LoadRollout(ctx context.Context, hub client.Reader, namespace, rollout string) (RolloutReport, error) {
+	if strings.Contains(rollout, "/") {
+		return RolloutReport{}, fmt.Errorf("%q is not the name of a rollout; for the history of a cluster, write --cluster %s", rollout, rollout)
+	}
 	spec, err := part(ctx, hub, namespace, rollout, 1)
 	if apierrors.IsNotFound(err) {
 		return RolloutReport{}, noRecordError(ctx, hub, namespace, rollout)

@@ -125,6 +125,7 @@ func TestAMissingRecordErrorSuggestsANextStep(t *testing.T) {
 		rolloutName: {started(t), "rollout " + rolloutName + " has not ended, so it has no record yet; see windlass status k8s-1-33 -n fleet. " +
 			"windlass report --fix v1.33.9 -n fleet shows when each cluster got that version"},
 		"k8s-1-33": {done, "k8s-1-33 is a policy; specify one of its rollouts (newest first): " + rolloutName},
+		"a/b/c":    {done, `"a/b/c" is not the name of a rollout; for the history of a cluster, write --cluster a/b/c`},
 		"k8s":      {done, "there is no record of a rollout k8s in namespace fleet; kubectl get rolloutrecords -n fleet lists all"},
 	} {
 		if _, err := history.LoadRollout(t.Context(), c.hub.Operator(), namespace, name); err == nil || err.Error() != c.want {

@@ -62,6 +62,13 @@ func (r Report) Headline(at func(time.Time) string) []string {
 	return slices.DeleteFunc([]string{r.brokenSentence(at), r.blockedSentence(), r.freezeSentence(at)}, func(sentence string) bool { return sentence == "" })
 }
 
+// NeedsActionSummary reports whether the headline needs a sentence about required actions. If there are none, that of a broken cluster
+// for which the hub waits already says what follows.
+func (r Report) NeedsActionSummary() bool {
+	hubWaits := slices.ContainsFunc(r.Broken, func(c BrokenCluster) bool { return !c.WaitsUntil.IsZero() })
+	return len(r.Required) > 0 || !hubWaits
+}
+
 // shortName returns the name of a cluster for a sentence.
 func (r Report) shortName(namespace, path string) string {
 	at, found := slices.BinarySearchFunc(r.Clusters, path, func(c ClusterState, path string) int {

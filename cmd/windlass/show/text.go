@@ -121,9 +121,7 @@ func (p *page) head() {
 	if p.Hub.Problem() != "" {
 		sentences = slices.Insert(sentences, 0, "The hub is not running.")
 	}
-	// A broken cluster for which the hub waits has a sentence that says what follows.
-	hubWaits := slices.ContainsFunc(p.Broken, func(c BrokenCluster) bool { return !c.WaitsUntil.IsZero() })
-	if len(p.Required) > 0 || !hubWaits {
+	if p.NeedsActionSummary() {
 		sentences = append(sentences, term.ActionSummary(len(p.Required)))
 	}
 	symbol := term.StateSymbol(p.worstState())

@@ -206,12 +206,14 @@ func machines(cu *fleetv1.ClusterUpgrade, of []NodeGroup) []Machine {
 // machineState returns the state of a machine. A machine is quarantined if it finished without the requested release, or
 // caused its cluster to fail.
 func machineState(m fleetv1.MachineProgress, want string, cu *fleetv1.ClusterUpgrade) string {
+	// A machine has no start if the hub has not seen its short refresh.
+	wasAwaited := m.StartedAt != nil || cu.Status.Reason == policy.ReasonProgressDeadlineExceeded
 	switch {
 	case cu.GaveUp(m):
 		return MachineQuarantined
 	case m.EndedAt != nil && want != "":
 		return MachineDone
-	case cu.Status.Phase == fleetv1.UpgradeFailed && cu.Status.CurrentMachine == m.Name && m.StartedAt != nil:
+	case cu.Status.Phase == fleetv1.UpgradeFailed && cu.Status.CurrentMachine == m.Name && wasAwaited:
 		return MachineFailed
 	case m.State == "":
 		return MachineUnknown
