@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"path"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -73,16 +74,18 @@ func (f *fleet) unmetConditions() (all []condition) {
 	return all
 }
 
-// requiredActions returns the problems that status lists.
-func (f *fleet) requiredActions() (problems []string) {
+// requiredActions returns those that status lists.
+func (f *fleet) requiredActions() []advice.Item {
 	var status struct {
 		Required []advice.Item `json:"required"`
 	}
 	f.must(json.Unmarshal([]byte(f.windlass("status -o json")), &status))
-	for _, item := range status.Required {
-		problems = append(problems, item.What)
-	}
-	return problems
+	return status.Required
+}
+
+// requiresAction reports whether status lists an action for a policy.
+func (f *fleet) requiresAction(_, policy string) bool {
+	return slices.ContainsFunc(f.requiredActions(), func(item advice.Item) bool { return item.Policy == policy })
 }
 
 // plannedEnds returns when plan expects each cluster to have the wanted version. A cluster without a time is missing.

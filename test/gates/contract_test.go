@@ -11,6 +11,8 @@
 //   - the wait ends by itself without a required action, or else requires one within 36 hours;
 //   - upgrade-now starts the cluster only if the row of the gate says so;
 //   - the cluster is upgraded once the gate opens.
+//
+// The scenarios in rules_test.go are for the other rules that test/mutants disables. The judge of the guarantees watches both kinds.
 package gates_test
 
 import (
@@ -142,7 +144,10 @@ func (c contract) check() {
 	c.close(c.fleet)
 	c.Run(time.Minute)
 	plans := map[string]map[string]time.Time{"before the turn of held": c.plannedEnds()}
-	c.await("the gate to close", c.isClosed)
+	c.await("the gate to close", func() bool { return c.isClosed() || c.isUpgraded("held") })
+	if c.isUpgraded("held") {
+		c.fatalf("held is upgraded, and the gate has never held it back")
+	}
 	plans["at the closed gate"] = c.plannedEnds()
 
 	c.checkHubAgreesWithExplain()
@@ -213,13 +218,14 @@ func (c contract) checkBypass() {
 
 func (c contract) checkWaitEndsByItself() {
 	if required := c.requiredActions(); len(required) > 0 {
-		c.errorf("the wait ends by itself, but status requires action: %q", required)
+		c.errorf("the wait ends by itself, but status requires action: %+v", required)
 	}
 	c.await("the wait to end by itself", c.areUpgraded)
 }
 
 func (c contract) checkWaitRequiresAction() {
-	before, bound := c.machines("held"), c.Clock.Now().Add(actionBound)
+	c.heldMachines = c.machines("held")
+	bound := c.Clock.Now().Add(actionBound)
 	c.Run(time.Hour) // The other clusters finish, unless they wait too.
 	for len(c.requiredActions()) == 0 {
 		if c.Clock.Now().After(bound) {
@@ -227,9 +233,7 @@ func (c contract) checkWaitRequiresAction() {
 		}
 		c.Run(time.Hour)
 	}
-	if after := c.machines("held"); !maps.Equal(before, after) {
-		c.fatalf("the gate is closed, but the machines and their refreshes have changed from %v to %v", before, after)
-	}
+	c.checkUnchanged()
 }
 
 // checkDeferral requires that the next wave does not wait for a deferred cluster.

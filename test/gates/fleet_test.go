@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -36,9 +37,13 @@ type fleet struct {
 
 	t     *testing.T
 	setup scenario
+	// judge is that of mgmt. A fork has none.
+	judge *virtual.Judge
 	// upgradedAt is when all nodes of a cluster first ran the wanted version.
 	upgradedAt map[string]time.Time
-	commands   int
+	// heldMachines is the result of machines for held, from when it must wait.
+	heldMachines map[string]int
+	commands     int
 	// explained is the last result of explanation, which logs only changes.
 	explained string
 }
@@ -52,7 +57,7 @@ func newFleet(t *testing.T, s scenario) *fleet {
 	f.BootTime = machineTime - f.DrainTime
 	f.RefreshTime = machineTime
 	f.Releases["channel="+channel] = patch
-	f.AddManagementCluster(mgmt, virtual.ManagementCluster{})
+	f.AddManagementCluster(mgmt, virtual.ManagementCluster{AdmitsDowngrades: true}) // Its admission must not stand in for the hub.
 	for _, name := range s.remote {
 		f.AddManagementCluster(f.managerOf(name), virtual.ManagementCluster{})
 	}
@@ -67,6 +72,12 @@ func newFleet(t *testing.T, s scenario) *fleet {
 		f.AddCluster(f.managerOf(name), c)
 	}
 	f.StartHub()
+	f.judge = f.StartJudge(mgmt)
+	t.Cleanup(func() {
+		if len(f.judge.Violations) > 0 {
+			t.Errorf("violations:\n%s", strings.Join(f.judge.Violations, "\n"))
+		}
+	})
 	f.Run(time.Minute)
 	return f
 }
@@ -126,6 +137,16 @@ func (f *fleet) apply(name string, fields ...string) {
 func (f *fleet) applyOther(name string, clusters []string, fields ...string) {
 	f.t.Helper()
 	f.apply(name, append([]string{"clusters: {" + selects(clusters...) + "}", "canaries: {none: true}", "waves: [{name: rest, rest: true, maxConcurrency: 1}]"}, fields...)...)
+}
+
+// applyToHeld creates the policy k8s for held alone.
+func (f *fleet) applyToHeld(fields ...string) {
+	f.t.Helper()
+	f.applyOther("k8s", []string{"held"}, fields...)
+}
+
+func (f *fleet) editPolicy(policy string, change func(*fleetv1.RolloutPolicySpec)) {
+	virtual.Edit(f.Env, policy, func(p *fleetv1.RolloutPolicy) { change(&p.Spec) })
 }
 
 // publish adds a version to the catalog upstream.
@@ -197,6 +218,14 @@ func (f *fleet) machines(cluster string) map[string]int {
 	return refreshes
 }
 
+// checkUnchanged requires that no machine of held has started since heldMachines was set.
+func (f *fleet) checkUnchanged() {
+	f.t.Helper()
+	if after := f.machines("held"); !maps.Equal(f.heldMachines, after) {
+		f.fatalf("the gate is closed, but the machines and their refreshes have changed from %v to %v", f.heldMachines, after)
+	}
+}
+
 func (f *fleet) isUpgraded(cluster string) bool { return !f.upgradedAt[cluster].IsZero() }
 
 // runs reports whether all nodes of a cluster run a version.
@@ -224,8 +253,15 @@ func (f *fleet) Run(d time.Duration) {
 // await runs until a condition holds.
 func (f *fleet) await(what string, done func() bool) {
 	f.t.Helper()
-	for limit := f.Clock.Now().Add(6 * time.Hour); !done(); f.Run(time.Minute) {
+	f.awaitWithin(6*time.Hour, what, done)
+}
+
+// awaitWithin is await with a bound. After that, the judge also reports each cluster that lacks its release without a required action.
+func (f *fleet) awaitWithin(bound time.Duration, what string, done func() bool) {
+	f.t.Helper()
+	for limit := f.Clock.Now().Add(bound); !done(); f.Run(time.Minute) {
 		if f.Clock.Now().After(limit) {
+			f.judge.Violations = append(f.judge.Violations, f.judge.Unreached(f.requiresAction)...)
 			f.fatalf("timed out waiting for %s", what)
 		}
 	}
@@ -243,12 +279,17 @@ func (f *fleet) errorf(format string, args ...any) {
 	f.t.Errorf("at "+f.in(0)+": "+format, args...)
 }
 
-// logState logs the rollouts and upgrades if the test has failed.
+// logState logs the policies, rollouts and upgrades if the test has failed.
 func (f *fleet) logState() {
 	if !f.t.Failed() {
 		return
 	}
 	var lines []string
+	for _, p := range virtual.List[*fleetv1.RolloutPolicy](f.Env) {
+		for _, step := range p.Status.Steps {
+			lines = append(lines, fmt.Sprintf("policy %s: %s %s", p.Name, step.Reason, step.Message))
+		}
+	}
 	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
 		lines = append(lines, fmt.Sprintf("rollout %s: %s %+v", ro.Name, ro.Status.Phase, ro.Status.Waiting))
 	}

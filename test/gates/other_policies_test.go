@@ -130,7 +130,7 @@ func (f *fleet) applyMinor(patchedBy string, fields ...string) {
 }
 
 func (f *fleet) setPaused(policy string, paused bool) {
-	virtual.Edit(f.Env, policy, func(p *fleetv1.RolloutPolicy) { p.Spec.Paused = paused })
+	f.editPolicy(policy, func(s *fleetv1.RolloutPolicySpec) { s.Paused = paused })
 }
 
 // addCluster adds a cluster for another policy.

@@ -76,8 +76,8 @@ func rolloutScenarios() map[string]scenario {
 		},
 		"its wave is approved": {
 			reason: policy.ReasonAwaitingApproval, planAssumes: approvesAtOnce,
-			close: func(f *fleet) { f.apply("k8s", waves("approval: {count: 1}"), "change: {requestedBy: author}") },
-			open:  func(f *fleet) { f.windlass("approve k8s --all --reason=test") },
+			close: (*fleet).applyWithApproval,
+			open:  (*fleet).approve,
 		},
 		"no check fails in a cluster that has its release": {
 			planAssumes: checksPass,
@@ -161,6 +161,13 @@ func rolloutScenarios() map[string]scenario {
 		"its calendars are open for long enough": {
 			reason: policy.ReasonWindowClosed,
 			close: func(f *fleet) {
+				opens := f.Clock.Now().Add(time.Hour).Truncate(time.Minute)
+				f.judge.Closed = func(s virtual.Start) string {
+					if s.Cluster == "held" && f.Clock.Now().Before(opens) {
+						return "its window is closed"
+					}
+					return ""
+				}
 				f.addCalendar(time.Hour, "held")
 				f.apply("k8s")
 			},
@@ -234,6 +241,12 @@ func rolloutScenarios() map[string]scenario {
 		},
 	}
 }
+
+func (f *fleet) applyWithApproval() {
+	f.apply("k8s", waves("approval: {count: 1}"), "change: {requestedBy: author}")
+}
+
+func (f *fleet) approve() { f.windlass("approve k8s --all --reason=test") }
 
 // withWorkers gives held a pool.
 func withWorkers(replicas int) func(*virtual.Cluster) {

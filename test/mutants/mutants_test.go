@@ -14,24 +14,27 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
 const root = "../.."
 
 func TestEachMutantChangesOneLine(t *testing.T) {
 	for _, m := range mutants {
-		t.Run(m.name, func(t *testing.T) {
-			if m.old == m.new || strings.Contains(m.old+m.new, "\n") {
-				t.Errorf("replacing %q with %q is not a change of one line", m.old, m.new)
-			}
-			source, err := m.source(root)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if _, err := parser.ParseFile(token.NewFileSet(), m.file, source, parser.SkipObjectResolution); err != nil {
-				t.Error(err)
-			}
-		})
+		if m.old == m.new || strings.Contains(m.old+m.new, "\n") {
+			t.Errorf("mutant %s: replacing %q with %q is not a change of one line", m.name, m.old, m.new)
+		}
+	}
+	files, err := mutatedFiles(root)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, source := range files {
+		if _, err := parser.ParseFile(token.NewFileSet(), name, source, parser.SkipObjectResolution); err != nil {
+			t.Error(err)
+		}
 	}
 }
 
@@ -39,18 +42,24 @@ func TestEachMutantNamesATestOfCI(t *testing.T) {
 	for _, m := range mutants {
 		t.Run(m.name, func(t *testing.T) {
 			name, subtest, _ := strings.Cut(m.test, "/")
-			words := wordsIn(findTest(t, m.pkg, name))
+			file, test := findTest(t, m.pkg, name)
+			words := wordsIn(file)
+			if strings.HasPrefix(m.test, contract) { // Its subtests are named after the gates.
+				for _, g := range slices.Concat(policy.Gates(), cluster.Gates()) {
+					words = append(words, strconv.Quote(g.Name))
+				}
+			}
 			if subtest != "" && !slices.Contains(words, strconv.Quote(subtest)) {
 				t.Errorf("%s has no subtest %s", name, subtest)
 			}
-			if slices.Contains(words, "sample") {
+			if slices.Contains(wordsIn(test), "sample") {
 				t.Errorf("%s uses test/sample, so it may be left to the sweeps", name)
 			}
 		})
 	}
 }
 
-func findTest(t *testing.T, pkg, name string) *ast.FuncDecl {
+func findTest(t *testing.T, pkg, name string) (*ast.File, *ast.FuncDecl) {
 	t.Helper()
 	paths, err := filepath.Glob(filepath.Join(root, pkg, "*_test.go"))
 	if err != nil {
@@ -63,17 +72,17 @@ func findTest(t *testing.T, pkg, name string) *ast.FuncDecl {
 		}
 		for _, declaration := range file.Decls {
 			if f, is := declaration.(*ast.FuncDecl); is && f.Name.Name == name {
-				return f
+				return file, f
 			}
 		}
 	}
 	t.Fatalf("%s has no test %s", pkg, name)
-	return nil
+	return nil, nil
 }
 
-// wordsIn returns the identifiers and literals of a function.
-func wordsIn(f *ast.FuncDecl) (words []string) {
-	for node := range ast.Preorder(f) {
+// wordsIn returns the identifiers and literals of a file or a function.
+func wordsIn(code ast.Node) (words []string) {
+	for node := range ast.Preorder(code) {
 		switch n := node.(type) {
 		case *ast.Ident:
 			words = append(words, n.Name)
@@ -109,7 +118,7 @@ func TestOnlyAFailureOfItsTestNoticesAMutant(t *testing.T) {
 		"a skip":             {ends("skip", "TestA/b"), "NOT NOTICED: the test was skipped"},
 		"another test fails": {ends("pass", "TestA/b") + ends("fail", "TestA"), "NOT NOTICED: the test passed"},
 		"a missing subtest":  {ends("pass", "TestA"), "NOT NOTICED: the test did not run"},
-		"a compile error":    {ends("build-fail", "") + ends("fail", ""), "NOT NOTICED: the test did not run"},
+		"a failed start":     {ends("fail", ""), "NOT NOTICED: the test did not run"},
 		"a panic":            {prints("panic: nil map") + ends("fail", "TestA/b"), "NOT NOTICED: the test panicked or timed out"},
 		"a timeout":          {prints("panic: test timed out after 10m0s") + ends("fail", ""), "NOT NOTICED: the test panicked or timed out"},
 	} {

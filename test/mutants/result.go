@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -23,7 +24,7 @@ const (
 	failed  outcome = "failed"
 	skipped outcome = "was skipped"
 	crashed outcome = "panicked or timed out"
-	// notRun means that the test does not exist, or that its package does not compile.
+	// notRun means that the test does not exist.
 	notRun outcome = "did not run"
 )
 
@@ -32,19 +33,24 @@ type result struct {
 	output  string
 }
 
-// goTest returns the output of go test -json for some tests of a package. It uses the sample of CI, which skips a test of the sweeps.
-func goTest(pkg string, tests []string, flags ...string) ([]byte, error) {
+// reportedName returns the name that package testing gives a subtest.
+func reportedName(test string) string { return strings.ReplaceAll(test, " ", "_") }
+
+// runTests runs some tests from the binary of a package in dir, and returns the events of go test -json. mutantName may be empty. It uses
+// the sample of CI, which skips a test of the sweeps.
+func runTests(dir, pkg string, tests []string, mutantName string) ([]byte, error) {
 	var patterns []string
 	for _, test := range tests {
-		patterns = append(patterns, "^"+strings.ReplaceAll(regexp.QuoteMeta(test), "/", "$/^")+"$")
+		patterns = append(patterns, "^"+strings.ReplaceAll(regexp.QuoteMeta(reportedName(test)), "/", "$/^")+"$")
 	}
-	args := []string{"test", "-json", "-vet=off", "-timeout=10m", "-run", strings.Join(patterns, "|")}
-	cmd := exec.Command("go", slices.Concat(args, flags, []string{"./" + pkg})...)
-	cmd.Env = append(os.Environ(), "WINDLASS_SAMPLE=true")
+	binary := filepath.Join(dir, filepath.Base(pkg)+".test")
+	cmd := exec.Command("go", "tool", "test2json", binary, "-test.v=test2json", "-test.timeout=10m", "-test.run", strings.Join(patterns, "|"))
+	cmd.Dir = pkg
+	cmd.Env = append(os.Environ(), "WINDLASS_SAMPLE=true", mutantVariable+"="+mutantName)
 	cmd.Stderr = os.Stderr
 	events, err := cmd.Output()
 	if _, exited := errors.AsType[*exec.ExitError](err); err != nil && !exited {
-		return nil, fmt.Errorf("running go test: %w", err)
+		return nil, fmt.Errorf("running the tests of %s: %w", pkg, err)
 	}
 	return events, nil
 }
@@ -59,7 +65,7 @@ func readResult(events []byte, test string) (result, error) {
 			return result{}, fmt.Errorf("reading the events of go test: %w", err)
 		}
 		r.output += event.Output
-		if o, ended := outcomes[event.Action]; ended && event.Test == test {
+		if o, ended := outcomes[event.Action]; ended && event.Test == reportedName(test) {
 			r.outcome = o
 		}
 	}
