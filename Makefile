@@ -221,7 +221,7 @@ bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the 
 
 .PHONY: bench-season
 bench-season: ## Run fleets for three to six months in virtual time, with images and in place (docs/reference/benchmarks.md).
-	GOGC=800 go test -v -run '^$$' -bench Season -benchtime 1x -timeout 2h ./test/virtual
+	go test -v -run '^$$' -bench Season -benchtime 1x -timeout 2h ./test/year
 
 # BENCH selects the parts of bench-scale, as go test -bench does.
 BENCH := Members|ChangedMachine|Freeze|Plan|Commits

@@ -35,7 +35,7 @@ var (
 )
 
 // Text returns the text of a page, with a line for each paragraph, item or row.
-func (d Dashboard) Text(t *testing.T, path string) string {
+func (d Dashboard) Text(t testing.TB, path string) string {
 	t.Helper()
 	response := httptest.NewRecorder()
 	d.pages.ServeHTTP(response, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "http://localhost"+path, nil))
@@ -55,7 +55,7 @@ func (d Dashboard) Text(t *testing.T, path string) string {
 }
 
 // Gauges returns the series of a metric, by the values of their labels other than the namespace. Those are sorted by label.
-func Gauges(t *testing.T, e *virtual.Env, name string) map[string]int {
+func Gauges(t testing.TB, e *virtual.Env, name string) map[string]int {
 	t.Helper()
 	elected, registry := make(chan struct{}), prometheus.NewRegistry()
 	close(elected)

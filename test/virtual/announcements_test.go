@@ -26,7 +26,7 @@ func announces(s *fleetv1.RolloutPolicySpec) { s.Announce = new(true) }
 
 func (f *fixture) wantAnnotation(cluster, want string) {
 	f.t.Helper()
-	if diff := cmp.Diff(want, nextUpgradeOf(f.Object(mgmt, "Cluster", cluster))); diff != "" {
+	if diff := cmp.Diff(want, virtual.NextUpgradeOf(f.Object(mgmt, "Cluster", cluster))); diff != "" {
 		f.t.Errorf("the next upgrade of %s (-want +got):\n%s", cluster, diff)
 	}
 }
@@ -52,8 +52,8 @@ func TestAnUpgradeIsAnnouncedBeforeItsRolloutExists(t *testing.T) {
 	f.CreateFromYAML(&fleetv1.VersionCatalog{}, `{metadata: {name: releases}, spec: {versions: [{version: v1.33.9}]}}`)
 	f.apply(fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "releases", MinAge: minutes(36 * 60)}, ClusterAPI: &fleetv1.ClusterAPITarget{}},
 		byRegion, announces, func(s *fleetv1.RolloutPolicySpec) { s.Upgrade.Machine = &fleetv1.PolicyMachine{Expected: minutes(5)} })
-	var seen promises
-	f.OnChange = func(before, after client.Object) { seen.observe(before, after, f.Clock.Now(), nil) }
+	var seen virtual.Promises
+	f.OnChange = func(before, after client.Object) { seen.Observe(before, after, f.Clock.Now(), nil) }
 	f.Run(time.Minute)
 	f.wantAnnotation("us1", `{"release":"v1.33.9","notBefore":"2026-09-03T08:00:00Z","expected":"Thu 2026-09-03 08:00 UTC – 12:00 UTC",`+
 		`"policy":"fleet/`+policyName+`","hub":"hub-1"}`)
@@ -63,7 +63,7 @@ func TestAnUpgradeIsAnnouncedBeforeItsRolloutExists(t *testing.T) {
 	f.passUntil(september(3, 13))
 	f.wantNotices("08:00 UTC – 12:00 UTC in mgmt/shop/us1")
 	f.wantAnnotation("us1", "")
-	if seen.starts != 3 || seen.writes != 6 || len(seen.broken) > 0 {
+	if seen.Starts != 3 || seen.Writes != 6 || len(seen.Broken) > 0 {
 		t.Errorf("got %+v, want two writes for each of three starts", seen)
 	}
 }

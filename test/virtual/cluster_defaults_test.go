@@ -170,7 +170,7 @@ func TestWhichClustersGetAnAnnotation(t *testing.T) {
 				s.Announce = tc.announce
 			})
 			f.passUntil(september(2, 9))
-			got := announcement{nextUpgradeOf(f.Object(mgmt, "Cluster", "eu")) != "", strings.Contains(fmt.Sprint(f.Events[policyName]), "UpgradeAnnounced")}
+			got := announcement{virtual.NextUpgradeOf(f.Object(mgmt, "Cluster", "eu")) != "", strings.Contains(fmt.Sprint(f.Events[policyName]), "UpgradeAnnounced")}
 			if diff := cmp.Diff(tc.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}

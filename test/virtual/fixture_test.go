@@ -29,6 +29,8 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
+const day, week = 24 * time.Hour, 7 * 24 * time.Hour
+
 const (
 	mgmt, policyName    = "mgmt", "k8s"
 	channel, newVersion = "1.33-classic/stable", "v1.33.9"
@@ -218,4 +220,23 @@ func (f *fixture) openDailyFor(length int) {
 	f.edit(func(s *fleetv1.RolloutPolicySpec) {
 		s.AnyTime, s.Calendars, s.Upgrade.Machine = nil, []string{"daily"}, &fleetv1.PolicyMachine{Expected: minutes(3)}
 	})
+}
+
+func isAtWork(cu *fleetv1.ClusterUpgrade) bool {
+	return cu.Spec.Intent == fleetv1.IntentRun && cu.Status.EndedAt == nil && cu.Status.Phase != fleetv1.UpgradeDeferred
+}
+
+// isBusy excludes an upgrade that awaits a merge, since that is an event.
+func isBusy(cu *fleetv1.ClusterUpgrade) bool {
+	return isAtWork(cu) && cu.Status.AwaitedProposal() == nil
+}
+
+// refreshEngines are the three ways in which a node is refreshed.
+var refreshEngines = []struct {
+	name string
+	virtual.ManagementCluster
+}{
+	{"provider", virtual.ManagementCluster{Refresh: fleetv1.RefreshProvider}},
+	{"k8sd", virtual.ManagementCluster{Refresh: fleetv1.RefreshK8sd}},
+	{"agent", virtual.ManagementCluster{Agent: true}},
 }

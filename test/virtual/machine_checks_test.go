@@ -219,8 +219,8 @@ var machineCheckScenarios = map[string]func(*storageFleet){
 func TestACheckRunsBetweenMachines(t *testing.T) {
 	t.Parallel()
 	for i, name := range slices.Sorted(maps.Keys(machineCheckScenarios)) {
-		for k, mc := range snapSeasonMembers {
-			if sample.Runs(t, i == 0 || (i+k)%len(snapSeasonMembers) == 0) {
+		for k, mc := range refreshEngines {
+			if sample.Runs(t, i == 0 || (i+k)%len(refreshEngines) == 0) {
 				t.Run(name+" with "+mc.name, func(t *testing.T) {
 					t.Parallel()
 					machineCheckScenarios[name](newStorageFleet(t, mc.ManagementCluster))

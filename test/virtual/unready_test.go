@@ -244,8 +244,8 @@ func TestARevisionLeavesANodeUnready(t *testing.T) {
 func TestEachEngineRepairsAnUnreadyControlPlane(t *testing.T) {
 	t.Parallel()
 	sizes := []int{1, 3}
-	for _, i := range sample.Below(t, len(snapSeasonMembers)*len(sizes)) {
-		mc, size := snapSeasonMembers[i/len(sizes)], sizes[i%len(sizes)]
+	for _, i := range sample.Below(t, len(refreshEngines)*len(sizes)) {
+		mc, size := refreshEngines[i/len(sizes)], sizes[i%len(sizes)]
 		t.Run(fmt.Sprint(mc.name, " with ", size), func(t *testing.T) {
 			t.Parallel()
 			f := unreadyFleet(t, mc.ManagementCluster, size)

@@ -67,10 +67,6 @@ func (y *year) drawCalendar() {
 	}
 }
 
-func (y *year) between(least, most time.Duration) time.Duration {
-	return (least + time.Duration(y.random.Int64N(int64(most-least)))).Truncate(time.Minute)
-}
-
 func (y *year) drawCluster(tiers ...string) *cluster {
 	all := y.existing(tiers...)
 	return all[y.random.IntN(len(all))]
@@ -131,11 +127,10 @@ func (y *year) createClusterMidway() {
 	y.when(hasStarted, func() { y.schedule(delay, y.createCluster) })
 }
 
-func (y *year) deleteCluster() { y.removeCluster(y.drawCluster(production)) }
-
-func (y *year) restartHub() {
-	y.note("the hub restarts")
-	y.StartHub()
+func (y *year) deleteCluster() {
+	c := y.drawCluster(production)
+	c.endStay(y.now())
+	y.removeCluster(c)
 }
 
 // cancelInACluster waits until one of the first three clusters has the new minor version on its control plane.

@@ -6,7 +6,8 @@ package year_test
 import (
 	"cmp"
 	"fmt"
-	"maps"
+	"io"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -16,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -25,133 +27,206 @@ const (
 	mgmt                = clitest.Management
 	staging, production = "staging", "production"
 	templateKind        = "AWSMachineTemplate"
-	// maxViolations ends a year early, since the later ones usually follow from the first.
+	// maxViolations ends a test early, since the later ones usually follow from the first.
 	maxViolations = 8
 )
 
-// regions each have one window of six hours a week. Staging is in the first.
-var regions = []struct{ name, zone, schedule string }{
-	{"lab", "Europe/Berlin", "0 9 * * 2"},
-	{"eu", "Europe/Berlin", "0 22 * * 6"},
-	{"us", "America/New_York", "0 22 * * 6"},
-}
+// method is how the machines of a fleet get a release.
+type method string
 
-// fleet has the clusters, and the history of what their nodes have run.
+const (
+	// inPlace has nodes that hold a revision of the snap. With byChannel, they install whichever version their channel has.
+	inPlace   method = "in-place"
+	byChannel method = "channel"
+	// withImages copies machine templates. withVariable sets a variable of a ClusterClass, and withGit commits that variable.
+	withImages   method = "images"
+	withVariable method = "variable"
+	withGit      method = "git"
+	// byVersion has clusters whose version selects their image.
+	byVersion method = "version"
+)
+
+// fleet has the clusters, the clock and the ledger of a year or a season.
 type fleet struct {
 	*virtual.Env
 	ledger
-	t      *testing.T
+	t      testing.TB
 	method method
+	// random draws the events.
+	random *rand.Rand
+	// members are the names of the management clusters, and writeJudges check the invariants of each write to them.
+	members     []string
+	writeJudges []*virtual.Judge
 	// clusters includes the deleted ones.
-	clusters   []*cluster
-	agenda     []appointment
+	clusters []*cluster
+	// zones are by the name of the calendar.
+	zones      map[string]*time.Location
+	kubeconfig string
+	history    io.Writer
 	violations []string
-	// onArrival is called when a node of a cluster gets a release. onMachine is called after any change of a Machine.
-	onArrival func(*cluster, *release)
-	onMachine func()
-	// onStart is called when the first node of a cluster gets a release.
-	onStart func(*cluster, *release)
-	// movedAt is when a Machine or a phase last changed, or a person has acted.
+
+	// onMachineWrite is called during any write of a Machine, with the name of its cluster. onMachine is called after its inspection.
+	onMachineWrite func(string)
+	onMachine      func()
+	// onArrival is called when a node of a cluster gets a release, and onStart when the first one does.
+	onArrival, onStart func(*cluster, *release)
+
+	agenda []appointment
+	// watchful makes the clock stop more often during windows and after changes, and follow an upgrade that holds. The judges then see what
+	// a brief fault causes.
+	watchful bool
+	// movedAt is when a Machine or a phase last changed, or an appointment was kept.
 	movedAt time.Time
-	// disturbedAt is when a person last acted, or an application broke or recovered.
+	// disturbedAt is when an appointment was last kept, or an application broke or recovered.
 	disturbedAt time.Time
+	// faultChangedAt is when a fault or the damage of a build last began or ended.
+	faultChangedAt time.Time
 	// upgrades counts how often a cluster has reached another release, and suffixes the names that commands have generated.
 	upgrades, suffixes int
 	rolloutChanges     int
 }
 
 type cluster struct {
-	name, tier, region string
-	exists             period
-	// nodes has the release of each node that has booted.
-	nodes map[string]*release
-	// stays are the periods in which all its nodes ran one release, oldest first.
-	stays  []stay
-	broken bool
-	// got has each release that an upgrade has brought to any of its nodes.
-	got []*release
-	// states has each set of releases that its nodes have run, oldest first.
-	states []state
+	// member is its management cluster, and region may be empty.
+	name, member, tier, region string
+	// calendar names the calendar that has exactly its windows.
+	calendar string
+	exists   period
+	// A year records releases, and a season builds.
+	releaseHistory
+	buildHistory
 }
 
-// state is what the nodes of a cluster run from some time on.
-type state struct {
-	at       time.Time
-	releases []*release
-	// arrived is the release that a node has just got, or nil if one has only left.
-	arrived *release
-}
-
-type stay struct {
-	period
-	release *release
-}
-
-func newFleet(t *testing.T, m method) *fleet {
-	f := &fleet{Env: virtual.New(t, fakeapi.Start), t: t, method: m, onArrival: func(*cluster, *release) {}, onMachine: func() {}}
+// newFleet returns a fleet without clusters, whose hub has not started.
+func newFleet(t testing.TB, m method) *fleet {
+	f := &fleet{
+		Env: virtual.New(t, fakeapi.Start), t: t, method: m, zones: map[string]*time.Location{},
+		kubeconfig: clitest.Kubeconfig(t, "https://hub.example.com"), history: historyWriter(t),
+		onMachineWrite: func(string) {}, onMachine: func() {}, onArrival: func(*cluster, *release) {}, onStart: func(*cluster, *release) {},
+	}
 	f.SkipIdlePolls = true
 	f.BootTime = 6 * time.Second
 	f.DrainTime = 2 * time.Second
 	f.RefreshTime = 5 * time.Second
 	f.FeatureTime = time.Second
 	f.Git.SyncDelay = 10 * time.Second
-	mc := virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: []string{templateKind}, RollbackPatches: true}
-	if m == inPlace {
-		mc = virtual.ManagementCluster{SetWorkerRelease: true, CompleteK8sdUpgrades: true}
-	}
-	f.AddManagementCluster(mgmt, mc)
-	first := f.build(firstMinor, 4)
-	for _, region := range []string{"lab", "lab", "eu", "eu", "us"} {
-		f.addCluster(region, first)
-	}
-	for _, r := range regions {
-		f.CreateFromYAML(&fleetv1.MaintenanceCalendar{}, fmt.Sprintf(`{metadata: {name: %s}, spec: {timeZone: %s,
-			windows: [{schedule: %q, duration: 6h}], clusterSelector: {matchLabels: {region: %[1]s}}}}`, r.name, r.zone, r.schedule))
-	}
-	f.OnChange = f.observe
-	f.StartHub()
-	f.Run(time.Minute)
 	return f
 }
 
-func (f *fleet) addCluster(region string, r *release) {
-	c := &cluster{name: fmt.Sprint(region, len(f.clusters)+1), tier: production, region: region, exists: period{from: f.now()}}
-	if region == regions[0].name {
-		c.tier = staging
+// historyWriter holds back the history of a benchmark unless that fails, since it would bury the figures.
+func historyWriter(t testing.TB) io.Writer {
+	if _, isBenchmark := t.(*testing.B); !isBenchmark {
+		return t.Output()
 	}
-	model := virtual.Cluster{Name: c.name, Version: r.version(), ControlPlane: 1, Pools: []int{1}, Labels: map[string]string{"tier": c.tier, "region": region}}
-	if len(f.clusters) == 0 { // Each machine costs CPU time, so only one cluster can be stopped between two workers.
-		model.Pools[0] = 2
-	}
-	if f.method != inPlace {
-		model.Kind = virtual.Kubeadm
-		model.Image = r.id
-	}
-	switch f.method {
-	case inPlace:
-		model.Snap = &virtual.Snap{Held: true}
-	case withImages:
-		model.Infrastructure = &virtual.Infrastructure{Kind: templateKind, Spec: `{ami: {id: "${image}"}}`}
-	case withGit:
-		model.ImageVariable = "amiID"
-		model.Git = virtual.MarkVersionAndImage
-	}
-	f.note("%s is created", c.name)
-	f.AddCluster(mgmt, model)
-	if f.method == inPlace { // The draft prints this command.
-		f.Annotate(mgmt, "Cluster", c.name, map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"})
-	}
-	f.SetWorkloads(mgmt, c.name, virtual.WorkloadsAvailable)
-	f.clusters = append(f.clusters, c)
-	c.nodes = f.readNodes(c)
-	f.inspect(c)
+	history := &strings.Builder{}
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Log(history)
+		}
+	})
+	return history
 }
 
+// addManagementCluster registers one with the permissions that the method needs.
+func (f *fleet) addManagementCluster(name string, mc virtual.ManagementCluster) {
+	switch f.method {
+	case inPlace:
+		mc.SetWorkerRelease = true
+		mc.CompleteK8sdUpgrades = true
+	case byChannel, withImages, withVariable, withGit:
+		mc.Variables = []string{"amiID"}
+		mc.CopyTemplates = []string{templateKind}
+		mc.RollbackPatches = true
+	}
+	f.AddManagementCluster(name, mc)
+	f.members = append(f.members, name)
+}
+
+// provision creates a cluster. It completes its shape with the name, the labels and what the method needs.
+func (f *fleet) provision(c *cluster, shape virtual.Cluster) {
+	shape.Name = c.name
+	shape.Labels = map[string]string{"tier": c.tier}
+	if c.region != "" {
+		shape.Labels["region"] = c.region
+	}
+	if c.calendar == monthly.name {
+		shape.Labels["window"] = monthly.name
+	}
+	shape.Kind = virtual.Kubeadm
+	switch f.method {
+	case inPlace:
+		shape.Kind = virtual.Canonical
+		shape.Snap = cmp.Or(shape.Snap, &virtual.Snap{Held: true})
+	case byChannel:
+		shape.Kind = virtual.Canonical
+		shape.ControlPlane = 3
+	case withImages:
+		shape.Infrastructure = &virtual.Infrastructure{Kind: templateKind, Spec: `{ami: {id: "${image}"}, iamInstanceProfile: "${group}"}`}
+	case withVariable:
+		shape.ImageVariable = "amiID"
+	case withGit:
+		shape.ImageVariable = "amiID"
+		shape.Git = virtual.MarkVersionAndImage
+	}
+	f.note("%s is created", c.name)
+	c.exists.from = f.now()
+	f.clusters = append(f.clusters, c)
+	f.AddCluster(c.member, shape)
+	if f.method == inPlace && shape.ControlPlane < 3 { // The draft prints this command.
+		f.Annotate(c.member, "Cluster", c.name, map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"})
+	}
+	f.SetWorkloads(c.member, c.name, virtual.WorkloadsAvailable)
+}
+
+// removeCluster also ends the faults of a cluster.
 func (f *fleet) removeCluster(c *cluster) {
 	f.note("%s is deleted", c.name)
+	for _, x := range f.causes {
+		if slices.Equal(x.clusters, []*cluster{c}) && x.contains(f.now()) {
+			x.until = f.now()
+		}
+	}
 	c.exists.until = f.now()
-	c.endStay(f.now())
-	f.RemoveCluster(mgmt, c.name)
+	f.RemoveCluster(c.member, c.name)
+}
+
+// start runs the hub until it has listed the clusters. It calls a function after each write from now on.
+func (f *fleet) start(observe func(before, after client.Object)) {
+	f.OnChange = observe
+	f.StartHub()
+	f.Run(time.Minute)
+}
+
+// applyDraft creates the output of windlass policy new --follow after an edit, for a hub without internet access.
+func (f *fleet) applyDraft(edit func(*model.Snapshot)) {
+	drafted := f.parse(f.mustExecute("policy", "new", "--follow").stdout)
+	for _, c := range drafted.Catalogs {
+		c.Spec.EndOfLifeURL = ""
+		if f.method == inPlace {
+			c.Spec.URL = f.ServeSnapStore(f.t)
+		}
+	}
+	edit(drafted)
+	f.createAll(drafted)
+}
+
+// startWriteJudges takes a function for virtual.Judge.Closed.
+func (f *fleet) startWriteJudges(closed func(virtual.Start) string) {
+	for _, name := range f.members {
+		j := f.StartJudge(name)
+		j.Closed = closed
+		f.writeJudges = append(f.writeJudges, j)
+	}
+}
+
+// judgeWrites reports the violations since its last call.
+func (f *fleet) judgeWrites() {
+	for _, j := range f.writeJudges {
+		if len(j.Violations) > 0 {
+			f.object("%s", strings.Join(j.Violations, "\n"))
+			j.Violations = nil
+		}
+	}
 }
 
 // existing returns the clusters of some tiers that have not been deleted.
@@ -161,6 +236,30 @@ func (f *fleet) existing(tiers ...string) []*cluster {
 
 func (f *fleet) cluster(name string) *cluster {
 	return f.clusters[slices.IndexFunc(f.clusters, func(c *cluster) bool { return c.name == name })]
+}
+
+func (f *fleet) owner(c *cluster) virtual.Owner { return f.Owner(c.member, c.name) }
+
+func (f *fleet) nodesOf(c *cluster) []string {
+	return slices.DeleteFunc(f.Nodes(), func(node string) bool { return !strings.HasPrefix(node, c.name+"-") })
+}
+
+func (f *fleet) workersOf(c *cluster) []string {
+	return slices.DeleteFunc(f.nodesOf(c), func(node string) bool { return !strings.Contains(node, "-md-") })
+}
+
+func (f *fleet) openUpgrades(c *cluster) []*fleetv1.ClusterUpgrade {
+	open := map[string]bool{}
+	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
+		open[ro.Name] = ro.Status.EndedAt == nil
+	}
+	return slices.DeleteFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Spec.Cluster.Name != c.name || !open[cu.Spec.Rollout.Name]
+	})
+}
+
+func (f *fleet) between(least, most time.Duration) time.Duration {
+	return (least + time.Duration(f.random.Int64N(int64(most-least)))).Truncate(time.Minute)
 }
 
 // policy returns nil if there is none of that name.
@@ -181,7 +280,7 @@ func (f *fleet) observe(before, after client.Object) {
 	case *unstructured.Unstructured:
 		if o.GetKind() == "Machine" {
 			f.movedAt = f.now()
-			f.After(0, func() { f.inspect(f.cluster(o.GetLabels()["cluster.x-k8s.io/cluster-name"])) })
+			f.onMachineWrite(o.GetLabels()["cluster.x-k8s.io/cluster-name"])
 		}
 	case *fleetv1.ClusterUpgrade:
 		if previous, found := before.(*fleetv1.ClusterUpgrade); found {
@@ -204,109 +303,15 @@ func (f *fleet) observeUpgrade(previous, cu *fleetv1.ClusterUpgrade) {
 		return
 	}
 	f.movedAt = f.now()
-	if *showDetails {
+	isStuck := cu.Status.Phase == fleetv1.UpgradeFailed || cu.Status.Phase == fleetv1.UpgradeDeferred
+	if isStuck || *showDetails {
 		f.note("      %s in %s, wave %s: intent %s, %s %s", cu.Spec.Cluster.Name, cu.Spec.Rollout.Name, cu.Spec.Wave, cu.Spec.Intent, cu.Status.Phase, cu.Status.Reason)
-	}
-}
-
-func (f *fleet) readNodes(c *cluster) map[string]*release {
-	nodes := map[string]*release{}
-	for _, name := range f.Nodes() {
-		if !strings.HasPrefix(name, c.name+"-") {
-			continue
-		}
-		if state := f.NodeState(name); state.Kubelet != "" {
-			id := cmp.Or(state.Revision, f.Node(name).Image)
-			i := slices.IndexFunc(f.releases, func(r *release) bool { return r.id == id && r.version() == state.Kubelet })
-			if i < 0 {
-				f.fail("%s runs %s with %s, which is no release", name, state.Kubelet, id)
-			}
-			nodes[name] = f.releases[i]
-		}
-	}
-	return nodes
-}
-
-// inspect records what the nodes of a cluster run. Its application is down while any of them has a bad release.
-func (f *fleet) inspect(c *cluster) {
-	if !c.exists.until.IsZero() {
-		return
-	}
-	nodes, broken := f.readNodes(c), false
-	var arrived *release
-	for name, r := range nodes {
-		if c.nodes[name] != r {
-			arrived = r
-			f.onArrival(c, r)
-			f.recordStart(c, r)
-		}
-		broken = broken || r.bad
-	}
-	if len(c.states) == 0 || !maps.Equal(c.nodes, nodes) {
-		c.states = append(c.states, state{f.now(), slices.Compact(slices.SortedFunc(maps.Values(nodes), compareReleases)), arrived})
-	}
-	c.nodes = nodes
-	if broken != c.broken {
-		f.setBroken(c, broken)
-	}
-	if oldest := c.oldest(); oldest != c.newest() {
-		c.endStay(f.now())
-	} else if len(c.stays) == 0 || !c.lastStay().until.IsZero() {
-		f.note("  %s runs %s", c.name, oldest)
-		f.upgrades += min(len(c.stays), 1)
-		c.stays = append(c.stays, stay{period{from: f.now()}, oldest})
-	}
-	f.onMachine()
-}
-
-func (f *fleet) recordStart(c *cluster, r *release) {
-	if len(c.got) > 0 && c.got[len(c.got)-1] == r {
-		return
-	}
-	c.got = append(c.got, r)
-	if !f.isOpen(c, f.now()) {
-		f.entries = append(f.entries, entry{"OutsideWindow", c.name, period{from: f.now()}})
-	}
-	if r.expedited.contains(f.now()) && r.minor == c.oldest().minor {
-		r.wasHastened = true
-	}
-	f.onStart(c, r)
-}
-
-func (f *fleet) setBroken(c *cluster, broken bool) {
-	c.broken = broken
-	f.disturbedAt = f.now()
-	state := virtual.WorkloadsAvailable
-	if broken {
-		state = virtual.WorkloadsBroken
-		f.addCause(badRelease, c.name)
-	} else {
-		f.endCauses(badRelease, c.name)
-		f.endCauses(approvedRepair, c.name)
-	}
-	f.note("  the workloads of %s are %s", c.name, state)
-	f.SetWorkloads(mgmt, c.name, state)
-}
-
-func (c *cluster) oldest() *release {
-	return slices.MinFunc(slices.Collect(maps.Values(c.nodes)), compareReleases)
-}
-
-func (c *cluster) newest() *release {
-	return slices.MaxFunc(slices.Collect(maps.Values(c.nodes)), compareReleases)
-}
-
-func (c *cluster) lastStay() *stay { return &c.stays[len(c.stays)-1] }
-
-func (c *cluster) endStay(now time.Time) {
-	if last := c.lastStay(); last.until.IsZero() {
-		last.until = now
 	}
 }
 
 // note adds a line to the history, which go test prints after a failure.
 func (f *fleet) note(format string, args ...any) {
-	_, _ = fmt.Fprintln(f.t.Output(), f.now().Format("Mon Jan _2 15:04"), fmt.Sprintf(format, args...))
+	_, _ = fmt.Fprintln(f.history, f.now().Format("Mon Jan _2 15:04"), fmt.Sprintf(format, args...))
 }
 
 func (f *fleet) fail(format string, args ...any) {
@@ -315,7 +320,7 @@ func (f *fleet) fail(format string, args ...any) {
 	f.t.Fatalf("%s: %s", f.now().Format("Mon Jan _2 15:04"), fmt.Sprintf(format, args...))
 }
 
-// object fails the test, but lets the year continue. It reports each message once.
+// object fails the test, but lets it continue. It reports each message once.
 func (f *fleet) object(format string, args ...any) {
 	f.t.Helper()
 	message := fmt.Sprintf(format, args...)
@@ -327,5 +332,13 @@ func (f *fleet) object(format string, args ...any) {
 	f.note("$ windlass status\n%s", f.execute("status").stdout)
 	if len(f.violations) == maxViolations {
 		f.t.FailNow()
+	}
+}
+
+// restartHub does not end an outage of the hub.
+func (f *fleet) restartHub() {
+	if f.Hub != nil {
+		f.note("the hub restarts")
+		f.StartHub()
 	}
 }

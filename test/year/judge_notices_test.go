@@ -44,8 +44,7 @@ func (j *noticeJudge) visit() {
 		return
 	}
 	j.readAt = j.now()
-	j.Hub.Stuck = nil
-	j.Settle()
+	j.announce()
 	for _, c := range j.existing(staging, production) {
 		n := notice{at: j.now()}
 		_ = json.Unmarshal([]byte(j.Object(mgmt, "Cluster", c.name).GetAnnotations()[fleetv1.NextUpgradeAnnotation]), &n) // There may be none.

@@ -5,11 +5,9 @@ package year_test
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 // longestLag is how long a cluster may lack a good patch while nothing stops it. Staging takes up to eight days with minAge and its
@@ -17,15 +15,11 @@ import (
 const longestLag = 25 * day
 
 // judge follows each cluster across all policies. It compares the nodes with the ledger.
-type judge struct {
-	*fleet
-	// writes checks the invariants of each write.
-	writes *virtual.Judge
-}
+type judge struct{ *fleet }
 
 func newJudge(f *fleet) *judge {
-	j := &judge{fleet: f, writes: f.StartJudge(mgmt)}
-	j.writes.Closed = j.forbidsStart
+	j := &judge{f}
+	f.startWriteJudges(j.forbidsStart)
 	f.onArrival = j.judgeArrival
 	return j
 }
@@ -34,10 +28,7 @@ func newJudge(f *fleet) *judge {
 var clusterRules = []func(*judge, *cluster) string{(*judge).lacksPatch, (*judge).isLeftBehind}
 
 func (j *judge) visit() {
-	if len(j.writes.Violations) > 0 {
-		j.object("%s", strings.Join(j.writes.Violations, "\n"))
-		j.writes.Violations = nil
-	}
+	j.judgeWrites()
 	for _, c := range j.existing(staging, production) {
 		for _, rule := range clusterRules {
 			if violation := rule(j, c); violation != "" {

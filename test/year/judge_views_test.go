@@ -61,8 +61,7 @@ func (j *viewJudge) visit() {
 		return
 	}
 	j.sampledAt = j.now()
-	j.Hub.Stuck = nil // This lets the hub announce.
-	j.Settle()
+	j.announce()
 
 	var list struct {
 		Totals   status.Totals

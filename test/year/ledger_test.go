@@ -92,6 +92,15 @@ func (l *ledger) isStopped(c *cluster, kind stopKind, at time.Time) bool {
 	return slices.ContainsFunc(l.stops, func(s *stop) bool { return s.kind == kind && s.covers(c) && s.contains(at) })
 }
 
+func (l *ledger) freezes() (all []period) {
+	for _, s := range l.stops {
+		if s.kind == freeze {
+			all = append(all, s.period)
+		}
+	}
+	return all
+}
+
 // period has not begun while from is zero, and has no end while until is zero.
 type period struct{ from, until time.Time }
 
@@ -107,4 +116,18 @@ func (p period) length(now time.Time) time.Duration {
 		return now.Sub(p.from)
 	}
 	return p.until.Sub(p.from)
+}
+
+func within(all []period, t time.Time) bool {
+	return slices.ContainsFunc(all, func(p period) bool { return p.contains(t) })
+}
+
+// covered returns how much of a period is in any of some others, in whole hours.
+func covered(by []period, p period) (d time.Duration) {
+	for t := p.from; t.Before(p.until) && !t.IsZero(); t = t.Add(time.Hour) {
+		if within(by, t) {
+			d += time.Hour
+		}
+	}
+	return d
 }

@@ -13,7 +13,6 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/fleet/view/next"
-	"github.com/windlass-dev/windlass/test/clitest"
 )
 
 const minorPolicy, newCluster = "minor-1-34", "mgmt/shop/eu6"
@@ -25,9 +24,7 @@ type lateCluster struct {
 }
 
 func newLateCluster(t *testing.T) lateCluster {
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
-	f := newFleet(t, withImages)
-	f.onStart = func(*cluster, *release) {}
+	f := newYearFleet(t, withImages)
 	s := lateCluster{newUser(f, newVendor(f), 1), newViewJudge(f)}
 	s.setUp()
 	s.vendor.publishMinor()
@@ -39,11 +36,7 @@ func newLateCluster(t *testing.T) lateCluster {
 	return s
 }
 
-func (s lateCluster) pass(d time.Duration) {
-	end := s.now().Add(d)
-	s.schedule(d, func() {})
-	s.passUntil(func() bool { return !s.now().Before(end) }, func() {})
-}
+func (s lateCluster) pass(d time.Duration) { s.passTo(s.now().Add(d), func() {}) }
 
 func (s lateCluster) nextOf(cluster string) *next.Upgrade {
 	var explained struct{ Next *next.Upgrade }
@@ -79,12 +72,14 @@ func (s lateCluster) wantNamedUntilStart(release string, clusters ...string) {
 }
 
 func TestAPatchIsNextWhileTheMinorUpgradeLacksItsApproval(t *testing.T) {
+	t.Parallel()
 	s := newLateCluster(t)
 	s.vendor.publish(firstMinor, 5)
 	s.wantNamedUntilStart("v1.33.5", "eu3", "eu4", "us5", "eu6")
 }
 
 func TestANewClusterFollowsAnApprovedMinorUpgradeInEachView(t *testing.T) {
+	t.Parallel()
 	s := newLateCluster(t)
 	s.review("approver", "approve", minorPolicy, "--all")
 	s.pass(time.Hour)

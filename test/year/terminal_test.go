@@ -37,7 +37,7 @@ func (f *fleet) execute(args ...string) output {
 			f.suffixes++
 			return strconv.Itoa(f.suffixes)
 		},
-	}.Run(f.t.Context(), append([]string{"windlass"}, args...), &stdout, &stderr)
+	}.Run(f.t.Context(), slices.Concat([]string{"windlass"}, args, []string{"--kubeconfig", f.kubeconfig}), &stdout, &stderr)
 	return output{stdout.String(), stderr.String(), code}
 }
 
@@ -74,10 +74,10 @@ func (t *terminal) windlass(verb string, args ...string) string {
 	return out.stdout
 }
 
-func (t *terminal) parse(manifests string) *model.Snapshot {
+func (f *fleet) parse(manifests string) *model.Snapshot {
 	all, err := input.Read(strings.NewReader(manifests), input.Stdin)
 	if err != nil {
-		t.fail("%v in\n%s", err, manifests)
+		f.fail("%v in\n%s", err, manifests)
 	}
 	return all
 }
@@ -85,7 +85,11 @@ func (t *terminal) parse(manifests string) *model.Snapshot {
 // apply is kubectl apply for new objects.
 func (t *terminal) apply(all *model.Snapshot) {
 	t.count("kubectl apply")
-	t.Create(slices.Concat(asObjects(all.Catalogs), asObjects(all.Checks), asObjects(all.Calendars), asObjects(all.Policies))...)
+	t.createAll(all)
+}
+
+func (f *fleet) createAll(all *model.Snapshot) {
+	f.Create(slices.Concat(asObjects(all.Catalogs), asObjects(all.Checks), asObjects(all.Calendars), asObjects(all.Policies))...)
 }
 
 func asObjects[P client.Object](all []P) (objects []client.Object) {

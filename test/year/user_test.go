@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -33,28 +34,22 @@ func newUser(f *fleet, v *vendor, seed uint64) *user {
 	return &user{terminal: terminal{f, map[string]int{}}, vendor: v, random: rand.New(rand.NewPCG(seed, 1)), keepsPolicies: seed%3 == 1}
 }
 
-// setUp follows docs/tasks/automatic-patches.md, for a hub without internet access. Its commands precede the year.
+// setUp follows docs/tasks/automatic-patches.md. Its commands precede the year, so they are not counted.
 func (u *user) setUp() {
-	drafted := u.parse(u.windlass("policy new", "--follow"))
-	for _, c := range drafted.Catalogs {
-		c.Spec.EndOfLifeURL = ""
-		if u.method == inPlace {
-			c.Spec.URL = u.ServeSnapStore(u.t)
-		} else {
-			c.Spec.Source = ""
+	u.applyDraft(func(drafted *model.Snapshot) {
+		if u.method != inPlace {
+			drafted.Catalogs[0].Spec.Source = ""
 		}
-	}
-	for _, p := range drafted.Policies {
-		p.Spec.Target.SnapsHeld = u.method == inPlace // Step 3 of docs/platforms/canonical-kubernetes.md.
-		if u.gated {
-			u.requireApprovals(p)
+		for _, p := range drafted.Policies {
+			p.Spec.Target.SnapsHeld = u.method == inPlace // Step 3 of docs/platforms/canonical-kubernetes.md.
+			if u.gated {
+				u.requireApprovals(p)
+			}
 		}
-	}
-	u.apply(drafted)
+	})
 	if first := u.releases[0]; u.method != inPlace {
-		u.windlass("catalog add", u.catalog(), first.version(), "--value", u.value(first))
+		u.mustExecute("catalog", "add", u.catalog(), first.version(), "--value", u.value(first))
 	}
-	clear(u.commands)
 }
 
 // startMinorUpgrade follows docs/tasks/minor-upgrade.md.

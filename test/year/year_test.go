@@ -13,21 +13,26 @@
 // The judges compare the nodes, the views, the report, each cluster's history and the announcements with the test's own record. A new
 // demand is a rule in one of the files judge_*_test.go, and a new field or command gets an event in events_test.go. The clock moves with
 // Env.Jump, and no version nears its end of life.
+//
+// A season (season_*_test.go) runs the drafted policies for weeks without that user, but with bad releases and unrelated faults. It has
+// the same fleet, clock, ledger and judge of calls.
 package year_test
 
 import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"runtime/debug"
 	"slices"
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/windlass-dev/windlass/fleet/view/status"
-	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/sample"
 )
 
@@ -36,14 +41,11 @@ var (
 	showDetails = flag.Bool("details", false, "also log the output of each command, and the phases of each ClusterUpgrade")
 )
 
-// method is how the machines of a fleet get a release.
-type method string
-
-const (
-	inPlace    method = "in-place"
-	withImages method = "images"
-	withGit    method = "git"
-)
+func TestMain(m *testing.M) {
+	log.SetLogger(logr.Discard())
+	debug.SetGCPercent(800) // The tests keep little memory, and discard much.
+	os.Exit(m.Run())
+}
 
 // spec describes a year. It consists of terms of equal length, each with one minor upgrade.
 type spec struct {
@@ -60,6 +62,7 @@ type spec struct {
 
 func TestAYear(t *testing.T) {
 	sample.OnlyInSweeps(t)
+	t.Parallel()
 	for _, m := range []method{inPlace, withImages, withGit} {
 		for seed := uint64(1); seed <= *seeds; seed++ {
 			t.Run(fmt.Sprint(m, "/", seed), func(t *testing.T) {
@@ -99,6 +102,7 @@ func TestAnUndisturbedMinorUpgradeTakesThreeCommandsAndOneCall(t *testing.T) {
 // The day of the revisions decides whether the windows of staging and production fit between two of them.
 func TestAMinorUpgradeInPlaceFinishesDespiteWeeklyRevisions(t *testing.T) {
 	sample.OnlyInSweeps(t)
+	t.Parallel()
 	for seed := range uint64(7) {
 		t.Run(releaseDay(seed).String(), func(t *testing.T) {
 			live(t, spec{method: inPlace, seed: seed, terms: 1, term: 13 * week, endsEarly: true})
@@ -110,7 +114,6 @@ func TestAMinorUpgradeInPlaceFinishesDespiteWeeklyRevisions(t *testing.T) {
 type year struct {
 	*fleet
 	spec    spec
-	random  *rand.Rand
 	vendor  *vendor
 	user    *user
 	judge   *judge
@@ -120,12 +123,12 @@ type year struct {
 	awaited []awaited
 }
 
-// live runs a year before its judges.
+// live runs a year before its judges, in parallel with other tests.
 func live(t *testing.T, s spec) *year {
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
-	defer debug.SetGCPercent(debug.SetGCPercent(800)) // A year keeps little memory, and discards much.
-	f := newFleet(t, s.method)
-	y := &year{fleet: f, spec: s, random: rand.New(rand.NewPCG(s.seed, 0)), vendor: newVendor(f), judge: newJudge(f), calls: newCallJudge(f)}
+	t.Parallel()
+	f := newYearFleet(t, s.method)
+	f.random = rand.New(rand.NewPCG(s.seed, 0))
+	y := &year{fleet: f, spec: s, vendor: newVendor(f), judge: newJudge(f), calls: newCallJudge(f, byItem)}
 	y.views = newViewJudge(f)
 	y.notices = &noticeJudge{fleet: f, shown: map[*cluster][]notice{}, proposed: map[*cluster]*release{}}
 	f.onStart = y.notices.judgeStart

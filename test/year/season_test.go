@@ -1,14 +1,13 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package virtual_test
+package year_test
 
 import (
 	"cmp"
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -17,22 +16,11 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-const day, week = 24 * time.Hour, 7 * 24 * time.Hour
-
-// delivery is how a release reaches the nodes.
-type delivery string
-
-const (
-	byVariable delivery = "variable"
-	byCopies   delivery = "copies"
-	bySnap     delivery = "snap"
-)
-
 // seasonSpec describes a season.
 type seasonSpec struct {
 	seed                       uint64
 	weeks, staging, production int
-	delivery                   delivery
+	delivery                   method
 	// cadence is the time between two images. With regional, each region has its own.
 	cadence  time.Duration
 	regional bool
@@ -40,8 +28,6 @@ type seasonSpec struct {
 	controlPlane int
 	// monthly gives the last production cluster one window a month.
 	monthly bool
-	// inGit declares all clusters in Git.
-	inGit bool
 	// lateImages lists each new version two days before its image.
 	lateImages bool
 	// badBuilds and incidents are by the number of their build. If they are nil, they are drawn.
@@ -55,15 +41,16 @@ func TestAFleetStaysPatchedForASeasonWithoutACommand(t *testing.T) {
 	sample.OnlyInSweeps(t)
 	t.Parallel()
 	s := shortSeason(t, seasonSpec{
-		weeks: 7, delivery: byVariable, cadence: week / 2, regional: true,
+		weeks: 7, delivery: withVariable, cadence: week / 2, regional: true,
 		badBuilds: map[int]flaw{
 			1:  {damage: breaksApplication, delay: afterSoak},
-			3:  {damage: breaksApplication, delay: 2 * time.Hour, tier: "production"},
+			3:  {damage: breaksApplication, delay: 2 * time.Hour, tier: production},
 			5:  {damage: neverBoots},
 			9:  {damage: breaksWorkers, delay: 2 * time.Hour},
-			11: {damage: breaksApplication, tier: "production"},
+			11: {damage: breaksApplication, tier: production},
 		},
-		incidents: map[int][]incident{0: {{pausedCluster, beforeUpgrade, 0, 3 * day}}, 10: {{slowMachine, duringUpgrade, 1, 35 * time.Minute}}},
+		// The slow machine has to time out within its window, or no Retry follows.
+		incidents: map[int][]incident{0: {{pausedCluster, beforeUpgrade, 0, 3 * day}}, 11: {{slowMachine, duringUpgrade, 1, 35 * time.Minute}}},
 	})
 	if slices.ContainsFunc(virtual.List[*fleetv1.Rollout](s.Env), func(ro *fleetv1.Rollout) bool { return ro.Spec.Number == 1 }) {
 		t.Error("historyLimit has not deleted the first Rollout of each policy")
@@ -76,18 +63,18 @@ func TestAFleetStaysPatchedForASeasonWithoutACommand(t *testing.T) {
 }
 
 func TestAFleetStaysPatchedForASeasonByCopies(t *testing.T) {
-	sample.SkipInSweeps(t)
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	s := shortSeason(t, seasonSpec{
-		weeks: 6, delivery: byCopies, cadence: week, monthly: true, lateImages: true,
-		badBuilds: map[int]flaw{1: {damage: breaksApplication, tier: "production"}, 3: {damage: neverReady}},
+		weeks: 6, delivery: withImages, cadence: week, monthly: true, lateImages: true,
+		badBuilds: map[int]flaw{1: {damage: breaksApplication, tier: production}, 3: {damage: neverReady}},
 		incidents: map[int][]incident{
 			0: {{blockedDrain, beforeUpgrade, 2, 9 * day}},
 			2: {{applicationOutage, duringSoak, 2, 30 * time.Minute}},
 			4: {{slowDrains, beforeUpgrade, 0, week}},
 		},
 	})
-	for _, region := range regions {
+	for _, region := range imageRegions {
 		if copies := s.Copies(region); len(copies) == 0 || len(copies) > 4*len(s.Objects(region, "Cluster")) {
 			t.Errorf("%s has the copies %q, want some, and at most two for each node group", region, copies)
 		}
@@ -98,7 +85,7 @@ func TestASeasonWhoseRolloutsOutlastTheirReleases(t *testing.T) {
 	sample.OnlyInSweeps(t)
 	t.Parallel()
 	shortSeason(t, seasonSpec{
-		weeks: 2, delivery: byVariable, cadence: day, badBuilds: map[int]flaw{},
+		weeks: 2, delivery: withVariable, cadence: day, badBuilds: map[int]flaw{},
 		incidents: map[int][]incident{0: {{applicationOutage, duringUpgrade, 2, 30 * time.Minute}}, 2: {{slowMachine, duringUpgrade, 3, 35 * time.Minute}}},
 	})
 }
@@ -107,7 +94,7 @@ func TestASeasonWithOutagesOfTheSnapStore(t *testing.T) {
 	sample.OnlyInSweeps(t)
 	t.Parallel()
 	shortSeason(t, seasonSpec{
-		weeks: 6, delivery: bySnap, cadence: patchInterval, badBuilds: map[int]flaw{},
+		weeks: 6, delivery: byChannel, cadence: patchInterval, badBuilds: map[int]flaw{},
 		incidents: map[int][]incident{
 			0: {{storeDown, duringUpgrade, 0, 10 * time.Minute}, {failingDownloads, duringUpgrade, 2, 5 * time.Hour}},
 			1: {{longRefreshes, duringUpgrade, 0, time.Hour}, {storeDown, duringUpgrade, 2, 3 * day}, {snapConflict, duringUpgrade, 3, 10 * time.Minute}},
@@ -149,7 +136,7 @@ var overlappingSeasons = map[string]struct {
 	"lasting damage": {
 		spec: seasonSpec{
 			weeks: 3, staging: 2, production: 2,
-			badBuilds: map[int]flaw{1: {damage: corruptsData, tier: "production"}, 2: {damage: getsNoInstance}},
+			badBuilds: map[int]flaw{1: {damage: corruptsData, tier: production}, 2: {damage: getsNoInstance}},
 			incidents: map[int][]incident{1: {{suddenStop, duringSoak, 2, day}}},
 		},
 		wantCalls: 2, // Build 2 has replaced build 1 when the cluster recovers, so that is not tried again.
@@ -162,11 +149,11 @@ func TestASeasonWithOverlappingFaults(t *testing.T) {
 	for name, tc := range overlappingSeasons {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			tc.spec.delivery = byVariable
+			tc.spec.delivery = withVariable
 			tc.spec.cadence = week
 			s := shortSeason(t, tc.spec)
-			if calls, lost := s.countCalls().first, slices.Sorted(maps.Keys(s.lost)); len(calls) != tc.wantCalls || !slices.Equal(lost, tc.wantLost) {
-				s.fail(fmt.Sprintf("got the calls %q and the lost builds %v, want %d and %v", calls, lost, tc.wantCalls, tc.wantLost))
+			if calls, lost := s.calls.count().first, slices.Sorted(maps.Keys(s.lost)); len(calls) != tc.wantCalls || !slices.Equal(lost, tc.wantLost) {
+				s.object("got the calls %q and the lost builds %v, want %d and %v", calls, lost, tc.wantCalls, tc.wantLost)
 			}
 		})
 	}
@@ -177,20 +164,20 @@ func TestASeasonOfTwentyClustersOfWhichOneIsUnhealthy(t *testing.T) {
 	t.Parallel()
 	const unhealthy = 10 // It has no MachineHealthCheck.
 	s := newSeason(t, seasonSpec{
-		weeks: 2, staging: 2, production: 18, delivery: byVariable, cadence: week,
-		badBuilds: map[int]flaw{1: {damage: breaksApplication, delay: afterSoak, tier: "production"}},
+		weeks: 2, staging: 2, production: 18, delivery: withVariable, cadence: week,
+		badBuilds: map[int]flaw{1: {damage: breaksApplication, delay: afterSoak, tier: production}},
 		incidents: map[int][]incident{0: {{deadWorker, beforeUpgrade, unhealthy, 3 * week}}},
 	})
 	s.disturb()
 	s.live()
-	s.judgeCalls()
+	s.calls.requireOnePerCause()
 	for i, c := range s.clusters {
-		if oldest, newest := s.buildsIn(c); i != unhealthy && c.tier == "production" && (oldest != 0 || newest != 0) {
-			s.fail(fmt.Sprintf("%s runs the builds %d to %d, want the good one", c.name, oldest, newest))
+		if oldest, newest := s.buildsIn(c); i != unhealthy && c.tier == production && (oldest != 0 || newest != 0) {
+			s.object("%s runs the builds %d to %d, want the good one", c.name, oldest, newest)
 		}
 	}
-	if len(s.builds[1].broken["production"]) == 0 || len(s.faultOf(s.clusters[unhealthy], deadWorker).calls) != 1 {
-		s.fail("the bad image has broken no cluster, or the unhealthy one has not called once")
+	if len(s.builds[1].broken[production]) == 0 || len(s.faultOf(s.clusters[unhealthy], deadWorker).calls) != 1 {
+		s.object("the bad image has broken no cluster, or the unhealthy one has not called once")
 	}
 }
 
@@ -206,13 +193,13 @@ func TestStagingIsRolledBackInASeason(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSeason(t, seasonSpec{
-				weeks: 2, staging: 2, production: 2, delivery: byVariable, cadence: week,
+				weeks: 2, staging: 2, production: 2, delivery: withVariable, cadence: week,
 				regional: tc.flaw.region != "", badBuilds: map[int]flaw{1: tc.flaw},
 			})
 			if s.live(); s.repairs[undone].count != tc.wantUndone {
-				s.fail(fmt.Sprintf("%d clusters were rolled back, want %d", s.repairs[undone].count, tc.wantUndone))
+				s.object("%d clusters were rolled back, want %d", s.repairs[undone].count, tc.wantUndone)
 			}
-			s.judgeCalls()
+			s.calls.requireOnePerCause()
 		})
 	}
 }
@@ -221,11 +208,11 @@ func TestASeasonInWhichStagingCatchesUpWhileProductionStarts(t *testing.T) {
 	sample.OnlyInSweeps(t)
 	t.Parallel()
 	s := shortSeason(t, seasonSpec{
-		weeks: 2, delivery: byVariable, cadence: week, regional: true, badBuilds: map[int]flaw{},
+		weeks: 2, delivery: withVariable, cadence: week, regional: true, badBuilds: map[int]flaw{},
 		incidents: map[int][]incident{0: {{blockedDrain, beforeUpgrade, 0, 12*day - 4*time.Hour}}},
 	})
-	if !slices.ContainsFunc(s.history, func(line string) bool { return strings.HasSuffix(line, " is Paused") }) {
-		s.fail("production has not waited for the trial in staging")
+	if !s.hasPaused {
+		s.object("production has not waited for the trial in staging")
 	}
 }
 
@@ -234,15 +221,15 @@ func TestASeasonInWhichStagingBreaksDuringABlockedDrain(t *testing.T) {
 	t.Parallel()
 	for _, damage := range []damage{breaksWorkers, breaksApplication} {
 		s := newSeason(t, seasonSpec{
-			seed: 1, weeks: 2, staging: 2, production: 2, delivery: byVariable, cadence: week, regional: true,
+			seed: 1, weeks: 2, staging: 2, production: 2, delivery: withVariable, cadence: week, regional: true,
 			badBuilds: map[int]flaw{1: {damage: damage, delay: 2 * time.Hour, region: "eu"}},
 			incidents: map[int][]incident{1: {{blockedDrain, beforeUpgrade, 0, 2 * week}}},
 		})
 		s.disturb()
-		if s.live(); len(s.builds[1].broken["staging"]) != 1 {
-			s.fail("staging has not broken")
+		if s.live(); len(s.builds[1].broken[staging]) != 1 {
+			s.object("staging has not broken")
 		}
-		s.judgeCalls()
+		s.calls.requireOnePerCause()
 	}
 }
 
@@ -256,14 +243,14 @@ func shortSeason(t *testing.T, spec seasonSpec) *season {
 		spec.badBuilds = map[int]flaw{}
 	}
 	s, _ := compareSeasons(t, spec)
-	s.judgeCalls()
+	s.calls.requireOnePerCause()
 	for n, f := range spec.badBuilds {
 		if len(s.builds[n].broken) == 0 {
-			s.fail(fmt.Sprintf("build %d %s, but has broken no cluster and so tests nothing", n, f))
+			s.object("build %d %s, but has broken no cluster and so tests nothing", n, f)
 		}
 	}
 	if want := len(slices.Concat(slices.Collect(maps.Values(spec.incidents))...)); s.struck != want {
-		s.fail(fmt.Sprintf("%d of %d incidents have happened", s.struck, want))
+		s.object("%d of %d incidents have happened", s.struck, want)
 	}
 	return s
 }
@@ -274,16 +261,16 @@ func shortSeason(t *testing.T, spec seasonSpec) *season {
 // a repetition, so the repeated and needless calls are lower bounds.
 func BenchmarkSeason(b *testing.B) {
 	for _, spec := range []seasonSpec{
-		{seed: 1, weeks: 13, staging: 2, cadence: week, delivery: byVariable},
-		{seed: 2, weeks: 13, staging: 2, cadence: week, delivery: byCopies, regional: true},
-		{seed: 3, weeks: 13, staging: 2, cadence: week, delivery: byVariable, regional: true, monthly: true},
-		{seed: 4, weeks: 13, staging: 1, cadence: week, delivery: byCopies},
-		{seed: 5, weeks: 26, staging: 2, cadence: patchInterval, delivery: byVariable},
-		{seed: 6, weeks: 26, staging: 1, cadence: patchInterval, delivery: bySnap, badBuilds: map[int]flaw{}},
-		{seed: 7, weeks: 26, staging: 2, cadence: patchInterval, delivery: byCopies, controlPlane: 3},
+		{seed: 1, weeks: 13, staging: 2, cadence: week, delivery: withVariable},
+		{seed: 2, weeks: 13, staging: 2, cadence: week, delivery: withImages, regional: true},
+		{seed: 3, weeks: 13, staging: 2, cadence: week, delivery: withVariable, regional: true, monthly: true},
+		{seed: 4, weeks: 13, staging: 1, cadence: week, delivery: withImages},
+		{seed: 5, weeks: 26, staging: 2, cadence: patchInterval, delivery: withVariable},
+		{seed: 6, weeks: 26, staging: 1, cadence: patchInterval, delivery: byChannel, badBuilds: map[int]flaw{}},
+		{seed: 7, weeks: 26, staging: 2, cadence: patchInterval, delivery: withImages, controlPlane: 3},
 	} {
 		spec.production = 4
-		spec.lateImages = spec.delivery != bySnap
+		spec.lateImages = spec.delivery != byChannel
 		b.Run(fmt.Sprint("seed=", spec.seed), func(b *testing.B) { measureSeason(b, spec) })
 	}
 }
@@ -292,7 +279,7 @@ func measureSeason(b *testing.B, spec seasonSpec) {
 	b.Helper()
 	s, calm := compareSeasons(b, spec)
 	if spec.cadence == patchInterval && spec.badBuilds == nil && s.repairs[aborted].count+s.repairs[corrected].count == 0 {
-		s.fail("no bad patch has been repaired, so the season tests none")
+		s.object("no bad patch has been repaired, so the season tests none")
 	}
 	lags := s.lags()
 	b.ReportMetric(float64(s.upgrades), "upgrades")
@@ -312,7 +299,7 @@ func measureSeason(b *testing.B, spec seasonSpec) {
 
 func (s *season) reportCalls(b *testing.B) {
 	b.Helper()
-	count := s.countCalls()
+	count := s.calls.count()
 	b.Logf("first calls: %q\nrepeated: %q\nneedless: %q", count.first, count.repeated, count.needless)
 	b.ReportMetric(float64(len(count.first)+len(count.repeated)+len(count.needless)), "calls")
 	b.ReportMetric(float64(len(count.first)), "called-causes")

@@ -1,38 +1,24 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package virtual_test
+package year_test
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy"
 )
 
-// The windows of the season's calendars.
-const (
-	windowOpens, windowLasts = 22 * time.Hour, 6 * time.Hour
-	monthlyWindowDay         = 20
-)
-
-func isNight(t time.Time) bool {
-	shifted := t.Add(-windowOpens)
-	return shifted.Sub(shifted.Truncate(day)) < windowLasts
-}
-
-func (c *seasonCluster) hasWindow(t time.Time) bool {
-	if c.monthly && t.Add(-windowOpens).Day() != monthlyWindowDay {
-		return false
-	}
-	return isNight(t)
-}
+// The windows of nights and monthly open at this time of day, in UTC.
+const windowOpens, windowLasts = 22 * time.Hour, 6 * time.Hour
 
 // windows counts the windows of a cluster that open in a period, without those in the Freeze or during a fault of its own.
-func (s *season) windows(c *seasonCluster, p period) (n int) {
+func (s *season) windows(c *cluster, p period) (n int) {
 	faults := s.faults(c)
 	for t := p.from.Truncate(day).Add(windowOpens); !t.After(p.until); t = t.Add(day) {
-		if t.After(p.from) && c.hasWindow(t) && !within(s.frozen, t) && !within(faults, t) {
+		if t.After(p.from) && s.isOpen(c, t) && !s.isStopped(nil, freeze, t) && !within(faults, t) {
 			n++
 		}
 	}
@@ -42,7 +28,7 @@ func (s *season) windows(c *seasonCluster, p period) (n int) {
 // wait is the time from the publication of a good build until a cluster had it or a later one, was deleted, or the season ended.
 type wait struct {
 	period
-	cluster *seasonCluster
+	cluster *cluster
 	build   int
 }
 
@@ -57,19 +43,19 @@ func (s *season) waits() (all []wait) {
 	return all
 }
 
-func (s *season) arrival(c *seasonCluster, build int) time.Time {
-	if build < len(c.got) {
-		return c.got[build]
+func (s *season) arrival(c *cluster, build int) time.Time {
+	if build < len(c.reached) {
+		return c.reached[build]
 	}
 	return cmp.Or(c.exists.until, s.lasts.until)
 }
 
 // usualArrival is when the tier's last cluster got a build, if a correction has brought it early. Another run may break another cluster.
-func (s *season) usualArrival(c *seasonCluster, build int) time.Time {
+func (s *season) usualArrival(c *cluster, build int) time.Time {
 	usual := s.arrival(c, build)
 	for _, other := range s.clusters {
 		if c.corrected[build] && other.tier == c.tier {
-			usual = later(usual, s.arrival(other, build))
+			usual = policy.Later(usual, s.arrival(other, build))
 		}
 	}
 	return usual
@@ -78,7 +64,7 @@ func (s *season) usualArrival(c *seasonCluster, build int) time.Time {
 // lags returns the waits of production clusters with nightly windows and at most a day of faults, in ascending order.
 func (s *season) lags() (all []time.Duration) {
 	for _, w := range s.waits() {
-		if c := w.cluster; c.tier == "production" && !c.monthly && covered(s.faults(c), w.period) <= day {
+		if c := w.cluster; c.tier == production && c.calendar == nights.name && covered(s.faults(c), w.period) <= day {
 			all = append(all, w.until.Sub(w.from))
 		}
 	}
@@ -94,17 +80,17 @@ func (s *season) judgeCalm() {
 	}
 	for _, w := range s.waits() {
 		if n := s.windows(w.cluster, w.period); n > limit {
-			s.fail(fmt.Sprintf("in the calm run, %s has waited %d windows for build %d", w.cluster.name, n, w.build))
+			s.object("in the calm run, %s has waited %d windows for build %d", w.cluster.name, n, w.build)
 		}
 	}
 	flawless := !slices.ContainsFunc(s.builds, (*build).isBad)
-	if flawless && len(s.log.all)+len(s.recoveries) > 0 {
-		s.fail(fmt.Sprintf("the calm run has the calls %v, and the recoveries %v", s.log.all, s.recoveries))
+	if flawless && len(s.calls.byReason)+len(s.recoveries) > 0 {
+		s.object("the calm run has the calls %v, and the recoveries %v", s.calls.byReason, s.recoveries)
 	}
 }
 
 // recordDelay notes for how long a new fault may delay other clusters.
-func (s *season) recordDelay(c *seasonCluster, fault *cause) {
+func (s *season) recordDelay(c *cluster, fault *cause) {
 	_, build := s.buildsIn(c)
 	delay := func(d time.Duration) { s.delays = append(s.delays, period{fault.from, fault.from.Add(d)}) }
 	lasts := fault.until.Sub(fault.from)
@@ -127,7 +113,7 @@ func (s *season) recordDelay(c *seasonCluster, fault *cause) {
 
 // staysInDoubt reports whether no rollback can tell a fault from a bad image: the upgrade has changed the version, the fault comes
 // and goes, or no other witness of the cluster's tier has the image.
-func (s *season) staysInDoubt(c *seasonCluster, fault *cause, build int) bool {
+func (s *season) staysInDoubt(c *cluster, fault *cause, build int) bool {
 	previous := build - 1
 	for previous >= 0 && (s.builds[previous].isBad() || c.started[previous].Equal(c.started[build])) {
 		previous--
@@ -135,7 +121,7 @@ func (s *season) staysInDoubt(c *seasonCluster, fault *cause, build int) bool {
 	if previous < 0 || s.builds[previous].version != s.builds[build].version || fault.kind == flappingOutage {
 		return true
 	}
-	vouches := func(other *seasonCluster) bool {
+	vouches := func(other *cluster) bool {
 		return other.tier == c.tier && other.isWitnessOf(build) && other.downSince.IsZero()
 	}
 	return fault.kind == applicationOutage && !slices.ContainsFunc(s.othersWith(c, build), vouches)
@@ -143,8 +129,8 @@ func (s *season) staysInDoubt(c *seasonCluster, fault *cause, build int) bool {
 
 // lacksStaging reports whether each staging cluster has a fault or was rebuilt, so that production waits for follow.afterTimeout.
 func (s *season) lacksStaging(b *build, t time.Time) bool {
-	return t.Sub(b.at) < week+day && !slices.ContainsFunc(s.clusters, func(c *seasonCluster) bool {
-		return c.tier == "staging" && c.exists.contains(t) && c.exists.from.Before(b.at.Add(time.Second)) && !within(s.faults(c), t)
+	return t.Sub(b.at) < week+day && !slices.ContainsFunc(s.clusters, func(c *cluster) bool {
+		return c.tier == staging && c.exists.contains(t) && c.exists.from.Before(b.at.Add(time.Second)) && !within(s.faults(c), t)
 	})
 }
 
@@ -154,8 +140,8 @@ func (s *season) missedWindows(w wait, usual time.Time) int {
 	missed := s.windows(c, period{usual, w.until})
 	for t := w.from.Truncate(day).Add(windowOpens); !t.After(w.until); t = t.Add(day) {
 		isCounted := !t.After(usual) || s.windows(c, period{t.Add(-time.Second), t}) > 0
-		lacksStaging := c.tier == "production" && s.lacksStaging(s.builds[w.build], t)
-		if t.After(w.from) && c.hasWindow(t) && isCounted && (within(s.delays, t) || lacksStaging) {
+		lacksStaging := c.tier == production && s.lacksStaging(s.builds[w.build], t)
+		if t.After(w.from) && s.isOpen(c, t) && isCounted && (within(s.delays, t) || lacksStaging) {
 			missed--
 		}
 	}
@@ -176,10 +162,10 @@ func (s *season) compareWith(calm *season) {
 			s.mostMissed = max(s.mostMissed, missed)
 			continue
 		case len(doubts) == 0:
-			s.fail(fmt.Sprintf("%s gets build %d %d windows after %s", w.cluster.name, w.build, missed, usual.Format("Jan _2")))
+			s.object("%s gets build %d %d windows after %s", w.cluster.name, w.build, missed, usual.Format("Jan _2"))
 		case !slices.ContainsFunc(doubts, func(x *cause) bool { return len(x.calls) > 0 }):
 			s.untold[w.build] = true
-			s.fail(fmt.Sprintf("build %d is lost to %v, and no person is told", w.build, doubts))
+			s.object("build %d is lost to %v, and no person is told", w.build, doubts)
 		}
 		s.lost[w.build] = true
 	}

@@ -1,16 +1,16 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package virtual_test
+package year_test
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/sample"
 )
 
@@ -40,11 +40,11 @@ func TestASeasonWithBadMonthlyPatches(t *testing.T) {
 		want map[repairKind]int
 	}{
 		"with a ClusterClass, and a correction that fails too": {
-			seasonSpec{delivery: byVariable, weeks: 7, badBuilds: map[int]flaw{1: {damage: neverBoots}, 2: {damage: neverReady}}},
+			seasonSpec{delivery: withVariable, weeks: 7, badBuilds: map[int]flaw{1: {damage: neverBoots}, 2: {damage: neverReady}}},
 			map[repairKind]int{corrected: 1},
 		},
 		"without one": {
-			seasonSpec{delivery: byCopies, weeks: 7, controlPlane: 3, badBuilds: map[int]flaw{1: {damage: neverBoots}, 2: {damage: breaksApplication, tier: "production"}}},
+			seasonSpec{delivery: withImages, weeks: 7, controlPlane: 3, badBuilds: map[int]flaw{1: {damage: neverBoots}, 2: {damage: breaksApplication, tier: production}}},
 			map[repairKind]int{aborted: 1, corrected: 1},
 		},
 	} {
@@ -56,43 +56,43 @@ func TestASeasonWithBadMonthlyPatches(t *testing.T) {
 			s := newSeason(t, tc.spec)
 			s.live()
 			s.judgeCalm()
-			s.judgeCalls()
+			s.calls.requireOnePerCause()
 			got := map[repairKind]int{}
 			for kind, r := range s.repairs {
 				got[kind] = r.count
 			}
 			if diff := cmp.Diff(tc.want, got); diff != "" {
-				s.fail("the repairs (-want +got):\n" + diff)
+				s.object("the repairs (-want +got):\n%s", diff)
 			}
 		})
 	}
 }
 
 // recordRepair notes that a broken cluster has only ready nodes with good images again.
-func (s *season) recordRepair(c *seasonCluster) {
-	now := s.Clock.Now()
+func (s *season) recordRepair(c *cluster) {
+	now := s.now()
 	notReady := func(node string) bool { return !s.NodeState(node).Ready }
 	if c.brokenBy == nil || !c.exists.until.IsZero() || now.Before(c.damagedUntil) || s.hasFlaw(c) || slices.ContainsFunc(s.nodesOf(c), notReady) {
 		return
 	}
-	s.note("  " + c.name + " is back")
+	s.note("  %s is back", c.name)
 	kind, since := s.expectedRepair(c)
 	if build, _ := s.buildsIn(c); build >= 0 && s.builds[build].at.After(c.brokenBy.at) {
-		for n := len(c.got) - 1; n >= 0 && c.got[n].After(c.brokenAt); n-- {
+		for n := len(c.reached) - 1; n >= 0 && c.reached[n].After(c.brokenAt); n-- {
 			c.corrected[n] = true
 		}
 	}
 	if c.brokenBy.damage != corruptsData && !since.IsZero() {
-		took := now.Sub(since) - covered(s.frozen, period{since, now})
+		took := now.Sub(since) - covered(s.freezes(), period{since, now})
 		s.repairs[kind] = repairs{s.repairs[kind].count + 1, max(s.repairs[kind].longest, took)}
 	}
-	s.endDamage(c)
+	s.endCauses(badImage, c.name)
 	c.brokenBy = nil
 }
 
 // expectedRepair returns what brings a broken cluster back, and since when that is possible. The time is zero until a correction
 // is published.
-func (s *season) expectedRepair(c *seasonCluster) (repairKind, time.Time) {
+func (s *season) expectedRepair(c *cluster) (repairKind, time.Time) {
 	switch {
 	case c.brokeFrom == c.brokenBy.version:
 		return undone, c.brokenAt
@@ -101,36 +101,29 @@ func (s *season) expectedRepair(c *seasonCluster) (repairKind, time.Time) {
 	}
 	for _, b := range s.builds {
 		if b.version == c.brokenBy.version && b.at.After(c.brokenBy.at) && !b.affects(c.tier, c.member) {
-			return corrected, later(c.brokenAt, b.at)
+			return corrected, policy.Later(c.brokenAt, b.at)
 		}
 	}
 	return corrected, time.Time{}
 }
 
 // canAbort reports whether no Node has got the new patch of a broken cluster, and its control plane can lose the stuck machine.
-func (s *season) canAbort(c *seasonCluster) bool {
+func (s *season) canAbort(c *cluster) bool {
 	keepsQuorum := c.brokenBy.damage == neverBoots && s.controlPlane >= 3
-	return s.delivery == byCopies && (keepsQuorum || c.brokenBy.damage == getsNoInstance)
-}
-
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
+	return s.delivery == withImages && (keepsQuorum || c.brokenBy.damage == getsNoInstance)
 }
 
 // judgeRepair requires that a broken cluster is back when the first window closes in which it can go back, or has a correction. If it
 // is broken for longer than a day, a person must have been called.
-func (s *season) judgeRepair(c *seasonCluster) {
+func (s *season) judgeRepair(c *cluster) {
 	if c.brokenBy == nil {
 		return
 	}
-	now := s.Clock.Now()
+	now := s.now()
 	if kind, since := s.expectedRepair(c); !since.IsZero() {
-		due := later(later(since.Add(noticeTime), c.brokenAt.Add(verdictTime)), c.damagedUntil)
+		due := policy.Later(policy.Later(since.Add(reactionTime), c.brokenAt.Add(verdictTime)), c.damagedUntil)
 		if s.windows(c, period{due, now.Add(-windowLasts)}) > 0 {
-			s.fail(fmt.Sprintf("%s is still broken after the first window in which it could be %s", c.name, kind))
+			s.object("%s is still broken after the first window in which it could be %s", c.name, kind)
 		}
 	}
 	called := func(x *cause) bool {
@@ -138,6 +131,6 @@ func (s *season) judgeRepair(c *seasonCluster) {
 	}
 	unseen := covered(s.periodsOf(hubOutage, unreachable), period{c.brokenAt, now})
 	if now.Sub(c.brokenAt)-unseen > day+windowLasts && !slices.ContainsFunc(s.causes, called) {
-		s.fail(c.name + " has been broken for more than a day, and no person was called")
+		s.object("%s has been broken for more than a day, and no person was called", c.name)
 	}
 }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package virtual_test
+package year_test
 
 import (
 	"cmp"
@@ -11,7 +11,6 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -31,35 +30,32 @@ import (
 const snapSeasonWindows = 8
 
 // judgeRefresh requires that production gets only what staging has run, and that a bad build reaches one cluster of one tier.
-func (s *snapSeason) judgeRefresh(c *seasonCluster, node, target string) {
+func (s *snapSeason) judgeRefresh(c *cluster, node, target string) {
 	version, revision := s.ResolveSnap(target, s.Node(node).Architecture)
 	n, built := s.buildOf[revision]
 	if !built {
-		s.fail(node + " is refreshed to " + target + ", which is not a new build")
+		s.object("%s is refreshed to %s, which is not a new build", node, target)
 	}
 	b, release := s.builds[n], fmt.Sprint(n, " ", version)
-	if previous := s.sent[c]; previous != nil && previous != b && previous.affects(c.tier, "") {
-		s.neededAt = s.Clock.Now() // The clock may have jumped since judgeActions last saw the bad build.
-	}
 	s.sent[c] = b
 	oldest, _ := s.VersionRange(c.member, c.name) // A cluster has one target, and any node that changes its minor version needs the channel.
 	switch sameMinor := virtual.MinorsAhead(version, oldest) == 0; {
 	case sameMinor && s.spec.byRevision != strings.HasPrefix(target, "revision="):
-		s.fail(fmt.Sprintf("%s is refreshed to %s, and snapsHeld is %t", node, target, s.spec.byRevision))
-	case c.tier == "staging":
+		s.object("%s is refreshed to %s, and snapsHeld is %t", node, target, s.spec.byRevision)
+	case c.tier == staging:
 		s.staged[release] = true
 	case !s.staged[release]:
-		s.fail(node + " gets build " + release + " before staging")
+		s.object("%s gets build %s before staging", node, release)
 	}
 	if !b.affects(c.tier, "") || slices.Contains(b.broken[c.tier], c.name) {
 		return
 	}
 	if len(b.broken) > 0 {
-		s.fail(fmt.Sprintf("%s gets a revision that %s, and has broken %v", node, b.flaw, b.broken))
+		s.object("%s gets a revision that %s, and has broken %v", node, b.flaw, b.broken)
 	}
 	b.broken[c.tier] = []string{c.name}
 	s.recordCause(c, b)
-	c.brokenAt = s.Clock.Now() // A new machine may have broken it earlier, while no check ran.
+	c.brokenAt = s.now() // A new machine may have broken it earlier, while no check ran.
 }
 
 // judgeSuccess is called when the hub reports a cluster as upgraded.
@@ -70,15 +66,15 @@ func (s *snapSeason) judgeSuccess(cu *fleetv1.ClusterUpgrade) {
 			s.succeeded[c] = ro.Spec.Target
 		}
 	}
-	s.note("    " + c.name + " has succeeded in " + cu.Spec.Rollout.Name)
+	s.note("    %s has succeeded in %s", c.name, cu.Spec.Rollout.Name)
 	if u := s.OpenK8sdUpgrade(c.member, c.name); u != nil {
-		s.fail(fmt.Sprintf("%s has succeeded, but k8sd's Upgrade is open: %+v", c.name, *u))
+		s.object("%s has succeeded, but k8sd's Upgrade is open: %+v", c.name, *u)
 	}
 	s.judgeMachines(c)
 }
 
 // judgeMachines requires that the last success of a cluster is true for each of its nodes, and for the next worker.
-func (s *snapSeason) judgeMachines(c *seasonCluster) {
+func (s *snapSeason) judgeMachines(c *cluster) {
 	target, found := s.succeeded[c]
 	if !found {
 		return
@@ -86,13 +82,13 @@ func (s *snapSeason) judgeMachines(c *seasonCluster) {
 	require := func(machine, architecture, version, revision string) {
 		wanted := s.RevisionOf(target, architecture)
 		if wanted == "" || revision < wanted || virtual.CompareVersions(version, target.Version) < 0 {
-			s.fail(fmt.Sprintf("%s has succeeded with %s (%s), but %s has %s (%s)", c.name, target.Version, wanted, machine, version, revision))
+			s.object("%s has succeeded with %s (%s), but %s has %s (%s)", c.name, target.Version, wanted, machine, version, revision)
 		}
 	}
 	for _, node := range s.joinedNodes(c) {
 		require(node, s.Node(node).Architecture, s.NodeState(node).Kubelet, s.NodeState(node).Revision)
 		if s.Node(node).HookFailed {
-			s.fail("the hook of " + node + " has failed")
+			s.object("the hook of %s has failed", node)
 		}
 	}
 	version, revision := s.NextSnap(c.member, c.name, c.name+"-md")
@@ -100,56 +96,44 @@ func (s *snapSeason) judgeMachines(c *seasonCluster) {
 		require("its next worker", s.Node(worker).Architecture, version, revision)
 	}
 	if b := s.builds[s.buildOf[revision]]; s.spec.byRevision && b.at.After(cmp.Or(s.sent[c], b).at) {
-		s.fail(fmt.Sprintf("the next worker of %s gets revision %s, which no rollout has sent to it", c.name, revision))
+		s.object("the next worker of %s gets revision %s, which no rollout has sent to it", c.name, revision)
 	}
 }
 
 // judgeActions requires an action for a cluster that a rollout has broken, and accepts one only because of a bad build or a
 // long outage.
-func (s *snapSeason) judgeActions(items []advice.Item, listed []byte) {
+func (s *snapSeason) judgeActions() {
+	s.calls.poll()
 	for _, c := range s.clusters {
 		gotBadBuild := s.sent[c] != nil && s.sent[c].affects(c.tier, "")
-		if gotBadBuild || c.brokenBy != nil {
-			s.neededAt = s.Clock.Now()
-		} else {
-			s.endDamage(c)
-		}
-		if x := s.faultOf(c, applicationOutage); x != nil && s.Clock.Since(x.from) >= selfHealing[x.kind] {
-			s.neededAt = later(s.neededAt, x.until)
+		if !gotBadBuild && c.brokenBy == nil {
+			s.endCauses(badImage, c.name)
 		}
 		staysBroken := gotBadBuild && c.brokenBy != nil && s.Clock.Since(c.brokenAt) > day
-		if staysBroken && !c.isNamedIn(listed) {
-			s.fail(c.name + " stays broken, and no action names it")
+		if staysBroken && !s.calls.names(c) {
+			s.object("%s stays broken, and no action names it", c.name)
 		}
 	}
-	needed := s.Clock.Since(s.neededAt) < time.Hour // A corrected revision takes some minutes to be verified.
-	s.recordCalls(items)
-	for _, item := range items {
-		if !needed {
-			s.fail("no person is needed, but action is required: " + describeAction(item))
-		}
+	isNeeded := slices.ContainsFunc(s.causes, func(x *cause) bool {
+		isLongOutage := x.kind == applicationOutage && x.needsPerson() && s.Clock.Since(x.from) >= selfHealing[x.kind]
+		return s.isCurrent(x) && (x.kind == badImage || isLongOutage)
+	})
+	if len(s.calls.required) > 0 && !isNeeded {
+		s.object("no person is needed, but action is required: %s", describeAction(s.calls.required[0]))
 	}
-}
-
-func describeAction(item advice.Item) string {
-	parts := []string{item.Reason + ": " + item.What}
-	for _, cause := range item.Causes {
-		parts = append(parts, cause.Cluster+" "+cmp.Or(cause.Why, &advice.Why{}).Message)
-	}
-	return strings.Join(parts, "; ")
 }
 
 // judgeLag requires each good build on time. The next minor version may also wait for one rollout of the current one.
 func (s *snapSeason) judgeLag() {
-	now := s.Clock.Now()
+	now := s.now()
 	for _, c := range s.clusters {
-		for n := len(c.got); n < len(s.builds); n++ {
+		for n := len(c.reached); n < len(s.builds); n++ {
 			if b := s.builds[n]; !b.isBad() && s.windows(c, period{b.at, now}) > snapSeasonWindows {
-				s.fail(fmt.Sprintf("%s has waited more than %d windows for build %d", c.name, snapSeasonWindows, n))
+				s.object("%s has waited more than %d windows for build %d", c.name, snapSeasonWindows, n)
 			}
 		}
 		if s.climbed[c].IsZero() && s.windows(c, period{s.minorPublishedAt(), now}) > 2*snapSeasonWindows {
-			s.fail(fmt.Sprintf("%s has waited more than %d windows for %s", c.name, 2*snapSeasonWindows, seasonMinor))
+			s.object("%s has waited more than %d windows for %s", c.name, 2*snapSeasonWindows, seasonMinor)
 		}
 	}
 }
@@ -161,13 +145,8 @@ func (s *snapSeason) minorPublishedAt() time.Time {
 // run lets the season pass, and requires that it has tested what its spec says.
 func (s *snapSeason) run() {
 	s.pass(func() {
-		for _, j := range s.judges {
-			for _, violation := range j.Violations {
-				s.fail(violation)
-			}
-		}
-		items, listed := s.requiredActions(s.readHub())
-		s.judgeActions(items, listed)
+		s.judgeWrites()
+		s.judgeActions()
 		s.judgeLag()
 		for _, c := range s.clusters {
 			s.judgeMachines(c)
@@ -176,17 +155,17 @@ func (s *snapSeason) run() {
 	})
 	for n, f := range s.badBuilds {
 		if len(s.builds[n].broken)+len(s.builds[n].installed) == 0 {
-			s.fail(fmt.Sprintf("build %d %s, but has reached no cluster", n, f))
+			s.object("build %d %s, but has reached no cluster", n, f)
 		}
 	}
 	switch {
 	case s.struck != len(s.spec.outages):
-		s.fail(fmt.Sprintf("%d of %d outages have happened", s.struck, len(s.spec.outages)))
+		s.object("%d of %d outages have happened", s.struck, len(s.spec.outages))
 	case len(s.refused) == 0:
-		s.fail("k8sd has refused no control plane machine")
+		s.object("k8sd has refused no control plane machine")
 	case len(s.climbed) < len(s.clusters):
-		s.fail("not all clusters run " + seasonMinor)
+		s.object("not all clusters run %s", seasonMinor)
 	case s.rollouts > 2*(len(s.builds)+3):
-		s.fail(fmt.Sprintf("two policies have needed %d Rollouts for %d builds", s.rollouts, len(s.builds)))
+		s.object("two policies have needed %d Rollouts for %d builds", s.rollouts, len(s.builds))
 	}
 }

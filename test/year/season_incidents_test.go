@@ -1,49 +1,45 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package virtual_test
+package year_test
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-// faultKind is a fault that no release has caused.
-type faultKind string
-
+// These are the faults that no release has caused.
 const (
-	blockedDrain      faultKind = "a PodDisruptionBudget that blocks drains"
-	unreadyPod        faultKind = "an unready Pod that blocks drains"
-	attachedVolume    faultKind = "a volume that stays attached"
-	slowDrains        faultKind = "two slow drains that the pool allows"
-	slowMachine       faultKind = "a slow machine"
-	noQuota           faultKind = "no quota"
-	applicationOutage faultKind = "an unavailable Deployment"
-	flappingOutage    faultKind = "a Deployment that is unavailable for 40 minutes every three hours"
-	pausedCluster     faultKind = "a pause"
-	deadWorker        faultKind = "a dead worker"
-	oldManifest       faultKind = "its old manifest"
-	deletion          faultKind = "a deletion"
-	rebuild           faultKind = "a rebuild with the new image"
-	storeDown         faultKind = "no snap store"
-	snapConflict      faultKind = "another change of snapd"
-	failingDownloads  faultKind = "failing downloads"
-	longRefreshes     faultKind = "refreshes of ten minutes"
+	blockedDrain      causeKind = "a PodDisruptionBudget that blocks drains"
+	unreadyPod        causeKind = "an unready Pod that blocks drains"
+	attachedVolume    causeKind = "a volume that stays attached"
+	slowDrains        causeKind = "two slow drains that the pool allows"
+	slowMachine       causeKind = "a slow machine"
+	noQuota           causeKind = "no quota"
+	applicationOutage causeKind = "an unavailable Deployment"
+	flappingOutage    causeKind = "a Deployment that is unavailable for 40 minutes every three hours"
+	pausedCluster     causeKind = "a pause"
+	deadWorker        causeKind = "a dead worker"
+	oldManifest       causeKind = "its old manifest"
+	deletion          causeKind = "a deletion"
+	rebuild           causeKind = "a rebuild with the new image"
+	storeDown         causeKind = "no snap store"
+	snapConflict      causeKind = "another change of snapd"
+	failingDownloads  causeKind = "failing downloads"
+	longRefreshes     causeKind = "refreshes of ten minutes"
 	// These affect more than one cluster.
-	unreachable faultKind = "an unreachable management cluster"
-	hubOutage   faultKind = "no hub"
-	suddenStop  faultKind = "a sudden Freeze"
+	unreachable causeKind = "an unreachable management cluster"
+	hubOutage   causeKind = "no hub"
+	suddenStop  causeKind = "a sudden Freeze"
 )
 
 // modelFaults are the kinds that the models implement.
-var modelFaults = map[faultKind][]virtual.Fault{
+var modelFaults = map[causeKind][]virtual.Fault{
 	blockedDrain:     {virtual.DisruptionBudget},
 	unreadyPod:       {virtual.UnreadyPod, virtual.DisruptionBudget},
 	attachedVolume:   {virtual.VolumeAttached},
@@ -64,7 +60,7 @@ const (
 
 // incident is a fault that a build meets in one cluster.
 type incident struct {
-	kind   faultKind
+	kind   causeKind
 	moment moment
 	// cluster is an index of season.clusters.
 	cluster int
@@ -110,7 +106,7 @@ func (s *season) drawIncidents(build int) (all []incident) {
 		return s.incidents[build]
 	}
 	table := drawnIncidents
-	if s.delivery == bySnap {
+	if s.delivery == byChannel {
 		table = drawnSnapIncidents
 	}
 	for range 1 + s.random.IntN(3)/2 {
@@ -139,7 +135,7 @@ func (s *season) drawDuration(longest time.Duration) time.Duration {
 // planIncident is called when a build is published.
 func (s *season) planIncident(build int, in incident) {
 	c := s.clusters[in.cluster]
-	if !c.exists.contains(s.Clock.Now()) {
+	if !c.exists.contains(s.now()) {
 		return
 	}
 	if in.kind == deadWorker || in.kind == slowDrains { // The only worker of a pool that dies looks like a bad image.
@@ -152,31 +148,31 @@ func (s *season) planIncident(build int, in incident) {
 	}
 	switch in.moment {
 	case beforeUpgrade:
-		s.After(time.Minute, strike)
+		s.schedule(time.Minute, strike)
 	case duringUpgrade:
 		c.onUpgrade[build] = append(c.onUpgrade[build], strike)
 	case duringSoak:
-		c.onUpgrade[build] = append(c.onUpgrade[build], func() { s.After(2*time.Hour, strike) })
+		c.onUpgrade[build] = append(c.onUpgrade[build], func() { s.schedule(2*time.Hour, strike) })
 	}
 }
 
 // planOldManifest returns a function that undoes the write of a new image. Its fault lasts until the cluster has a later one.
-func (s *season) planOldManifest(c *seasonCluster, build int) func() {
-	if build == 0 || len(c.got) < build || s.builds[build-1].version != s.builds[build].version {
+func (s *season) planOldManifest(c *cluster, build int) func() {
+	if build == 0 || len(c.reached) < build || s.builds[build-1].version != s.builds[build].version {
 		return func() {} // No control plane accepts an earlier version.
 	}
 	apply := s.owner(c).SaveManifest()
 	return func() {
 		if err := apply(); err == nil {
 			s.struck++
-			s.note(fmt.Sprintf("%s has %s", c.name, oldManifest))
+			s.note("%s has %s", c.name, oldManifest)
 			s.startFault(oldManifest, s.cadence+2*week, c)
 		}
 	}
 }
 
 // startsUpgrade triggers the incidents that wait for a build or an earlier one.
-func (c *seasonCluster) startsUpgrade(build int) {
+func (c *cluster) startsUpgrade(build int) {
 	for _, n := range slices.Sorted(maps.Keys(c.onUpgrade)) {
 		if due := c.onUpgrade[n]; n <= build {
 			delete(c.onUpgrade, n)
@@ -188,12 +184,12 @@ func (c *seasonCluster) startsUpgrade(build int) {
 }
 
 // mayStrike allows any overlap, except with the same kind. Owners leave a fleet of at least two production clusters.
-func (s *season) mayStrike(c *seasonCluster, kind faultKind) bool {
+func (s *season) mayStrike(c *cluster, kind causeKind) bool {
 	switch {
-	case !c.exists.contains(s.Clock.Now()), s.has(c, kind):
+	case !c.exists.contains(s.now()), s.has(c, kind):
 		return false
 	case kind == deletion:
-		return c.tier == "production" && !s.hasFlaw(c) && len(s.usable(c.tier)) > 2
+		return c.tier == production && !s.hasFlaw(c) && len(s.usable(c.tier)) > 2
 	case kind == rebuild:
 		return !s.builds[len(s.builds)-1].isBad() && !s.hasFlaw(c) && !s.isOnTrial(c)
 	}
@@ -206,9 +202,9 @@ func (s *season) strike(in incident) {
 	if !s.mayStrike(c, in.kind) {
 		return
 	}
-	s.note(fmt.Sprintf("%s has %s for %s, %s", c.name, in.kind, in.lasts, in.moment))
+	s.note("%s has %s for %s, %s", c.name, in.kind, in.lasts, in.moment)
 	s.struck++
-	affected := []*seasonCluster{c}
+	affected := []*cluster{c}
 	if in.kind == hubOutage || in.kind == suddenStop {
 		affected = slices.Clone(s.clusters)
 	}
@@ -220,25 +216,25 @@ func (s *season) strike(in incident) {
 	case longRefreshes:
 		usual := s.RefreshTime
 		s.RefreshTime = 10 * time.Minute
-		s.After(in.lasts, func() { s.RefreshTime = usual })
+		s.schedule(in.lasts, func() { s.RefreshTime = usual })
 	case pausedCluster:
 		s.owner(c).SetPaused(true)
 	case deadWorker:
 		fault.node = s.breakWorker(c, in.lasts)
 	case flappingOutage:
 		for at := time.Duration(0); at < in.lasts; at += flapPeriod {
-			s.After(at, s.inspectChange)
-			s.After(at+flapLasts, s.inspectChange)
+			s.schedule(at, s.inspectChange)
+			s.schedule(at+flapLasts, s.inspectChange)
 		}
 	case deletion:
-		s.deleteCluster(c)
+		s.removeCluster(c)
 	case rebuild:
-		s.deleteCluster(c)
+		s.removeCluster(c)
 		n := len(s.builds) - 1
 		s.add(c.tier, c.member, s.builds[n].version, s.imageOf(n, c.member))
 	case hubOutage:
 		s.StopHub()
-		s.After(in.lasts, func() { s.StartHub() })
+		s.schedule(in.lasts, func() { s.StartHub() })
 	case suddenStop:
 		s.freeze(in.lasts)
 	}
@@ -247,16 +243,16 @@ func (s *season) strike(in incident) {
 const flapPeriod, flapLasts = 3 * time.Hour, 40 * time.Minute
 
 // startFault records a fault, and applies those of the models.
-func (s *season) startFault(kind faultKind, d time.Duration, clusters ...*seasonCluster) *cause {
-	fault := s.addCause(kind, clusters...)
+func (s *season) startFault(kind causeKind, d time.Duration, clusters ...*cluster) *cause {
+	fault := s.addFault(kind, clusters...)
 	fault.until = fault.from.Add(d)
 	if kind == unreachable {
 		return fault
 	}
 	s.applyModelFaults(clusters[0])
-	s.After(d, func() {
-		s.note(fmt.Sprintf("%s no longer has %s", clusters[0].name, kind))
-		if clusters[0].exists.contains(s.Clock.Now()) {
+	s.schedule(d, func() {
+		s.note("%s no longer has %s", clusters[0].name, kind)
+		if clusters[0].exists.contains(s.now()) {
 			s.applyModelFaults(clusters[0])
 			if kind == pausedCluster {
 				s.owner(clusters[0]).SetPaused(false)
@@ -271,21 +267,15 @@ func (s *season) startFault(kind faultKind, d time.Duration, clusters ...*season
 
 // retryRefresh is the last step of the runbook for a person who has restored access to the snap store. Only another attempt shows the
 // hub that this cause is gone.
-func (s *season) retryRefresh(c *seasonCluster) {
+func (s *season) retryRefresh(c *cluster) {
 	for _, cu := range s.openUpgrades(c) {
-		if cu.Status.Reason != policy.ReasonRefreshNotStarted && cu.Status.Reason != policy.ReasonStoreUnreachable {
-			continue
+		if cu.Status.Reason == policy.ReasonRefreshNotStarted || cu.Status.Reason == policy.ReasonStoreUnreachable {
+			s.retry(cu.Spec.Rollout.Name, cu.Path())
 		}
-		s.note("the operator retries " + c.name)
-		a := &fleetv1.RolloutAction{Spec: fleetv1.RolloutActionSpec{
-			Rollout: cu.Spec.Rollout.Name, Clusters: []string{cu.Path()}, Verb: fleetv1.VerbRetry, By: s.User, Reason: "the store is back",
-		}}
-		a.Name = fmt.Sprint("retry-", c.name, "-", s.Clock.Now().Unix())
-		s.Create(a)
 	}
 }
 
-func (s *season) applyModelFaults(c *seasonCluster) {
+func (s *season) applyModelFaults(c *cluster) {
 	var active []virtual.Fault
 	for _, kind := range slices.Sorted(maps.Keys(modelFaults)) {
 		if s.has(c, kind) {
@@ -304,29 +294,29 @@ func (s *season) applyModelFaults(c *seasonCluster) {
 
 // inspectChange is called when a fault begins or ends.
 func (s *season) inspectChange() {
-	s.disturbedAt = s.Clock.Now()
+	s.faultChangedAt = s.now()
 	s.inspectNodes()
 }
 
 // hasOutage reports whether the Deployment of a cluster is unavailable, whatever its image.
-func (s *season) hasOutage(c *seasonCluster) bool {
+func (s *season) hasOutage(c *cluster) bool {
 	flapping := s.faultOf(c, flappingOutage)
 	isDown := flapping != nil && s.Clock.Since(flapping.from)%flapPeriod < flapLasts
-	return isDown || s.has(c, applicationOutage) || s.Clock.Now().Before(c.damagedUntil)
+	return isDown || s.has(c, applicationOutage) || s.now().Before(c.damagedUntil)
 }
 
 // endRepairedFaults ends the faults that new machines have removed.
-func (s *season) endRepairedFaults(c *seasonCluster) {
+func (s *season) endRepairedFaults(c *cluster) {
 	if dead := s.faultOf(c, deadWorker); dead != nil && !slices.Contains(s.Nodes(), dead.node) {
-		dead.until = s.Clock.Now()
+		dead.until = s.now()
 	}
-	if reverted := s.faultOf(c, oldManifest); reverted != nil && c.got[len(c.got)-1].After(reverted.from.Add(time.Hour)) {
-		reverted.until = s.Clock.Now()
+	if reverted := s.faultOf(c, oldManifest); reverted != nil && c.reached[len(c.reached)-1].After(reverted.from.Add(time.Hour)) {
+		reverted.until = s.now()
 	}
 }
 
 // applySlowDrains also reaches a worker that was created later.
-func (s *season) applySlowDrains(c *seasonCluster) {
+func (s *season) applySlowDrains(c *cluster) {
 	var drainTime, timeout time.Duration
 	if s.has(c, slowDrains) {
 		drainTime = 50 * time.Minute

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package virtual_test
+package year_test
 
 import (
 	"fmt"
@@ -17,7 +17,7 @@ import (
 // disturb schedules the everyday events of the season, and lets each build draw an incident.
 func (s *season) disturb() {
 	s.random = rand.New(rand.NewPCG(uint64(s.cadence), s.seed))
-	if s.delivery == bySnap { // New machines would install the version of their spec.
+	if s.delivery == byChannel { // New machines would install the version of their spec.
 		return
 	}
 	for n := range 7 * s.weeks {
@@ -25,34 +25,30 @@ func (s *season) disturb() {
 	}
 }
 
-func (s *season) between(shortest, longest time.Duration) time.Duration {
-	return (shortest + time.Duration(s.random.Int64N(int64(longest-shortest)))).Truncate(time.Minute)
-}
-
 // drawDay schedules the events of one day, each for a random time and a random cluster without a lasting fault.
 func (s *season) drawDay(start time.Duration) {
 	for _, e := range []struct {
 		name, tier string
 		everyDays  float64
-		happen     func(*seasonCluster)
+		happen     func(*cluster)
 	}{
-		{"a node flaps in", "", 4, func(c *seasonCluster) { s.breakWorker(c, 2*time.Minute) }},
+		{"a node flaps in", "", 4, func(c *cluster) { s.breakWorker(c, 2*time.Minute) }},
 		{"a node is remediated in", "", 10, s.remediate},
 		{"a new node is briefly not ready in", "", 7, s.addNode},
-		{"the canary scales, beside", "", 20, func(*seasonCluster) { s.autoscale(12) }},
-		{"the canary is deleted, beside", "production", 90, func(*seasonCluster) { s.remove(s.canary()) }},
-		{"copy", "production", 30, s.addCopy},
-		{"delete", "production", 30, s.remove},
-		{"the hub restarts, beside", "", 7, func(*seasonCluster) { s.restartHub() }},
+		{"the canary scales, beside", "", 20, func(*cluster) { s.autoscale(12) }},
+		{"the canary is deleted, beside", production, 90, func(*cluster) { s.remove(s.canary()) }},
+		{"copy", production, 30, s.addCopy},
+		{"delete", production, 30, s.remove},
+		{"the hub restarts, beside", "", 7, func(*cluster) { s.restartHub() }},
 		{"disconnect the management cluster of", "", 30, s.disconnect},
 	} {
 		if s.random.Float64() >= 1/e.everyDays {
 			continue
 		}
-		s.After(start+s.between(0, day), func() {
+		s.schedule(start+s.between(0, day), func() {
 			if all := s.usable(e.tier); len(all) > 0 {
 				c := all[s.random.IntN(len(all))]
-				s.note(e.name + " " + c.name)
+				s.note("%s %s", e.name, c.name)
 				e.happen(c)
 			}
 		})
@@ -60,28 +56,18 @@ func (s *season) drawDay(start time.Duration) {
 }
 
 // usable returns the clusters of a tier, or of both, that have neither a lasting fault nor a bad image.
-func (s *season) usable(tier string) []*seasonCluster {
-	now := s.Clock.Now()
-	return slices.DeleteFunc(slices.Clone(s.clusters), func(c *seasonCluster) bool {
+func (s *season) usable(tier string) []*cluster {
+	now := s.now()
+	return slices.DeleteFunc(slices.Clone(s.clusters), func(c *cluster) bool {
 		return !strings.HasPrefix(c.tier, tier) || !c.exists.contains(now) || within(s.faults(c), now) || s.hasFlaw(c) || c.brokenBy != nil
 	})
 }
 
 // isOnTrial reports whether a cluster is being upgraded, or goes first in a running rollout and has started.
-func (s *season) isOnTrial(c *seasonCluster) bool {
+func (s *season) isOnTrial(c *cluster) bool {
 	return slices.ContainsFunc(s.openUpgrades(c), func(cu *fleetv1.ClusterUpgrade) bool {
 		goesFirst := cu.Spec.Canary || cu.Spec.Trial
-		return hasStarted(cu) && (goesFirst || cu.Status.Phase != fleetv1.UpgradeSucceeded)
-	})
-}
-
-func (s *season) openUpgrades(c *seasonCluster) []*fleetv1.ClusterUpgrade {
-	open := map[string]bool{}
-	for _, ro := range virtual.List[*fleetv1.Rollout](s.Env) {
-		open[ro.Name] = ro.Status.EndedAt == nil
-	}
-	return slices.DeleteFunc(virtual.List[*fleetv1.ClusterUpgrade](s.Env), func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Spec.Cluster.Name != c.name || !open[cu.Spec.Rollout.Name]
+		return virtual.HasStarted(cu) && (goesFirst || cu.Status.Phase != fleetv1.UpgradeSucceeded)
 	})
 }
 
@@ -91,92 +77,84 @@ func (s *season) setReady(node string, ready bool) {
 	}
 }
 
-func (s *season) breakWorker(c *seasonCluster, d time.Duration) string {
+func (s *season) breakWorker(c *cluster, d time.Duration) string {
 	node := slices.Max(s.nodesOf(c))
 	s.setReady(node, false)
-	s.After(d, func() { s.setReady(node, true) })
+	s.schedule(d, func() { s.setReady(node, true) })
 	return node
 }
 
-func (s *season) remediate(c *seasonCluster) {
+func (s *season) remediate(c *cluster) {
 	node := s.breakWorker(c, 6*time.Minute)
-	s.After(5*time.Minute, func() {
+	s.schedule(5*time.Minute, func() {
 		if slices.Contains(s.Nodes(), node) && strings.Contains(node, "-md-") {
 			s.RemoveObject(c.member, "Machine", node)
 		}
 	})
 }
 
-func (s *season) scale(c *seasonCluster, workers int) {
+func (s *season) scale(c *cluster, workers int) {
 	if slices.Contains(s.usable(""), c) {
 		s.owner(c).ScalePool("MachineDeployment", c.name+"-md", c.minWorkers+workers-1)
 	}
 }
 
-func (s *season) addNode(c *seasonCluster) {
+func (s *season) addNode(c *cluster) {
 	created := len(s.Created)
 	s.scale(c, 2)
 	s.SettleModels()
 	for _, node := range s.Created[created:] {
 		s.setReady(node, false)
-		s.After(8*time.Minute, func() { s.setReady(node, true) })
+		s.schedule(8*time.Minute, func() { s.setReady(node, true) })
 	}
-	s.After(5*time.Hour, func() { s.scale(c, 1) })
+	s.schedule(5*time.Hour, func() { s.scale(c, 1) })
 }
 
 // autoscale adds a node to the canary, and removes one, every eight hours.
 func (s *season) autoscale(times int) {
 	if times > 0 {
 		s.scale(s.canary(), 2)
-		s.After(4*time.Hour, func() { s.scale(s.canary(), 1) })
-		s.After(8*time.Hour, func() { s.autoscale(times - 1) })
+		s.schedule(4*time.Hour, func() { s.scale(s.canary(), 1) })
+		s.schedule(8*time.Hour, func() { s.autoscale(times - 1) })
 	}
 }
 
-func (s *season) restartHub() {
-	if s.Hub != nil {
-		s.StartHub()
-	}
-}
-
-func (s *season) addCopy(c *seasonCluster) {
+func (s *season) addCopy(c *cluster) {
 	node := s.nodesOf(c)[0]
 	if kubelet := s.NodeState(node).Kubelet; kubelet != "" && len(s.usable(c.tier)) <= s.production {
 		s.add(c.tier, c.member, kubelet, s.Node(node).Image)
 	}
 }
 
-func (s *season) remove(c *seasonCluster) {
+func (s *season) remove(c *cluster) {
 	if s.incidents != nil { // They name their clusters.
 		return
 	}
 	if all := s.usable(c.tier); slices.Contains(all, c) && len(all) >= s.production && !s.isOnTrial(c) {
-		s.deleteCluster(c)
+		s.removeCluster(c)
 	}
 }
 
-// deleteCluster also ends the faults of a cluster.
-func (s *season) deleteCluster(c *seasonCluster) {
-	for _, x := range s.causes {
-		if len(x.clusters) == 1 && x.clusters[0] == c && x.contains(s.Clock.Now()) {
-			x.until = s.Clock.Now()
-		}
-	}
-	c.exists.until = s.Clock.Now()
-	s.RemoveCluster(c.member, c.name)
-}
-
-func (s *season) disconnect(of *seasonCluster) {
+func (s *season) disconnect(of *cluster) {
 	d := s.between(10*time.Minute, 8*time.Hour)
-	s.startFault(unreachable, d, slices.DeleteFunc(slices.Clone(s.clusters), func(c *seasonCluster) bool { return c.member != of.member })...)
+	s.startFault(unreachable, d, slices.DeleteFunc(slices.Clone(s.clusters), func(c *cluster) bool { return c.member != of.member })...)
 	s.SetUnreachable(of.member, "i/o timeout")
-	s.After(d, func() { s.SetUnreachable(of.member, "") })
+	s.schedule(d, func() { s.SetUnreachable(of.member, "") })
 }
 
+// freeze creates the object itself, since windlass freeze waits for a hub that may be down.
 func (s *season) freeze(d time.Duration) {
-	s.note("a Freeze of " + d.String())
-	until := s.Clock.Now().Add(d)
-	s.frozen = append(s.frozen, period{s.Clock.Now(), until})
+	s.note("a Freeze of %s", d)
+	until := s.now().Add(d).Truncate(time.Second)
+	s.stops = append(s.stops, &stop{period{s.now(), until}, freeze, nil})
 	s.CreateFromYAML(&fleetv1.Freeze{}, fmt.Sprintf("{metadata: {name: freeze%d}, spec: {scope: {all: true}, by: %q, reason: holidays, until: %q}}",
-		len(s.frozen), s.User, until.Format(time.RFC3339)))
+		len(s.stops), s.User, until.Format(time.RFC3339)))
+}
+
+func (s *season) retry(rollout string, clusters ...string) {
+	s.note("the operator retries %v in %s", clusters, rollout)
+	s.suffixes++
+	s.Create(&fleetv1.RolloutAction{Name: fmt.Sprint("retry-", s.suffixes), Spec: fleetv1.RolloutActionSpec{
+		Rollout: rollout, Clusters: clusters, Verb: fleetv1.VerbRetry, By: s.User, Reason: "the cause is gone",
+	}})
 }

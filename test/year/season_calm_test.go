@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package virtual_test
+package year_test
 
 import (
 	"fmt"
@@ -38,51 +38,49 @@ func TestACalmSeasonRaisesNoAlarm(t *testing.T) {
 	sample.OnlyInSweeps(t)
 	t.Parallel()
 	s := newCalmSeason(t)
-	s.After(2*day, func() { s.lacksMarker.Store(true) })
-	s.After(3*day, func() { s.lacksMarker.Store(false) })
-	s.After(5*day, func() { s.patch.Add(1) })
-	s.After(17*day, func() { s.patch.Add(1) })
-	s.After(19*day, func() { s.freeze(4 * day) })
+	s.schedule(2*day, func() { s.lacksMarker.Store(true) })
+	s.schedule(3*day, func() { s.lacksMarker.Store(false) })
+	s.schedule(5*day, func() { s.patch.Add(1) })
+	s.schedule(17*day, func() { s.patch.Add(1) })
+	s.schedule(19*day, func() { s.freeze(4 * day) })
 	s.pass(s.wantNoAction)
 
 	s.wantOnlyRoutineEvents()
 	for _, node := range s.Nodes() {
 		if kubelet := s.NodeState(node).Kubelet; kubelet != "v1.33.6" {
-			s.fail(node + " runs " + kubelet)
+			s.object("%s runs %s", node, kubelet)
 		}
 	}
 	for _, reason := range []string{
 		fleetv1.SourceUnavailableReason, policy.ReasonMemberUnreachable, policy.ReasonRepositoryUnreachable, policy.ReasonSoaking, policy.ReasonFrozen,
 	} {
 		if !s.seen[reason] {
-			s.fail(fmt.Sprintf("the actions were never checked during %s, only during %v", reason, s.seen))
+			s.object("the actions were never checked during %s, only during %v", reason, s.seen)
 		}
 	}
 }
 
 func newCalmSeason(t *testing.T) *calmSeason {
 	t.Helper()
-	s := &calmSeason{season: emptySeason(t, seasonSpec{}), seen: map[string]bool{}}
+	s := &calmSeason{season: emptySeason(t, seasonSpec{weeks: 5, delivery: byVersion}), seen: map[string]bool{}}
 	s.patch.Store(4)
 	mirror := httptest.NewServer(s)
 	t.Cleanup(mirror.Close)
-	for _, region := range regions {
-		s.AddManagementCluster(region, virtual.ManagementCluster{})
-		for _, tier := range []string{"staging", "production"} {
-			c := virtual.Cluster{Name: tier + region, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}, Labels: map[string]string{"tier": tier}}
-			if region == "eu" {
-				c.Git = virtual.MarkVersion
-			}
-			s.AddCluster(region, c)
-			s.SetWorkloads(region, c.Name, virtual.WorkloadsAvailable)
+	s.addNights()
+	for _, member := range imageRegions {
+		s.addManagementCluster(member, virtual.ManagementCluster{})
+		shape := virtual.Cluster{ControlPlane: 1, Pools: []int{1}}
+		if member == "eu" {
+			shape.Git = virtual.MarkVersion
+		}
+		for _, tier := range []string{staging, production} {
+			s.provision(&cluster{name: tier + member, member: member, tier: tier, calendar: nights.name}, shape)
 		}
 	}
-	s.OnChange = s.planOutages
-	s.StartHub()
-	s.Run(time.Minute)
+	s.start(s.planOutages)
 	s.applyDraft(func(drafted *model.Snapshot) { drafted.Catalogs[0].Spec.URL = mirror.URL })
-	virtual.Edit(s.Env, s.catalog, func(c *fleetv1.VersionCatalog) { c.Spec.EndOfLifeURL = mirror.URL + "/dates" })
-	s.lasts = period{s.Clock.Now(), s.Clock.Now().Add(5 * week)}
+	virtual.Edit(s.Env, s.catalog(), func(c *fleetv1.VersionCatalog) { c.Spec.EndOfLifeURL = mirror.URL + "/dates" })
+	s.begin()
 	return s
 }
 
@@ -111,18 +109,18 @@ func (s *calmSeason) planOutages(before, after client.Object) {
 	switch current := after.(type) {
 	case *fleetv1.Rollout:
 		if before == nil && current.Spec.Number == 1 {
-			opens := s.Clock.Now().Truncate(day).Add(windowOpens)
-			if isNight(s.Clock.Now()) {
-				opens = s.Clock.Now()
+			opens := s.now().Truncate(day).Add(windowOpens)
+			if s.isOpen(s.clusters[0], s.now()) {
+				opens = s.now()
 			}
-			s.After(opens.Sub(s.Clock.Now())-time.Minute, func() { s.startOutage("eu") })
+			s.After(opens.Sub(s.now())-time.Minute, func() { s.startOutage("eu") })
 		}
 	case *fleetv1.ClusterUpgrade:
 		previous, found := before.(*fleetv1.ClusterUpgrade)
 		start := func() { s.startOutage(current.Spec.ManagementCluster) }
 		switch {
 		case !found:
-		case hasStarted(current) && !hasStarted(previous):
+		case virtual.HasStarted(current) && !virtual.HasStarted(previous):
 			s.After(10*time.Second, start)
 		case current.Status.EndedAt != nil && previous.Status.EndedAt == nil && current.Spec.Canary:
 			s.After(90*time.Minute, start)
@@ -135,7 +133,8 @@ func (s *calmSeason) startOutage(region string) {
 	if s.sourceIsDown.Swap(true) {
 		return
 	}
-	s.note("an outage in " + region)
+	s.note("an outage in %s", region)
+	s.faultChangedAt = s.now()
 	s.SetUnreachable(region, "i/o timeout")
 	s.Git.Unreachable = "i/o timeout"
 	s.endOutage(10*time.Minute, func() { s.SetUnreachable(region, "") })
@@ -143,16 +142,15 @@ func (s *calmSeason) startOutage(region string) {
 	s.endOutage(time.Hour, func() { s.sourceIsDown.Store(false) })
 }
 
-// endOutage checks the required actions just before the end of an outage, when it has lasted longest.
+// endOutage checks the required actions just before the end of an outage, when it has lasted longest. It uses timers, since
+// an appointment may be late by a step.
 func (s *calmSeason) endOutage(d time.Duration, end func()) {
 	s.After(d-5*time.Second, s.wantNoAction)
 	s.After(d, end)
 }
 
 func (s *calmSeason) wantNoAction() {
-	if items, listed := s.requiredActions(s.readHub()); len(items) > 0 {
-		s.fail("action is required: " + string(listed))
-	}
+	s.calls.poll() // The ledger has no cause, so any action fails.
 	for _, condition := range virtual.List[*fleetv1.VersionCatalog](s.Env)[0].Status.Conditions {
 		s.seen[condition.Reason] = true
 	}
@@ -180,7 +178,7 @@ func (s *calmSeason) wantOnlyRoutineEvents() {
 			return strings.HasPrefix(event, "WaveBeginsSoon ") || strings.HasPrefix(event, "UpgradeAnnounced ") || strings.HasPrefix(event, "Ended Deciding Succeeded:")
 		}
 		if others := slices.DeleteFunc(all, routine); len(others) > 0 {
-			s.fail(fmt.Sprintf("%s has the events %q", name, others))
+			s.object("%s has the events %q", name, others)
 		}
 	}
 }

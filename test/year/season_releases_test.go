@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package virtual_test
+package year_test
 
 import (
 	"fmt"
@@ -20,8 +20,8 @@ import (
 // patchInterval is the time between two patch releases.
 const patchInterval = 4 * week
 
-// regions are also the names of the management clusters.
-var regions = []string{"eu", "us"}
+// imageRegions are also the names of the management clusters.
+var imageRegions = []string{"eu", "us"}
 
 // deck deals numbers like cards, so that none is repeated before all have occurred.
 type deck []int
@@ -71,13 +71,13 @@ var flaws = []flaw{
 	{damage: breaksApplication, delay: 2 * time.Hour},
 	{damage: breaksWorkers, delay: 2 * time.Hour},
 	{damage: breaksApplication, delay: afterSoak},
-	{damage: breaksApplication, tier: "production"},
-	{damage: breaksApplication, delay: 2 * time.Hour, tier: "production"},
-	{damage: breaksWorkers, delay: 2 * time.Hour, tier: "production"},
-	{damage: breaksApplication, delay: afterSoak, tier: "production"},
+	{damage: breaksApplication, tier: production},
+	{damage: breaksApplication, delay: 2 * time.Hour, tier: production},
+	{damage: breaksWorkers, delay: 2 * time.Hour, tier: production},
+	{damage: breaksApplication, delay: afterSoak, tier: production},
 	{damage: getsNoInstance},
 	{damage: corruptsData},
-	{damage: corruptsData, tier: "production"},
+	{damage: corruptsData, tier: production},
 }
 
 func (f flaw) isBad() bool { return f.damage != "" }
@@ -102,14 +102,14 @@ type build struct {
 	at, listedAt time.Time
 	version      string
 	// installed is when each cluster that the flaw affects has got it.
-	installed map[*seasonCluster]time.Time
+	installed map[*cluster]time.Time
 	// broken are the names of the clusters in which the flaw has shown, by tier.
 	broken map[string][]string
 }
 
 // publish adds a build to the catalog, and schedules the next one. A bad one is corrected within a week, for the same version.
 func (s *season) publish() {
-	b := &build{at: s.Clock.Now(), installed: map[*seasonCluster]time.Time{}, broken: map[string][]string{}}
+	b := &build{at: s.now(), installed: map[*cluster]time.Time{}, broken: map[string][]string{}}
 	b.version = s.versionAt(b.at)
 	b.listedAt = b.at
 	if s.announced {
@@ -122,10 +122,10 @@ func (s *season) publish() {
 	}
 	b.flaw = s.drawFlaw(corrects)
 	s.builds = append(s.builds, b)
-	s.note(fmt.Sprint("build ", n, " of ", b.version, " ", b.flaw))
+	s.note("build %v of %v %v", n, b.version, b.flaw)
 
 	listed := fleetv1.ListedVersion{Version: b.version}
-	if s.delivery == bySnap {
+	if s.delivery == byChannel {
 		s.Releases["channel=1.33-classic/stable"] = b.version
 	} else {
 		listed.Values = s.buildImages(n)
@@ -144,8 +144,8 @@ func (s *season) versionAt(t time.Time) string {
 }
 
 func (s *season) list(listed fleetv1.ListedVersion) {
-	s.announced = len(listed.Values) == 0 && s.delivery != bySnap
-	virtual.Edit(s.Env, s.catalog, func(c *fleetv1.VersionCatalog) {
+	s.announced = len(listed.Values) == 0 && s.delivery != byChannel
+	virtual.Edit(s.Env, s.catalog(), func(c *fleetv1.VersionCatalog) {
 		c.Spec.Versions = slices.DeleteFunc(c.Spec.Versions, func(l fleetv1.ListedVersion) bool { return l.Version == listed.Version })
 		c.Spec.Versions = append(c.Spec.Versions, listed)
 	})
@@ -159,9 +159,9 @@ func (s *season) planNextBuild(b *build) {
 	if !s.lasts.contains(b.at.Add(next)) {
 		return
 	}
-	s.After(next, s.publish)
+	s.schedule(next, s.publish)
 	if version := s.versionAt(b.at.Add(next)); s.lateImages && !b.isBad() && version != b.version {
-		s.After(next-imageDelay, func() { s.list(fleetv1.ListedVersion{Version: version}) })
+		s.schedule(next-imageDelay, func() { s.list(fleetv1.ListedVersion{Version: version}) })
 	}
 }
 
@@ -177,12 +177,12 @@ func (s *season) drawFlaw(corrects bool) flaw {
 	if corrects {
 		likelihood = 0.25
 	}
-	if s.releases.Float64() >= likelihood {
+	if s.flawRandom.Float64() >= likelihood {
 		return flaw{}
 	}
-	f := flaws[s.flawDeck.deal(s.releases, len(flaws))]
-	if s.regional && s.releases.IntN(2) == 0 {
-		f.region = regions[s.releases.IntN(len(regions))]
+	f := flaws[s.flawDeck.deal(s.flawRandom, len(flaws))]
+	if s.regional && s.flawRandom.IntN(2) == 0 {
+		f.region = imageRegions[s.flawRandom.IntN(len(imageRegions))]
 	}
 	return f
 }
@@ -190,7 +190,7 @@ func (s *season) drawFlaw(corrects bool) flaw {
 // buildImages creates the images of a build, and returns their values for the catalog.
 func (s *season) buildImages(n int) (values []fleetv1.ReleaseValue) {
 	b := s.builds[n]
-	for _, region := range regions {
+	for _, region := range imageRegions {
 		value := fleetv1.ReleaseValue{Name: "image", Value: s.imageOf(n, region)}
 		if s.regional {
 			value.Clusters = &metav1.LabelSelector{MatchLabels: map[string]string{"region": region}}
@@ -216,7 +216,7 @@ func (s *season) imageOf(build int, region string) string {
 
 // buildOf returns the number of the build that a node runs; -1 before the first.
 func (s *season) buildOf(node string) int {
-	if s.delivery == bySnap {
+	if s.delivery == byChannel {
 		return slices.IndexFunc(s.builds, func(b *build) bool { return b.version == s.NodeState(node).Kubelet })
 	}
 	return buildOfImage(s.Node(node).Image)
@@ -231,18 +231,18 @@ func buildOfImage(image string) int {
 }
 
 // badBuild returns the build of a node if its flaw affects the cluster, and otherwise nil.
-func (s *season) badBuild(c *seasonCluster, node string) *build {
+func (s *season) badBuild(c *cluster, node string) *build {
 	if n := s.buildOf(node); n >= 0 && s.builds[n].affects(c.tier, c.member) {
 		return s.builds[n]
 	}
 	return nil
 }
 
-func (s *season) hasFlaw(c *seasonCluster) bool {
+func (s *season) hasFlaw(c *cluster) bool {
 	return slices.ContainsFunc(s.nodesOf(c), func(node string) bool { return s.badBuild(c, node) != nil })
 }
 
-func (s *season) buildsIn(c *seasonCluster) (oldest, newest int) {
+func (s *season) buildsIn(c *cluster) (oldest, newest int) {
 	var all []int
 	for _, node := range s.nodesOf(c) {
 		all = append(all, s.buildOf(node))
@@ -250,27 +250,30 @@ func (s *season) buildsIn(c *seasonCluster) (oldest, newest int) {
 	return slices.Min(all), slices.Max(all)
 }
 
-func (s *season) inspectSoon() {
+// inspectSoon calls a function once after the writes of this instant.
+func (s *season) inspectSoon(inspect func()) {
 	if !s.inspectionDue {
 		s.inspectionDue = true
-		s.After(0, s.inspectNodes)
+		s.After(0, func() {
+			s.inspectionDue = false
+			inspect()
+		})
 	}
 }
 
 // inspectNodes records which images the clusters have, and lets the bad ones take effect.
 func (s *season) inspectNodes() {
-	s.inspectionDue = false
 	for _, c := range s.clusters {
-		if !c.exists.contains(s.Clock.Now()) {
+		if !c.exists.contains(s.now()) {
 			continue
 		}
 		oldest, newest := s.buildsIn(c)
-		if len(c.got) <= oldest && !s.hasFlaw(c) {
-			s.note(fmt.Sprint("    ", c.name, " runs build ", oldest))
-			c.got = append(c.got, slices.Repeat([]time.Time{s.Clock.Now()}, oldest+1-len(c.got))...)
+		if len(c.reached) <= oldest && !s.hasFlaw(c) {
+			s.note("    %v runs build %v", c.name, oldest)
+			c.reached = append(c.reached, slices.Repeat([]time.Time{s.now()}, oldest+1-len(c.reached))...)
 		}
 		if len(c.started) <= newest {
-			s.recordStart(c, newest)
+			s.recordBuildStart(c, newest)
 		}
 		c.startsUpgrade(newest)
 		s.endRepairedFaults(c)
@@ -280,32 +283,33 @@ func (s *season) inspectNodes() {
 	}
 }
 
-func (s *season) recordStart(c *seasonCluster, build int) {
-	c.started = append(c.started, slices.Repeat([]time.Time{s.Clock.Now()}, build+1-len(c.started))...)
+func (s *season) recordBuildStart(c *cluster, build int) {
+	c.started = append(c.started, slices.Repeat([]time.Time{s.now()}, build+1-len(c.started))...)
 	for _, cu := range s.openUpgrades(c) {
-		if isAtWork(cu) {
-			c.wentFirst[build] = cu.Spec.Canary || cu.Spec.Trial
+		if cu.Spec.Intent != fleetv1.IntentRun || cu.Status.EndedAt != nil || cu.Status.Phase == fleetv1.UpgradeDeferred {
+			continue
 		}
-		if isAtWork(cu) && (cu.Status.Commit == nil || cu.Status.Commit.Proposal == nil) { // A reviewer decides when a proposal starts.
+		c.wentFirst[build] = cu.Spec.Canary || cu.Spec.Trial
+		if cu.Status.Commit == nil || cu.Status.Commit.Proposal == nil { // A reviewer decides when a proposal starts.
 			s.judgeStart(c, build)
 		}
 	}
 }
 
-func (s *season) recordState(c *seasonCluster) {
+func (s *season) recordState(c *cluster) {
 	hasDeadNode := slices.ContainsFunc(s.nodesOf(c), func(node string) bool { return s.Node(node).NotReady })
 	isDown := hasDeadNode || s.Workloads(c.member, c.name) == virtual.WorkloadsBroken
 	if isDown == !c.downSince.IsZero() {
 		return
 	}
-	c.changedAt = s.Clock.Now()
+	c.changedAt = s.now()
 	c.downSince = time.Time{}
 	if isDown {
-		c.downSince = s.Clock.Now()
+		c.downSince = s.now()
 	}
 }
 
-func (s *season) applyFlaws(c *seasonCluster) {
+func (s *season) applyFlaws(c *cluster) {
 	workloads := virtual.WorkloadsAvailable
 	if s.hasOutage(c) {
 		workloads = virtual.WorkloadsBroken
@@ -316,9 +320,9 @@ func (s *season) applyFlaws(c *seasonCluster) {
 			continue
 		}
 		if b.installed[c].IsZero() {
-			b.installed[c] = s.Clock.Now()
+			b.installed[c] = s.now()
 			s.judgeInstallation(c, b)
-			s.After(b.delay, s.inspectNodes)
+			s.schedule(b.delay, s.inspectNodes)
 		}
 		if s.Clock.Since(b.installed[c]) < b.delay {
 			continue

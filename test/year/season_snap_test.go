@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package virtual_test
+package year_test
 
 import (
 	"maps"
@@ -32,7 +32,7 @@ func TestAFleetStaysPatchedInPlaceForASeason(t *testing.T) {
 				byRevision: tc.byRevision, minorFrom: 2, outages: map[int]time.Duration{0: 10 * time.Minute},
 			})
 			// By channel, the replacement installs the bad revision before its rollout starts.
-			s.After(week+day, func() { s.remediateOldest(s.clusters[0], "-md-") })
+			s.schedule(week+day, func() { s.remediateOldest(s.clusters[0], "-md-") })
 			s.run()
 		})
 	}
@@ -41,7 +41,7 @@ func TestAFleetStaysPatchedInPlaceForASeason(t *testing.T) {
 // BenchmarkSeasonInPlace reports the figures of docs/reference/benchmarks.md.
 func BenchmarkSeasonInPlace(b *testing.B) {
 	badBuilds := map[int]flaw{
-		2:  {damage: breaksApplication, tier: "production"},
+		2:  {damage: breaksApplication, tier: production},
 		7:  {damage: neverReady},
 		16: {damage: failsToInstall},
 		22: {damage: breaksApplication, delay: 2 * time.Hour},
@@ -68,4 +68,18 @@ func measureSnapSeason(b *testing.B, spec snapSeasonSpec) {
 	b.ReportMetric(days(lags[len(lags)/2]), "median-days")
 	b.ReportMetric(days(slices.Max(lags)), "worst-days")
 	b.ReportMetric(days(climbedAt.Sub(s.minorPublishedAt())), "minor-days")
+}
+
+func TestARevisionThatLeavesAStagingNodeNotReadyDoesNotTimeOut(t *testing.T) {
+	sample.OnlyInSweeps(t)
+	t.Parallel()
+	s := newSnapSeason(t, snapSeasonSpec{
+		seed: 1, weeks: 2, staging: 1, production: 2, badBuilds: map[int]flaw{1: {damage: neverReady}},
+		byRevision: true, minorFrom: 2,
+	})
+	s.lasts.until = s.lasts.until.Add(2 * day)
+	s.pass(func() {})
+	if broken := s.builds[1].broken; len(broken[staging]) != 1 || len(broken[production]) > 0 {
+		s.object("the revision must break only staging")
+	}
 }

@@ -1,10 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package virtual_test
+package year_test
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -20,9 +19,9 @@ import (
 
 // These are the causes that reviewers give.
 const (
-	noReview        faultKind = "no review"
-	deletedProposal faultKind = "a deleted branch"
-	mergeInStop     faultKind = "a merge during a stop"
+	noReview        causeKind = "no review"
+	deletedProposal causeKind = "a deleted branch"
+	mergeInStop     causeKind = "a merge during a stop"
 )
 
 const defaultReviewTimeout = 3 * day
@@ -47,11 +46,10 @@ func TestASeasonWithReviews(t *testing.T) {
 	t.Parallel()
 	s := &reviewSeason{chance: rand.New(rand.NewPCG(1, 1)), seen: map[string]int{}, listedAt: map[string]time.Time{}, told: map[*cause]bool{}}
 	s.season = newSeason(t, seasonSpec{
-		weeks: 6, staging: 2, production: 2, delivery: byVariable, cadence: week, inGit: true,
+		weeks: 6, staging: 2, production: 2, delivery: withGit, cadence: week,
 		badBuilds: map[int]flaw{2: {damage: breaksApplication, delay: afterSoak}},
 	})
 	s.Git.Protected = "protected branch"
-	s.Git.SyncDelay = 20 * time.Second
 	s.Git.OnProposal = s.review
 	s.AtPoint = s.mayCrash
 	virtual.Edit(s.Env, virtual.RepositoryName, func(r *fleetv1.ClusterRepository) { r.Spec.PushBranch = "windlass" })
@@ -63,7 +61,7 @@ func TestASeasonWithReviews(t *testing.T) {
 	s.wantPatchedFleet()
 	for _, event := range []string{"at once", "late", "by hand", "in a stop", "never", "deleted", "crash", "ReviewTimedOut", "ProposalDeleted", "UnexpectedMerge"} {
 		if s.seen[event] == 0 {
-			s.fail(fmt.Sprintf("the season has %v, but not %q", s.seen, event))
+			s.object("the season has %v, but not %q", s.seen, event)
 		}
 	}
 	t.Logf("%d upgrades with %v", s.upgrades, s.seen)
@@ -72,18 +70,18 @@ func TestASeasonWithReviews(t *testing.T) {
 func (s *reviewSeason) wantPatchedFleet() {
 	for _, c := range s.clusters {
 		if oldest, _ := s.buildsIn(c); oldest != len(s.builds)-1 || s.owner(c).DiffersFromGit() {
-			s.fail(fmt.Sprintf("%s runs build %d of %d, and Git has %s", c.name, oldest, len(s.builds)-1, s.owner(c).Committed("image")))
+			s.object("%s runs build %d of %d, and Git has %s", c.name, oldest, len(s.builds)-1, s.owner(c).Committed("image"))
 		}
 	}
 	if left := slices.Concat(s.LeftBranches(), s.Leftovers("eu"), s.Leftovers("us")); len(left) > 0 {
-		s.fail(fmt.Sprintf("left behind: %q", left))
+		s.object("left behind: %q", left)
 	}
 }
 
 // mayCrash kills the hub at every fourth point around a change of a branch.
 func (s *reviewSeason) mayCrash(p virtual.Point) {
 	if strings.HasPrefix(p.Object, "windlass/") && s.chance.IntN(4) == 0 {
-		s.note("the hub crashes " + p.Text)
+		s.note("the hub crashes %s", p.Text)
 		s.seen["crash"]++
 		p.Process.Kill()
 	}
@@ -92,12 +90,12 @@ func (s *reviewSeason) mayCrash(p virtual.Point) {
 // review deals a reviewer to a new branch. A repair is merged at once.
 func (s *reviewSeason) review(b virtual.GitBranch) {
 	c := s.cluster(b.Cluster)
-	s.note("  " + b.Name + " is proposed")
+	s.note("  %s is proposed", b.Name)
 	if c.brokenBy == nil {
 		s.judgeStart(c, buildOfImage(imageInFile.FindStringSubmatch(b.File(virtual.FileOf(c.name)))[1]))
 	}
 	mergeIn := func(d time.Duration, event string, method virtual.MergeMethod) func() {
-		return func() { s.After(d, func() { s.merge(b, event, method) }) }
+		return func() { s.schedule(d, func() { s.merge(b, event, method) }) }
 	}
 	reviewers := []func(){
 		mergeIn(time.Minute, "at once", virtual.Squash),
@@ -106,7 +104,7 @@ func (s *reviewSeason) review(b virtual.GitBranch) {
 		mergeIn(time.Hour, "by hand", virtual.ByHand),
 		func() { s.mergeInStop(b) },
 		func() { s.ignore(b) },
-		func() { s.After(time.Hour, func() { s.dismiss(b) }) },
+		func() { s.schedule(time.Hour, func() { s.dismiss(b) }) },
 	}
 	if s.prompt || c.brokenBy != nil {
 		reviewers[0]()
@@ -123,14 +121,14 @@ func (s *reviewSeason) merge(b virtual.GitBranch, event string, method virtual.M
 	if !s.exists(b) {
 		return
 	}
-	s.note(fmt.Sprintf("  %s is merged %s (%s)", b.Name, event, method))
+	s.note("  %s is merged %s (%s)", b.Name, event, method)
 	s.seen[event]++
-	s.movedAt = s.Clock.Now()
-	if within(s.frozen, s.Clock.Now()) {
-		s.addCause(mergeInStop, s.cluster(b.Cluster))
+	s.movedAt = s.now()
+	if s.isStopped(nil, freeze, s.now()) {
+		s.addFault(mergeInStop, s.cluster(b.Cluster))
 	}
 	if err := s.Merge(b.Name, method); err != nil {
-		s.fail(err.Error())
+		s.object("%s", err)
 	}
 	if method == virtual.Squash {
 		s.DeleteBranch(b.Name)
@@ -139,24 +137,24 @@ func (s *reviewSeason) merge(b virtual.GitBranch, event string, method virtual.M
 
 // mergeInStop merges an hour into a sudden Freeze.
 func (s *reviewSeason) mergeInStop(b virtual.GitBranch) {
-	s.After(time.Hour, func() { s.freeze(12 * time.Hour) })
-	s.After(2*time.Hour, func() { s.merge(b, "in a stop", virtual.Squash) })
+	s.schedule(time.Hour, func() { s.freeze(12 * time.Hour) })
+	s.schedule(2*time.Hour, func() { s.merge(b, "in a stop", virtual.Squash) })
 }
 
 func (s *reviewSeason) ignore(b virtual.GitBranch) {
-	s.After(defaultReviewTimeout-time.Minute, func() {
+	s.schedule(defaultReviewTimeout-time.Minute, func() {
 		if s.exists(b) {
 			s.seen["never"]++
-			s.addCause(noReview, s.cluster(b.Cluster))
+			s.addFault(noReview, s.cluster(b.Cluster))
 		}
 	})
 }
 
 func (s *reviewSeason) dismiss(b virtual.GitBranch) {
 	if s.exists(b) {
-		s.note("  " + b.Name + " is deleted")
+		s.note("  %s is deleted", b.Name)
 		s.seen["deleted"]++
-		s.addCause(deletedProposal, s.cluster(b.Cluster))
+		s.addFault(deletedProposal, s.cluster(b.Cluster))
 		s.DeleteBranch(b.Name)
 	}
 }
@@ -164,8 +162,7 @@ func (s *reviewSeason) dismiss(b virtual.GitBranch) {
 // visit judges the season, and is its operator. Each cause that a reviewer has given must require action within a day.
 func (s *reviewSeason) visit() {
 	s.judge()
-	items, listed := s.requiredActions(s.readHub())
-	for _, item := range items {
+	for _, item := range s.calls.required {
 		s.seen[item.Reason] = 1
 		for _, cause := range item.Causes {
 			if cause.Why != nil {
@@ -174,7 +171,7 @@ func (s *reviewSeason) visit() {
 		}
 		problem := item.Name + item.What
 		if s.listedAt[problem].IsZero() {
-			s.listedAt[problem] = s.Clock.Now()
+			s.listedAt[problem] = s.now()
 		}
 		if s.Clock.Since(s.listedAt[problem]) >= 2*time.Hour {
 			delete(s.listedAt, problem)
@@ -182,19 +179,19 @@ func (s *reviewSeason) visit() {
 		}
 	}
 	for _, c := range s.clusters {
-		for _, kind := range []faultKind{noReview, deletedProposal, mergeInStop} {
-			s.judgeReviewCause(s.faultOf(c, kind), c.isNamedIn(listed))
+		for _, kind := range []causeKind{noReview, deletedProposal, mergeInStop} {
+			s.judgeReviewCause(s.faultOf(c, kind), s.calls.names(c))
 		}
 		s.judgeUrgency(c)
 	}
 }
 
 // judgeUrgency requires that only the proposal for a broken cluster requires action before reviewTimeout.
-func (s *reviewSeason) judgeUrgency(c *seasonCluster) {
+func (s *reviewSeason) judgeUrgency(c *cluster) {
 	b, exists := s.Git.ProposalOf(c.name)
 	isOverdue := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == "ReviewTimedOut" }
 	if exists && c.brokenBy == nil && s.Clock.Since(b.CreatedAt) < defaultReviewTimeout-time.Hour && slices.ContainsFunc(s.openUpgrades(c), isOverdue) {
-		s.fail(b.Name + " requires action at once, although its cluster is well")
+		s.object("%s requires action at once, although its cluster is well", b.Name)
 	}
 }
 
@@ -205,10 +202,10 @@ func (s *reviewSeason) judgeReviewCause(x *cause, isListed bool) {
 	case isListed:
 		s.told[x] = true
 	case s.told[x]:
-		x.until = s.Clock.Now()
+		x.until = s.now()
 	case s.Clock.Since(x.from) > day:
-		x.until = s.Clock.Now()
-		s.fail(fmt.Sprintf("no action is required for %s", x))
+		x.until = s.now()
+		s.object("no action is required for %s", x)
 	}
 }
 
@@ -221,11 +218,7 @@ func (s *reviewSeason) follow(item advice.Item) {
 		}
 	}
 	if step.Verb == "retry" && strings.Contains(step.When, "propose the upgrade again") {
-		s.note("the operator runs " + step.Command("", ""))
-		s.seen["retry"]++
-		a := &fleetv1.RolloutAction{Spec: fleetv1.RolloutActionSpec{Rollout: step.Args[0], Clusters: step.Clusters, Verb: fleetv1.VerbRetry, By: s.User, Reason: "test"}}
-		a.Name = fmt.Sprint("retry-", s.seen["retry"])
-		s.Create(a)
+		s.retry(step.Args[0], step.Clusters...)
 	}
 }
 

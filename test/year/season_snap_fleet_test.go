@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package virtual_test
+package year_test
 
 import (
 	"cmp"
@@ -45,20 +45,18 @@ type snapSeason struct {
 	// staged are the builds that Windlass has installed in staging, as in "3 v1.33.5".
 	staged map[string]bool
 	// sent is the last build that Windlass has sent to each cluster, and succeeded the last target that it has reported as reached.
-	sent      map[*seasonCluster]*build
-	succeeded map[*seasonCluster]fleetv1.Target
+	sent      map[*cluster]*build
+	succeeded map[*cluster]fleetv1.Target
 	// climbed is when each cluster first ran seasonMinor on all nodes.
-	climbed map[*seasonCluster]time.Time
+	climbed map[*cluster]time.Time
 	// refused are the clusters in which k8sd has refused a join.
-	refused map[*seasonCluster]bool
+	refused map[*cluster]bool
 	// crashing are the clusters whose revision breaks the application.
-	crashing map[*seasonCluster]bool
+	crashing map[*cluster]bool
 	// exposures counts how often a bad build has reached a production cluster with a new machine.
 	exposures     int
 	pendingOutage time.Duration
 	rollouts      int
-	// neededAt is when a person was last needed.
-	neededAt time.Time
 }
 
 var (
@@ -83,69 +81,55 @@ var (
 
 func newSnapSeason(tb testing.TB, spec snapSeasonSpec) *snapSeason {
 	tb.Helper()
+	spec.delivery = inPlace
 	s := &snapSeason{
 		season: emptySeason(tb, spec.seasonSpec), spec: spec, buildOf: map[string]int{}, staged: map[string]bool{},
-		sent: map[*seasonCluster]*build{}, succeeded: map[*seasonCluster]fleetv1.Target{}, climbed: map[*seasonCluster]time.Time{},
-		refused: map[*seasonCluster]bool{}, crashing: map[*seasonCluster]bool{},
+		sent: map[*cluster]*build{}, succeeded: map[*cluster]fleetv1.Target{}, climbed: map[*cluster]time.Time{},
+		refused: map[*cluster]bool{}, crashing: map[*cluster]bool{},
 	}
 	s.random = rand.New(rand.NewPCG(spec.seed, 1))
-	s.RefreshTime = 5 * time.Second
 	s.OnRefresh = s.observeSnapRefresh
+	s.onMachineWrite = func(string) { s.inspectSoon(s.inspectSnaps) }
 	s.addFleet()
-	s.OnChange = s.observeSnapWrite
-	s.StartHub()
-	s.Run(time.Minute)
+	s.startWriteJudges(s.closed)
+	s.start(s.observeSnapWrite)
 	s.applyDraft(s.chooseOptions)
 	s.Run(time.Minute)
-	s.lasts = period{s.Clock.Now(), s.Clock.Now().Add(time.Duration(spec.weeks) * week)}
+	s.begin()
 	for n := range spec.weeks {
-		s.After(time.Duration(n)*week, s.publishRevisions)
+		s.schedule(time.Duration(n)*week, s.publishRevisions)
 		s.drawWeek(time.Duration(n) * week)
 	}
 	for n := range spec.weeks {
 		c, lasts := s.clusters[(n+1)%len(s.clusters)], s.between(10*time.Minute, 8*time.Hour)
-		s.After(time.Duration(n)*week+s.between(3*day, week), func() { s.startApplicationOutage(c, lasts) })
+		s.schedule(time.Duration(n)*week+s.between(3*day, week), func() { s.startApplicationOutage(c, lasts) })
 	}
 	return s
 }
 
 func (s *snapSeason) addFleet() {
+	s.addNights()
 	for _, mc := range snapSeasonMembers {
-		mc.SetWorkerRelease = true
-		mc.CompleteK8sdUpgrades = true
-		s.AddManagementCluster(mc.name, mc.ManagementCluster)
-		j := s.StartJudge(mc.name)
-		j.Closed = s.closed
-		s.judges = append(s.judges, j)
+		s.addManagementCluster(mc.name, mc.ManagementCluster)
 	}
 	for i := range s.staging {
-		s.addSnapCluster("staging", i)
+		s.addSnapCluster(staging, i)
 	}
 	for i := range s.production {
-		s.addSnapCluster("production", i)
+		s.addSnapCluster(production, i)
 	}
 }
 
 func (s *snapSeason) addSnapCluster(tier string, i int) {
 	shape := snapSeasonShapes[i%len(snapSeasonShapes)]
-	member := snapSeasonMembers[(len(s.clusters)+int(s.seed))%len(snapSeasonMembers)].name
-	c := &seasonCluster{name: fmt.Sprint(tier, i), member: member, tier: tier, exists: period{from: s.Clock.Now()}}
-	s.clusters = append(s.clusters, c)
-	s.AddCluster(member, virtual.Cluster{
-		Name: c.name, ControlPlane: shape.controlPlane, Pools: []int{1}, Labels: map[string]string{"tier": tier},
-		Snap: &virtual.Snap{Held: true, Architectures: shape.architectures},
+	member := s.members[(len(s.clusters)+int(s.seed))%len(s.members)]
+	s.provision(&cluster{name: fmt.Sprint(tier, i), member: member, tier: tier, calendar: nights.name}, virtual.Cluster{
+		ControlPlane: shape.controlPlane, Pools: []int{1}, Snap: &virtual.Snap{Held: true, Architectures: shape.architectures},
 	})
-	if shape.controlPlane < 3 { // The draft prints this command.
-		s.Annotate(member, "Cluster", c.name, map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"})
-	}
-	s.SetWorkloads(member, c.name, virtual.WorkloadsAvailable)
 }
 
 // chooseOptions makes the choices that the comments of the draft offer.
 func (s *snapSeason) chooseOptions(drafted *model.Snapshot) {
-	for _, c := range drafted.Catalogs {
-		c.Spec.URL = s.ServeSnapStore(s.tb)
-	}
 	for _, p := range drafted.Policies {
 		p.Spec.Target.SnapsHeld = s.spec.byRevision
 		if s.spec.byRevision { // By channel, the next release repairs a broken cluster.
@@ -159,7 +143,7 @@ func (s *snapSeason) chooseOptions(drafted *model.Snapshot) {
 // publishRevisions moves the channel of each minor version.
 func (s *snapSeason) publishRevisions() {
 	n := len(s.builds)
-	b := &build{flaw: s.badBuilds[n], at: s.Clock.Now(), installed: map[*seasonCluster]time.Time{}, broken: map[string][]string{}}
+	b := &build{flaw: s.badBuilds[n], at: s.now(), installed: map[*cluster]time.Time{}, broken: map[string][]string{}}
 	s.builds = append(s.builds, b)
 	versions := []string{fmt.Sprint("v1.33.", 5+n/4)}
 	if n >= s.spec.minorFrom {
@@ -171,54 +155,61 @@ func (s *snapSeason) publishRevisions() {
 		for _, revision := range r.Revisions {
 			s.buildOf[revision] = n
 		}
-		s.note(fmt.Sprint("build ", n, " ", r, " ", b.flaw))
+		s.note("build %v %v %v", n, r, b.flaw)
 	}
 	s.pendingOutage = cmp.Or(s.spec.outages[n], s.pendingOutage)
 }
 
 // drawWeek schedules the events of a week. The first cluster of each tier has an autoscaler.
 func (s *snapSeason) drawWeek(start time.Duration) {
-	for _, c := range []*seasonCluster{s.clusters[0], s.clusters[s.staging]} {
+	for _, c := range []*cluster{s.clusters[0], s.clusters[s.staging]} {
 		for _, half := range []time.Duration{start, start + week/2} {
 			at := half + s.between(0, 2*day)
-			s.After(at, func() { s.scaleWorkers(c, 2) })
-			s.After(at+s.between(time.Hour, day), func() { s.scaleWorkers(c, 1) })
+			s.schedule(at, func() { s.scaleWorkers(c, 2) })
+			s.schedule(at+s.between(time.Hour, day), func() { s.scaleWorkers(c, 1) })
 		}
 	}
 	c := s.clusters[s.random.IntN(len(s.clusters))]
-	s.After(start+s.between(0, week), func() { s.remediateOldest(c, "-md-") })
-	s.After(start+s.between(0, week), func() { s.StartHub() })
+	s.schedule(start+s.between(0, week), func() { s.remediateOldest(c, "-md-") })
+	s.schedule(start+s.between(0, week), s.restartHub)
 	if start%(2*week) == 0 { // Every other time, the channel has a newer patch than this cluster with five machines.
-		s.After(start+s.between(3*day, 4*day), func() { s.remediateOldest(s.clusters[s.staging+1], "-cp-") })
+		s.schedule(start+s.between(3*day, 4*day), func() { s.remediateOldest(s.clusters[s.staging+1], "-cp-") })
 	}
 }
 
-func (s *snapSeason) scaleWorkers(c *seasonCluster, workers int) {
-	s.note(fmt.Sprint(c.name, " scales to ", workers))
+func (s *snapSeason) scaleWorkers(c *cluster, workers int) {
+	s.note("%v scales to %v", c.name, workers)
 	s.owner(c).ScalePool("MachineDeployment", c.name+"-md", workers)
 }
 
-func (s *snapSeason) remediateOldest(c *seasonCluster, group string) {
+func (s *snapSeason) remediateOldest(c *cluster, group string) {
 	nodes := slices.DeleteFunc(s.nodesOf(c), func(node string) bool { return !strings.Contains(node, group) })
 	node := slices.MinFunc(nodes, func(a, b string) int { return s.createdAt(c, a).Compare(s.createdAt(c, b)) })
-	s.note(node + " is remediated")
+	s.note("%s is remediated", node)
 	s.setReady(node, false)
-	s.After(5*time.Minute, func() {
+	s.schedule(5*time.Minute, func() {
 		if slices.Contains(s.Nodes(), node) {
 			s.RemoveObject(c.member, "Machine", node)
 		}
 	})
 }
 
-func (s *snapSeason) createdAt(c *seasonCluster, node string) time.Time {
+func (s *snapSeason) createdAt(c *cluster, node string) time.Time {
 	return s.Object(c.member, "Machine", node).GetCreationTimestamp().Time
 }
 
 // replaceUnready is a MachineHealthCheck for new machines without a ready Node. It runs only when the clock stops, which is cheaper.
-func (s *snapSeason) replaceUnready(c *seasonCluster) {
+// During an upgrade it stops the clock on time, since the hub waits only so long for such a machine.
+func (s *snapSeason) replaceUnready(c *cluster) {
 	for _, node := range s.nodesOf(c) {
 		wasReady := len(s.Node(node).Requests) > 0 || s.Node(node).NotReady
-		if wasReady || s.NodeState(node).Ready || s.Clock.Since(s.createdAt(c, node)) < virtual.HealthCheckTimeout {
+		if wasReady || s.NodeState(node).Ready {
+			continue
+		}
+		if left := virtual.HealthCheckTimeout - s.Clock.Since(s.createdAt(c, node)); left > 0 {
+			if left < checkInterval && s.isUpgrading() {
+				s.schedule(left, func() {})
+			}
 			continue
 		}
 		if s.Node(node).JoinRefusal != "" {
@@ -230,15 +221,15 @@ func (s *snapSeason) replaceUnready(c *seasonCluster) {
 }
 
 // startApplicationOutage makes a Deployment unavailable, whatever the revision.
-func (s *snapSeason) startApplicationOutage(c *seasonCluster, lasts time.Duration) {
-	s.note(fmt.Sprint(c.name, " has ", applicationOutage, " for ", lasts))
-	s.addCause(applicationOutage, c).until = s.Clock.Now().Add(lasts)
+func (s *snapSeason) startApplicationOutage(c *cluster, lasts time.Duration) {
+	s.note("%v has %v for %v", c.name, applicationOutage, lasts)
+	s.addFault(applicationOutage, c).until = s.now().Add(lasts)
 	s.showApplication(c)
-	s.After(lasts+time.Second, func() { s.showApplication(c) })
+	s.schedule(lasts+time.Second, func() { s.showApplication(c) })
 }
 
-func (s *snapSeason) showApplication(c *seasonCluster) {
-	s.disturbedAt = s.Clock.Now()
+func (s *snapSeason) showApplication(c *cluster) {
+	s.faultChangedAt = s.now()
 	state := virtual.WorkloadsAvailable
 	if s.crashing[c] || s.has(c, applicationOutage) {
 		state = virtual.WorkloadsBroken
@@ -248,12 +239,12 @@ func (s *snapSeason) showApplication(c *seasonCluster) {
 
 // startOutage counts as a fault of each cluster, since none can install anything.
 func (s *snapSeason) startOutage() {
-	s.note("the store is down for " + s.pendingOutage.String())
+	s.note("the store is down for %s", s.pendingOutage)
 	s.SetSnapStoreDown(true)
-	s.After(s.pendingOutage, func() { s.SetSnapStoreDown(false) })
-	s.addCause(storeDown, s.clusters...).until = s.Clock.Now().Add(s.pendingOutage)
+	s.schedule(s.pendingOutage, func() { s.SetSnapStoreDown(false) })
+	s.addFault(storeDown, s.clusters...).until = s.now().Add(s.pendingOutage)
 	s.pendingOutage = 0
-	s.disturbedAt = s.Clock.Now()
+	s.faultChangedAt = s.now()
 	s.struck++
 }
 
@@ -261,36 +252,22 @@ func (s *snapSeason) observeSnapRefresh(node, target string) {
 	name, _, _ := strings.Cut(node, "-")
 	c := s.cluster(name)
 	s.judgeRefresh(c, node, target)
-	if s.pendingOutage > 0 && c.tier == "production" && strings.Contains(node, "-md-") {
+	if s.pendingOutage > 0 && c.tier == production && strings.Contains(node, "-md-") {
 		s.startOutage()
 	}
 }
 
 func (s *snapSeason) observeSnapWrite(before, after client.Object) {
-	switch o := cmp.Or(after, before).(type) {
-	case *fleetv1.Rollout:
-		if before == nil {
-			s.rollouts++
-		}
-		s.observe(before, after)
-	case *fleetv1.ClusterUpgrade:
-		s.observe(before, after)
-		if previous, found := before.(*fleetv1.ClusterUpgrade); found && previous.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeSucceeded {
-			s.judgeSuccess(o)
-		}
-	default:
-		if o.GetObjectKind().GroupVersionKind().Kind != "Machine" {
-			return
-		}
-		s.movedAt = s.Clock.Now()
-		if !s.inspectionDue {
-			s.inspectionDue = true
-			s.After(0, s.inspectSnaps)
-		}
+	s.observe(before, after)
+	if _, isRollout := after.(*fleetv1.Rollout); isRollout && before == nil {
+		s.rollouts++
+	}
+	if hasJustSucceeded(before, after) {
+		s.judgeSuccess(after.(*fleetv1.ClusterUpgrade))
 	}
 }
 
-func (s *snapSeason) joinedNodes(c *seasonCluster) []string {
+func (s *snapSeason) joinedNodes(c *cluster) []string {
 	return slices.DeleteFunc(s.nodesOf(c), func(node string) bool {
 		return s.NodeState(node).Kubelet == "" || s.Object(c.member, "Machine", node).GetDeletionTimestamp() != nil
 	})
@@ -298,7 +275,6 @@ func (s *snapSeason) joinedNodes(c *seasonCluster) []string {
 
 // inspectSnaps records what the nodes run, and applies the flaws of their revisions.
 func (s *snapSeason) inspectSnaps() {
-	s.inspectionDue = false
 	for _, c := range s.clusters {
 		oldest, climbed := len(s.builds), true
 		var bad *build
@@ -313,44 +289,44 @@ func (s *snapSeason) inspectSnaps() {
 			climbed = climbed && strings.HasPrefix(s.NodeState(node).Kubelet, seasonMinor)
 		}
 		s.applyFlaw(c, bad)
-		for bad == nil && len(c.got) <= oldest {
-			c.got = append(c.got, s.Clock.Now())
+		for bad == nil && len(c.reached) <= oldest {
+			c.reached = append(c.reached, s.now())
 		}
 		if climbed && s.climbed[c].IsZero() {
-			s.climbed[c] = s.Clock.Now()
+			s.climbed[c] = s.now()
 			// Only its owner can change what new control plane machines install, as windlass doctor explains.
 			s.SetField(c.member, virtual.Canonical, c.name+"-cp", virtual.StableChannel(seasonMinor+".0"), "spec", "spec", "channel")
 		}
 	}
 }
 
-func (s *snapSeason) recordCause(c *seasonCluster, b *build) {
+func (s *snapSeason) recordCause(c *cluster, b *build) {
 	if !s.has(c, badImage) {
-		s.addCause(badImage, c).build = b
+		s.addFault(badImage, c).build = b
 	}
 }
 
 // applyFlaw breaks a cluster while any of its nodes runs a bad build, which may be nil.
-func (s *snapSeason) applyFlaw(c *seasonCluster, bad *build) {
+func (s *snapSeason) applyFlaw(c *cluster, bad *build) {
 	if c.brokenBy == bad {
 		return
 	}
 	c.brokenBy = bad
-	c.brokenAt = s.Clock.Now()
-	s.disturbedAt = s.Clock.Now()
+	c.brokenAt = s.now()
+	s.faultChangedAt = s.now()
 	if bad == nil {
-		s.note("  " + c.name + " is back")
+		s.note("  %s is back", c.name)
 		s.crashing[c] = false
 		s.showApplication(c)
 		return
 	}
-	s.note("  " + c.name + " runs a bad revision")
+	s.note("  %s runs a bad revision", c.name)
 	s.recordCause(c, bad)
-	if c.tier == "production" && s.sent[c] != bad && bad.installed[c].IsZero() {
+	if c.tier == production && s.sent[c] != bad && bad.installed[c].IsZero() {
 		s.exposures++
 	}
-	bad.installed[c] = s.Clock.Now()
-	s.After(bad.delay, func() {
+	bad.installed[c] = s.now()
+	s.schedule(bad.delay, func() {
 		if c.brokenBy == bad && bad.damage == breaksApplication {
 			s.crashing[c] = true
 			s.showApplication(c)

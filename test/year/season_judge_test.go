@@ -1,20 +1,15 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package virtual_test
+package year_test
 
 import (
-	"encoding/json"
-	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -35,7 +30,7 @@ import (
 //     benchmark counts these instead of failing.
 //
 // A call is a new item in windlass status. Its cause is a fault, the damage of an image in one cluster, or a week beyond minAge in which
-// bad images have kept a tier unpatched. selfHealing in season_calls_test.go has the time after which each may require action, such as
+// bad images have kept a tier unpatched. selfHealing in causes_test.go has the time after which each may require action, such as
 // two hours for an outage, a day for a blocked drain and a week for a pause.
 //
 // Windows in a Freeze, or during the cluster's own fault, do not count. The other clusters may be later by the length of a sudden Freeze
@@ -56,44 +51,27 @@ import (
 //
 // The pool of a dead worker has two machines, since the death of a pool's only machine looks like a bad image.
 
-// fail lets the season continue, since one run takes long. It reports the events since the previous problem.
-func (s *season) fail(problem string) {
-	s.tb.Helper()
-	if slices.Contains(s.problems, problem) {
-		return
-	}
-	s.problems = append(s.problems, problem)
-	for _, ro := range virtual.List[*fleetv1.Rollout](s.Env) {
-		if ro.Status.EndedAt == nil {
-			s.note(fmt.Sprintf("%s remains %s: %+v", ro.Name, ro.Status.Phase, ro.Status.Waiting))
-		}
-	}
-	s.note("PROBLEM: " + problem)
-	s.tb.Error(strings.Join(s.history, "\n"))
-	s.history = nil
-}
-
 // closed implements Judge.Closed.
 func (s *season) closed(start virtual.Start) string {
-	now := s.Clock.Now()
+	now := s.now()
 	switch {
 	case start.Unheld && within(s.faults(s.cluster(start.Cluster)), now):
-	case !start.Proposal && !s.cluster(start.Cluster).hasWindow(now):
+	case !start.Proposal && !s.isOpen(s.cluster(start.Cluster), now):
 		return "it has no window"
-	case within(s.frozen, now):
+	case s.isStopped(nil, freeze, now):
 		return "it is frozen"
 	}
 	return ""
 }
 
-// noticeTime is how long the hub may take to notice a change, since the clock jumps.
-const noticeTime = 10 * time.Minute
+// reactionTime is how long the hub may take to notice a change, since the clock jumps.
+const reactionTime = 10 * time.Minute
 
-func (c *seasonCluster) isWitnessOf(build int) bool { return c.tier == "staging" || c.wentFirst[build] }
+func (c *cluster) isWitnessOf(build int) bool { return c.tier == staging || c.wentFirst[build] }
 
 // othersWith returns the other clusters that run the image of a cluster on all their nodes, and whose state the hub can see.
-func (s *season) othersWith(c *seasonCluster, build int) []*seasonCluster {
-	return slices.DeleteFunc(slices.Clone(s.clusters), func(other *seasonCluster) bool {
+func (s *season) othersWith(c *cluster, build int) []*cluster {
+	return slices.DeleteFunc(slices.Clone(s.clusters), func(other *cluster) bool {
 		if other == c || !other.exists.until.IsZero() || s.has(other, unreachable) || s.imageOf(build, other.member) != s.imageOf(build, c.member) {
 			return true
 		}
@@ -103,112 +81,89 @@ func (s *season) othersWith(c *seasonCluster, build int) []*seasonCluster {
 }
 
 // judgeStart requires that no cluster starts a build while a witness has broken with it. Staging does not follow production.
-func (s *season) judgeStart(c *seasonCluster, build int) {
+func (s *season) judgeStart(c *cluster, build int) {
 	for _, other := range s.othersWith(c, build) {
-		precedes := other.tier == "staging" || c.tier == "production"
+		precedes := other.tier == staging || c.tier == production
 		if !precedes || !other.isWitnessOf(build) || other.downSince.IsZero() {
 			continue
 		}
-		if !other.downSince.Before(other.started[build]) && s.Clock.Since(other.downSince) > noticeTime {
-			s.fail(fmt.Sprintf("%s starts build %d while %s is broken", c.name, build, other.name))
+		if !other.downSince.Before(other.started[build]) && s.Clock.Since(other.downSince) > reactionTime {
+			s.object("%s starts build %d while %s is broken", c.name, build, other.name)
 		}
 	}
 }
 
 // judgeInstallation is called when a cluster gets a bad image.
-func (s *season) judgeInstallation(c *seasonCluster, b *build) {
-	if c.tier == "production" && len(b.broken["staging"]) > 0 {
-		s.fail(fmt.Sprintf("%s gets an image that %s, and has broken %v", c.name, b.flaw, b.broken))
+func (s *season) judgeInstallation(c *cluster, b *build) {
+	if c.tier == production && len(b.broken[staging]) > 0 {
+		s.object("%s gets an image that %s, and has broken %v", c.name, b.flaw, b.broken)
 	}
 }
 
 // recordDamage allows one broken cluster in each tier, if the flaw shows within the soak. A missing image needs a second one.
-func (s *season) recordDamage(c *seasonCluster, b *build) {
+func (s *season) recordDamage(c *cluster, b *build) {
 	if !slices.ContainsFunc(s.causes, func(x *cause) bool { return x.build == b && x.clusters[0] == c && x.until.IsZero() }) {
-		s.addCause(badImage, c).build = b
+		s.addFault(badImage, c).build = b
 	}
 	if c.brokenBy == nil {
 		c.brokenBy = b
-		c.brokenAt = s.Clock.Now()
+		c.brokenAt = s.now()
 		c.brokeFrom = virtual.InitialVersion
-		if n := len(c.got); n > 0 {
+		if n := len(c.reached); n > 0 {
 			c.brokeFrom = s.builds[n-1].version
 		}
-		s.disturbedAt = s.Clock.Now()
+		s.faultChangedAt = s.now()
 		if b.damage == corruptsData {
-			c.damagedUntil = s.Clock.Now().Add(restoreTime)
-			s.After(restoreTime, s.inspectChange)
+			c.damagedUntil = s.now().Add(restoreTime)
+			s.schedule(restoreTime, s.inspectChange)
 		}
 	}
 	if slices.Contains(b.broken[c.tier], c.name) {
 		return
 	}
-	s.note("  " + c.name + " is broken")
+	s.note("  %s is broken", c.name)
 	b.broken[c.tier] = append(b.broken[c.tier], c.name)
 	allowed := 1
 	if b.damage == getsNoInstance {
 		allowed = 2
 	}
 	if len(b.broken[c.tier]) > allowed && b.delay < afterSoak {
-		s.fail(fmt.Sprintf("an image that %s has broken %v", b.flaw, b.broken))
+		s.object("an image that %s has broken %v", b.flaw, b.broken)
 	}
-}
-
-func (s *season) readHub() *hubstate.State {
-	state, err := hubstate.Read(s.tb.Context(), s.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
-	if err != nil {
-		s.tb.Fatal(err)
-	}
-	return state
-}
-
-// requiredActions returns what a user has to do, also as JSON.
-func (s *season) requiredActions(state *hubstate.State) ([]advice.Item, []byte) {
-	items := advice.Required(state, s.Clock.Now())
-	listed, _ := json.Marshal(items) //nolint:errchkjson // They are the output of windlass status -o json.
-	return items, listed
-}
-
-func (c *seasonCluster) isNamedIn(actions []byte) bool {
-	return regexp.MustCompile(`/` + c.name + `\b`).Match(actions)
 }
 
 // judge compares what the hub reports with the nodes and the applications.
 func (s *season) judge() {
-	for _, j := range s.judges {
-		for _, violation := range j.Violations {
-			s.fail(violation)
-		}
-	}
-	state := s.readHub()
-	items, listed := s.requiredActions(state)
+	s.judgeWrites()
 	s.recordUnpatched()
-	s.recordCalls(items)
-	for _, item := range items {
-		if len(s.explanations(item)) == 0 {
-			s.fail("no cause is left for " + item.Reason + " of " + item.Name)
-		}
-	}
+	s.calls.poll()
 	for _, c := range s.clusters {
 		if !c.exists.until.IsZero() || s.has(c, unreachable) {
 			continue
 		}
 		s.judgeRepair(c)
-		if within(s.faults(c), s.Clock.Now()) && s.hasWaitedForDays(c) && !c.isNamedIn(listed) {
-			s.fail(c.name + " requires action, and is not listed")
+		if within(s.faults(c), s.now()) && s.hasWaitedForDays(c) && !s.calls.names(c) {
+			s.object("%s requires action, and is not listed", c.name)
 		}
 	}
-	if s.Clock.Since(s.movedAt) > noticeTime && s.Clock.Since(s.comparedAt) > time.Hour {
-		s.comparedAt = s.Clock.Now()
-		s.judgeStatuses(state)
+	if s.Clock.Since(s.movedAt) > reactionTime && s.Clock.Since(s.comparedAt) > time.Hour {
+		s.comparedAt = s.now()
+		s.judgeStatuses(s.calls.state)
+	}
+}
+
+// judgePromises requires that no cluster has started before the notBefore of an announcement.
+func (s *season) judgePromises() {
+	for _, broken := range s.promises.Broken {
+		s.object("%s", broken)
 	}
 }
 
 func (s *season) judgeStatuses(state *hubstate.State) {
-	lagging := laggingClusters(state, s.Clock.Now())
+	lagging := laggingClusters(state, s.now())
 	for _, wc := range state.WorkloadClusters {
 		c := s.cluster(wc.Spec.Cluster.Name)
-		if c.exists.until.IsZero() && !s.has(c, unreachable) && s.Clock.Since(c.changedAt) > noticeTime {
+		if c.exists.until.IsZero() && !s.has(c, unreachable) && s.Clock.Since(c.changedAt) > reactionTime {
 			s.judgeStatus(c, wc, lagging[c.name])
 		}
 	}
@@ -225,23 +180,23 @@ func laggingClusters(state *hubstate.State, now time.Time) map[string]bool {
 }
 
 // judgeStatus requires that the health, the lag and the incident that the hub reports for a cluster at rest are true now.
-func (s *season) judgeStatus(c *seasonCluster, wc *fleetv1.WorkloadCluster, lags bool) {
+func (s *season) judgeStatus(c *cluster, wc *fleetv1.WorkloadCluster, lags bool) {
 	allReady := !slices.ContainsFunc(s.nodesOf(c), func(node string) bool { return !s.NodeState(node).Ready })
 	if !allReady && meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) && !c.downSince.IsZero() {
-		s.fail(c.name + " is reported as healthy, and has a Node that is not ready")
+		s.object("%s is reported as healthy, and has a Node that is not ready", c.name)
 	}
 	last := len(s.builds) - 1
 	oldest, newest := s.buildsIn(c)
 	isUnverified := slices.ContainsFunc(s.openUpgrades(c), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase != fleetv1.UpgradeSucceeded })
 	isTrue := lags == (oldest < last) || lags && isUnverified
 	if oldest == newest && !s.builds[last].isBad() && !s.announced && !isTrue {
-		s.fail(fmt.Sprintf("%s runs build %d of %d, but its lag is reported as %t", c.name, oldest, last, lags))
+		s.object("%s runs build %d of %d, but its lag is reported as %t", c.name, oldest, last, lags)
 	}
 	isWell := allReady && c.downSince.IsZero() && c.brokenBy == nil
 	for _, p := range virtual.List[*fleetv1.RolloutPolicy](s.Env) {
 		for _, x := range p.Status.Incidents {
 			if x.Cluster == wc.Path() && isWell && (x.OwnFault || x.State == "Broken") && !s.has(c, pausedCluster) {
-				s.fail(fmt.Sprintf("%s is well, but its incident with %s reports a fault", c.name, x.Artifact))
+				s.object("%s is well, but its incident with %s reports a fault", c.name, x.Artifact)
 			}
 		}
 	}
@@ -251,17 +206,17 @@ func (s *season) judgeStatus(c *seasonCluster, wc *fleetv1.WorkloadCluster, lags
 func (s *season) recordUnpatched() {
 	switch x, lacks := s.faultOf(s.clusters[0], unpatched), s.lacksGoodBuild(); {
 	case x == nil && lacks:
-		s.addCause(unpatched, s.clusters[0])
+		s.addFault(unpatched, s.clusters[0])
 	case x != nil && !lacks:
-		x.until = s.Clock.Now()
+		x.until = s.now()
 	}
 }
 
 // lacksGoodBuild reports whether a cluster lags by a week more than its minAges, and has missed a bad build.
 func (s *season) lacksGoodBuild() bool {
-	grace := map[string]time.Duration{"staging": week + day, "production": week + 4*day}
-	return slices.ContainsFunc(s.usable(""), func(c *seasonCluster) bool {
-		n := len(c.got)
+	grace := map[string]time.Duration{staging: week + day, production: week + 4*day}
+	return slices.ContainsFunc(s.usable(""), func(c *cluster) bool {
+		n := len(c.reached)
 		if n == len(s.builds) || s.Clock.Since(s.builds[n].listedAt) < grace[c.tier] {
 			return false
 		}
@@ -271,15 +226,15 @@ func (s *season) lacksGoodBuild() bool {
 
 // hasWaitedForDays leaves time for the next window and for the patience of a wait, which a Freeze suspends. An owner's pause
 // matters only once the cluster lags by a week more than the minAges.
-func (s *season) hasWaitedForDays(c *seasonCluster) bool {
-	now := s.Clock.Now()
+func (s *season) hasWaitedForDays(c *cluster) bool {
+	now := s.now()
 	if pause := s.faultOf(c, pausedCluster); pause != nil {
-		n := len(c.got)
+		n := len(c.reached)
 		lags := n < len(s.builds) && !s.builds[n].isBad() && now.Sub(s.builds[n].at) > 12*day
 		return lags && now.Sub(pause.from) > week+day
 	}
 	return slices.ContainsFunc(s.openUpgrades(c), func(cu *fleetv1.ClusterUpgrade) bool {
-		waited := now.Sub(fleetv1.Instant(cu.Status.Since)) - covered(s.frozen, period{fleetv1.Instant(cu.Status.Since), now})
+		waited := now.Sub(fleetv1.Instant(cu.Status.Since)) - covered(s.freezes(), period{fleetv1.Instant(cu.Status.Since), now})
 		if cu.Status.Phase == fleetv1.UpgradeFailed {
 			return waited > 3*time.Hour && cu.Spec.RolledBackBy == "" // judgeRepair holds the hub to its rollback.
 		}
@@ -287,21 +242,11 @@ func (s *season) hasWaitedForDays(c *seasonCluster) bool {
 	})
 }
 
-func (s *season) periodsOf(kinds ...faultKind) (all []period) {
+func (s *season) periodsOf(kinds ...causeKind) (all []period) {
 	for _, x := range s.causes {
 		if slices.Contains(kinds, x.kind) {
 			all = append(all, x.period)
 		}
 	}
 	return all
-}
-
-// covered returns how much of a period is in any of some others, in whole hours.
-func covered(by []period, p period) (d time.Duration) {
-	for t := p.from; t.Before(p.until) && !t.IsZero(); t = t.Add(time.Hour) {
-		if within(by, t) {
-			d += time.Hour
-		}
-	}
-	return d
 }
