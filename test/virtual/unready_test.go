@@ -258,3 +258,19 @@ func TestEachEngineRepairsAnUnreadyControlPlane(t *testing.T) {
 		})
 	}
 }
+
+// The record of the unready machine already names the channel, although it has the previous version.
+func TestANewVersionRepairsAnUnreadyControlPlaneWithACheckBetweenMachines(t *testing.T) {
+	t.Parallel()
+	f := unreadyFleet(t, virtual.ManagementCluster{}, 3)
+	f.Create(&fleetv1.Check{Name: "apps", Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
+	f.breakNode(virtual.AMD64, func(s *fleetv1.RolloutPolicySpec) {
+		s.Target.SnapsHeld = false
+		s.Checks = []fleetv1.PolicyCheck{{Name: "apps", At: fleetv1.AfterMachine}}
+	})
+	f.Run(2 * time.Hour)
+	f.unreadyNode()
+	f.PublishSnap(newRelease)
+	f.wantRevisions(12*time.Hour, 2, "4004 4004 4004 4005 4005 4004 4005")
+	f.wantAdvice("^$")
+}

@@ -67,7 +67,7 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.NodeGroup, 
 		m := newMachine(machine, v, u.State.Cluster.IsPaused() || g.Paused || machine.Paused)
 		m.Preparing = m.Preparing && !refused
 		m.JustEnded = !m.InFlight && !m.Requested && wasInProgress(&u.Object.Status, m.Name)
-		m.Unready = unreadiness(u, machine, m.Release == p.Target)
+		m.Unready = unreadiness(u, machine, p, m.Release)
 		if plan.ByRevision && !version.LaterMinor(p.Version, machine.KubeletVersion) { // A new minor version comes from the channel.
 			m.RevisionTarget = v.goal.RevisionTarget(machine.Architecture)
 		}
@@ -86,12 +86,13 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.NodeGroup, 
 
 // unreadiness returns the value of cluster.Machine.Unready. If the cluster did not have to be healthy at its start, and has no failure
 // to repair, only a machine that awaits its verification is known to have been ready before.
-func unreadiness(u method.Upgrade, m capi.Machine, hasTarget bool) cluster.Unreadiness {
+func unreadiness(u method.Upgrade, m capi.Machine, p fleetv1.UpgradeOwner, release string) cluster.Unreadiness {
 	_, unverified := m.Annotations[protocol.PlanKey]
-	repairs := u.Object.Spec.UnreadyFirst
+	// A channel keeps its name when it gets a new version, so only the kubelet shows whether a repair has reached the machine.
+	wasRepaired := u.Object.Spec.UnreadyFirst && version.Fits(m.KubeletVersion, p.Version)
 	switch {
 	case m.NodeReady == capi.True, !m.WasRefreshed():
-	case hasTarget && (unverified || repairs || u.Observation.Quorum == nil):
+	case release == p.Target && (unverified || wasRepaired || u.Observation.Quorum == nil):
 		return cluster.UnreadyWithTarget
 	case method.UnreadyFirst(u.Object):
 		return cluster.UnreadyBeforeRepair
