@@ -118,11 +118,7 @@ func (s *rolloutSnapshot) canaryDeferred() *Waiting {
 func (m *decisionTime) deferredTrial(c *Cluster, what string) *Waiting {
 	why := wait(ReasonCanaryDeferred, "%s: %s", what, c.lastError())
 	why.Since, why.Until = c.Since, m.reported(c).Until
-	awaitsOtherRollout := c.Others.Busy || c.Reason == ReasonEarlierUpgradeUnfinished // That has its own end or required action.
-	why.RequiresAction = why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && !awaitsOtherRollout
-	if c.reportsRequiredAction() {
-		why.RequiresAction = c.RequiresAction
-	}
+	why.RequiresAction = c.blockedIndefinitely(why)
 	return why
 }
 
