@@ -6,6 +6,7 @@ package cli
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -313,12 +314,56 @@ func TestThePrintedStepRepairsABrokenCanaryWithANewerRelease(t *testing.T) {
 	}
 	v.env.Run(time.Minute)
 	v.says("status", "windlass catalog add k8s v1.33.… -n fleet")
+	v.publishRepair()
+	v.await("prod", "a", fleetv1.UpgradeSucceeded)
+}
+
+func (v *views) publishRepair() {
 	v.env.OnRefresh = func(node, _ string) { v.env.EditNode(node, func(n *virtual.Node) { n.NotReady = false }) }
 	v.env.PublishSnap("v1.33.6", virtual.AMD64)
 	v.publish("v1.33.6")
-	for range 30 {
-		v.env.Run(2 * time.Second)
-		v.says("status", "!its repair has not started")
+}
+
+func TestANewerReleaseNeitherStartsNorInterruptsTheRequiredActionOfABrokenCanary(t *testing.T) {
+	for name, tc := range map[string]struct {
+		after        time.Duration
+		wantRequired bool
+	}{
+		"the hub still waits for it": {0, false},
+		"action is required":         {2 * time.Hour, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			v := viewSituations["worker-not-ready"](t)
+			v.env.Run(tc.after)
+			v.publishRepair()
+			isRepairing := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase == fleetv1.UpgradeProgressing }
+			hasStarted := v.env.RunUntil(2*time.Hour, func() bool {
+				if slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](v.env), isRepairing) {
+					return true
+				}
+				if got := len(v.statusReport().Required) > 0; got != tc.wantRequired {
+					t.Fatalf("action is required: %t, want %t:\n%s", got, tc.wantRequired, v.windlass("status"))
+				}
+				return false
+			})
+			if !hasStarted {
+				t.Errorf("the repair has not started:\n%s", v.windlass("status"))
+			}
+		})
 	}
+}
+
+// The timeout of the check is ten minutes, and the patience for an outage is fifteen.
+func TestABriefOutageDuringASoakRequiresNoAction(t *testing.T) {
+	v := newViews(t, "a", "b")
+	v.create(&fleetv1.Check{}, "{metadata: {name: apps}, spec: {builtin: Workloads, timeout: 10m}}")
+	v.addPolicy("prod", followsReleases, canaryAndRest, unattended, "checks: [{name: apps, at: Soak}]")
+	v.publish("v1.33.5")
 	v.await("prod", "a", fleetv1.UpgradeSucceeded)
+	v.env.Run(5 * time.Minute)
+	v.env.SetUnreachable(mgmt, "i/o timeout")
+	v.env.Run(14 * time.Minute)
+	v.says("status", "No action required")
+	v.env.Run(5 * time.Minute)
+	v.says("status", "1 action required", "in the runbook: Unreachable)")
 }

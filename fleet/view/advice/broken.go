@@ -64,7 +64,7 @@ func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClust
 		return a.now.Sub(rollback.CreationTimestamp.Time) >= rollbackPatience
 	case ro == nil, !outcome.Ended(ro.Status.Phase), cu.Spec.Skip, a.mayBeFlap(ro, wc, unhealthy):
 		return false
-	case ro.Status.Phase == fleetv1.RolloutSuperseded && a.now.Sub(fleetv1.Instant(ro.Status.EndedAt)) < handOverPatience:
+	case a.isHandedOver(ro, cu):
 		return false
 	case cu.Status.Phase == fleetv1.UpgradeFailed:
 		return model.LeftUnhealthy(cu, wc)
@@ -95,6 +95,16 @@ func replaceRelease(s subject) []Step {
 		return []Step{{When: cause + "wait for the next one" + effect + ". See the releases", Verb: "versions", ReadOnly: true}}
 	}
 	return []Step{addToCatalog(cause+"add a newer one"+effect, s.catalogName(), version.MinorOf(ro.Spec.Target.Version)+".…")}
+}
+
+// isHandedOver reports whether a rollout has just been superseded, before its failed cluster required action. An action that was
+// required already lasts until the repair starts.
+func (a advisor) isHandedOver(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	p, endedAt := a.Policy(ro.Namespace, ro.Spec.Policy.Name), fleetv1.Instant(ro.Status.EndedAt)
+	if p == nil || ro.Status.Phase != fleetv1.RolloutSuperseded || a.now.Sub(endedAt) >= handOverPatience {
+		return false
+	}
+	return model.RetryExpectedBy(p, ro, cu).After(endedAt)
 }
 
 // mayBeFlap reports whether a cluster has been healthy since a rollout ended, until a moment ago.
