@@ -75,9 +75,7 @@ func Next(o Observation, now time.Time) Step {
 	if !Final(step.Phase) && step.Phase != policy.Verifying || step.Phase == policy.Failed {
 		step.NextMachine = s.rules().nextMachine(s)
 	}
-	if step.Phase != policy.Failed && step.Reason != policy.ReasonReplacementBlocked {
-		step.Fault = "" // A later rule has replaced the result.
-	}
+	step.Fault = step.remainingFault()
 	if step.Phase != policy.Succeeded {
 		step.LastError = cmp.Or(step.LastError, s.all.lastError(), o.LastError)
 	}

@@ -173,3 +173,11 @@ func waiting(reason, format string, args ...any) policy.Waiting {
 // Final reports whether a phase is terminal. Deferred is not, because the cluster returns to Pending when the cause is
 // resolved.
 func Final(p policy.ClusterPhase) bool { return p.Ended() && p != policy.Deferred }
+
+// remainingFault returns Fault, unless a later rule has replaced the failure or the blocked replacement that it belongs to.
+func (s Step) remainingFault() string {
+	if s.Phase == policy.Failed || s.Reason == policy.ReasonReplacementBlocked {
+		return s.Fault
+	}
+	return ""
+}

@@ -27,15 +27,16 @@ func specTable(schema apiextensionsv1.JSONSchemaProps) string {
 
 // statusTable describes only the top level. The fields below it are left to kubectl explain.
 func statusTable(schema apiextensionsv1.JSONSchemaProps) string {
-	table := "| Field | Description |\n|---|---|\n"
+	var table strings.Builder
+	table.WriteString("| Field | Description |\n|---|---|\n")
 	for _, name := range slices.Sorted(maps.Keys(schema.Properties)) {
 		field := schema.Properties[name]
 		if field.Items != nil {
 			name += "[]"
 		}
-		table += fmt.Sprintf("| `%s` | %s |\n", name, cell(field.Description)+enumValues(field))
+		fmt.Fprintf(&table, "| `%s` | %s |\n", name, cell(field.Description)+enumValues(field))
 	}
-	return table
+	return table.String()
 }
 
 // cell escapes a text for a table cell.

@@ -65,6 +65,11 @@ func headlineOf(r *show.Report) headline {
 	case len(r.Required) > 0:
 		return headline{status.StateNeedsAction, actions, clustersIn(r, status.StateUpToDate) + " up to date.", "/actions"}
 	}
+	return calmHeadline(r, actions, sentences)
+}
+
+// calmHeadline is the headline of a fleet that has no harm and requires no action. sentences describe its Freezes.
+func calmHeadline(r *show.Report, actions, sentences string) headline {
 	// A Freeze does not change the state of a cluster that is up to date.
 	isFrozen := slices.ContainsFunc(r.Freezes, func(f status.Freeze) bool {
 		return f.Active && len(f.Policies) == 0 && len(f.Clusters) == len(r.Clusters)

@@ -39,13 +39,18 @@ func (p *explanationPage) inRollout(in InRollout) {
 		}
 	case len(in.Conditions) == 0, in.rollback != nil:
 		p.started(where, in)
-	case in.Rollout.IsRollback():
-		p.printf("It waits for its rollback to %s, in rollout %s.", in.Rollout.Spec.Rollback.To, in.Rollout.Name)
-		p.conditions(in.Conditions)
 	default:
-		p.printf("It waits in %s.", where)
+		p.printf("It %s.", in.wait(where))
 		p.conditions(in.Conditions)
 	}
+}
+
+// wait describes a cluster that waits for its start conditions.
+func (in InRollout) wait(where string) string {
+	if in.Rollout.IsRollback() {
+		return "waits for its rollback to " + in.Rollout.Spec.Rollback.To + ", in rollout " + in.Rollout.Name
+	}
+	return "waits in " + where
 }
 
 // result describes an upgrade that has succeeded.

@@ -22,7 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// rollout shows one rollout with its waves, and in the report of its policy with every cluster and machine.
+// rollout shows one rollout with its waves and clusters.
 func (p *page) rollout(ro Rollout) {
 	p.wrap("\n", "", "ROLLOUT "+p.name(ro.Namespace, ro.Name)+": "+text.Words(ro.Phase))
 	about := func(what, text string) { p.wrap(fmt.Sprintf("  %-9s ", what), strings.Repeat(" ", 12), text) }
@@ -56,6 +56,11 @@ func (p *page) rollout(ro Rollout) {
 		}})
 	}
 	p.table("WAVES", "WAVE DONE RUNNING FAILED DEFERRED WHY", waves)
+	p.clustersOf(ro)
+}
+
+// clustersOf lists each cluster with its machines in the report of a policy, and otherwise only the clusters that need attention.
+func (p *page) clustersOf(ro Rollout) {
 	if p.Policy == "" {
 		for c := range ro.Clusters {
 			// Proposals have a list of their own, and the rollout that upgrades a cluster says more than one that waits for it.

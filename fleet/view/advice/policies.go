@@ -98,14 +98,18 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 	case step.Reason == policy.ReasonReleaseFailed:
 		return append(items, s.failedRelease()...)
 	case step.Reason == policy.ReasonVersionSuspended:
-		// The suspension ends by itself, or its cluster requires action instead.
-		if isSuspendedElsewhere(s, step.Next) || s.isUndoneInStaging(step.Next) || s.Series(s.ownPolicy()).ExplainsSuspension(step.Next) {
+		if s.isSuspensionExplained(step.Next) {
 			return items
 		}
 	case !awaitsUser(step.Reason):
 		return items
 	}
 	return append(items, s.itemsFor(action(step.Reason, step.Message, nil), what+step.Next)...)
+}
+
+// isSuspensionExplained reports whether the suspension of a version ends by itself, or its cluster requires action instead.
+func (s subject) isSuspensionExplained(v string) bool {
+	return isSuspendedElsewhere(s, v) || s.isUndoneInStaging(v) || s.Series(s.ownPolicy()).ExplainsSuspension(v)
 }
 
 // runs reports whether a policy has an unfinished rollout of a version.
