@@ -61,11 +61,7 @@ func (a advisor) withSuspendedSoaks(members, rollouts []Item) []Item {
 // suspendsSoak reports whether an item is about the soak of a wave whose upgraded clusters are all unreachable for one outage.
 func (a advisor) suspendsSoak(outage, item Item) bool {
 	isSoak := item.Kind == "Rollout" && (item.Reason == policy.ReasonSoakStopped || item.Reason == policy.ReasonSoakWaitsForCheck)
-	if !isSoak || outage.Reason != fleetv1.UnreachableReason || outage.Namespace != item.Namespace {
-		return false
-	}
-	// A check times out sooner than an outage requires action. But a brief outage does not explain an older wait.
-	if a.isBriefOutage(outage) && a.observedFor(fleetv1.Instant(item.Causes[0].Why.Since)) >= memberPatience {
+	if !isSoak || outage.Reason != fleetv1.UnreachableReason || outage.Namespace != item.Namespace || a.isBriefOutage(outage) {
 		return false
 	}
 	done := a.filter(a.Rollout(item.Namespace, item.Name), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase == fleetv1.UpgradeSucceeded })
