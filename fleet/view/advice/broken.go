@@ -64,7 +64,7 @@ func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClust
 		return a.now.Sub(rollback.CreationTimestamp.Time) >= rollbackPatience
 	case ro == nil, !outcome.Ended(ro.Status.Phase), cu.Spec.Skip, a.mayBeFlap(ro, wc, unhealthy):
 		return false
-	case a.isHandedOver(ro, cu):
+	case isHandedOver(a.Policy(ro.Namespace, ro.Spec.Policy.Name), ro, cu, a.now):
 		return false
 	case cu.Status.Phase == fleetv1.UpgradeFailed:
 		return model.LeftUnhealthy(cu, wc)
@@ -98,10 +98,10 @@ func replaceRelease(s subject) []Step {
 }
 
 // isHandedOver reports whether a rollout has just been superseded, before its failed cluster required action. An action that was
-// required already lasts until the repair starts.
-func (a advisor) isHandedOver(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
-	p, endedAt := a.Policy(ro.Namespace, ro.Spec.Policy.Name), fleetv1.Instant(ro.Status.EndedAt)
-	if p == nil || ro.Status.Phase != fleetv1.RolloutSuperseded || a.now.Sub(endedAt) >= handOverPatience {
+// required already lasts until the repair starts. p may be nil.
+func isHandedOver(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, now time.Time) bool {
+	endedAt := fleetv1.Instant(ro.Status.EndedAt)
+	if p == nil || ro.Status.Phase != fleetv1.RolloutSuperseded || now.Sub(endedAt) >= handOverPatience {
 		return false
 	}
 	return model.RetryExpectedBy(p, ro, cu).After(endedAt)

@@ -98,7 +98,7 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 	case step.Reason == policy.ReasonReleaseFailed:
 		return append(items, s.failedRelease()...)
 	case step.Reason == policy.ReasonVersionSuspended:
-		if s.isSuspensionExplained(step.Next) {
+		if isSuspensionExplained(s, step.Next) {
 			return items
 		}
 	case !awaitsUser(step.Reason):
@@ -108,8 +108,9 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 }
 
 // isSuspensionExplained reports whether the suspension of a version ends by itself, or its cluster requires action instead.
-func (s subject) isSuspensionExplained(v string) bool {
-	return isSuspendedElsewhere(s, v) || s.isUndoneInStaging(v) || s.Series(s.ownPolicy()).ExplainsSuspension(v)
+func isSuspensionExplained(s subject, v string) bool {
+	after := s.Policy(s.namespace, s.follow().After)
+	return isSuspendedElsewhere(s, v) || hasUndone(after, s.State, v) || s.Series(s.ownPolicy()).ExplainsSuspension(v)
 }
 
 // runs reports whether a policy has an unfinished rollout of a version.

@@ -8,6 +8,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -37,16 +38,15 @@ func (s subject) awaitsRetryInStaging() bool {
 	return found
 }
 
-// isUndoneInStaging reports whether the policy in follow.after has rolled back the image of a version that it has suspended last.
-// The next image then starts without a user.
-func (s subject) isUndoneInStaging(version string) bool {
-	after := s.Policy(s.namespace, s.follow().After)
+// hasUndone reports whether the policy in follow.after, which may be nil, has rolled back the image of a version that it has suspended
+// last. The next image then starts without a user.
+func hasUndone(after *fleetv1.RolloutPolicy, s *hubstate.State, version string) bool {
 	if after == nil {
 		return false
 	}
 	for _, suspension := range slices.Backward(after.Status.Suspensions) {
 		if own, values := release.SplitArtifact(suspension.Artifact); own == version && values != "" {
-			return slices.ContainsFunc(s.UpgradesOf(s.namespace, suspension.Cluster), func(cu *fleetv1.ClusterUpgrade) bool {
+			return slices.ContainsFunc(s.UpgradesOf(after.Namespace, suspension.Cluster), func(cu *fleetv1.ClusterUpgrade) bool {
 				return cu.Spec.Artifact == suspension.Artifact && cu.Spec.RolledBackBy != ""
 			})
 		}
