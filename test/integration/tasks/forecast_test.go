@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
-	"regexp"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -17,16 +16,16 @@ import (
 	"github.com/windlass-dev/windlass/test/demo/sandbox"
 )
 
-var startInDashboard = regexp.MustCompile(`<dt>Expected</dt><dd>to start <time datetime="([^"]+)"`)
-
 // expectForecast checks that windlass explain and the dashboard expect a cluster to start at a time.
 func expectForecast(ctx context.Context, cluster string, want time.Time) {
 	GinkgoHelper()
 	// The hub does not write a change of less than ten minutes, and earlier waves take some too.
 	near := BeTemporally("~", want, 11*time.Minute)
 	Eventually(ctx, func(g Gomega) {
-		g.Expect(explainedStart(g, ctx, cluster)).To(near)
-		g.Expect(findTime(g, dashboardPage(ctx, g, "/cluster/fleet/"+sandbox.PathOf(cluster)), startInDashboard, time.RFC3339)).To(near)
+		start, err := explainedStart(g, ctx, cluster)
+		g.Expect(start, err).To(near)
+		page := dashboardPage(ctx, g, "/cluster/fleet/"+sandbox.PathOf(cluster))
+		g.Expect(page).To(MatchRegexp(`Next upgrade</h2>\s*<p><b>[^<]* ` + start.Local().Format("15:04 MST") + `, by policy`))
 	}, 3*time.Minute).Should(Succeed(), cluster)
 }
 
@@ -36,11 +35,6 @@ func explainedStart(g Gomega, ctx context.Context, cluster string) (time.Time, e
 	var explained struct{ Next struct{ Expected time.Time } }
 	err = json.Unmarshal([]byte(out), &explained)
 	return explained.Next.Expected, err
-}
-
-func findTime(g Gomega, text string, pattern *regexp.Regexp, layout string) (time.Time, error) {
-	g.Expect(text).To(MatchRegexp(pattern.String()))
-	return time.Parse(layout, pattern.FindStringSubmatch(text)[1])
 }
 
 func dashboardPage(ctx context.Context, g Gomega, path string) string {
