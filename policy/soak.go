@@ -231,7 +231,17 @@ func (s *rolloutSnapshot) waitForSoak(progress *soak, subject, clusters string, 
 	if c := progress.stoppedBy; c != nil && c.Health == Healthy && !s.lostAt(c).IsZero() {
 		return s.waitForPaused(c)
 	}
-	return progress.waiting(subject, clusters, length, check)
+	why := progress.waiting(subject, clusters, length, check)
+	if c := progress.stoppedBy; c != nil && check.Result == CheckUnknown && check.Cluster == c.Path && s.isInOutage(c) {
+		why.RequiresAction = false // The management cluster requires action instead, if its outage lasts.
+	}
+	return why
+}
+
+// isInOutage reports whether the management cluster of a cluster is registered, and not ready.
+func (s *rolloutSnapshot) isInOutage(c *Cluster) bool {
+	member, isRegistered := s.Members[c.Member]
+	return isRegistered && !member.Ready
 }
 
 // waiting describes an unfinished soak. subject and clusters are its names in messages, and check is the most severe one that

@@ -352,3 +352,24 @@ func TestANewerReleaseNeitherStartsNorInterruptsTheRequiredActionOfABrokenCanary
 		})
 	}
 }
+
+// The timeout of the check is ten minutes, and the patience for an outage is fifteen.
+func TestABriefOutageDuringASoakRequiresNoAction(t *testing.T) {
+	v := newViews(t, "a", "b")
+	v.create(&fleetv1.Check{}, "{metadata: {name: apps}, spec: {builtin: Workloads, timeout: 10m}}")
+	v.addPolicy("prod", followsReleases, canaryAndRest, unattended, "checks: [{name: apps, at: Soak}]")
+	v.publish("v1.33.5")
+	v.await("prod", "a", fleetv1.UpgradeSucceeded)
+	v.env.Run(5 * time.Minute)
+	v.env.SetUnreachable(mgmt, "i/o timeout")
+	v.env.Run(14 * time.Minute)
+	v.says("status prod", "No action required", "!, action required)")
+	v.env.Run(5 * time.Minute)
+	v.says("status", "1 action required", "in the runbook: Unreachable)", "which the outage has paused", "windlass promote prod-")
+
+	// Once the outage is over, a check without a result requires action by itself.
+	v.env.SetUnreachable(mgmt, "")
+	v.env.SetWorkloads(mgmt, "a", virtual.WorkloadsUnreachable)
+	v.env.Run(20 * time.Minute)
+	v.says("status", "in the runbook: SoakWaitsForCheck)")
+}

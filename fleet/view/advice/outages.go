@@ -45,26 +45,28 @@ func (a advisor) isBriefOutage(item Item) bool {
 // withSuspendedSoaks returns the items of management clusters, followed by those of rollouts. A soak that only an outage has paused is
 // no cause of its own, so the item of that outage gets the step that ends it.
 func (a advisor) withSuspendedSoaks(members, rollouts []Item) []Item {
-	var others []Item
-	for _, item := range rollouts {
-		i := slices.IndexFunc(members, func(outage Item) bool { return a.suspendsSoak(outage, item) })
+	for _, ro := range a.Relevant() {
+		i := slices.IndexFunc(members, func(outage Item) bool { return a.suspendsSoak(outage, ro) })
 		if i < 0 {
-			others = append(others, item)
 			continue
 		}
-		end := act("end the soak of rollout "+item.Name+", which the outage has paused", "promote")
-		members[i].Steps = a.rolloutSubject(a.Rollout(item.Namespace, item.Name)).offer(members[i].Steps, end)
+		end := act("end the soak of rollout "+ro.Name+", which the outage has paused", "promote")
+		members[i].Steps = a.rolloutSubject(ro).offer(members[i].Steps, end)
+		rollouts = slices.DeleteFunc(slices.Clone(rollouts), func(item Item) bool {
+			return item.Kind == "Rollout" && item.Namespace == ro.Namespace && item.Name == ro.Name && item.Reason == waitOf(ro).Reason
+		})
 	}
-	return append(members, others...)
+	return append(members, rollouts...)
 }
 
-// suspendsSoak reports whether an item is about the soak of a wave whose upgraded clusters are all unreachable for one outage.
-func (a advisor) suspendsSoak(outage, item Item) bool {
-	isSoak := item.Kind == "Rollout" && (item.Reason == policy.ReasonSoakStopped || item.Reason == policy.ReasonSoakWaitsForCheck)
-	if !isSoak || outage.Reason != fleetv1.UnreachableReason || outage.Namespace != item.Namespace || a.isBriefOutage(outage) {
+// suspendsSoak reports whether a rollout waits for the soak of a wave whose upgraded clusters are all unreachable for one outage.
+func (a advisor) suspendsSoak(outage Item, ro *fleetv1.Rollout) bool {
+	reason := waitOf(ro).Reason
+	isSoak := reason == policy.ReasonSoakStopped || reason == policy.ReasonSoakWaitsForCheck
+	if !isSoak || outage.Reason != fleetv1.UnreachableReason || outage.Namespace != ro.Namespace || a.isBriefOutage(outage) {
 		return false
 	}
-	done := a.filter(a.Rollout(item.Namespace, item.Name), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase == fleetv1.UpgradeSucceeded })
+	done := a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase == fleetv1.UpgradeSucceeded })
 	if len(done) == 0 {
 		return false
 	}
