@@ -373,3 +373,16 @@ func TestABriefOutageDuringASoakRequiresNoAction(t *testing.T) {
 	v.env.Run(20 * time.Minute)
 	v.says("status", "in the runbook: SoakWaitsForCheck)")
 }
+
+func TestABrokenCanaryNamesTheVersionThatItsChannelHasInstalled(t *testing.T) {
+	v := newSnapViews(t, "a", "b")
+	v.env.PublishSnap("v1.33.5", virtual.AMD64)
+	v.env.BreakSnap(v.env.PublishSnap("v1.33.6", virtual.AMD64), virtual.NodeNeverReady)
+	v.addPolicy("prod", "target: {version: v1.33.5, channel: 1.33-classic/stable, snapsHeld: true}", canaryAndRest, "anyTime: true")
+	v.await("prod", "a", fleetv1.UpgradeProgressing)
+	v.env.Run(15 * time.Minute)
+	v.says("clusters -o wide", "upgraded to v1.33.6")
+	v.await("prod", "a", fleetv1.UpgradeFailed)
+	v.env.Run(time.Minute)
+	v.says("clusters -o wide", "Since v1.33.6", "!Since v1.33.5")
+}

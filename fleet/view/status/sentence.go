@@ -143,7 +143,7 @@ func (c wording) fault() string {
 func (c wording) damage() string {
 	// The upgrade names the machine that it has waited for in vain, while the health of the cluster may only count replicas.
 	if cu := c.Progress.Current(); c.Progress.Stage == StageFailed && cu.Status.Reason == policy.ReasonProgressDeadlineExceeded {
-		return "since " + c.change(c.rolloutOf(cu).Spec.Target.Version, cu.Spec.From) + ", " + cmp.Or(cu.Status.Fault(), c.Fault.Message)
+		return "since " + c.changeBy(cu) + ", " + cmp.Or(cu.Status.Fault(), c.Fault.Message)
 	}
 	if c.Incident != nil && c.Incident.Broken {
 		var before []string
@@ -153,7 +153,7 @@ func (c wording) damage() string {
 		return "since " + c.change(versionOf(c.Incident.Artifact), before) + ", " + c.Fault.Message
 	}
 	if last := c.lastAttempt(); last != nil && last.Status.Phase == fleetv1.UpgradeFailed {
-		return "since " + c.change(c.rolloutOf(last).Spec.Target.Version, last.Spec.From) + ", " + c.Fault.Message
+		return "since " + c.changeBy(last) + ", " + c.Fault.Message
 	}
 	return "since its upgrade, " + c.Fault.Message
 }
@@ -211,7 +211,7 @@ func (c wording) requiredFor() string {
 func (c wording) machinesUpgraded() string {
 	cu := c.Progress.Current()
 	ro := c.rolloutOf(cu)
-	progress := machinesDone(cu) + " upgraded to " + c.change(ro.Spec.Target.Version, cu.Spec.From)
+	progress := machinesDone(cu) + " upgraded to " + c.changeBy(cu)
 	if ro.IsRollback() {
 		progress = ro.Spec.Rollback.Noun() + ", " + machinesDone(cu) + " done"
 	}
@@ -378,6 +378,17 @@ func (c wording) withoutFix() string {
 		}
 	}
 	return "needs a newer release: " + c.change(versionOf(c.Release.Wants), []string{c.Release.Compared.Version}) + " has failed"
+}
+
+// changeBy names what an upgrade has installed. That is newer than its target if the channel has moved.
+func (c wording) changeBy(cu *fleetv1.ClusterUpgrade) string {
+	installed := c.rolloutOf(cu).Spec.Target.Version
+	for _, m := range cu.Status.Machines {
+		if version.Newer(m.Kubelet, installed) && !slices.Contains(cu.Spec.From, m.Kubelet) {
+			installed = m.Kubelet
+		}
+	}
+	return c.change(installed, cu.Spec.From)
 }
 
 // change names what a release changes in a cluster with some kubelet versions. If they stay, the version alone would be no news.
