@@ -77,7 +77,7 @@ func (s *clusterSnapshot) confirm() Step {
 		done.Message = "it already had the release, so nothing was committed"
 	default:
 		done.Reason = policy.ReasonUpgradedElsewhere
-		done.Message = "another client upgraded it, so it does not count as a test of the release"
+		done.Message = "another rollout or client upgraded it, so it does not count as a test of the release"
 	}
 	done.Message += s.evidenceText() + s.Replacement.Kept
 	return s.cleanUp(during, done)
