@@ -245,6 +245,7 @@ func TestRolloutReportsWhenAClusterWaitExpires(t *testing.T) {
 		"a canary":                        {canary(ends(0, 60)), "CanaryDeferred until 2026-12-01T13:00:00Z"},
 		"a canary without an expiry":      {canary(), "CanaryDeferred act"},
 		"a past expiry is ignored":        {canary(ends(0, 0)), "CanaryDeferred act"},
+		"a canary in another rollout":     {canary(is(0, "Wait Deferred ClaimedByOther")), "CanaryDeferred"},
 		"a fully deferred wave":           {wave("Wait Deferred MemberUnreachable", ends(1, 60)), "NoSuccessYet until 2026-12-01T13:00:00Z"},
 		"the earlier of two expiries":     {wave("Wait Deferred DeferredByOwner", ends(1, 60), ends(2, 30)), "NoSuccessYet until 2026-12-01T12:30:00Z"},
 		"an event ends one wait":          {wave("Wait Deferred MemberUnreachable", acts(1)), "NoSuccessYet"},
