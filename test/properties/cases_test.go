@@ -43,8 +43,10 @@ func TestCasesThatASearchHasFound(t *testing.T) {
 	if len(files) == 0 {
 		t.Fatal("testdata has no cases")
 	}
+	prepareProcess(t)
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".case"), func(t *testing.T) {
+			t.Parallel()
 			text, err := os.ReadFile(file)
 			if err != nil {
 				t.Fatal(err)
@@ -72,13 +74,20 @@ func checkProperty(t *testing.T, property string, cost uint64) {
 	if first == 0 {
 		first = rand.Uint64N(1e12)
 	}
-	failed := 0
+	prepareProcess(t)
 	for seed := first; seed < first+cases; seed++ {
-		if !t.Run(fmt.Sprint(seed), func(t *testing.T) { tryCase(t, property, seed) }) {
-			failed++
-		}
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			tryCase(t, property, seed)
+		})
 	}
-	t.Logf("%d of %d cases have failed", failed, cases)
+}
+
+// prepareProcess sets what all cases of a test share, since they run in parallel.
+func prepareProcess(t *testing.T) {
+	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
+	before := debug.SetGCPercent(800) // A case keeps little memory, and discards much.
+	t.Cleanup(func() { debug.SetGCPercent(before) })
 }
 
 func rapidFlag(t *testing.T, name string) uint64 {
@@ -116,8 +125,6 @@ type testCase struct {
 }
 
 func (c *testCase) run(property string) {
-	c.Setenv("KUBECONFIG", clitest.Kubeconfig(c.T, "https://hub.example.com"))
-	defer debug.SetGCPercent(debug.SetGCPercent(800)) // a case keeps little memory and throws much away
 	defer func() {
 		if problem := recover(); problem != nil {
 			c.Fatalf("panic: %v\n%s", problem, debug.Stack())
