@@ -93,9 +93,9 @@ GO_TEST_SUITES = GOMAXPROCS=$$(($(CPUS) < 8 ? 1 : $(CPUS) / 4)) $(GO_TEST) -p 4
 # In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
 SHORT := $(SHORT_SUITES) ./cmd/windlass/cli ./test/virtual ./policy/simulate
-LONG := $(addprefix ./test/integration/,tasks provider hub capi clusterapi upgrade install clusterapi/minor security host engine ...) ./test/env
+LONG := $(addprefix ./test/integration/,hub capi install clusterapi upgrade security host engine ...) ./test/env
 # make test-suites omits these packages, and the specs with the label suite.Slow().
-ONLY_SLOW := $(addprefix ./test/integration/,argocd scale tasks clusterapi/extension clusterapi/minor)
+ONLY_SLOW := $(addprefix ./test/integration/,argocd provider scale tasks clusterapi/extension clusterapi/minor)
 SLOW_SUITES = $(sort $(dir $(shell grep -rlF 'suite.Slow()' ./test/integration))) $(ONLY_SLOW)
 .PHONY: test test-long test-scenarios test-suites test-slow-suites test-sweeps
 unit test test-scenarios test-suites test-slow-suites test-oldest-api: $(GOTESTSUM)
