@@ -229,6 +229,13 @@ func TestRolloutReportsWhenAClusterWaitExpires(t *testing.T) {
 		return func(f *policy.Fleet) { f.Clusters[i].Until = noon.Add(time.Duration(minutes) * time.Minute) }
 	}
 	acts := func(i int) func(*policy.Fleet) { return func(f *policy.Fleet) { f.Clusters[i].RequiresAction = true } }
+	recovering := func(i int, since time.Duration) func(*policy.Fleet) {
+		return func(f *policy.Fleet) {
+			f.Recovers = true
+			set(f, i, "Wait Deferred ClusterUnhealthy")
+			f.Clusters[i].Since = noon.Add(-since)
+		}
+	}
 	canary := func(edits ...func(*policy.Fleet)) policy.Fleet {
 		return build(build(fleet(1, 1), catchUp, is(0, "Wait Deferred DeferredByOwner")), edits...)
 	}
@@ -246,6 +253,9 @@ func TestRolloutReportsWhenAClusterWaitExpires(t *testing.T) {
 		"a canary without an expiry":      {canary(), "CanaryDeferred act"},
 		"a past expiry is ignored":        {canary(ends(0, 0)), "CanaryDeferred act"},
 		"a canary in another rollout":     {canary(is(0, "Wait Deferred ClaimedByOther")), "CanaryDeferred"},
+		"an unhealthy canary":             {canary(is(0, "Wait Deferred ClusterUnhealthy")), "CanaryDeferred act"},
+		"a wave that may recover":         {wave("Wait Deferred ClusterPaused", recovering(1, time.Hour)), "NoSuccessYet until 2026-12-01T13:00:00Z"},
+		"a wave that stays unhealthy":     {wave("Wait Deferred ClusterPaused", recovering(1, 2*time.Hour)), "NoSuccessYet act"},
 		"a fully deferred wave":           {wave("Wait Deferred MemberUnreachable", ends(1, 60)), "NoSuccessYet until 2026-12-01T13:00:00Z"},
 		"the earlier of two expiries":     {wave("Wait Deferred DeferredByOwner", ends(1, 60), ends(2, 30)), "NoSuccessYet until 2026-12-01T12:30:00Z"},
 		"an event ends one wait":          {wave("Wait Deferred MemberUnreachable", acts(1)), "NoSuccessYet"},

@@ -117,7 +117,7 @@ func (s *rolloutSnapshot) retryBlocked(waits map[int]*Waiting) bool {
 		case c.Retries == 0:
 		case !c.blocked() && c.Phase != Deferred:
 			blocked = blocked || waits[i] != nil && waits[i].RequiresAction
-		case c.blockedIndefinitely(s.reported(c)):
+		case c.blockedIndefinitely(s.reported(c).Until):
 			s.recheckAt(c.Since.Add(retryBlockedTimeout))
 			blocked = blocked || !s.now.Before(c.Since.Add(retryBlockedTimeout))
 		}

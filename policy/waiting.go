@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -115,11 +116,23 @@ func (s *rolloutSnapshot) canaryDeferred() *Waiting {
 }
 
 // deferredTrial returns the wait for a deferred cluster that goes first.
-func (m *decisionTime) deferredTrial(c *Cluster, what string) *Waiting {
+func (s *rolloutSnapshot) deferredTrial(c *Cluster, what string) *Waiting {
 	why := wait(ReasonCanaryDeferred, "%s: %s", what, c.lastError())
-	why.Since, why.Until = c.Since, m.reported(c).Until
-	why.RequiresAction = c.blockedIndefinitely(why)
+	why.Since = c.Since
+	why.Until = s.expectedBack(c)
+	why.RequiresAction = c.blockedIndefinitely(why.Until)
 	return why
+}
+
+// expectedBack returns when the wait of a deferred cluster should end, or zero. A MachineHealthCheck takes longer to replace a machine
+// than the hub takes to defer its cluster. With automatic recovery, such a cluster gets PassOverAfter, even if none can take its place.
+func (s *rolloutSnapshot) expectedBack(c *Cluster) time.Time {
+	at := c.Since.Add(PassOverAfter)
+	if s.Recovers && !c.Changed && ReasonIs(c.Reason, ForHealth) && s.now.Before(at) {
+		s.recheckAt(at)
+		return at
+	}
+	return s.reported(c).Until
 }
 
 // idleWait returns the wait of a wave in which no cluster starts, given that of its pending clusters. If those only wait for a
@@ -158,7 +171,7 @@ func (s *rolloutSnapshot) stuck(waits []ClusterWait) *Waiting {
 	case s.isolated != nil && w.deferred > 0:
 		return s.isolated // The clusters are deferred only because the hub is isolated.
 	case w.active == 0 && w.verified == 0 && w.deferred > 0 && !w.isCatchUp && len(waits) > 0:
-		return w.allDeferred(waits[0], s.decisionTime)
+		return s.allDeferred(w, waits[0])
 	}
 	if why := w.waitForFirstSuccess(s.schedules); why != nil {
 		return why
@@ -175,26 +188,27 @@ func (s *rolloutSnapshot) stuck(waits []ClusterWait) *Waiting {
 
 // allDeferred returns the wait of a wave that has no success and whose remaining clusters are all deferred. It requires
 // action if none of them will recover automatically.
-func (w *wave) allDeferred(first ClusterWait, m *decisionTime) *Waiting {
+func (s *rolloutSnapshot) allDeferred(w *wave, first ClusterWait) *Waiting {
 	why := wait(ReasonNoSuccessYet, "no cluster of wave %s has succeeded, %d deferred: the next wave waits for the "+
 		"first success: %s: %s", w.Name, w.deferred, first.Path, first.Waiting.Message)
 	why.RequiresAction = true
 	for _, c := range w.all() {
 		if c.Phase == Deferred {
-			own := m.reported(c)
-			why.RequiresAction, why.Until = why.RequiresAction && c.blockedIndefinitely(own), Earlier(why.Until, own.Until)
+			until := s.expectedBack(c)
+			why.RequiresAction = why.RequiresAction && c.blockedIndefinitely(until)
+			why.Until = Earlier(why.Until, until)
 		}
 	}
 	return why
 }
 
 // blockedIndefinitely reports whether the wait of a cluster has no end, and is not reported for a management cluster or another rollout.
-func (c *Cluster) blockedIndefinitely(why *Waiting) bool {
+func (c *Cluster) blockedIndefinitely(until time.Time) bool {
 	if c.reportsRequiredAction() {
 		return c.RequiresAction
 	}
 	awaitsOtherRollout := c.Reason == ReasonClaimedByOther || c.Reason == ReasonEarlierUpgradeUnfinished
-	return why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && !awaitsOtherRollout
+	return until.IsZero() && c.Reason != ReasonMemberUnreachable && !awaitsOtherRollout
 }
 
 // reportsRequiredAction reports whether a deferred cluster is expected to recover by itself, until its own status requires action.
