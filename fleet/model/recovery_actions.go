@@ -43,6 +43,15 @@ func RetryExpectedBy(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, cu *fleetv1.
 	return fleetv1.Instant(cu.Status.EndedAt).Add(policy.RetryPatience)
 }
 
+// JoinExpectedBy returns until when a cluster that is BrokenAtRest requires no action; zero if it does at once. The timeout of a machine
+// does not run while its upgrade holds, for example after the end of a window. It gets the same time to join as one that has timed out.
+func JoinExpectedBy(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) time.Time {
+	if !p.RecoversAutomatically(ro) || ro.Status.EndedAt != nil || cu.Status.Phase != fleetv1.UpgradeHolding || cu.Spec.Retries > 0 {
+		return time.Time{}
+	}
+	return faultSince(wc).Add(machineTimeout(cu) + policy.RetryPatience)
+}
+
 // DueRetry returns the action with which the hub retries a cluster now, or nil. It returns one again that a crash has interrupted.
 func (h Hub) DueRetry() *fleetv1.RolloutAction {
 	if !mayRecover(h.Policy, h.Rollout) || h.Superseded {

@@ -116,6 +116,40 @@ func TestALateMachineIsRetriedOnceDespiteACrash(t *testing.T) {
 	f.wantRecoveries(fleetv1.VerbRetry)
 }
 
+func TestAMachineThatIsLateAfterItsWindowHasAnotherHourToJoin(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		boot       time.Duration
+		wantAdvice string
+	}{
+		"it joins":       {35 * time.Minute, "^$"},
+		"it never joins": {999 * time.Hour, "^ClusterBroken"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := recoveringFleet(t, "good", automatic)
+			f.openDailyFor(10)
+			f.NextBootTime = c.boot
+			f.Run(33 * time.Minute)
+			f.wantAdvice("^$")
+			f.wantStatus("eu is broken. Action is required from 13:30 UTC, unless it recovers")
+			f.Run(time.Hour)
+			f.wantAdvice(c.wantAdvice)
+		})
+	}
+}
+
+func TestAnUnhealthyCanaryThatNoClusterCanReplaceRequiresActionAfterTwoHours(t *testing.T) {
+	t.Parallel()
+	f := recoveringFleet(t, "good", automatic)
+	f.breakNode("eu-md-1")
+	f.breakNode("us-md-1")
+	f.await(time.Hour, "eu", "^Deferred ClusterUnhealthy")
+	f.Run(policy.PassOverAfter - time.Minute)
+	f.wantAdvice("^$")
+	f.Run(2 * time.Minute)
+	f.wantAdvice("^CanaryDeferred")
+}
+
 func TestAnotherClusterStandsInForACanaryThatHasNotStarted(t *testing.T) {
 	t.Parallel()
 	soak := func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration = minutes(600) }

@@ -45,6 +45,9 @@ func (a advisor) broken(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
 		if last == nil || isFailed(last) || a.rollbackOf(last) != nil {
 			return nil
 		}
+		if ro := a.rolloutOf(last); ro != nil && a.now.Before(model.JoinExpectedBy(a.Policy(ro.Namespace, ro.Spec.Policy.Name), ro, last, wc)) {
+			return nil
+		}
 	}
 	s := a.subjectOf(wc).inRolloutOf(upgrades[len(upgrades)-1])
 	s.isBroken = true

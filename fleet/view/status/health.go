@@ -70,8 +70,11 @@ func (c *Cluster) faultAfterUpgrade(machines *metav1.Condition) *Fault {
 		return &Fault{Message: "k8sd has not started its controllers after an undone refresh", Breaks: true}
 	}
 	fault := c.faultOfFailedUpgrade(machines)
-	if fault == nil && model.BrokenAtRest(c.Object, c.history, c.fleet.Time) != nil {
+	if cu := model.BrokenAtRest(c.Object, c.history, c.fleet.Time); fault == nil && cu != nil {
 		fault = &Fault{Message: machines.Message, Breaks: true}
+		if ro := c.rolloutOf(cu); ro != nil {
+			fault.mayRecoverUntil(model.JoinExpectedBy(c.fleet.State.Policy(ro.Namespace, ro.Spec.Policy.Name), ro, cu, c.Object), c.fleet.Time)
+		}
 	}
 	if x := c.Incident; x != nil && x.Broken {
 		fault = cmp.Or(fault, &Fault{Message: x.fault, Breaks: true})
@@ -100,11 +103,18 @@ func (c *Cluster) faultOfFailedUpgrade(machines *metav1.Condition) *Fault {
 	default:
 		return nil
 	}
-	if retry := model.RetryExpectedBy(s.Policy(ro.Namespace, ro.Spec.Policy.Name), ro, last); ro.Status.EndedAt == nil && retry.After(c.fleet.Time) {
-		fault.WaitsUntil = retry
-		fault.Outlook = "action is required from " + retry.UTC().Format(time.RFC3339) + ", unless it recovers"
+	if ro.Status.EndedAt == nil {
+		fault.mayRecoverUntil(model.RetryExpectedBy(s.Policy(ro.Namespace, ro.Spec.Policy.Name), ro, last), c.fleet.Time)
 	}
 	return fault
+}
+
+// mayRecoverUntil notes when a fault starts to require action, if that is in the future.
+func (f *Fault) mayRecoverUntil(end, now time.Time) {
+	if end.After(now) {
+		f.WaitsUntil = end
+		f.Outlook = "action is required from " + end.UTC().Format(time.RFC3339) + ", unless it recovers"
+	}
 }
 
 // lastAttempt returns the last upgrade that has changed the cluster, or a later one that has only repeated its checks and failed them.
