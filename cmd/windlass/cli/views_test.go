@@ -386,3 +386,16 @@ func TestABrokenCanaryNamesTheVersionThatItsChannelHasInstalled(t *testing.T) {
 	v.env.Run(time.Minute)
 	v.says("clusters -o wide", "Since v1.33.6", "!Since v1.33.5")
 }
+
+func TestAFaultAfterAnUpgradeNamesTheVersionThatItsChannelHasInstalled(t *testing.T) {
+	v := newSnapViews(t, "a", "b")
+	v.env.PublishSnap("v1.33.5", virtual.AMD64)
+	v.env.PublishSnap("v1.33.6", virtual.AMD64)
+	v.create(&fleetv1.Check{}, "{metadata: {name: apps}, spec: {builtin: Workloads, timeout: 10m}}")
+	v.addPolicy("prod", "target: {version: v1.33.5, channel: 1.33-classic/stable, snapsHeld: true}", canaryAndRest, unattended,
+		"checks: [{name: apps, at: Soak}]")
+	v.await("prod", "a", fleetv1.UpgradeSucceeded)
+	v.env.SetWorkloads(mgmt, "a", virtual.WorkloadsBroken)
+	v.env.Run(20 * time.Minute)
+	v.says("clusters -o wide", "Since v1.33.6", "!Since v1.33.5")
+}

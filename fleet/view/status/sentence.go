@@ -146,11 +146,11 @@ func (c wording) damage() string {
 		return "since " + c.changeBy(cu) + ", " + cmp.Or(cu.Status.Fault(), c.Fault.Message)
 	}
 	if c.Incident != nil && c.Incident.Broken {
-		var before []string
+		change := versionOf(c.Incident.Artifact)
 		if cu := model.ByName(c.history)[c.Incident.upgrade]; cu != nil {
-			before = cu.Spec.From
+			change = c.changeBy(cu)
 		}
-		return "since " + c.change(versionOf(c.Incident.Artifact), before) + ", " + c.Fault.Message
+		return "since " + change + ", " + c.Fault.Message
 	}
 	if last := c.lastAttempt(); last != nil && last.Status.Phase == fleetv1.UpgradeFailed {
 		return "since " + c.changeBy(last) + ", " + c.Fault.Message
