@@ -12,7 +12,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
@@ -36,6 +35,8 @@ type advised struct {
 	revision int
 	// tried are the reasons and verbs of the steps that a hub has accepted.
 	tried []string
+	// actionsPage is kept because parsing its templates is slow.
+	actionsPage http.HandlerFunc
 }
 
 func (f *randomFleet) state() *hubstate.State {
@@ -111,18 +112,12 @@ func (f *randomFleet) checkDoctor(items []advice.Item) {
 	}
 }
 
-// actionsPage shows shownFleet. All cases share it, since parsing its templates is slow.
-var (
-	shownFleet  *randomFleet
-	actionsPage = sync.OnceValue(func() http.HandlerFunc {
-		return board.ActionsPage(func() (*hubstate.State, time.Time) { return shownFleet.state(), shownFleet.Clock.Now() })
-	})
-)
-
 func (f *randomFleet) checkDashboard(items []advice.Item) {
 	response := httptest.NewRecorder()
-	shownFleet = f
-	actionsPage()(response, httptest.NewRequest(http.MethodGet, "/actions", nil))
+	if f.advised.actionsPage == nil {
+		f.advised.actionsPage = board.ActionsPage(func() (*hubstate.State, time.Time) { return f.state(), f.Clock.Now() })
+	}
+	f.advised.actionsPage(response, httptest.NewRequest(http.MethodGet, "/actions", nil))
 	page := html.UnescapeString(response.Body.String())
 	items = items[:min(len(items), 12)] // the first page
 	agrees := response.Code == http.StatusOK && strings.Count(page, `<ul class="next">`) == len(items)
