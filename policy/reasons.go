@@ -379,7 +379,7 @@ var (
 		"a user skipped it; the message names the action")
 	ReasonProven            = declare(OfUpgrade, "Proven", "is upgraded", NoWait, "verified at the target in two reads")
 	ReasonUpgradedElsewhere = declare(OfUpgrade, "UpgradedElsewhere", "was upgraded outside this rollout", NoWait,
-		"Succeeded: another client brought it to the target, so it is no evidence for other clusters")
+		"Succeeded: another rollout or client brought it to the target, so it is no evidence for other clusters")
 	ReasonMachineQuarantined = declare(OfUpgrade, "MachineQuarantined", "a machine has failed every attempt", NoWait,
 		"Failed: all attempts on a machine failed; LAST-ERROR has the last error from k8sd", AgainstArtifact)
 	ReasonProgressDeadlineExceeded = declare(OfUpgrade, "ProgressDeadlineExceeded", "a machine was not ready in time", NoWait,
