@@ -142,6 +142,10 @@ func upgradeOf(h Hub, repos repositoryIndex, wc *fleetv1.WorkloadCluster, wave s
 		cu.Spec.Owners = append(cu.Spec.Owners, planned)
 	}
 	cu.Spec.From = Versions(kubelets)
+	if cp := wc.Status.ControlPlane; len(cu.Spec.From) == 0 && cp != nil && Traits(cu).WritesVersion {
+		// No Machine reports its kubelet. Without a version, a minor upgrade would get no record, and count as a patch.
+		cu.Spec.From = Versions([]string{cp.Version})
+	}
 	cu.Spec.Upgrade.Drain = h.Policy.Spec.DrainOf(wc, plainTarget(ro.Spec.Target).RaisesMinorOf(kubelets))
 	return cu
 }
