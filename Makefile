@@ -98,9 +98,9 @@ LONG := $(addprefix ./test/integration/,hub capi install clusterapi upgrade secu
 ONLY_SLOW := $(addprefix ./test/integration/,argocd provider scale tasks clusterapi/extension clusterapi/minor)
 SLOW_SUITES = $(sort $(dir $(shell grep -rlF 'suite.Slow()' ./test/integration))) $(ONLY_SLOW)
 .PHONY: test test-long test-scenarios test-suites test-slow-suites test-sweeps
-unit test test-scenarios test-suites test-slow-suites test-oldest-api: $(GOTESTSUM)
+unit test test-scenarios test-suites test-slow-suites test-oldest: $(GOTESTSUM)
 test test-scenarios test-suites test-slow-suites test-sweeps: export RAPID_SEED := $(RAPID_SEED)
-test test-scenarios test-suites test-slow-suites test-sweeps test-oldest test-oldest-api test-ui: export GOGC := 400
+test test-scenarios test-suites test-slow-suites test-sweeps test-oldest test-ui: export GOGC := 400
 test-suites test-slow-suites test-ui: export WINDLASS_BUILT := true
 # This is not go test -short, which would also run a fifth of the cases of each property test.
 unit test: export WINDLASS_SAMPLE := short
@@ -144,18 +144,13 @@ test-sweeps: ## Run the seasons, crash points, variants and cases of property te
 mutants: ## Disable one safety gate after another, and fail unless a test notices each.
 	@go run ./test/mutants
 
-# These suites depend most on the version of the hub's API server.
-OLDEST := test-oldest-api test-oldest-readme
-.PHONY: test-oldest $(OLDEST)
-$(OLDEST): export KUBERNETES_VERSION ?= 1.30
-$(OLDEST): export KUBEBUILDER_ASSETS :=
-test-oldest: $(OLDEST) ## Run the API suite, with all admission policies, and the README's quick start on Kubernetes 1.30, or on KUBERNETES_VERSION=1.32.
-
-# An old API server crashes if it compiles an admission policy while another thread evaluates one (kubernetes/kubernetes#135757).
-test-oldest-api: controller-manager
+# These suites depend most on the version of the hub's API server. An old one crashes if it compiles an admission policy while another
+# thread evaluates one (kubernetes/kubernetes#135757).
+.PHONY: test-oldest
+test-oldest: export KUBERNETES_VERSION ?= 1.30
+test-oldest: export KUBEBUILDER_ASSETS :=
+test-oldest: build controller-manager ## Run the API suite, with all admission policies, and the README's quick start on Kubernetes 1.30, or on KUBERNETES_VERSION=1.32.
 	@GOMAXPROCS=1 $(GO_TEST) -timeout 25m ./test/integration/api
-
-test-oldest-readme: build controller-manager
 	@go test -vet=off -count=1 -timeout 25m ./test/integration/install -ginkgo.fail-on-empty -ginkgo.focus='The README leads'
 
 # The sandbox has no network, so all modules and binaries are downloaded first.

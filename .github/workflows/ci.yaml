@@ -15,7 +15,7 @@ jobs:
       fail-fast: false
       matrix:
         # These are the stages of .ci/run but e2e: hosted runners lack the cgroup v1 that real nodes need.
-        stage: [test, scenarios, suites, oldest-and-ui, verify]
+        stage: [test, scenarios, suites, ui, verify]
     runs-on: ubuntu-24.04
     timeout-minutes: 90 # a cold run also compiles Kubernetes, Cluster API or the linter
     steps:

@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test-sweeps, test-slow-suites, test-oldest-readme, mutants]
+        target: [test-sweeps, test-slow-suites, test-oldest, mutants]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
