@@ -45,15 +45,19 @@ func ConnectTo(e *virtual.Env, cfg *rest.Config) (client.WithWatch, error) {
 func Kubeconfig(t testing.TB, url string) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "kubeconfig")
-	err := clientcmd.WriteToFile(clientcmdapi.Config{
+	if err := WriteKubeconfig(path, url); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// WriteKubeconfig is Kubeconfig for a TestMain.
+func WriteKubeconfig(path, url string) error {
+	return clientcmd.WriteToFile(clientcmdapi.Config{
 		Clusters:       map[string]*clientcmdapi.Cluster{"hub": {Server: url}, Management: {Server: managementServer}},
 		Contexts:       map[string]*clientcmdapi.Context{"hub": {Cluster: "hub", Namespace: "fleet"}, "…": {Cluster: Management}},
 		CurrentContext: "hub",
 	}, path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return path
 }
 
 // RecoveredPanics is the metric that counts recovered panics.

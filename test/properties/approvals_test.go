@@ -49,6 +49,7 @@ func shortenSoak(s *fleetv1.RolloutPolicySpec) {
 }
 
 func TestARejectionOutlastsTheRemovalOfApproval(t *testing.T) {
+	t.Parallel()
 	for name, hubIsDown := range map[string]bool{"the hub runs": false, "the hub is down": true} {
 		t.Run(name, func(t *testing.T) {
 			onRoutes(t, []route{withImages}, func(f *stagedFleet) {
@@ -74,6 +75,7 @@ func TestARejectionOutlastsTheRemovalOfApproval(t *testing.T) {
 }
 
 func TestALowerApprovalAppliesFromTheNextRollout(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.awaitStagingApproval()
 		f.editAs("editor", "staging", removeApproval)
@@ -86,6 +88,7 @@ func TestALowerApprovalAppliesFromTheNextRollout(t *testing.T) {
 }
 
 func TestARaisedApprovalCannotBeLoweredAgain(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		require := func(count int32, paused bool) {
 			f.edit("staging", func(s *fleetv1.RolloutPolicySpec) {
@@ -108,6 +111,7 @@ func TestARaisedApprovalCannotBeLoweredAgain(t *testing.T) {
 }
 
 func TestWhatEndsARejectionAfterAnEdit(t *testing.T) {
+	t.Parallel()
 	for name, end := range map[string]func(*stagedFleet){
 		"its author approves": func(f *stagedFleet) { f.decide("objector", "approve staging", "That withdraws the rejection") },
 		"its author approves as a requester": func(f *stagedFleet) {
@@ -147,6 +151,7 @@ func TestWhatEndsARejectionAfterAnEdit(t *testing.T) {
 }
 
 func TestADryRunRefusesTheApprovalOfARequester(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.awaitStagingApproval()
 		f.decide("author", "approve staging --dry-run=server", "would not be valid: author has requested this change", "!To apply exactly")
@@ -156,6 +161,7 @@ func TestADryRunRefusesTheApprovalOfARequester(t *testing.T) {
 }
 
 func TestApproveSaysWhenClustersStart(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.awaitStagingApproval()
 		f.weekly("staging", f.Clock.Now().Add(72*time.Hour), 4*time.Hour)
@@ -193,6 +199,7 @@ func (f *stagedFleet) restartWith(ro *fleetv1.Rollout) {
 }
 
 func TestARollbackThatWasStoredWithoutItsAuthorKeepsItsRequesters(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.requestRollback()
 		ro := f.rollback()
@@ -203,6 +210,7 @@ func TestARollbackThatWasStoredWithoutItsAuthorKeepsItsRequesters(t *testing.T) 
 }
 
 func TestTheAuthorOfARollbackCannotApproveIt(t *testing.T) {
+	t.Parallel()
 	for _, approve := range []string{"approve staging --all", "approve staging", "approve staging rollback"} {
 		t.Run(approve, func(t *testing.T) {
 			onRoutes(t, []route{withImages}, func(f *stagedFleet) {
@@ -233,6 +241,7 @@ func (f *stagedFleet) approveMinorForSunday() {
 func anyTime(s *fleetv1.RolloutPolicySpec) { s.AnyTime, s.Calendars = new(true), nil }
 
 func TestTheApprovalOfAMinorUpgradeLapsesWhenAClusterLosesItsCalendar(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.approveMinorForSunday()
 		f.editAs("bystander", "production", shortenSoak)
@@ -249,6 +258,7 @@ func TestTheApprovalOfAMinorUpgradeLapsesWhenAClusterLosesItsCalendar(t *testing
 }
 
 func TestWhatTheApprovalOfAMinorUpgradeOutlasts(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		change func(*stagedFleet)
 		lapses bool

@@ -11,6 +11,7 @@ import (
 )
 
 func TestTheAdviceForABrokenClusterDoesNotPromiseThatACancelledRolloutContinues(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.publish(urgentPatch)

@@ -16,8 +16,6 @@ import (
 	"testing"
 
 	_ "pgregory.net/rapid" // Its flags set the number of cases and the seed, as for the properties of other packages.
-
-	"github.com/windlass-dev/windlass/test/clitest"
 )
 
 var (
@@ -39,11 +37,11 @@ var properties = map[string]func(*testCase){
 
 // TestCasesThatASearchHasFound replays the cases in testdata, each of which once failed.
 func TestCasesThatASearchHasFound(t *testing.T) {
+	t.Parallel()
 	files, _ := filepath.Glob("testdata/*/*.case")
 	if len(files) == 0 {
 		t.Fatal("testdata has no cases")
 	}
-	prepareProcess(t)
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".case"), func(t *testing.T) {
 			t.Parallel()
@@ -74,20 +72,12 @@ func checkProperty(t *testing.T, property string, cost uint64) {
 	if first == 0 {
 		first = rand.Uint64N(1e12)
 	}
-	prepareProcess(t)
 	for seed := first; seed < first+cases; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			tryCase(t, property, seed)
 		})
 	}
-}
-
-// prepareProcess sets what all cases of a test share, since they run in parallel.
-func prepareProcess(t *testing.T) {
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
-	before := debug.SetGCPercent(800) // A case keeps little memory, and discards much.
-	t.Cleanup(func() { debug.SetGCPercent(before) })
 }
 
 func rapidFlag(t *testing.T, name string) uint64 {

@@ -143,6 +143,7 @@ func (f *randomFleet) describe(o client.Object) string {
 }
 
 func TestAReplayTakesItsChoicesByLabelAndValue(t *testing.T) {
+	t.Parallel()
 	type result struct {
 		Values, Unused []string
 		Fails          bool

@@ -15,7 +15,6 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -39,6 +38,7 @@ func (f *stagedFleet) stopOlderRollout() {
 }
 
 func TestAnExpeditedPatchOvertakesAnOlderRollout(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Announce = new(true) })
 		f.stopOlderRollout()
@@ -58,8 +58,8 @@ func TestAnExpeditedPatchOvertakesAnOlderRollout(t *testing.T) {
 }
 
 func TestTwoHundredClustersGetAnExpeditedPatchInTheTimeThatTheirGatesRequire(t *testing.T) {
+	t.Parallel()
 	sample.OnlyInSweeps(t)
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
 	f := newStagedFleet(t, withImages, 19, 181)
 	f.editBoth(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].MaxConcurrency = new(intstr.FromInt32(18)) })
 	f.stopOlderRollout()
@@ -80,6 +80,7 @@ func TestTwoHundredClustersGetAnExpeditedPatchInTheTimeThatTheirGatesRequire(t *
 }
 
 func TestARunningRolloutOfAFixedVersionIsExpeditedAndApprovedAgain(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.publish(urgentPatch)
 		f.edit("production", func(s *fleetv1.RolloutPolicySpec) {
@@ -99,6 +100,7 @@ func TestARunningRolloutOfAFixedVersionIsExpeditedAndApprovedAgain(t *testing.T)
 }
 
 func TestAFaultStopsAnExpeditedPatch(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		broken, after string
 		want          []string
@@ -129,6 +131,7 @@ func TestAFaultStopsAnExpeditedPatch(t *testing.T) {
 }
 
 func TestWhatABypassHasBrokenIsRepairedAfterItsExpiry(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.closeWindows()
 		f.publishImage(virtual.InitialVersion, "bad", virtual.Image{NeverBoots: true})
@@ -139,6 +142,7 @@ func TestWhatABypassHasBrokenIsRepairedAfterItsExpiry(t *testing.T) {
 }
 
 func TestExpediteNamesWhatItCannotDo(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.want("expedite 1.33 --reason=CVE", `"v1.33" is not a patch release`)
 		f.want(expedite+" v1.33.10", "have the same minor version")
@@ -175,6 +179,7 @@ func TestExpediteNamesWhatItCannotDo(t *testing.T) {
 
 // TestAnExpediteAppliesUntilItsEndWhateverHappensToTheHub has closed windows, so each start outside the action's time is a violation.
 func TestAnExpediteAppliesUntilItsEndWhateverHappensToTheHub(t *testing.T) {
+	t.Parallel()
 	checkProperty(t, "expedite", 2)
 }
 

@@ -57,6 +57,7 @@ type clusterOutcome struct {
 
 // TestForecastsMatchTheControllers compares plan and simulate with the real controllers in virtual time.
 func TestForecastsMatchTheControllers(t *testing.T) {
+	t.Parallel()
 	checkProperty(t, "forecasts", 2)
 }
 

@@ -9,6 +9,7 @@ import (
 )
 
 func TestStatusShowsAFreezeWithoutAnEndBeforeItStopsARollout(t *testing.T) {
+	t.Parallel()
 	const listed = `FREEZES .* freeze-all-\S+ now - \d+ clusters: network`
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.publish(urgentPatch)

@@ -25,6 +25,7 @@ type healthyFleet struct {
 
 // TestAFleetWithoutFaultsNeverRequiresAction draws releases, images, minor upgrades, windows, Freezes with an end, and new clusters.
 func TestAFleetWithoutFaultsNeverRequiresAction(t *testing.T) {
+	t.Parallel()
 	checkProperty(t, "healthy", 8)
 }
 

@@ -41,6 +41,7 @@ func (f *stagedFleet) lastRollout(policy string) string {
 }
 
 func TestAHistoryHasOnlyTheApprovalsThatLetItsClusterStart(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.editBoth(needsApproval)
@@ -68,6 +69,7 @@ func TestAHistoryHasOnlyTheApprovalsThatLetItsClusterStart(t *testing.T) {
 }
 
 func TestARejectionIsListedOnlyForItsRollout(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.editBoth(needsApproval)
@@ -94,6 +96,7 @@ func TestARejectionIsListedOnlyForItsRollout(t *testing.T) {
 }
 
 func TestAHistoryNamesAChangeThatKeepsTheVersion(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
 		f.edit("staging", atOnce)
 		f.publish(urgentPatch)
@@ -116,6 +119,7 @@ func TestAHistoryNamesAChangeThatKeepsTheVersion(t *testing.T) {
 }
 
 func TestAMinorUpgradeIsFromThePatchThatItsClusterGotWhileItWaited(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.publish(urgentPatch)
@@ -136,6 +140,7 @@ func TestAMinorUpgradeIsFromThePatchThatItsClusterGotWhileItWaited(t *testing.T)
 }
 
 func TestAnUpgradeThatAnEarlierHubHasStartedShowsNoApproverAndNoPreviousVersion(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.edit("staging", needsApproval)
@@ -154,6 +159,7 @@ func TestAnUpgradeThatAnEarlierHubHasStartedShowsNoApproverAndNoPreviousVersion(
 }
 
 func TestARepairThatIsSupersededHasNotFailed(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) {
 			atOnce(s)
@@ -182,6 +188,7 @@ func TestARepairThatIsSupersededHasNotFailed(t *testing.T) {
 }
 
 func TestAHistoryHasTheRevertOfAnImage(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.publishImage(virtual.InitialVersion, "ami-old", virtual.Image{})
@@ -206,6 +213,7 @@ func TestAHistoryHasTheRevertOfAnImage(t *testing.T) {
 }
 
 func TestReportsSayWhenAndWhyAReleaseWasBlocked(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
 		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge.Duration = 0 })
 		f.publish(urgentPatch)
@@ -232,6 +240,7 @@ func TestReportsSayWhenAndWhyAReleaseWasBlocked(t *testing.T) {
 }
 
 func TestALagContinuesWhenItsClusterLeavesAndJoinsAPolicy(t *testing.T) {
+	t.Parallel()
 	copyPolicy := func(f *stagedFleet, removeFirst bool) {
 		renamed := &fleetv1.RolloutPolicy{Namespace: virtual.Namespace, Name: "prod"}
 		renamed.Spec = f.policyNamed("production").Spec
@@ -283,6 +292,7 @@ func TestALagContinuesWhenItsClusterLeavesAndJoinsAPolicy(t *testing.T) {
 }
 
 func TestDeletingAClusterDoesNotUndoItsMiss(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.Annotate(mgmt, "Cluster", "p3", map[string]string{fleetv1.HoldAnnotation: "audit"})
@@ -297,6 +307,7 @@ func TestDeletingAClusterDoesNotUndoItsMiss(t *testing.T) {
 }
 
 func TestOneCommandSaysWhenEachClusterGotAFix(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.want("freeze --cluster=p3 --for=100h --reason=sale")
@@ -325,6 +336,7 @@ func TestOneCommandSaysWhenEachClusterGotAFix(t *testing.T) {
 }
 
 func TestAPauseOutlivesItsPolicy(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.editBoth(needsApproval)
@@ -353,6 +365,7 @@ func TestAPauseOutlivesItsPolicy(t *testing.T) {
 }
 
 func TestAPauseBetweenRolloutsOutlivesItsPolicy(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.publish(urgentPatch)

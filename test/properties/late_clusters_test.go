@@ -32,6 +32,7 @@ func (f *stagedFleet) addLateCluster(name, tier string) {
 }
 
 func TestAClusterThatIsCreatedDuringAnExpeditedRolloutCatchesUpAtOnce(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.editBoth(catchingUp)
 		f.closeWindows()
@@ -54,6 +55,7 @@ func TestAClusterThatIsCreatedDuringAnExpeditedRolloutCatchesUpAtOnce(t *testing
 }
 
 func TestTheDeletionOfTheOnlyClusterOfACatchUpRequiresNoAction(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.editBoth(catchingUp)
 		f.editBoth(atOnce)
@@ -69,6 +71,7 @@ func TestTheDeletionOfTheOnlyClusterOfACatchUpRequiresNoAction(t *testing.T) {
 }
 
 func TestACatchUpKeepsItsPauseOnceTheExpediteHasExpired(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[1:2], func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.editBoth(catchingUp)
@@ -85,6 +88,7 @@ func TestACatchUpKeepsItsPauseOnceTheExpediteHasExpired(t *testing.T) {
 }
 
 func TestUpgradeNowSaysHowAClusterGetsIntoARollout(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[1:2], func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.publish(urgentPatch)
@@ -102,6 +106,7 @@ func TestUpgradeNowSaysHowAClusterGetsIntoARollout(t *testing.T) {
 }
 
 func TestUpgradeNowAdvisesNoRestartOfAFailedRelease(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[1:2], func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.publishImage(urgentPatch, "no-kubelet", virtual.Image{NeverBoots: true})

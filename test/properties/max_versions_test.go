@@ -21,6 +21,7 @@ func (f *stagedFleet) pass(d time.Duration) {
 }
 
 func TestProductionWaitsForACertifiedVersion(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.certify("v1.32.1", olderPatch)
@@ -41,6 +42,7 @@ func TestProductionWaitsForACertifiedVersion(t *testing.T) {
 }
 
 func TestALimitPausesTheRolloutOfANewerVersion(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration.Duration = time.Hour })
@@ -57,6 +59,7 @@ func TestALimitPausesTheRolloutOfANewerVersion(t *testing.T) {
 }
 
 func TestTheCertifiedVersionReplacesARolloutAboveTheLimit(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.edit("production", func(s *fleetv1.RolloutPolicySpec) {
@@ -77,6 +80,7 @@ func TestTheCertifiedVersionReplacesARolloutAboveTheLimit(t *testing.T) {
 }
 
 func TestAChannelTakesNoClusterAboveTheLimit(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.edit("production", func(s *fleetv1.RolloutPolicySpec) {
@@ -95,6 +99,7 @@ func TestAChannelTakesNoClusterAboveTheLimit(t *testing.T) {
 }
 
 func TestAMinorUpgradeKeepsTheLimitsOfItsPatchPolicies(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.certify("v1.34.1")
 		f.offerMinor()

@@ -191,6 +191,7 @@ func (u onCall) wantWatchToWait() {
 }
 
 func TestMinorActionAfterACancellation(t *testing.T) {
+	t.Parallel()
 	scenario := func(u onCall) {
 		u.awaitStart("s1")
 		u.want("cancel minor-1-34 --reason=doubt")
@@ -217,6 +218,7 @@ func TestMinorActionAfterACancellation(t *testing.T) {
 }
 
 func TestMinorActionRestartsWithTheReleaseAfterABlockedOne(t *testing.T) {
+	t.Parallel()
 	withOnCall(t, routes[:1], func(u onCall) {
 		u.start()
 		u.awaitStart("s1")
@@ -230,6 +232,7 @@ func TestMinorActionRestartsWithTheReleaseAfterABlockedOne(t *testing.T) {
 }
 
 func TestMinorActionAfterThePolicyIsDeleted(t *testing.T) {
+	t.Parallel()
 	for name, resolve := range map[string]func(onCall, map[string]advice.Step){
 		"accepted": func(u onCall, steps map[string]advice.Step) {
 			u.take(steps["annotate"])
@@ -259,6 +262,7 @@ func TestMinorActionAfterThePolicyIsDeleted(t *testing.T) {
 }
 
 func TestMinorActionAfterASkip(t *testing.T) {
+	t.Parallel()
 	withOnCall(t, routes[:2], func(u onCall) {
 		u.start()
 		u.approve(time.Hour)
@@ -271,6 +275,7 @@ func TestMinorActionAfterASkip(t *testing.T) {
 }
 
 func TestMinorActionAfterAFailureIsOne(t *testing.T) {
+	t.Parallel()
 	for _, cluster := range []string{"s1", "p1"} {
 		t.Run(cluster, func(t *testing.T) {
 			withOnCall(t, routes[:2], func(u onCall) {
@@ -294,6 +299,7 @@ func TestMinorActionAfterAFailureIsOne(t *testing.T) {
 }
 
 func TestMinorActionAfterAFailedMachineIsOne(t *testing.T) {
+	t.Parallel()
 	withOnCall(t, routes[:2], func(u onCall) {
 		u.start()
 		if u.route == inPlace {
@@ -310,6 +316,7 @@ func TestMinorActionAfterAFailedMachineIsOne(t *testing.T) {
 }
 
 func TestACorrectedImageRepairsTheCanaryOfAMinorUpgrade(t *testing.T) {
+	t.Parallel()
 	withOnCall(t, []route{withImages}, func(u onCall) {
 		u.start(func(s *fleetv1.RolloutPolicySpec) {
 			s.Recovery = fleetv1.RecoveryAutomatic
@@ -328,6 +335,7 @@ func TestACorrectedImageRepairsTheCanaryOfAMinorUpgrade(t *testing.T) {
 }
 
 func TestMinorActionAsksForTheFixAndThenForANewApproval(t *testing.T) {
+	t.Parallel()
 	withOnCall(t, []route{withImages}, func(u onCall) {
 		u.start()
 		u.expect(time.Hour, "AwaitingApproval: approve")
@@ -348,6 +356,7 @@ func TestMinorActionAsksForTheFixAndThenForANewApproval(t *testing.T) {
 }
 
 func TestMinorActionForAPausedPatchPolicy(t *testing.T) {
+	t.Parallel()
 	withOnCall(t, []route{withImages}, func(u onCall) {
 		u.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Paused = true })
 		u.start(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = nil })
@@ -361,6 +370,7 @@ func TestMinorActionForAPausedPatchPolicy(t *testing.T) {
 }
 
 func TestMinorActionNamesAMissingPatchPolicy(t *testing.T) {
+	t.Parallel()
 	for _, name := range []string{"staging", "production"} {
 		t.Run(name, func(t *testing.T) {
 			withOnCall(t, []route{withImages}, func(u onCall) {
@@ -383,6 +393,7 @@ func TestMinorActionNamesAMissingPatchPolicy(t *testing.T) {
 }
 
 func TestMinorActionForAReleaseThatStagingCannotTry(t *testing.T) {
+	t.Parallel()
 	withOnCall(t, []route{withImages}, func(u onCall) {
 		u.start(func(s *fleetv1.RolloutPolicySpec) {
 			s.Clusters.Except = &fleetv1.ClusterExceptions{Names: []string{"mgmt/shop/s1", "mgmt/shop/s2"}}
@@ -395,6 +406,7 @@ func TestMinorActionForAReleaseThatStagingCannotTry(t *testing.T) {
 }
 
 func TestMinorActionForARolloutWithoutItsStagingCluster(t *testing.T) {
+	t.Parallel()
 	withOnCall(t, []route{withImages}, func(u onCall) {
 		u.want("freeze --cluster=s1 --for=2h --reason=busy")
 		u.start(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = nil })
@@ -408,6 +420,7 @@ func TestMinorActionForARolloutWithoutItsStagingCluster(t *testing.T) {
 }
 
 func TestMinorActionAtTheEndOfLife(t *testing.T) {
+	t.Parallel()
 	withOnCall(t, []route{withImages}, func(u onCall) {
 		u.publish(nextMinor)
 		u.publish("v1.35.1")
@@ -443,6 +456,7 @@ func TestMinorActionAtTheEndOfLife(t *testing.T) {
 }
 
 func TestMinorActionRepeatsNoneOfThePatchPolicies(t *testing.T) {
+	t.Parallel()
 	withOnCall(t, []route{withImages}, func(u onCall) {
 		u.Register(mgmt, func(s *fleetv1.ManagementClusterSpec) { s.Access = fleetv1.AccessReadOnly })
 		u.publish(urgentPatch)
@@ -454,6 +468,7 @@ func TestMinorActionRepeatsNoneOfThePatchPolicies(t *testing.T) {
 }
 
 func TestMinorActionViewsCountANewCluster(t *testing.T) {
+	t.Parallel()
 	for name, changes := range map[string][]func(*fleetv1.RolloutPolicySpec){"patchedBy": nil, "fixed": {withFixedVersion}} {
 		t.Run(name, func(t *testing.T) {
 			withOnCall(t, []route{withImages}, func(u onCall) {
@@ -485,6 +500,7 @@ func TestMinorActionViewsCountANewCluster(t *testing.T) {
 }
 
 func TestMinorActionNamesTheWindowThatOutrunsWeeklyRevisions(t *testing.T) {
+	t.Parallel()
 	const day = 24 * time.Hour
 	for name, firstRevision := range map[string]int{"midweek": 4, "just before the window": 7} {
 		t.Run(name, func(t *testing.T) {
@@ -524,6 +540,7 @@ func TestMinorActionNamesTheWindowThatOutrunsWeeklyRevisions(t *testing.T) {
 }
 
 func TestMinorActionAfterTwoSuccessorsWithoutProgress(t *testing.T) {
+	t.Parallel()
 	withOnCall(t, []route{withImages}, func(u onCall) {
 		u.weekly("staging", u.Clock.Now().Add(10*time.Hour), 4*time.Hour)
 		u.start()
@@ -539,6 +556,7 @@ func TestMinorActionAfterTwoSuccessorsWithoutProgress(t *testing.T) {
 }
 
 func TestADeferralToADateRequiresNoActionAndEndsAtItsLimit(t *testing.T) {
+	t.Parallel()
 	const day = 24 * time.Hour
 	withOnCall(t, []route{withImages}, func(u onCall) {
 		deferFor := func(d time.Duration) {

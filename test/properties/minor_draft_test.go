@@ -68,6 +68,7 @@ func (f *stagedFleet) startDraft(args string, patterns ...string) {
 func comment(words string) string { return strings.ReplaceAll(words, " ", "[ #]+") }
 
 func TestTheDraftFollowsThePatchPoliciesAndNeedsOneApprove(t *testing.T) {
+	t.Parallel()
 	for r, target := range map[route]string{withImages: "values.image", inPlace: "revisions: true"} {
 		onRoute(t, r, func(f *stagedFleet) {
 			f.addClusters("unpatched", 1)
@@ -90,6 +91,7 @@ func TestTheDraftFollowsThePatchPoliciesAndNeedsOneApprove(t *testing.T) {
 }
 
 func TestEveryDraftedWaveOfProductionHasItsGates(t *testing.T) {
+	t.Parallel()
 	onRoute(t, withImages, func(f *stagedFleet) {
 		f.edit("production", func(s *fleetv1.RolloutPolicySpec) {
 			s.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 2}
@@ -102,6 +104,7 @@ func TestEveryDraftedWaveOfProductionHasItsGates(t *testing.T) {
 }
 
 func TestRepeatedExceptionsAreUnited(t *testing.T) {
+	t.Parallel()
 	for _, v := range []string{"v1.34", nextMinor} {
 		onRoute(t, withImages, func(f *stagedFleet) {
 			f.want("policy new --minor "+v+" --except team=p1 --except team=shpo", `"team=shpo" must be a label selector that matches`)
@@ -113,6 +116,7 @@ func TestRepeatedExceptionsAreUnited(t *testing.T) {
 }
 
 func TestAFixedDraftWidensNeitherClustersNorWindows(t *testing.T) {
+	t.Parallel()
 	onRoute(t, withImages, func(f *stagedFleet) {
 		f.addClusters("unpatched", 1)
 		f.weekly("production", f.Clock.Now().Add(3*time.Hour), 12*time.Hour)
@@ -127,6 +131,7 @@ func TestAFixedDraftWidensNeitherClustersNorWindows(t *testing.T) {
 }
 
 func TestExpediteNamesTheFixForAMinorUpgrade(t *testing.T) {
+	t.Parallel()
 	for _, r := range []route{withImages, inPlace} {
 		onRoute(t, r, func(f *stagedFleet) {
 			f.startDraft("v1.34")
@@ -148,6 +153,7 @@ func TestExpediteNamesTheFixForAMinorUpgrade(t *testing.T) {
 }
 
 func TestExpediteNamesTheFixBeforeAMinorPolicyExists(t *testing.T) {
+	t.Parallel()
 	onRoute(t, withImages, func(f *stagedFleet) {
 		f.publish(urgentPatch)
 		f.want(expedite, "!minor upgrade")
@@ -161,6 +167,7 @@ func TestExpediteNamesTheFixBeforeAMinorPolicyExists(t *testing.T) {
 }
 
 func TestCommandsNameAFixedMinorUpgradeThatIgnoresAFixOrABlock(t *testing.T) {
+	t.Parallel()
 	const cancel = `.* windlass cancel minor-1-34-\w+`
 	onRoute(t, withImages, func(f *stagedFleet) {
 		f.startDraft(nextMinor)
@@ -187,6 +194,7 @@ func TestCommandsNameAFixedMinorUpgradeThatIgnoresAFixOrABlock(t *testing.T) {
 }
 
 func TestANewDraftAdoptsTheLastUnfinishedCluster(t *testing.T) {
+	t.Parallel()
 	for _, r := range []route{withImages, inPlace} {
 		onRoute(t, r, func(f *stagedFleet) {
 			f.startDraft("v1.34 --except team=s2 --except team=p2 --except team=p3")
@@ -207,6 +215,7 @@ func TestANewDraftAdoptsTheLastUnfinishedCluster(t *testing.T) {
 }
 
 func TestTheDraftNamesNoReleaseThatHasFailedAsAPatch(t *testing.T) {
+	t.Parallel()
 	onRoute(t, withImages, func(f *stagedFleet) {
 		f.startDraft("v1.34 first --except team!=s1")
 		f.wantOnly(time.Hour, nextMinor, "s1")
@@ -270,6 +279,7 @@ func manifestsOf[T client.Object](f *stagedFleet, kind string, all []T) string {
 }
 
 func TestADraftFromFiles(t *testing.T) {
+	t.Parallel()
 	onRoute(t, withImages, func(f *stagedFleet) {
 		f.weekly("production", f.Clock.Now().Add(72*time.Hour), 12*time.Hour)
 		f.offer("v1.35.3")
@@ -285,6 +295,7 @@ func TestADraftFromFiles(t *testing.T) {
 }
 
 func TestADraftWithExceptionsFor600Clusters(t *testing.T) {
+	t.Parallel()
 	onRoute(t, withImages, func(f *stagedFleet) {
 		fleet := f.exported(t, func(s *hubstate.State) {
 			i := slices.IndexFunc(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Labels["team"] == "p3" })
@@ -305,6 +316,7 @@ func TestADraftWithExceptionsFor600Clusters(t *testing.T) {
 }
 
 func TestTheDraftNamesTheRegistrationThatMayNotDrain(t *testing.T) {
+	t.Parallel()
 	onRoute(t, inPlace, func(f *stagedFleet) {
 		f.want("plan -f "+saved(t, f.want("policy new --minor v1.34", "!drain")), "5 of 5", "!may not finish", "refreshed by channel", "!refreshed by revision")
 		fleet := f.exported(t, func(s *hubstate.State) { s.ManagementClusters[0].Status.Engine.Drain = false })
@@ -313,6 +325,7 @@ func TestTheDraftNamesTheRegistrationThatMayNotDrain(t *testing.T) {
 }
 
 func TestOnePatchPolicyRelaxesNothingForTheOthersInADraft(t *testing.T) {
+	t.Parallel()
 	onRoute(t, inPlace, func(f *stagedFleet) {
 		f.drafted("v1.34", "singleControlPlane: Allow", "!annotate")
 		f.edit("production", func(s *fleetv1.RolloutPolicySpec) {
@@ -326,6 +339,7 @@ func TestOnePatchPolicyRelaxesNothingForTheOthersInADraft(t *testing.T) {
 }
 
 func TestAFixedDraftStaysWithinTheLimitOfProduction(t *testing.T) {
+	t.Parallel()
 	onRoute(t, withImages, func(f *stagedFleet) {
 		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MaxVersions = []string{"v1.34.1"} })
 		f.want("policy new --minor v1.34.2", "^Error.*maxVersions")
@@ -334,6 +348,7 @@ func TestAFixedDraftStaysWithinTheLimitOfProduction(t *testing.T) {
 }
 
 func TestADraftHasTheDefaultWaveOfEachPatchPolicy(t *testing.T) {
+	t.Parallel()
 	onRoute(t, withImages, func(f *stagedFleet) {
 		f.editBoth(func(s *fleetv1.RolloutPolicySpec) { s.Waves = nil })
 		f.drafted("v1.34", "name: production-rest names: - mgmt/shop/p2 - mgmt/shop/p3 maxConcurrency: 2", "name: new rest: true maxConcurrency: 2")
@@ -341,6 +356,7 @@ func TestADraftHasTheDefaultWaveOfEachPatchPolicy(t *testing.T) {
 }
 
 func TestThePlanOfADraftWarnsIfItsWindowsDoNotFitBetweenRevisions(t *testing.T) {
+	t.Parallel()
 	onRoute(t, inPlace, func(f *stagedFleet) {
 		f.editBoth(asUsual)
 		f.weekly("staging", f.Clock.Now().Add(48*time.Hour), 4*time.Hour)
@@ -358,6 +374,7 @@ func TestThePlanOfADraftWarnsIfItsWindowsDoNotFitBetweenRevisions(t *testing.T) 
 }
 
 func TestTheForecastOfADraftAgreesWithTheHub(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		route              route
 		published, reached string
@@ -403,6 +420,7 @@ func (f *stagedFleet) endOfMinor(command string) time.Time {
 }
 
 func TestAfterARestartThePlanAndPreflightOfADraftHaveTheRemainingClusters(t *testing.T) {
+	t.Parallel()
 	onRoute(t, withImages, func(f *stagedFleet) {
 		f.startDraft("v1.34 --except team=s2")
 		f.wantOnly(time.Hour, nextMinor, "s1")

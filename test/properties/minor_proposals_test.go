@@ -13,7 +13,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -29,7 +28,6 @@ type reviewedMinor struct {
 
 func newReviewedMinor(t *testing.T, kind minorKind) *reviewedMinor {
 	t.Helper()
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
 	f := &reviewedMinor{stagedFleet: newStagedFleet(t, withReviews, 2, 1)}
 	virtual.Edit(f.Env, virtual.RepositoryName, func(r *fleetv1.ClusterRepository) {
 		r.Spec.ReviewTimeout = &metav1.Duration{Duration: minorReviewTimeout}
@@ -100,6 +98,7 @@ func onReviewedMinors(t *testing.T, scenario func(*reviewedMinor)) {
 }
 
 func TestAnExpeditedPatchOvertakesThePullRequestOfAMinorUpgradeAtOnce(t *testing.T) {
+	t.Parallel()
 	onReviewedMinors(t, func(f *reviewedMinor) {
 		f.edit("minor-1-34", func(s *fleetv1.RolloutPolicySpec) { s.Priority = new(int32(10)) })
 		f.expediteBoth()
@@ -111,6 +110,7 @@ func TestAnExpeditedPatchOvertakesThePullRequestOfAMinorUpgradeAtOnce(t *testing
 }
 
 func TestAPatchOvertakesThePullRequestOfAMinorUpgradeAfterReviewTimeout(t *testing.T) {
+	t.Parallel()
 	onReviewedMinors(t, func(f *reviewedMinor) {
 		timeout := f.open.CreatedAt.Add(minorReviewTimeout)
 		f.publish(urgentPatch)
@@ -127,6 +127,7 @@ func TestAPatchOvertakesThePullRequestOfAMinorUpgradeAfterReviewTimeout(t *testi
 }
 
 func TestAnOverduePullRequestOfAMinorUpgradeStaysUntilAPatchComes(t *testing.T) {
+	t.Parallel()
 	f := newReviewedMinor(t, linkedMinor)
 	path := virtual.FileOf("s1")
 	f.EditBranch(f.open.Name, path, f.open.File(path)+"# reviewed\n")
@@ -138,6 +139,7 @@ func TestAnOverduePullRequestOfAMinorUpgradeStaysUntilAPatchComes(t *testing.T) 
 }
 
 func TestAPatchOvertakesThePullRequestOfAPausedMinorUpgrade(t *testing.T) {
+	t.Parallel()
 	f := newReviewedMinor(t, linkedMinor)
 	f.edit("minor-1-34", func(s *fleetv1.RolloutPolicySpec) { s.Paused = true })
 	f.publish(urgentPatch)
@@ -147,6 +149,7 @@ func TestAPatchOvertakesThePullRequestOfAPausedMinorUpgrade(t *testing.T) {
 }
 
 func TestAPatchTakesTheSlotOfThePullRequestOfAMinorUpgrade(t *testing.T) {
+	t.Parallel()
 	f := newReviewedMinor(t, linkedMinor)
 	f.edit("staging", func(s *fleetv1.RolloutPolicySpec) {
 		s.Canaries.Names = []string{"mgmt/shop/s2"}
@@ -161,6 +164,7 @@ func TestAPatchTakesTheSlotOfThePullRequestOfAMinorUpgrade(t *testing.T) {
 }
 
 func TestAMergeThatRacesTheWithdrawalFinishesTheMinorUpgrade(t *testing.T) {
+	t.Parallel()
 	f := newReviewedMinor(t, linkedMinor)
 	f.Git.BeforePush = func() {
 		f.Git.BeforePush = nil
@@ -173,6 +177,7 @@ func TestAMergeThatRacesTheWithdrawalFinishesTheMinorUpgrade(t *testing.T) {
 }
 
 func TestAMinorUpgradeKeepsItsClaimUntilItsBranchIsDeleted(t *testing.T) {
+	t.Parallel()
 	f := newReviewedMinor(t, linkedMinor)
 	f.Git.RejectsDeletions = "no such permission"
 	f.expediteBoth()
@@ -184,6 +189,7 @@ func TestAMinorUpgradeKeepsItsClaimUntilItsBranchIsDeleted(t *testing.T) {
 }
 
 func TestAMinorUpgradeMakesWayAndReturnsDespiteAHubCrashAtEachWrite(t *testing.T) {
+	t.Parallel()
 	f := newReviewedMinor(t, linkedMinor)
 	f.expediteBoth()
 	// Each object and effect gets one crash for each state of the minor upgrade, so the hub still makes progress.

@@ -13,6 +13,7 @@ import (
 )
 
 func TestNoFurtherClusterGetsABlockedMinorRelease(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.approveMinor()
@@ -27,6 +28,7 @@ func TestNoFurtherClusterGetsABlockedMinorRelease(t *testing.T) {
 }
 
 func TestStagingTriesAMovedChannelAndRepeatsNoLongSoak(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.approveMinor()
@@ -47,6 +49,7 @@ func TestStagingTriesAMovedChannelAndRepeatsNoLongSoak(t *testing.T) {
 }
 
 func TestAMinorUpgradeKeepsItsReleaseWhileThatCanContinue(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[1:], func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.approveMinor()
@@ -57,6 +60,7 @@ func TestAMinorUpgradeKeepsItsReleaseWhileThatCanContinue(t *testing.T) {
 }
 
 func TestAMinorUpgradeRemovesNoExpeditedFix(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.Run(longSoak)
@@ -79,6 +83,7 @@ func TestAMinorUpgradeRemovesNoExpeditedFix(t *testing.T) {
 }
 
 func TestAnExpeditedPatchWithdrawsTheProposalOfAMinorUpgrade(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withReviews}, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.approveMinor()
@@ -99,6 +104,7 @@ func TestAnExpeditedPatchWithdrawsTheProposalOfAMinorUpgrade(t *testing.T) {
 }
 
 func TestAMinorUpgradePassesOverAReleaseThatHasFailedAsAPatch(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.AddCluster(mgmt, virtual.Cluster{
 			Name: "s3", Version: nextMinor, ControlPlane: 1, Pools: []int{1}, Kind: virtual.Kubeadm, ImageVariable: "amiID", Labels: map[string]string{"tier": "staging"},
@@ -125,6 +131,7 @@ func (f *stagedFleet) failMinorReleaseAsPatch() {
 }
 
 func TestAPatchThatFailsStopsTheRunningMinorUpgradeWithTheSameRelease(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.failMinorReleaseAsPatch()
@@ -132,6 +139,7 @@ func TestAPatchThatFailsStopsTheRunningMinorUpgradeWithTheSameRelease(t *testing
 }
 
 func TestAMinorUpgradeContinuesOnlyIfTheRetryOfAFailedPatchSucceeds(t *testing.T) {
+	t.Parallel()
 	for _, recovery := range []fleetv1.Recovery{fleetv1.RecoveryAutomatic, fleetv1.RecoveryManual} {
 		t.Run(string(recovery), func(t *testing.T) {
 			onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
@@ -151,6 +159,7 @@ func TestAMinorUpgradeContinuesOnlyIfTheRetryOfAFailedPatchSucceeds(t *testing.T
 }
 
 func TestTheNextReleaseContinuesAMinorUpgradeThatACancelledPatchHasSuspended(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.failMinorReleaseAsPatch()
@@ -165,6 +174,7 @@ func TestTheNextReleaseContinuesAMinorUpgradeThatACancelledPatchHasSuspended(t *
 }
 
 func TestASuspendedMinorUpgradeIsListedOnceTheFailedPatchIsCancelled(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.edit("minor-1-34", func(s *fleetv1.RolloutPolicySpec) { s.Recovery = fleetv1.RecoveryManual })
@@ -176,6 +186,7 @@ func TestASuspendedMinorUpgradeIsListedOnceTheFailedPatchIsCancelled(t *testing.
 }
 
 func TestApprovedProductionWaitsForAPausedStagingCanary(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.offerMinor()
 		f.Owner(mgmt, "s1").SetPaused(true)
@@ -190,6 +201,7 @@ func TestApprovedProductionWaitsForAPausedStagingCanary(t *testing.T) {
 }
 
 func TestAnotherStagingClusterGoesFirstIfTheMinorCanaryIsDeleted(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.approveMinor()
@@ -204,6 +216,7 @@ func TestAnotherStagingClusterGoesFirstIfTheMinorCanaryIsDeleted(t *testing.T) {
 }
 
 func TestAStagingClusterThatBecomesACanaryKeepsItsApproval(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[:1], func(f *stagedFleet) {
 		f.offerMinor()
 		f.StopHub()
@@ -220,6 +233,7 @@ func TestAStagingClusterThatBecomesACanaryKeepsItsApproval(t *testing.T) {
 }
 
 func TestARestartRepeatsOnlyAnUnfinishedLongSoak(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		for _, soaking := range [][]string{{"s1"}, {"s1", "p1"}} {
@@ -234,6 +248,7 @@ func TestARestartRepeatsOnlyAnUnfinishedLongSoak(t *testing.T) {
 }
 
 func TestEachStopOfAPatchPolicyHoldsItsClustersInTheMinorUpgrade(t *testing.T) {
+	t.Parallel()
 	stops := map[string]func(*stagedFleet) (lift func()){
 		"paused": func(f *stagedFleet) func() {
 			f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Paused = true })
@@ -271,6 +286,7 @@ func TestEachStopOfAPatchPolicyHoldsItsClustersInTheMinorUpgrade(t *testing.T) {
 }
 
 func TestTheMinorUpgradeGoesFirstInACommonWindow(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.weekly("production", f.Clock.Now().Add(6*time.Hour), 12*time.Hour)
 		f.startMinor(linkedMinor)
@@ -283,6 +299,7 @@ func TestTheMinorUpgradeGoesFirstInACommonWindow(t *testing.T) {
 }
 
 func TestAStagingClusterThatHasTheReleaseSoaksForASecondMinorPolicy(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.removePolicy("minor-1-34")
@@ -296,6 +313,7 @@ func TestAStagingClusterThatHasTheReleaseSoaksForASecondMinorPolicy(t *testing.T
 }
 
 func TestARestartFinishesAClusterClassBeforeTheExpeditedRelease(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.stopMinorMidway(linkedMinor, func() { f.actOnMinor("cancel") })
 		f.publish(newerMinor)
@@ -311,6 +329,7 @@ func TestARestartFinishesAClusterClassBeforeTheExpeditedRelease(t *testing.T) {
 }
 
 func TestAMinorUpgradeContinuesWithoutTheDeletedCanaryOfProduction(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.RemoveCluster(mgmt, "p1")

@@ -9,6 +9,7 @@ import (
 )
 
 func TestARestartFinishesAPoolThatWasHeldBeforeItsLastDeletion(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.offerMinor()
 		f.createMinor("minor-1-34", linkedMinor)
@@ -22,6 +23,7 @@ func TestARestartFinishesAPoolThatWasHeldBeforeItsLastDeletion(t *testing.T) {
 }
 
 func TestARestartRepeatsNoSoakAfterWhichTheNextWaveHasStarted(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.approveMinor()

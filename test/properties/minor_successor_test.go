@@ -24,6 +24,7 @@ func (f *stagedFleet) endOfCanarySoak(policy string) (until time.Time) {
 }
 
 func TestASuccessorRepeatsNoLongSoakWhoseResultIsLate(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
 		f.publish(urgentPatch)

@@ -35,6 +35,7 @@ func (f *stagedFleet) approveMinor() {
 }
 
 func TestPatchesContinueBesideADraftedMinorUpgrade(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.applyMinor("", "windlass preflight --to v1.34.2", "!Warning|Refused:")
@@ -55,6 +56,7 @@ func TestPatchesContinueBesideADraftedMinorUpgrade(t *testing.T) {
 }
 
 func TestStatusHasNoWaitForWhatAMinorUpgradeHasInstalled(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.edit("production", func(s *fleetv1.RolloutPolicySpec) {
 			s.Target.Follow.AfterTimeout = &metav1.Duration{Duration: 384 * time.Hour}
@@ -72,6 +74,7 @@ func TestStatusHasNoWaitForWhatAMinorUpgradeHasInstalled(t *testing.T) {
 }
 
 func TestATeamThatStaysBehindKeepsItsPatchesAndAllKeepTheirWindows(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.weekly("staging", f.Clock.Now(), 12*time.Hour)
@@ -100,6 +103,7 @@ func (f *stagedFleet) startMinorInOnePolicy() {
 }
 
 func TestOnePolicyPatchesTheClustersThatAwaitItsMinorUpgrade(t *testing.T) {
+	t.Parallel()
 	for recovery, edit := range map[string]func(*fleetv1.RolloutPolicySpec){"automatic": asUsual, "manual": manually} {
 		t.Run(recovery, func(t *testing.T) {
 			onRoutes(t, routes, func(f *stagedFleet) {
@@ -117,6 +121,7 @@ func TestOnePolicyPatchesTheClustersThatAwaitItsMinorUpgrade(t *testing.T) {
 }
 
 func TestAnExpediteNeitherHastensNorSupersedesAMinorUpgrade(t *testing.T) {
+	t.Parallel()
 	// In place, a minor upgrade follows its channel to each new patch, expedited or not.
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.startMinorInOnePolicy()
@@ -130,6 +135,7 @@ func TestAnExpediteNeitherHastensNorSupersedesAMinorUpgrade(t *testing.T) {
 }
 
 func TestAPatchContinuesIfTheMinorUpgradeTakesItsCanary(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.editBoth(manually)
 		f.want("freeze --cluster=p1 --for=3h --reason=busy")
@@ -141,6 +147,7 @@ func TestAPatchContinuesIfTheMinorUpgradeTakesItsCanary(t *testing.T) {
 }
 
 func TestNoProductionClusterPrecedesTheApprovalIfItsCanaryIsUnavailable(t *testing.T) {
+	t.Parallel()
 	for name, withdraw := range map[string]func(*stagedFleet){
 		"frozen": func(f *stagedFleet) { f.want("freeze --cluster=p1 --for=24h --reason=busy") },
 		"paused": func(f *stagedFleet) { f.Owner(mgmt, "p1").SetPaused(true) },

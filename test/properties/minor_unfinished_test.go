@@ -16,6 +16,7 @@ import (
 )
 
 func TestACancelledMinorUpgradeStaysUnfinishedUntilItsRestart(t *testing.T) {
+	t.Parallel()
 	onBothKinds(t, routes, func(f *stagedFleet, kind minorKind) {
 		f.stopMinorMidway(kind, func() { f.actOnMinor("cancel") })
 		upgraded, want := f.nodesOnNextMinor(), nextMinor
@@ -40,6 +41,7 @@ func TestACancelledMinorUpgradeStaysUnfinishedUntilItsRestart(t *testing.T) {
 }
 
 func TestAnUnfinishedMinorUpgradeOutlivesItsPolicyAndIsAdopted(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.stopMinorMidway(fixedMinor, func() { f.removePolicy("minor-1-34") })
 		f.wantOnly(2*time.Hour, nextMinor)
@@ -51,6 +53,7 @@ func TestAnUnfinishedMinorUpgradeOutlivesItsPolicyAndIsAdopted(t *testing.T) {
 }
 
 func TestTheRecordIsDerivedForTheMinorUpgradeOfAnEarlierHub(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.stopMinorMidway(fixedMinor, func() { f.actOnMinor("cancel") })
 		f.StopHub()
@@ -62,6 +65,7 @@ func TestTheRecordIsDerivedForTheMinorUpgradeOfAnEarlierHub(t *testing.T) {
 }
 
 func TestAnAcceptedClusterIsPatchedAgain(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.stopMinorMidway(linkedMinor, func() { f.actOnMinor("cancel") })
 		f.Annotate(mgmt, "Cluster", "s1", map[string]string{fleetv1.MinorUpgradeAnnotation: fleetv1.MinorUpgradeAccepted})
@@ -71,6 +75,7 @@ func TestAnAcceptedClusterIsPatchedAgain(t *testing.T) {
 }
 
 func TestNoPatchPolicyContinuesWhereTheMinorCanaryHasFailed(t *testing.T) {
+	t.Parallel()
 	onBothKinds(t, routes[:2], func(f *stagedFleet, kind minorKind) {
 		f.editBoth(atOnce)
 		f.publishBroken(nextMinor)
@@ -87,6 +92,7 @@ func TestNoPatchPolicyContinuesWhereTheMinorCanaryHasFailed(t *testing.T) {
 }
 
 func TestAHealthyMinorUpgradeStartsNoOtherRolloutAndMayBeKept(t *testing.T) {
+	t.Parallel()
 	onBothKinds(t, routes, func(f *stagedFleet, kind minorKind) {
 		check := func(s *fleetv1.RolloutPolicySpec) {
 			s.Checks = []fleetv1.PolicyCheck{{Name: "workloads", At: fleetv1.AfterCluster}}
@@ -109,6 +115,7 @@ func TestAHealthyMinorUpgradeStartsNoOtherRolloutAndMayBeKept(t *testing.T) {
 }
 
 func TestAMinorUpgradeWaitsForTheSoakOfAPatch(t *testing.T) {
+	t.Parallel()
 	onBothKinds(t, routes, func(f *stagedFleet, kind minorKind) {
 		f.offerMinor()
 		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) {
@@ -126,6 +133,7 @@ func TestAMinorUpgradeWaitsForTheSoakOfAPatch(t *testing.T) {
 }
 
 func TestAMinorUpgradeWaitsForTheSoakChecksOfAPatchWithoutASoakDuration(t *testing.T) {
+	t.Parallel()
 	onBothKinds(t, routes[:1], func(f *stagedFleet, kind minorKind) {
 		f.offerMinor()
 		f.Create(&fleetv1.Check{Name: "smoke", Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
@@ -147,6 +155,7 @@ func TestAMinorUpgradeWaitsForTheSoakChecksOfAPatchWithoutASoakDuration(t *testi
 }
 
 func TestAMinorUpgradeDoesNotHideAFailingSoakCheckOfAPatch(t *testing.T) {
+	t.Parallel()
 	for name, recovers := range map[string]bool{"the check passes again": true, "the check keeps failing": false} {
 		t.Run(name, func(t *testing.T) {
 			onBothKinds(t, routes[:1], func(f *stagedFleet, kind minorKind) {
@@ -176,6 +185,7 @@ func TestAMinorUpgradeDoesNotHideAFailingSoakCheckOfAPatch(t *testing.T) {
 }
 
 func TestAnotherClusterTriesAPatchWhoseCanaryHasLeftInItsSoak(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.offerMinor()
 		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration.Duration = stagedSoak })
@@ -190,6 +200,7 @@ func TestAnotherClusterTriesAPatchWhoseCanaryHasLeftInItsSoak(t *testing.T) {
 }
 
 func TestAPatchEndsWhenAMinorUpgradeTakesItsLastClusters(t *testing.T) {
+	t.Parallel()
 	onBothKinds(t, routes, func(f *stagedFleet, kind minorKind) {
 		f.edit("production", func(s *fleetv1.RolloutPolicySpec) {
 			s.Waves = append([]fleetv1.Wave{{Name: "early", Names: []string{"mgmt/shop/p2"}, Approval: &fleetv1.ApprovalGate{Count: 1}}}, s.Waves...)
@@ -205,6 +216,7 @@ func TestAPatchEndsWhenAMinorUpgradeTakesItsLastClusters(t *testing.T) {
 }
 
 func TestARestartFinishesTheWorkersInTheirNextWindowWithAQualifiedRelease(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes, func(f *stagedFleet) {
 		f.offerMinor()
 		f.createMinor("minor-1-34", linkedMinor)

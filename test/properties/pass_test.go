@@ -13,7 +13,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -32,7 +31,6 @@ type stagingKind struct {
 // onStagingKinds runs a scenario with each of them. Staging has some clusters and no soak, and production has three clusters.
 func onStagingKinds(t *testing.T, clusters int, matches func(stagingKind) bool, scenario func(*stagedFleet, stagingKind)) {
 	t.Helper()
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
 	all := []stagingKind{
 		{inPlace, fleetv1.RecoveryManual, true},
 		{withImages, fleetv1.RecoveryManual, false},
@@ -137,6 +135,7 @@ func (f *stagedFleet) wantNoPass() {
 }
 
 func TestProductionGetsNoPatchWhoseSlowSoakJobFailsBeforeAMinorUpgrade(t *testing.T) {
+	t.Parallel()
 	onStagingKinds(t, 1, everyKind, func(f *stagedFleet, _ stagingKind) {
 		f.soakWithSlowJob("staging")
 		f.patchFirstStagingCluster()
@@ -152,6 +151,7 @@ func TestProductionGetsNoPatchWhoseSlowSoakJobFailsBeforeAMinorUpgrade(t *testin
 }
 
 func TestAMinorUpgradeWaitsForASlowSoakJobAndTheSoakAfterIt(t *testing.T) {
+	t.Parallel()
 	onStagingKinds(t, 1, everyKind, func(f *stagedFleet, kind stagingKind) {
 		const soak = 10 * time.Minute
 		f.soakWithSlowJob("staging")
@@ -166,6 +166,7 @@ func TestAMinorUpgradeWaitsForASlowSoakJobAndTheSoakAfterIt(t *testing.T) {
 }
 
 func TestAMinorUpgradeWaitsForASoakCheckNoLongerThanItsTimeout(t *testing.T) {
+	t.Parallel()
 	onStagingKinds(t, 1, everyKind, func(f *stagedFleet, _ stagingKind) {
 		f.soakWithSlowJob("staging")
 		f.SetJobTime(mgmt, "s1", 24*time.Hour)
@@ -180,6 +181,7 @@ func TestAMinorUpgradeWaitsForASoakCheckNoLongerThanItsTimeout(t *testing.T) {
 }
 
 func TestAStagingClusterThatLosesAPatchInItsSoakDoesNotPassIt(t *testing.T) {
+	t.Parallel()
 	cases := map[string]struct {
 		on func(stagingKind) bool
 		// prepare runs before the patch, and returns the loss.
@@ -222,6 +224,7 @@ func TestAStagingClusterThatLosesAPatchInItsSoakDoesNotPassIt(t *testing.T) {
 }
 
 func TestProductionContinuesWithoutAPassOnlyAsItsUserDecides(t *testing.T) {
+	t.Parallel()
 	for _, way := range []string{"afterTimeout", "accept-unverified"} {
 		t.Run(way, func(t *testing.T) {
 			onStagingKinds(t, 1, everyKind, func(f *stagedFleet, _ stagingKind) {
@@ -252,6 +255,7 @@ func TestProductionContinuesWithoutAPassOnlyAsItsUserDecides(t *testing.T) {
 }
 
 func TestAnotherStagingClusterPassesAPatchInPlaceOfOneThatAMinorUpgradeHasTaken(t *testing.T) {
+	t.Parallel()
 	onStagingKinds(t, 2, everyKind, func(f *stagedFleet, _ stagingKind) {
 		f.soakWithSlowJob("staging")
 		f.patchFirstStagingCluster()
@@ -265,6 +269,7 @@ func TestAnotherStagingClusterPassesAPatchInPlaceOfOneThatAMinorUpgradeHasTaken(
 }
 
 func TestAClusterSoaksInCatchUpIfItsArtifactHasNotPassed(t *testing.T) {
+	t.Parallel()
 	for name, state := range map[string]virtual.Workloads{"passes": virtual.WorkloadsAvailable, "fails": virtual.WorkloadsBroken} {
 		t.Run(name, func(t *testing.T) {
 			onStagingKinds(t, 2, func(kind stagingKind) bool { return !kind.canaries }, func(f *stagedFleet, _ stagingKind) {
@@ -292,6 +297,7 @@ func TestAClusterSoaksInCatchUpIfItsArtifactHasNotPassed(t *testing.T) {
 }
 
 func TestAMinorUpgradeOfTheSamePolicyWaitsForTheSoakChecksOfAPatch(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.editBoth(manually)
 		f.soakWithSlowJob("production")
@@ -307,6 +313,7 @@ func TestAMinorUpgradeOfTheSamePolicyWaitsForTheSoakChecksOfAPatch(t *testing.T)
 }
 
 func TestAMinorUpgradeWaitsUntilTheRetryOfAFailedPatchHasSoaked(t *testing.T) {
+	t.Parallel()
 	for _, recovery := range []fleetv1.Recovery{fleetv1.RecoveryManual, fleetv1.RecoveryAutomatic} {
 		t.Run(string(recovery), func(t *testing.T) {
 			onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
@@ -329,6 +336,7 @@ func TestAMinorUpgradeWaitsUntilTheRetryOfAFailedPatchHasSoaked(t *testing.T) {
 }
 
 func TestAStagingClusterSoaksAloneIfProductionSharesItsWave(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.offerMinor()
 		f.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: minor-1-34}, spec: {

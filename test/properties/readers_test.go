@@ -32,6 +32,7 @@ import (
 // TestNoReaderCrashesOnMissingObjects deletes objects from real hub states and breaks their references. The hub reacts to some of that,
 // and is stopped before the rest.
 func TestNoReaderCrashesOnMissingObjects(t *testing.T) {
+	t.Parallel()
 	checkProperty(t, "readers", 4)
 }
 

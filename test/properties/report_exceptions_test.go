@@ -19,6 +19,7 @@ import (
 )
 
 func TestTheReportRemembersAFaultAfterItsRollout(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{inPlace, withImages}, func(f *stagedFleet) {
 		f.edit("staging", atOnce)
 		f.editBoth(func(s *fleetv1.RolloutPolicySpec) {
@@ -43,6 +44,7 @@ func TestTheReportRemembersAFaultAfterItsRollout(t *testing.T) {
 }
 
 func TestTheReportRemembersAHoldAndHasTheFiguresOfAPastPeriod(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		figures := func(flags string) history.Figures {
 			var r history.Report
@@ -74,6 +76,7 @@ func TestTheReportRemembersAHoldAndHasTheFiguresOfAPastPeriod(t *testing.T) {
 }
 
 func TestTheReportNamesTheClustersThatWereExpeditedOutsideTheirWindow(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
 		f.weekly("production", f.Clock.Now().Add(72*time.Hour), 4*time.Hour)
 		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Announce = new(true) })
@@ -89,6 +92,7 @@ func TestTheReportNamesTheClustersThatWereExpeditedOutsideTheirWindow(t *testing
 }
 
 func TestAClusterPastItsEndOfLifeIsAMiss(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.publish(urgentPatch)
@@ -103,6 +107,7 @@ func TestAClusterPastItsEndOfLifeIsAMiss(t *testing.T) {
 }
 
 func TestAClusterThatIsDeletedAfterItsPatchWasPatchedInTime(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge.Duration = 0 })
 		f.publish(urgentPatch)
@@ -114,6 +119,7 @@ func TestAClusterThatIsDeletedAfterItsPatchWasPatchedInTime(t *testing.T) {
 }
 
 func TestTheReportHasAClusterThatIsDeletedBeforeAnyRolloutListsIt(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
 		f.publish(urgentPatch)
 		f.Run(8 * time.Hour) // The release waits for minAge.
@@ -140,6 +146,7 @@ func TestTheReportHasAClusterThatIsDeletedBeforeAnyRolloutListsIt(t *testing.T) 
 }
 
 func TestEditingACalendarDoesNotChangeWhoWasUpgradedOutsideIt(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		setSchedule := func(schedule string) {
 			virtual.Edit(f.Env, "staging", func(c *fleetv1.MaintenanceCalendar) { c.Spec.Windows[0].Schedule = new(fleetv1.Schedule(schedule)) })
@@ -160,6 +167,7 @@ func TestEditingACalendarDoesNotChangeWhoWasUpgradedOutsideIt(t *testing.T) {
 }
 
 func TestTheReportNamesAnUpgradeThatContinuesAfterItsWindow(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
 		f.edit("staging", atOnce)
 		f.weekly("staging", f.Clock.Now().Add(time.Hour), 4*time.Hour)
@@ -175,6 +183,7 @@ func TestTheReportNamesAnUpgradeThatContinuesAfterItsWindow(t *testing.T) {
 }
 
 func TestTheReportNamesAMergeOutsideAWindow(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withReviews}, func(f *stagedFleet) {
 		f.edit("staging", atOnce)
 		f.weekly("staging", f.Clock.Now().Add(72*time.Hour), 4*time.Hour)
@@ -189,6 +198,7 @@ func TestTheReportNamesAMergeOutsideAWindow(t *testing.T) {
 }
 
 func TestTheHistoryOfAClusterDoesNotWaitForACancelledRollout(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge.Duration = 0 })
 		f.publish(urgentPatch)

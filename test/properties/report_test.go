@@ -101,6 +101,7 @@ func (j *nodeJudge) compare(objective time.Duration) {
 }
 
 func TestTheReportOfASeasonEqualsWhatTheNodesShow(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
 		f.editBoth(func(s *fleetv1.RolloutPolicySpec) { s.HistoryLimit = new(int32(1)) })
@@ -157,6 +158,7 @@ func TestTheReportOfASeasonEqualsWhatTheNodesShow(t *testing.T) {
 }
 
 func TestKubectlAndTheReportFollowEachCluster(t *testing.T) {
+	t.Parallel()
 	for follows, some := range map[bool][]route{true: routes, false: {withImages, inPlace}} {
 		onRoutes(t, some, func(f *stagedFleet) {
 			f.editBoth(atOnce)

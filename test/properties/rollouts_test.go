@@ -66,11 +66,13 @@ const (
 // TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind mixes faults, crashes, edits, deletions, commands and what cluster owners
 // do, for both upgrade methods.
 func TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind(t *testing.T) {
+	t.Parallel()
 	checkProperty(t, "rollouts", 1)
 }
 
 // TestDraftedSettingsTellTheTruthToo has the same property for fleets with a minor policy and the other settings of drafts.
 func TestDraftedSettingsTellTheTruthToo(t *testing.T) {
+	t.Parallel()
 	checkProperty(t, "drafts", 2)
 }
 

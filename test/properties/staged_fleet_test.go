@@ -245,7 +245,6 @@ func (f *stagedFleet) wantOnly(after time.Duration, v string, clusters ...string
 // onRoutesWithDefaults runs a scenario with two clusters in staging and three in production. make test-long runs the first route.
 func onRoutesWithDefaults(t *testing.T, some []route, scenario func(*stagedFleet)) {
 	t.Helper()
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
 	for _, i := range sample.Below(t, len(some)) {
 		t.Run(string(some[i]), func(t *testing.T) { scenario(newStagedFleet(t, some[i], 2, 3)) })
 	}

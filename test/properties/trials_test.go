@@ -18,6 +18,7 @@ import (
 
 // TestNoReleaseGetsPastACanary publishes good and bad releases in a row, and a good one at the end.
 func TestNoReleaseGetsPastACanary(t *testing.T) {
+	t.Parallel()
 	checkProperty(t, "trials", 2)
 }
 

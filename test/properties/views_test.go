@@ -41,6 +41,7 @@ type viewedRelease struct{ version, image string }
 
 // TestAllViewsAgreeOnWhoIsBehind compares each view with the nodes after good, blocked and rolled back releases.
 func TestAllViewsAgreeOnWhoIsBehind(t *testing.T) {
+	t.Parallel()
 	checkProperty(t, "views", 4)
 }
 

@@ -13,6 +13,7 @@ import (
 )
 
 func TestTheProposalOfAWithdrawnReleaseCannotBeMerged(t *testing.T) {
+	t.Parallel()
 	onRoutes(t, []route{withReviews}, func(f *stagedFleet) {
 		f.edit("staging", atOnce)
 		f.reviewerAway = true

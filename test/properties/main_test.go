@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package properties_test
+
+import (
+	"errors"
+	"log"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+	"testing"
+
+	"github.com/windlass-dev/windlass/test/clitest"
+)
+
+// TestMain sets what all tests share, since they run in parallel.
+func TestMain(m *testing.M) {
+	debug.SetGCPercent(800) // A case keeps little memory, and discards much.
+	dir, err := os.MkdirTemp("", "windlass-properties-")
+	if err != nil {
+		log.Fatal(err)
+	}
+	kubeconfig := filepath.Join(dir, "kubeconfig")
+	if err := errors.Join(clitest.WriteKubeconfig(kubeconfig, "https://hub.example.com"), os.Setenv("KUBECONFIG", kubeconfig)); err != nil {
+		log.Fatal(err)
+	}
+	m.Run()
+	if err := os.RemoveAll(dir); err != nil {
+		log.Fatal(err)
+	}
+}
