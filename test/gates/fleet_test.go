@@ -72,12 +72,7 @@ func newFleet(t *testing.T, s scenario) *fleet {
 		f.AddCluster(f.managerOf(name), c)
 	}
 	f.StartHub()
-	f.judge = f.StartJudge(mgmt)
-	t.Cleanup(func() {
-		if len(f.judge.Violations) > 0 {
-			t.Errorf("violations:\n%s", strings.Join(f.judge.Violations, "\n"))
-		}
-	})
+	f.judge = f.FailOnViolations(t, mgmt)
 	f.Run(time.Minute)
 	return f
 }

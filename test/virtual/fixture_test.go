@@ -46,26 +46,10 @@ type fixture struct {
 
 func newFixture(t *testing.T, mc virtual.ManagementCluster, clusters ...virtual.Cluster) *fixture {
 	t.Helper()
-	f := &fixture{Env: virtual.New(t, fakeapi.Start), t: t, canary: clusters[0].Name}
+	f := &fixture{Env: virtual.NewFleet(t, fakeapi.Start, mgmt, mc, clusters...), t: t, canary: clusters[0].Name}
 	f.Releases["channel="+channel] = newVersion
-	f.AddManagementCluster(mgmt, mc)
 	f.AddImage(mgmt, "good", virtual.Image{})
 	f.AddImage(mgmt, "bad", virtual.Image{NeverBoots: true})
-	for _, c := range clusters {
-		f.AddCluster(mgmt, c)
-	}
-	f.StartHub()
-	return f.judged()
-}
-
-// judged makes the test fail if Windlass violates an invariant.
-func (f *fixture) judged() *fixture {
-	violations := &f.StartJudge(mgmt).Violations
-	f.t.Cleanup(func() {
-		if len(*violations) > 0 {
-			f.t.Errorf("violations:\n%s", strings.Join(*violations, "\n"))
-		}
-	})
 	return f
 }
 
@@ -182,7 +166,9 @@ type crashPoint struct {
 
 func (p crashPoint) fork(t *testing.T) *fixture {
 	t.Helper()
-	return (&fixture{Env: p.state.Fork(t), t: t, canary: p.state.canary}).judged()
+	f := &fixture{Env: p.state.Fork(t), t: t, canary: p.state.canary}
+	f.FailOnViolations(t, mgmt)
+	return f
 }
 
 // crashPoints runs a scenario, and returns the different states before and after each write of the hub.

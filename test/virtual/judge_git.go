@@ -175,10 +175,20 @@ func (c clusterView) exposes(g *group, values map[string]string) bool {
 
 // bypassesGit finds a write to the spec of a declared cluster, other than a hold.
 func (w judgedWrite) bypassesGit() string {
-	if w.was.owner().IsDeclared() && !reflect.DeepEqual(specWithoutHolds(w.before), specWithoutHolds(w.after)) {
+	if w.was.owner().IsDeclared() && !w.was.asksForDirectWrites() && !reflect.DeepEqual(specWithoutHolds(w.before), specWithoutHolds(w.after)) {
 		return "it changes the spec of a cluster that Git declares"
 	}
 	return ""
+}
+
+// asksForDirectWrites reports whether there is no ClusterRepository, and the policy of the claim has continuouslyApplied: Include.
+func (c clusterView) asksForDirectWrites() bool {
+	ro := c.claimedRollout()
+	if ro == nil || c.env.repository().URL != "" {
+		return false
+	}
+	p, exists := c.env.objects.get(key{hubServer, "RolloutPolicy", Namespace, ro.Spec.Policy.Name}).(*fleetv1.RolloutPolicy)
+	return exists && p.Spec.Clusters.ContinuouslyApplied == fleetv1.ContinuouslyAppliedInclude
 }
 
 // revertedArtifact returns the file of a commit of Windlass that the GitOps tool has fetched, and that was reverted within syncTimeout.

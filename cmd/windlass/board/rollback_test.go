@@ -14,10 +14,8 @@ import (
 )
 
 func TestThePagesFollowTheRollbackOfAPool(t *testing.T) {
-	e := virtual.New(t, noon.Add(-5*time.Hour))
-	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{RollbackPatches: true})
-	e.AddCluster("mgmt-a", virtual.Cluster{Name: "eu-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}})
-	e.StartHub()
+	e := virtual.NewFleet(t, noon.Add(-5*time.Hour), "mgmt-a", virtual.ManagementCluster{RollbackPatches: true},
+		virtual.Cluster{Name: "eu-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}})
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {target: {version: v1.33.9, clusterAPI: {}},
 		clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true}], anyTime: true}}`)
 	b, _ := newTest(t, snapshot.Hub{Namespace: virtual.Namespace})

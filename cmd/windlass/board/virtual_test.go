@@ -28,10 +28,8 @@ func boardOf(t *testing.T, e *virtual.Env, zone *time.Location) *board {
 }
 
 func TestAnUpgradeHasOneDayOnAllPages(t *testing.T) {
-	e := virtual.New(t, noon)
-	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
-	e.AddCluster("mgmt-a", virtual.Cluster{Name: "us-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1})
-	e.StartHub()
+	e := virtual.NewFleet(t, noon, "mgmt-a", virtual.ManagementCluster{},
+		virtual.Cluster{Name: "us-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1})
 	e.CreateFromYAML(&fleetv1.MaintenanceCalendar{}, `{metadata: {name: thursday}, spec: {timeZone: America/New_York,
 		windows: [{schedule: "0 22 * * 4", duration: 4h}]}}`)
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {target: {version: v1.33.9, clusterAPI: {}},
@@ -48,10 +46,8 @@ func TestAnUpgradeHasOneDayOnAllPages(t *testing.T) {
 }
 
 func TestABrokenCanaryLeadsToItsMachineAndItsRemedy(t *testing.T) {
-	e := virtual.New(t, noon)
+	e := virtual.NewFleet(t, noon, "mgmt-a", virtual.ManagementCluster{SetWorkerRelease: true, CompleteK8sdUpgrades: true})
 	e.SkipIdlePolls = true
-	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{SetWorkerRelease: true, CompleteK8sdUpgrades: true})
-	e.StartHub()
 	e.PublishSnap(virtual.InitialVersion, virtual.AMD64)
 	e.AddCluster("mgmt-a", virtual.Cluster{Name: "a", ControlPlane: 3, Pools: []int{1}, Snap: &virtual.Snap{Held: true}})
 	e.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: k8s}, spec: {source: Snap, url: '"+e.ServeSnapStore(t)+"'}}")
@@ -77,10 +73,8 @@ func TestABrokenCanaryLeadsToItsMachineAndItsRemedy(t *testing.T) {
 }
 
 func TestThePastHasTheApproverAndTheZoneOfTheDashboard(t *testing.T) {
-	e := virtual.New(t, noon.Add(-11*time.Hour)) // In New York, it is still November.
-	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
-	e.AddCluster("mgmt-a", virtual.Cluster{Name: "eu-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1})
-	e.StartHub()
+	e := virtual.NewFleet(t, noon.Add(-11*time.Hour), "mgmt-a", virtual.ManagementCluster{},
+		virtual.Cluster{Name: "eu-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1}) // In New York, it is still November.
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {target: {version: v1.33.9, clusterAPI: {}}, change: {requestedBy: rob},
 		clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true, approval: {count: 1}}], anyTime: true}}`)
 	e.Run(10 * time.Minute)
@@ -112,10 +106,8 @@ func TestThePastHasTheApproverAndTheZoneOfTheDashboard(t *testing.T) {
 }
 
 func TestACancelledRolloutCanBeRestarted(t *testing.T) {
-	e := virtual.New(t, noon)
-	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
-	e.AddCluster("mgmt-a", virtual.Cluster{Name: "eu-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1})
-	e.StartHub()
+	e := virtual.NewFleet(t, noon, "mgmt-a", virtual.ManagementCluster{},
+		virtual.Cluster{Name: "eu-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1})
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {target: {version: v1.33.9, clusterAPI: {}},
 		clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true, approval: {count: 1}}], anyTime: true}}`)
 	e.Run(10 * time.Minute)

@@ -214,10 +214,8 @@ func runScenarios(t *testing.T, scenarios map[string]func(*session, *virtual.Env
 	t.Helper()
 	for name, play := range scenarios {
 		t.Run(name, func(t *testing.T) {
-			e := virtual.New(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC))
+			e := virtual.NewFleet(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC), mgmt, virtual.ManagementCluster{})
 			e.Releases["channel=1.33-classic/stable"] = "v1.33.9"
-			e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
-			e.StartHub()
 			s := newSession(t, e)
 			play(s, e)
 			golden.Equal(t, "testdata/stop-"+name+".txt", s.transcript.String())

@@ -44,12 +44,10 @@ spec:
 `
 
 func TestCommandsShowUntilWhenProductionWaitsForStaging(t *testing.T) {
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{})
 	for _, c := range [][2]string{{"rebuilt", "v1.33.9"}, {"slow", "v1.33.4"}, {"eu-1", "v1.33.4"}} {
 		e.AddCluster(mgmt, virtual.Cluster{Name: c[0], Version: c[1], Kind: virtual.Kubeadm, ControlPlane: 1})
 	}
-	e.StartHub()
 	e.Settle()
 	s := newSession(t, e)
 	s.write("policies.yaml", timeoutPolicies)

@@ -36,10 +36,8 @@ type backedUp struct {
 
 func newBackedUp(t *testing.T, clusters ...string) *backedUp {
 	t.Helper()
-	e := virtual.New(t, time.Date(2027, 1, 11, 8, 0, 0, 0, time.UTC))
+	e := virtual.NewFleet(t, time.Date(2027, 1, 11, 8, 0, 0, 0, time.UTC), mgmt, virtual.ManagementCluster{})
 	e.SkipIdlePolls = true
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
-	e.StartHub()
 	b := &backedUp{session: newSession(t, e), hubID: virtual.HubID, writesLeft: -1}
 	b.hub = interceptor.NewClient(e.Operator(), interceptor.Funcs{
 		Get: b.get,

@@ -34,7 +34,6 @@ func newStagedViews(t *testing.T, inPlace bool, recovery fleetv1.Recovery) *view
 		create, target = newSnapViews, snapTargetStart
 	}
 	v := create(t, "a", "b")
-	v.startJudge()
 	common := "waves: [{name: rest, rest: true}], anyTime: true, recovery: " + string(recovery)
 	v.addPolicy("staging", target+"}}", common, checksWorkloads, "clusters: {names: [mgmt/shop/a]}, canaries: {names: [mgmt/shop/a], soakDuration: 1h}")
 	v.addPolicy("production", target+", after: staging}}", common, "clusters: {names: [mgmt/shop/b]}, canaries: {none: true}")

@@ -23,12 +23,7 @@ const canonicalGuide = "docs/platforms/canonical-kubernetes.md"
 func snapSituation(t *testing.T, clusters ...virtual.Cluster) *situation {
 	t.Helper()
 	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
-	e := virtual.New(t, time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC))
-	e.AddManagementCluster("mgmt-eu", virtual.ManagementCluster{})
-	for _, c := range clusters {
-		e.AddCluster("mgmt-eu", c)
-	}
-	e.StartHub()
+	e := virtual.NewFleet(t, time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC), "mgmt-eu", virtual.ManagementCluster{}, clusters...)
 	e.Settle()
 	for _, c := range clusters {
 		e.SetWorkloads("mgmt-eu", c.Name, virtual.WorkloadsAvailable)

@@ -21,9 +21,7 @@ const jobCheckSpec = "job: {cronJob: " + virtual.CronJob + "}"
 // rolloutWithCheck has the canary eu-1, the cluster eu-2 and the Check apps.
 func rolloutWithCheck(t *testing.T, check, rule string) *session {
 	t.Helper()
-	e := virtual.New(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC))
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
-	e.StartHub()
+	e := virtual.NewFleet(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC), mgmt, virtual.ManagementCluster{})
 	s := newSession(t, e)
 	s.create(&fleetv1.Check{}, "{metadata: {name: apps}, spec: {"+check+"}}")
 	s.startRollout(virtual.Kubeadm, replaceTarget, withCanary, "anyTime: true, checks: [{name: apps, at: "+rule+"}]")

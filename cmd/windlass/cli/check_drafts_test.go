@@ -20,14 +20,12 @@ import (
 // sessionWithWorkloads has two clusters, the second in the given state, and their inventory in fleet.yaml.
 func sessionWithWorkloads(t *testing.T, second virtual.Workloads) *session {
 	t.Helper()
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{})
 	for i, state := range []virtual.Workloads{virtual.WorkloadsAvailable, second} {
 		name := fmt.Sprint("eu-", i+1)
 		e.AddCluster(mgmt, virtual.Cluster{Name: name, ControlPlane: 3})
 		e.SetWorkloads(mgmt, name, state)
 	}
-	e.StartHub()
 	e.Settle()
 	s := newSession(t, e)
 	writeInventory(t, e, filepath.Join(s.dir, "fleet.yaml"))

@@ -68,14 +68,12 @@ func (s *session) write(name, text string) {
 
 // The test drafts a policy with a check, simulates its failure, and follows a canary that breaks.
 func TestCommandsReportAFailingCheck(t *testing.T) {
-	e := virtual.New(t, fakeapi.Start)
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{})
 	e.Releases["channel=1.33-classic/stable"] = "v1.33.9"
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
 	for _, name := range []string{"eu-1", "eu-2"} {
 		e.AddCluster(mgmt, virtual.Cluster{Name: name, ControlPlane: 3})
 		e.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 	}
-	e.StartHub()
 	e.Settle()
 	s := newSession(t, e)
 	windlass, dir := s.windlass, s.dir

@@ -46,7 +46,6 @@ func (b *backedUp) restoreWhileUnreachable() {
 
 func TestADeferralExpiresAlthoughReleasesComeMoreOften(t *testing.T) {
 	b := heldFleet(t, 48*time.Hour)
-	(&views{session: b.session}).startJudge()
 	b.env.Run(30 * time.Hour)
 	b.quietly("catalog add k8s v1.33.10")
 	b.env.Run(12 * time.Hour)

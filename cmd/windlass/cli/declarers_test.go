@@ -18,8 +18,7 @@ import (
 // newDeclaredSession has a cluster of Argo CD that no ClusterRepository declares, and a cluster for each field manager.
 func newDeclaredSession(t *testing.T, managers ...string) *gitSession {
 	t.Helper()
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{})
 	e.AddCluster(mgmt, virtual.Cluster{
 		Name: "argo", Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 3, Class: true, Git: virtual.MarkVersion, Tool: virtual.Application,
 	})
@@ -33,7 +32,6 @@ func newDeclaredSession(t *testing.T, managers ...string) *gitSession {
 		}
 		e.SetField(mgmt, virtual.Kubeadm, name+"-cp", []any{entry}, "metadata", "managedFields")
 	}
-	e.StartHub()
 	e.Run(time.Minute)
 	return &gitSession{session: newSession(t, e)}
 }

@@ -15,10 +15,8 @@ import (
 )
 
 func TestThePrintedStepFillsACatalogWithoutASource(t *testing.T) {
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}})
-	e.AddCluster(mgmt, virtual.Cluster{Name: "eu-1", Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
-	e.StartHub()
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}},
+		virtual.Cluster{Name: "eu-1", Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
 	e.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: images}, spec: {}}")
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {
 		target: {follow: {catalog: images}, clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}},

@@ -17,12 +17,10 @@ import (
 )
 
 func TestAnEndOfLifeIsListedUntilItsStepsResolveIt(t *testing.T) {
-	e := virtual.New(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC))
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
+	e := virtual.NewFleet(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC), mgmt, virtual.ManagementCluster{})
 	for _, name := range []string{"test-1", "eu-1"} {
 		e.AddCluster(mgmt, virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 1})
 	}
-	e.StartHub()
 	s := newSession(t, e)
 	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {versions: [{version: v1.33.7}], minors: [{minor: v1.33, endOfLife: '2026-10-02'}]}}")
 	s.addPolicy("staging", "target: {follow: {catalog: upstream}, clusterAPI: {}}", "clusters: {names: [mgmt/shop/test-1]}", oneWave)

@@ -39,13 +39,11 @@ type gitSession struct {
 
 func newGitSession(t *testing.T) *gitSession {
 	t.Helper()
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{})
 	for _, c := range []virtual.Cluster{{Name: "eu-1"}, {Name: "eu-2", ImageVariable: "amiID"}, {Name: "eu-3"}} {
 		c.Version, c.Kind, c.ControlPlane, c.Pools, c.Git = guideVersion, virtual.Kubeadm, 3, []int{2}, virtual.MarkVersionAndImage
 		e.AddCluster(mgmt, c)
 	}
-	e.StartHub()
 	e.Run(time.Minute)
 	s := &gitSession{session: newSession(t, e)}
 	if err := os.CopyFS(s.dir, os.DirFS(filepath.Join(repository, gitSample))); err != nil {

@@ -22,16 +22,6 @@ import (
 
 const halfwayPatch, halfwayMinor = "v1.33.9", "v1.34.2"
 
-// startJudge fails the test at its end if the judge has objected.
-func (v *views) startJudge() {
-	judge := v.env.StartJudge(mgmt)
-	v.t.Cleanup(func() {
-		if len(judge.Violations) > 0 {
-			v.t.Errorf("the judge objects: %q", judge.Violations)
-		}
-	})
-}
-
 func (v *views) statusReport() (r show.Report) {
 	v.t.Helper()
 	if err := json.Unmarshal([]byte((&session{t: v.t, env: v.env}).windlass("status -o json")), &r); err != nil {
@@ -71,7 +61,6 @@ func newHalfwayViews(t *testing.T, recovery fleetv1.Recovery, git virtual.Marker
 	t.Helper()
 	v := emptyViews(t, virtual.ManagementCluster{})
 	v.env.Git.SyncDelay = time.Minute
-	v.startJudge()
 	for _, name := range []string{"a", "b"} {
 		v.env.AddCluster(mgmt, virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 3, Pools: []int{2}, Class: true, Git: git})
 	}

@@ -21,8 +21,7 @@ import (
 func imageSession(t *testing.T) *session {
 	t.Helper()
 	const variable = "amiID"
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{variable}})
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{Variables: []string{variable}})
 	for _, c := range [][3]string{{"eu-1", "prod", "eu"}, {"us-1", "prod", "us"}, {"test-eu", "staging", "eu"}, {"test-us", "staging", "us"}} {
 		e.AddCluster(mgmt, virtual.Cluster{
 			Name: c[0], Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 3, Pools: []int{1},
@@ -30,7 +29,6 @@ func imageSession(t *testing.T) *session {
 		})
 		e.Owner(mgmt, c[0]).SetVariable("", variable, "ami-"+c[2]+"0")
 	}
-	e.StartHub()
 	e.Run(2 * time.Hour)
 	s := newSession(t, e)
 	writeInventory(t, e, filepath.Join(s.dir, "fleet.yaml"))

@@ -25,14 +25,12 @@ import (
 func incidentSession(t *testing.T, rollback fleetv1.Rollback) *session {
 	t.Helper()
 	const variable = "amiID"
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{variable}})
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{Variables: []string{variable}})
 	for _, name := range []string{"eu-1", "eu-2"} {
 		e.AddCluster(mgmt, virtual.Cluster{Name: name, Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}, ImageVariable: variable})
 		e.Owner(mgmt, name).SetVariable("", variable, "old")
 		e.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 	}
-	e.StartHub()
 	e.Run(time.Hour)
 	e.CreateFromYAML(&fleetv1.Check{}, "{metadata: {name: workloads}, spec: {builtin: Workloads}}")
 	e.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: images}, spec: {versions: [{version: "+guideVersion+", values: [{name: image, value: new}]}]}}")

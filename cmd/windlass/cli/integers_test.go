@@ -20,14 +20,12 @@ import (
 // templateSession has three clusters that follow the catalog images, and one without a policy. All have the integer 100 as their image.
 func templateSession(t *testing.T) *session {
 	t.Helper()
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"templateID"}})
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{Variables: []string{"templateID"}})
 	for _, name := range []string{"eu-1", "eu-2", "us-1", "za-1"} {
 		e.AddCluster(mgmt, virtual.Cluster{
 			Name: name, Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "templateID", Image: "100", Labels: map[string]string{"region": name[:2]},
 		})
 	}
-	e.StartHub()
 	s := newSession(t, e)
 	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: images}, spec: {versions: [{version: v1.33.4, values: [{name: image, value: '100'}]}]}}")
 	s.addPolicy("prod", "target: {follow: {catalog: images, minAge: 24h}, clusterAPI: {variables: [{name: templateID, value: '${values.image}'}]}}",

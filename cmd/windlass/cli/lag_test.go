@@ -17,10 +17,8 @@ import (
 )
 
 func TestImagesThatNeverQualifyAreListedUntilTheCatalogKeepsThem(t *testing.T) {
-	e := virtual.New(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC))
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}})
-	e.AddCluster(mgmt, virtual.Cluster{Name: "eu-1", Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
-	e.StartHub()
+	e := virtual.NewFleet(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC), mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}},
+		virtual.Cluster{Name: "eu-1", Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
 	s := newSession(t, e)
 	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {keepValuesFor: 0s, versions: [{version: v1.33.4}]}}")
 	s.addPolicy("prod", "target: {clusterAPI: {variables: [{name: amiID, value: '${values.image}'}]}, follow: {catalog: upstream, minAge: 30h}}",

@@ -14,10 +14,8 @@ import (
 )
 
 func TestPlanUsesTheRolloutsOfTheHub(t *testing.T) {
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
-	e.AddCluster(mgmt, virtual.Cluster{Name: "eu-1", Kind: virtual.Kubeadm, ControlPlane: 3})
-	e.StartHub()
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{},
+		virtual.Cluster{Name: "eu-1", Kind: virtual.Kubeadm, ControlPlane: 3})
 	s := newSession(t, e)
 	const manifest = `{apiVersion: fleet.windlass.dev/v1alpha1, kind: RolloutPolicy, metadata: {name: k8s, namespace: fleet}, spec: {
   target: {version: v1.33.7, clusterAPI: {}}, clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true}], anyTime: true}}`

@@ -51,14 +51,12 @@ func newQuickStart(t *testing.T, flags string, clusters ...virtual.Cluster) *qui
 
 func newQuickStartTo(t *testing.T, patch, flags string, clusters ...virtual.Cluster) *quickStart {
 	t.Helper()
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{})
 	e.PublishImage("kindest/node:"+patch, virtual.Image{Kubelet: patch})
 	for _, c := range clusters {
 		e.AddCluster(mgmt, c)
 		e.SetWorkloads(mgmt, c.Name, virtual.WorkloadsAvailable)
 	}
-	e.StartHub()
 	e.Run(time.Minute)
 	q := &quickStart{session: newSession(t, e), patch: patch}
 	q.draft = q.windlass("policy new " + flags)

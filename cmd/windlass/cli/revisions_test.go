@@ -34,13 +34,11 @@ spec:
 `
 
 func TestCommandsReportSnapRevisions(t *testing.T) {
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{})
 	for _, name := range []string{"eu-1", "eu-2"} {
 		e.AddCluster(mgmt, virtual.Cluster{Name: name, Version: "v1.33.4", Kind: virtual.Canonical, ControlPlane: 3, Snap: &virtual.Snap{Held: true}})
 	}
 	e.PublishSnap("v1.33.4")
-	e.StartHub()
 	e.Settle()
 	s := newSession(t, e)
 	writeInventory(t, e, filepath.Join(s.dir, "fleet.yaml"))

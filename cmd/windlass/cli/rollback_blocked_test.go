@@ -18,11 +18,10 @@ import (
 
 const blockNodeB = "catalog block images v1.33.9 --value image=node-b"
 
-// secondImageSession has a judge, and clusters that have soaked with node-b. Their catalog has just got node-c for the same version.
+// secondImageSession has clusters that have soaked with node-b. Their catalog has just got node-c for the same version.
 func secondImageSession(t *testing.T, withClass bool, nodeC virtual.Image, spec ...string) *session {
 	t.Helper()
 	s, target := sessionForPatches(t, withClass, 2)
-	(&views{session: s}).startJudge()
 	s.env.AddImage(mgmt, "node-b", virtual.Image{})
 	s.env.AddImage(mgmt, "node-c", nodeC)
 	s.addPolicy("prod", append(spec, target, canaryThenRest)...)
@@ -147,7 +146,6 @@ func TestABlockHaltsARunningRollback(t *testing.T) {
 func TestABlockRefusesNoAbort(t *testing.T) {
 	t.Run("of a patch", func(t *testing.T) {
 		s := patchSession(t, false, virtual.Image{NeverBoots: true}, repairsPatches)
-		(&views{session: s}).startJudge()
 		s.quietly("catalog block images v1.33.4")
 		s.repair(fleetv1.RolloutSucceeded)
 		s.wantNodes("cp node-a", "md node-a")

@@ -45,12 +45,10 @@ spec:
 `
 
 func TestCommandsReportTheStepsOfAPolicy(t *testing.T) {
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{})
 	for _, c := range [][2]string{{"test-1", "v1.32.1"}, {"test-2", "v1.33.8"}, {"eu-1", "v1.32.9"}, {"old", "v1.29.1"}} {
 		e.AddCluster(mgmt, virtual.Cluster{Name: c[0], Version: c[1], Kind: virtual.Kubeadm, ControlPlane: 1})
 	}
-	e.StartHub()
 	e.Settle()
 	s := newSession(t, e)
 	s.write("policies.yaml", followingPolicies)

@@ -39,12 +39,7 @@ func onVSphere(name string) virtual.Cluster {
 // sessionWithClusters has the catalog images, with the version of the clusters and no values.
 func sessionWithClusters(t *testing.T, clusters ...virtual.Cluster) *session {
 	t.Helper()
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
-	for _, c := range clusters {
-		e.AddCluster(mgmt, c)
-	}
-	e.StartHub()
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{}, clusters...)
 	s := newSession(t, e)
 	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: images}, spec: {versions: [{version: v1.33.4}]}}")
 	return s

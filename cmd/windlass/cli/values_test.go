@@ -15,12 +15,10 @@ import (
 
 func TestEachWaitForValuesIsListedUntilItsStepResolvesIt(t *testing.T) {
 	const target = "target: {clusterAPI: {variables: [{name: amiID, value: '${values.image}'}]}, follow: {catalog: upstream"
-	e := virtual.New(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC))
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}})
+	e := virtual.NewFleet(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC), mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}})
 	for _, name := range []string{"eu-1", "us-1", "us-2"} {
 		e.AddCluster(mgmt, virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID", Labels: map[string]string{"region": name[:2]}})
 	}
-	e.StartHub()
 	s := newSession(t, e)
 	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {versions: [{version: v1.33.4}]}}")
 	s.windlass("catalog add upstream v1.33.4 --value image=initial -l region=eu")
@@ -43,12 +41,10 @@ func TestEachWaitForValuesIsListedUntilItsStepResolvesIt(t *testing.T) {
 }
 
 func TestARolloutWhoseValuesWereRemovedAsksForThem(t *testing.T) {
-	e := virtual.New(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC))
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}})
+	e := virtual.NewFleet(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC), mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}})
 	for _, name := range []string{"eu-1", "eu-2"} {
 		e.AddCluster(mgmt, virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
 	}
-	e.StartHub()
 	s := newSession(t, e)
 	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {versions: [{version: v1.33.4, values: [{name: image, value: ami-1}]}]}}")
 	s.addPolicy("prod", "target: {clusterAPI: {variables: [{name: amiID, value: '${values.image}'}]}, follow: {catalog: upstream}}", "clusters: {all: true}", oneWave)

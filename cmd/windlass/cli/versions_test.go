@@ -45,12 +45,10 @@ func (discoverable) Watch(context.Context, client.ObjectList, ...client.ListOpti
 }
 
 func TestVersionsReadsFilesAndManagementClusters(t *testing.T) {
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
+	e := virtual.NewFleet(t, fakeapi.Start, mgmt, virtual.ManagementCluster{})
 	for _, c := range [][2]string{{"eu-1", "v1.33.4"}, {"eu-2", "v1.33.8"}} {
 		e.AddCluster(mgmt, virtual.Cluster{Name: c[0], Version: c[1], Kind: virtual.Kubeadm, ControlPlane: 1})
 	}
-	e.StartHub()
 	e.Settle()
 	s := newSession(t, e)
 	writeInventory(t, e, filepath.Join(s.dir, "fleet.yaml"))

@@ -59,10 +59,8 @@ func newSnapViews(t *testing.T, names ...string) *views {
 
 func emptyViews(t *testing.T, mc virtual.ManagementCluster) *views {
 	t.Helper()
-	e := virtual.New(t, time.Date(2027, 1, 11, 8, 0, 0, 0, time.UTC))
+	e := virtual.NewFleet(t, time.Date(2027, 1, 11, 8, 0, 0, 0, time.UTC), mgmt, mc)
 	e.SkipIdlePolls = true
-	e.AddManagementCluster(mgmt, mc)
-	e.StartHub()
 	v := &views{session: newSession(t, e), dashboard: clitest.NewDashboard(e)}
 	v.create(&fleetv1.Check{}, "{metadata: {name: workloads}, spec: {builtin: Workloads}}")
 	return v

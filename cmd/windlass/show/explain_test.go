@@ -22,9 +22,8 @@ import (
 // newEnv runs the real controllers. Its canary eu-1 succeeds just before the window closes, and no policy selects eu-4.
 func newEnv(t *testing.T) *virtual.Env {
 	t.Helper()
-	e := virtual.New(t, time.Date(2026, 12, 1, 2, 0, 0, 0, time.UTC))
+	e := virtual.NewFleet(t, time.Date(2026, 12, 1, 2, 0, 0, 0, time.UTC), "mgmt-a", virtual.ManagementCluster{})
 	e.RefreshTime, e.Releases["channel=1.33-classic/stable"] = 5*time.Minute, "v1.33.9"
-	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
 	for i := range 4 {
 		e.AddCluster("mgmt-a", virtual.Cluster{Name: fmt.Sprint("eu-", i+1), ControlPlane: 3})
 	}
@@ -36,7 +35,6 @@ func newEnv(t *testing.T) *virtual.Env {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e.StartHub()
 	e.Create(calendar, p)
 	e.Run(time.Hour)
 	return e

@@ -17,10 +17,8 @@ import (
 )
 
 func TestAWatchWaitsForTheNamedRelease(t *testing.T) {
-	e := virtual.New(t, fakeapi.Start)
-	e.AddManagementCluster("mgmt", virtual.ManagementCluster{Variables: []string{"amiID"}})
-	e.AddCluster("mgmt", virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
-	e.StartHub()
+	e := virtual.NewFleet(t, fakeapi.Start, "mgmt", virtual.ManagementCluster{Variables: []string{"amiID"}},
+		virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
 	e.CreateFromYAML(&fleetv1.VersionCatalog{}, `{metadata: {name: images}, spec: {versions: [{version: v1.33.4}]}}`)
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {clusters: {all: true}, canaries: {none: true}, anyTime: true,
 		target: {follow: {catalog: images, minAge: 1h}, clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}}, waves: [{name: rest, rest: true}]}}`)
@@ -107,13 +105,11 @@ func TestAWatchJudgesByTheClusters(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			e := virtual.New(t, fakeapi.Start)
+			e := virtual.NewFleet(t, fakeapi.Start, "mgmt", virtual.ManagementCluster{})
 			e.SkipIdlePolls = true
-			e.AddManagementCluster("mgmt", virtual.ManagementCluster{})
 			for _, cluster := range []string{"eu", "us"} {
 				e.AddCluster("mgmt", virtual.Cluster{Name: cluster, Kind: virtual.Kubeadm, ControlPlane: 1})
 			}
-			e.StartHub()
 			if tc.before != nil {
 				tc.before(e)
 			}

@@ -34,15 +34,13 @@ type imageFleet struct {
 
 func newImageFleet(t *testing.T, image virtual.Image, clusters ...string) imageFleet {
 	t.Helper()
-	e := virtual.New(t, fakeapi.Start)
+	e := virtual.NewFleet(t, fakeapi.Start, "mgmt", virtual.ManagementCluster{Variables: []string{"amiID"}})
 	e.SkipIdlePolls = true
-	e.AddManagementCluster("mgmt", virtual.ManagementCluster{Variables: []string{"amiID"}})
 	for _, name := range clusters {
 		e.AddCluster("mgmt", virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}, ImageVariable: "amiID"})
 		e.Owner("mgmt", name).SetVariable("", "amiID", "old")
 	}
 	e.AddImage("mgmt", "new", image)
-	e.StartHub()
 	e.Run(time.Hour)
 	e.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: k8s}, spec: {versions: [{version: v1.33.4, values: [{name: image, value: new}]}]}}")
 	return imageFleet{e, t}

@@ -28,10 +28,9 @@ import (
 // The collector reads the real clock, so the dates are in the past.
 func fleet(t *testing.T) *virtual.Env {
 	t.Helper()
-	e := virtual.New(t, time.Date(2025, 12, 1, 0, 0, 0, 0, time.UTC))
+	e := virtual.NewFleet(t, time.Date(2025, 12, 1, 0, 0, 0, 0, time.UTC), "mgmt-a", virtual.ManagementCluster{})
 	e.RefreshTime = 7 * time.Minute
 	e.Releases["revision=1"], e.Releases["revision=2"] = "v1.33.5", "v1.33.9"
-	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
 	for _, name := range []string{"eu-1", "eu-2", "eu-3", "us-1", "us-2", "us-3"} {
 		c := virtual.Cluster{Name: name, ControlPlane: 3}
 		if name == "us-2" {
@@ -44,7 +43,6 @@ func fleet(t *testing.T) *virtual.Env {
 	for _, name := range []string{"us-1", "us-2"} {
 		e.Annotate("mgmt-a", "Cluster", name, map[string]string{fleetv1.TimeZoneAnnotation: "America/New_York"})
 	}
-	e.StartHub()
 	e.Settle()
 	e.CreateFromYAML(&fleetv1.VersionCatalog{}, `{metadata: {name: upstream},
   spec: {versions: [{version: v1.33.9}], minors: [{minor: v1.33, endOfLife: "2026-06-28"}]}}`)

@@ -36,15 +36,13 @@ const following = `target: {follow: {catalog: k8s, minAge: 1h}, clusterAPI: {var
 
 func newPolicyFleet(t *testing.T, spec string) policyFleet {
 	t.Helper()
-	e := virtual.New(t, fakeapi.Start)
+	e := virtual.NewFleet(t, fakeapi.Start, "mgmt", virtual.ManagementCluster{Variables: []string{"amiID"}})
 	e.SkipIdlePolls = true
-	e.AddManagementCluster("mgmt", virtual.ManagementCluster{Variables: []string{"amiID"}})
 	for _, name := range []string{"eu", "us"} {
 		e.AddCluster("mgmt", virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}, ImageVariable: "amiID"})
 		e.Owner("mgmt", name).SetVariable("", "amiID", "old")
 		e.SetWorkloads("mgmt", name, virtual.WorkloadsAvailable)
 	}
-	e.StartHub()
 	e.Run(time.Hour)
 	e.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: k8s}, spec: {versions: [{version: v1.33.4, values: [{name: image, value: old}]}]}}")
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {anyTime: true, clusters: {all: true}, recovery: Manual,

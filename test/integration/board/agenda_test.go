@@ -21,9 +21,9 @@ import (
 type patchedFleet struct{ *virtual.Env }
 
 func newPatchedFleet(clusters int) patchedFleet {
-	f := patchedFleet{virtual.New(GinkgoTB(), time.Date(2026, 9, 1, 9, 0, 0, 0, time.UTC))}
+	f := patchedFleet{virtual.NewFleet(GinkgoTB(), time.Date(2026, 9, 1, 9, 0, 0, 0, time.UTC), member,
+		virtual.ManagementCluster{Variables: []string{"amiID"}})}
 	f.SkipIdlePolls = true
-	f.AddManagementCluster(member, virtual.ManagementCluster{Variables: []string{"amiID"}})
 	for i := range clusters {
 		region := []string{"eu", "us", "ap"}[i%3]
 		name := fmt.Sprint(region, "-", i/3+1)
@@ -32,7 +32,6 @@ func newPatchedFleet(clusters int) patchedFleet {
 		})
 		f.SetWorkloads(member, name, virtual.WorkloadsAvailable)
 	}
-	f.StartHub()
 	f.CreateFromYAML(&fleetv1.VersionCatalog{}, `{metadata: {name: vendor}, spec: {keepValuesFor: 2400h}}`)
 	f.CreateFromYAML(&fleetv1.Check{}, `{metadata: {name: workloads}, spec: {builtin: Workloads}}`)
 	f.CreateFromYAML(&fleetv1.MaintenanceCalendar{}, `{metadata: {name: nights}, spec: {timeZone: Europe/Berlin,

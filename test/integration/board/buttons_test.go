@@ -23,10 +23,8 @@ import (
 
 // newReplacedFleet has one cluster whose machines Cluster API replaces, and a policy with some further settings.
 func newReplacedFleet(settings string) *virtual.Env {
-	e := virtual.New(GinkgoTB(), time.Date(2026, 11, 2, 8, 0, 0, 0, time.UTC))
-	e.AddManagementCluster(member, virtual.ManagementCluster{RollbackPatches: true})
-	e.AddCluster(member, virtual.Cluster{Name: "eu-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}})
-	e.StartHub()
+	e := virtual.NewFleet(GinkgoTB(), time.Date(2026, 11, 2, 8, 0, 0, 0, time.UTC), member, virtual.ManagementCluster{RollbackPatches: true},
+		virtual.Cluster{Name: "eu-1", Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}})
 	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {target: {version: v1.33.9, clusterAPI: {}},
 		clusters: {all: true}, canaries: {none: true}, `+settings+`}}`)
 	e.Run(time.Hour)
