@@ -113,7 +113,11 @@ func (c canary) publish(ctx context.Context, version string, values ...string) {
 // on a busy machine.
 func (c canary) publishBad(ctx context.Context, version string, values ...string) *fleetv1.ClusterUpgrade {
 	GinkgoHelper()
-	editPolicy(ctx, string(c), `{"upgrade":{"machine":{"timeout":"30s"}}}`)
+	timeout := "30s"
+	if c == corrected || c == mistyped { // With a ClusterClass, the timeout starts with the holds, which precede the write of the version.
+		timeout = "2m"
+	}
+	editPolicy(ctx, string(c), `{"upgrade":{"machine":{"timeout":"`+timeout+`"}}}`)
 	since := time.Now().Truncate(time.Second)
 	c.publish(ctx, version, values...)
 	var cu fleetv1.ClusterUpgrade
