@@ -211,7 +211,7 @@ func (s *rolloutSnapshot) trialWait() *Waiting {
 		case s.now.Before(s.lostAt(a.first)):
 			return s.waitForPaused(a.first)
 		default:
-			return s.deferredTrial(a.first, fmt.Sprintf("%s tries %s, and is deferred", a.first.Path, a.label()))
+			return deferredTrial(a.first, s.expectedBack(a.first), fmt.Sprintf("%s tries %s, and is deferred", a.first.Path, a.label()))
 		}
 	}
 	if a := s.artifacts.failed(); a != nil {

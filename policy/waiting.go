@@ -104,7 +104,7 @@ func (s *rolloutSnapshot) canaryDeferred() *Waiting {
 		if c.Phase != Deferred || s.isPassedOver(c) {
 			continue
 		}
-		why := s.deferredTrial(c, fmt.Sprintf("canary %s is deferred, and nothing starts before it", c.Path))
+		why := deferredTrial(c, s.expectedBack(c), fmt.Sprintf("canary %s is deferred, and nothing starts before it", c.Path))
 		if at := s.passedOverAt(c); !at.IsZero() {
 			why.RequiresAction = false
 			why.Until = Earlier(why.Until, at)
@@ -116,11 +116,11 @@ func (s *rolloutSnapshot) canaryDeferred() *Waiting {
 }
 
 // deferredTrial returns the wait for a deferred cluster that goes first.
-func (s *rolloutSnapshot) deferredTrial(c *Cluster, what string) *Waiting {
+func deferredTrial(c *Cluster, until time.Time, what string) *Waiting {
 	why := wait(ReasonCanaryDeferred, "%s: %s", what, c.lastError())
 	why.Since = c.Since
-	why.Until = s.expectedBack(c)
-	why.RequiresAction = c.blockedIndefinitely(why.Until)
+	why.Until = until
+	why.RequiresAction = c.blockedIndefinitely(until)
 	return why
 }
 
@@ -171,7 +171,7 @@ func (s *rolloutSnapshot) stuck(waits []ClusterWait) *Waiting {
 	case s.isolated != nil && w.deferred > 0:
 		return s.isolated // The clusters are deferred only because the hub is isolated.
 	case w.active == 0 && w.verified == 0 && w.deferred > 0 && !w.isCatchUp && len(waits) > 0:
-		return s.allDeferred(w, waits[0])
+		return w.allDeferred(waits[0], s)
 	}
 	if why := w.waitForFirstSuccess(s.schedules); why != nil {
 		return why
@@ -188,7 +188,7 @@ func (s *rolloutSnapshot) stuck(waits []ClusterWait) *Waiting {
 
 // allDeferred returns the wait of a wave that has no success and whose remaining clusters are all deferred. It requires
 // action if none of them will recover automatically.
-func (s *rolloutSnapshot) allDeferred(w *wave, first ClusterWait) *Waiting {
+func (w *wave) allDeferred(first ClusterWait, s *rolloutSnapshot) *Waiting {
 	why := wait(ReasonNoSuccessYet, "no cluster of wave %s has succeeded, %d deferred: the next wave waits for the "+
 		"first success: %s: %s", w.Name, w.deferred, first.Path, first.Waiting.Message)
 	why.RequiresAction = true
