@@ -64,7 +64,7 @@ var _ = It("holds after a cancellation while a patch passes, and finishes after 
 
 	By("restarting")
 	run(ctx, `windlass restart minor-1-36 --reason "the operator is fixed"`)
-	Eventually(ctx, details).Should(MatchRegexp(`^No action required.* minor-1-36-\w+ .*Soaking: wave canaries`))
+	Eventually(ctx, details).Should(MatchRegexp(`^No action required.* ROLLOUT minor-1-36-\w+: .*Soaking: wave canaries`))
 	Expect(canary(ctx)).To(ConsistOf(upgraded, upgraded, upgraded))
 	run(ctx, `windlass promote minor-1-36 --reason "seen enough"`)
 	Eventually(ctx, status).Should(And(HavePrefix("1 action required"), ContainSubstring(policy.ReasonAwaitingApproval)))
