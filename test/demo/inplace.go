@@ -26,7 +26,7 @@ const goodVersion = "v1.35.5"
 // The demo shows these lines of the policy and of its plan. The log has the whole plan.
 var (
 	policyExcerpt = regexp.MustCompile(`(?m)^  (canaries:|waves:|- \{name:).*\n`)
-	planExcerpt   = regexp.MustCompile(`(?m)^(  Calendar |\w+: \d+ clusters?, from ).*\n`)
+	planExcerpt   = regexp.MustCompile(`(?m)^(  Calendar .*(\n    .*)*|\w+: \d+ clusters?, from .*)\n`)
 )
 
 // inPlace takes a patch through the waves and windows of the sandbox, and then publishes a bad one.
@@ -73,7 +73,7 @@ func (d *demo) showPlan(ctx context.Context) error {
 
 func (d *demo) printExcerpt(lines *regexp.Regexp, text string) {
 	for _, line := range lines.FindAllString(text, -1) {
-		printLine(d.out, "  %s", strings.TrimSpace(line))
+		printLine(d.out, "  %s", strings.Join(strings.Fields(line), " "))
 	}
 }
 
