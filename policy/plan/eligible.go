@@ -68,7 +68,7 @@ func (ec eligibilityChecker) check(c *Candidate) eligibility {
 func (ec eligibilityChecker) checkVersions(c *Candidate) eligibility {
 	result, err := version.Move{
 		Target:           ec.Target.Version,
-		Exact:            !strings.HasPrefix(ec.Target.Text, "channel="),
+		Exact:            !ec.Target.IsChannel(),
 		Carried:          c.Carried,
 		ControlPlane:     c.ControlPlaneVersions,
 		Workers:          c.WorkerVersions,

@@ -3,7 +3,14 @@
 
 package plan
 
-import "github.com/windlass-dev/windlass/policy"
+import (
+	"strings"
+
+	"github.com/windlass-dev/windlass/policy"
+)
 
 // Traits returns the traits of the target's upgrade method.
 func (t Target) Traits() policy.MethodTraits { return policy.MethodOf(t.Replaces).Traits() }
+
+// IsChannel reports whether the target is a snap channel, which may install a later patch than Version.
+func (t Target) IsChannel() bool { return strings.HasPrefix(t.Text, "channel=") }

@@ -172,12 +172,22 @@ func (u *Upgrade) hidesImage(v string, status *Status) bool {
 }
 
 func inStep(c *plan.Candidate, t plan.Target) bool {
-	if slices.ContainsFunc(c.ControlPlaneVersions, func(v string) bool { return version.Newer(v, t.Version) }) {
+	isAhead := slices.ContainsFunc(c.ControlPlaneVersions, func(v string) bool { return version.Newer(v, t.Version) })
+	if isAhead && !isHalfwayThroughChannel(c, t) {
 		return false
 	}
 	below := MinorNumber(t.Version) - minorOf(c)
 	climbs := below == 1 && t.MinorUpgrade
 	return below == 0 || climbs
+}
+
+// isHalfwayThroughChannel reports whether only some machines of a cluster were refreshed from the channel of a target, and others lack
+// its version. The channel of v1.35.6 may have installed v1.35.7 in the control plane, which is no reason to leave the workers on v1.35.5.
+func isHalfwayThroughChannel(c *plan.Candidate, t plan.Target) bool {
+	kubelets := slices.Concat(c.ControlPlaneVersions, c.WorkerVersions)
+	isOlder := func(kubelet string) bool { return version.Newer(t.Version, kubelet) }
+	isLaterMinor := func(kubelet string) bool { return version.LaterMinor(kubelet, t.Version) }
+	return t.IsChannel() && c.Carried == version.CarriedBySome && slices.ContainsFunc(kubelets, isOlder) && !slices.ContainsFunc(kubelets, isLaterMinor)
 }
 
 // refuseUnfinishedStep keeps the clusters that have not completed the previous step from advancing.
