@@ -109,7 +109,10 @@ func (s *rolloutSnapshot) addLost(a *artifact, c *Cluster) {
 	case hasFailed && !c.isDeleted() && failure != nil:
 		a.fail(c, failure)
 	case a.passed():
-	case !c.isDeleted(), c.Regained:
+	case c.Regained: // It counts as lost until its return is stored, but no further cluster has to try.
+		s.markTrial(c, true)
+		a.setFirst(c)
+	case !c.isDeleted():
 		s.markTrial(c, true)
 	}
 }
