@@ -20,7 +20,7 @@ import (
 // This file therefore lists the releases of both the catalog and the rollouts, and compares each cluster with them by its upgrades as
 // well as its specs. The lag and the reports use the result.
 
-// publication is a release that the catalog or a rollout still has.
+// publication is a release that the catalog, a rollout or the policy still has.
 type publication struct {
 	Published
 
@@ -64,10 +64,26 @@ func (s *State) publications(minor int, now time.Time) []publication {
 		published := Published{Version: r.Version, VersionSince: r.CreatedAt, Since: r.CreatedAt, Blocked: recalled}
 		all = append(all, publication{Published: published, target: r.Target, rollout: r, isFixedTarget: i == 0 && !s.follows()})
 	}
-	if s.follows() { // Otherwise the last edit of the target counts, even if it has lowered the version.
-		slices.SortStableFunc(all, func(a, b publication) int { return version.CompareReleases(b.Version, a.Version) })
+	if !s.follows() { // The last edit of the target counts, even if it has lowered the version.
+		return append(s.unstartedPublications(minor), all...)
 	}
+	slices.SortStableFunc(all, func(a, b publication) int { return version.CompareReleases(b.Version, a.Version) })
 	return all
+}
+
+// unstartedPublications returns the entry of target.versions for a minor version if it has no rollout, for example because none of its
+// clusters is eligible. No object has the time of that edit, so it counts from the last rollout that the policy has created.
+func (s *State) unstartedPublications(minor int) []publication {
+	named, releases := policy.First(s.Settings.Versions, func(v string) bool { return MinorNumber(v) == minor }), s.releases()
+	if s.Policy.OneVersion || named == "" || slices.ContainsFunc(releases, func(r *Record) bool { return r.Version == named }) {
+		return nil
+	}
+	since := s.Settings.CreatedAt
+	if len(releases) > 0 {
+		since = releases[0].CreatedAt
+	}
+	published := Published{Version: named, VersionSince: since, Since: since, Blocked: s.Block(s.Target(named)) != ""}
+	return []publication{{Published: published, target: s.Target(named)}}
 }
 
 // listedPublications returns the current and the retained values of each version in the catalog that the policy follows.

@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -90,4 +92,21 @@ func TestAClusterThatIsMovedBeforeItsTurnIsLeftBehind(t *testing.T) {
 	f.await(2*time.Hour, "moved", "^Succeeded")
 	f.Run(time.Hour)
 	f.wantAdvice("^$")
+}
+
+func TestAStepWithoutAnEligibleClusterLeavesItsClustersBehind(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "canary", Version: "v1.34.0", ControlPlane: 3},
+		virtual.Cluster{Name: "pooled", ControlPlane: 3, MachinePools: []int{1}})
+	f.SkipIdlePolls = true
+	f.Releases["channel=1.34/stable"] = "v1.34.2"
+	f.apply(fleetv1.Target{Channel: new("${minor}/stable"), Versions: []string{"v1.33.9", "v1.34.2"}})
+	f.await(2*time.Hour, "canary", "^Succeeded")
+	f.Run(6 * 24 * time.Hour)
+	if p := virtual.List[*fleetv1.RolloutPolicy](f.Env)[0]; !meta.IsStatusConditionFalse(p.Status.Conditions, fleetv1.UpToDateCondition) {
+		t.Errorf("the policy counts as up to date: %v", p.Status.Conditions)
+	}
+	f.wantAdvice("^$")
+	f.Run(2 * 24 * time.Hour)
+	f.wantAdvice("^PatchOverdue.*mgmt/shop/pooled")
 }

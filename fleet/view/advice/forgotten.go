@@ -37,7 +37,19 @@ func (a forgotten) items(p *fleetv1.RolloutPolicy, listed []Item) (items []Item)
 			items = append(items, s.item(leftBehind, fmt.Sprintf(endedWithout, s.label(), text.Count(len(left), "cluster")), left...))
 		}
 	}
-	return items
+	return append(items, a.withoutRollout(p, slices.Concat(listed, items))...)
+}
+
+// withoutRollout returns an item for the clusters whose step has had no rollout for a week, because it can upgrade none of them.
+func (a forgotten) withoutRollout(p *fleetv1.RolloutPolicy, listed []Item) []Item {
+	hasNoRollout := func(step fleetv1.PolicyStep) bool { return step.Rollout == "" && step.Reason == policy.ReasonNoNewerVersion }
+	if !slices.ContainsFunc(p.Status.Steps, hasNoRollout) {
+		return nil
+	}
+	s := a.subjectOf(p)
+	return s.overdueItems(patchOverdue, slices.DeleteFunc(s.Series(p).Lags(s.now), func(l model.ClusterLag) bool {
+		return !hasNoRollout(stepOf(p, l)) || !l.Exceeds(0, s.now) || isListed(l.Cluster, listed)
+	}))
 }
 
 // lackingTarget returns the selected clusters that lack the target of a rollout, except listed ones and those that a user has stopped.
