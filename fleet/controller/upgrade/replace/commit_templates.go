@@ -99,17 +99,37 @@ func inspectUncommitted(ctx context.Context, u method.Upgrade, c *cluster.Commit
 		c.Problem = commit.Refusal(c.Repository, fmt.Errorf("all marked values have the target, but %s; check the markers and the GitOps tool", old))
 		return nil
 	}
-	// After a failure, others may have replaced the machines that this upgrade has seen.
-	witnessed := started(u) && u.Object.Status.Phase != fleetv1.UpgradeFailed
-	implied := len(u.Repository.Markers) > 0 && len(markedValues(u)) == 0
-	if cu := u.Object; !implied && !all.have(markedValues(u)...) && !witnessed && !maps.Equal(u.Repository.VerifiedValues, cu.Spec.Repository.Values) {
-		c.Problem = commit.Refusal(c.Repository, fmt.Errorf("all marked values have the target, but no machine template has one of them; check the "+
-			"GitOps tool. If the chart derives other names from them, and the machines have those, confirm that on the hub: "+
-			"kubectl annotate --overwrite workloadcluster %s -n %s %s=%s",
+	if cu, doubt := u.Object, all.whyUnconfirmed(u, previous); doubt != "" {
+		c.Problem = commit.Refusal(c.Repository, fmt.Errorf("all marked values have the target, but %s; check the markers and the "+
+			"GitOps tool. If the machines have the right images under other names, confirm that on the hub: "+
+			"kubectl annotate --overwrite workloadcluster %s -n %s %s=%s", doubt,
 			cu.Spec.WorkloadCluster.Name, cu.Namespace, fleetv1.CommittedValuesAnnotation, shellSyntax.ReplaceAllString(cu.Spec.Repository.ValuesText(), `\$0`)))
 	}
 	c.WasAtTarget = !slices.ContainsFunc(u.Object.Spec.From, func(v string) bool { return !version.KubeletFits(v, u.Groups[0].Version) })
 	return nil
+}
+
+// whyUnconfirmed returns why the machines may lack the marked values, although they have none of the previous ones; empty if they do not.
+//
+// A lost hub has committed a version and an image, and this one finishes the rollout. It does not know the previous image, and the version
+// alone has replaced the machines, so a pool without a marker would pass. Each node group then has to show a marked value.
+func (all configs) whyUnconfirmed(u method.Upgrade, previous []string) string {
+	values := markedValues(u)
+	// After a failure, others may have replaced the machines that this upgrade has seen.
+	witnessed := started(u) && u.Object.Status.Phase != fleetv1.UpgradeFailed
+	implied := len(u.Repository.Markers) > 0 && len(values) == 0
+	switch {
+	case implied, maps.Equal(u.Repository.VerifiedValues, u.Object.Spec.Repository.Values), witnessed && len(previous) > 0:
+		return ""
+	case !all.have(values...):
+		return "no machine template has one of them"
+	}
+	for _, id := range slices.Sorted(maps.Keys(all)) {
+		if started(u) && len(previous) == 0 && !all[id].Has(values...) {
+			return "the machine template of " + id + " has none of them"
+		}
+	}
+	return ""
 }
 
 // previousValue describes a node group whose machines are still made from one of some replaced values; empty if there is none.
