@@ -36,6 +36,18 @@ func (h *history) observeMachine(m *unstructured.Unstructured) {
 	h.newestNodes[k] = newerOf(h.newestNodes[k], version)
 }
 
+// observeRaise forgets the Nodes that a node group had before it last finished a version, when Windlass gives it a later one. Its owner
+// may have downgraded it, and an abort returns only to that state.
+func (h *history) observeRaise(w judgedWrite) {
+	from, to := specVersion(w.before), specVersion(w.after)
+	if kind := w.before.GetKind(); kind != Kubeadm && kind != "MachineDeployment" || from == "" || to == "" || CompareVersions(to, from) <= 0 {
+		return
+	}
+	if slices.ContainsFunc(w.was.groups, func(g *group) bool { return g.object.GetUID() == w.before.GetUID() && g.hasFinished() }) {
+		delete(h.newestNodes, groupKey{w.was.object.GetUID(), w.before.GetName()})
+	}
+}
+
 // joinedVersion returns the newer of the versions in the spec of a Machine and on its Node; empty without a Node.
 func joinedVersion(m *unstructured.Unstructured) string {
 	if m.GetKind() != "Machine" || text(m, "status", "nodeRef", "name") == "" {

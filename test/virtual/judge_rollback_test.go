@@ -136,6 +136,8 @@ func (f *repairForger) do(verb string, args ...string) {
 		f.start(fleetv1.RolloutSpec{Rollback: &fleetv1.RolloutRollback{Correction: true}, Action: f.request(f.cluster)}, args[0])
 	case "cp", "md":
 		f.write(verb, args[0], args[1:]...)
+	case "owner-downgrades":
+		f.SetField(mgmt, virtual.Kubeadm, f.cluster+"-cp", virtual.InitialVersion, "spec", "version")
 	case "fail":
 		f.end(fleetv1.UpgradeFailed)
 	case "succeed":
@@ -166,12 +168,13 @@ func (f *repairForger) do(verb string, args ...string) {
 func TestTheJudgeFindsForgedRepairs(t *testing.T) {
 	t.Parallel()
 	const (
-		stuck     = "upgrade bad, cp bad, fail, "
-		stuckPool = "upgrade bad, cp good, hour, md bad, fail, "
-		upgraded  = "upgrade good, cp good, hour, md good, succeed, "
-		aborted   = stuck + "rollback, cp initial, succeed, "
-		corrected = stuck + "correct good, cp good, delete cp-4, hour, md good, succeed, "
-		onlyKinds = "only a KubeadmControlPlane or a MachineDeployment without"
+		stuck      = "upgrade bad, cp bad, fail, "
+		stuckPool  = "upgrade bad, cp good, hour, md bad, fail, "
+		upgraded   = "upgrade good, cp good, hour, md good, succeed, "
+		aborted    = stuck + "rollback, cp initial, succeed, "
+		corrected  = stuck + "correct good, cp good, delete cp-4, hour, md good, succeed, "
+		downgraded = "upgrade good, cp good, hour, fail, owner-downgrades, "
+		onlyKinds  = "only a KubeadmControlPlane or a MachineDeployment without"
 	)
 	// want is a part of a violation; empty if there must be none.
 	for name, tc := range map[string]struct {
@@ -201,6 +204,11 @@ func TestTheJudgeFindsForgedRepairs(t *testing.T) {
 		"a deletion before the write":  {script: stuck + "rollback, delete cp-4", want: "has not observed the earlier version"},
 		"a deletion before it is seen": {script: stuck + "rollback, cp initial, delete cp-4", want: "has not observed the earlier version"},
 		"a deletion afterwards":        {script: stuck + "no-scaling, rollback, cp initial, hour, delete cp-4"},
+
+		"after the owner's downgrade": {script: downgraded + "hour, " + stuck + "rollback, cp good v1.33.4"},
+		"before that has finished": {
+			script: downgraded + stuck + "rollback, cp good v1.33.4", want: "it has had a Node with v1.33.9",
+		},
 
 		"a pool":                           {script: stuckPool + "rollback, md initial, succeed"},
 		"under an unhealthy control plane": {script: stuckPool + "break cp-4, rollback, md initial", want: "the control plane has not finished"},

@@ -157,6 +157,7 @@ func (j *Judge) write(w judgedWrite, late bool) {
 	if late { // only the object itself is locked, so Windlass could not know the state of the others
 		return
 	}
+	j.env.history.observeRaise(w)
 	j.report(effect, invariant(19, w.breaksVersions()), invariant(16, w.disturbsPausedCluster()), invariant(2, w.lacksClaim()),
 		invariant(11, w.changesRunningRefresh()), invariant(21, w.writesUnknownValue()), invariant(10, j.breaksOrder(w)), invariant(26, w.releasesBeforeSync()))
 	j.report(effect, invariant(16, w.replacesExcluded()), invariant(21, w.switchesTemplate()), invariant(19, w.setsUnverifiedRelease()))
