@@ -65,7 +65,7 @@ func (s *State) publications(minor int, now time.Time) []publication {
 		all = append(all, publication{Published: published, target: r.Target, rollout: r, isFixedTarget: i == 0 && !s.follows()})
 	}
 	if !s.follows() { // The last edit of the target counts, even if it has lowered the version.
-		return append(s.unstartedPublications(minor), all...)
+		return append(unstartedPublications(s, minor), all...)
 	}
 	slices.SortStableFunc(all, func(a, b publication) int { return version.CompareReleases(b.Version, a.Version) })
 	return all
@@ -73,7 +73,7 @@ func (s *State) publications(minor int, now time.Time) []publication {
 
 // unstartedPublications returns the entry of target.versions for a minor version if it has no rollout, for example because none of its
 // clusters is eligible. No object has the time of that edit, so it counts from the last rollout that the policy has created.
-func (s *State) unstartedPublications(minor int) []publication {
+func unstartedPublications(s *State, minor int) []publication {
 	named, releases := policy.First(s.Settings.Versions, func(v string) bool { return MinorNumber(v) == minor }), s.releases()
 	if s.Policy.OneVersion || named == "" || slices.ContainsFunc(releases, func(r *Record) bool { return r.Version == named }) {
 		return nil
