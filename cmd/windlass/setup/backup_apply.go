@@ -80,6 +80,13 @@ func (p *RestorePlan) Apply(ctx context.Context, hub client.Client) error {
 			return fmt.Errorf("restoring the owners of %s: %w", idOf(o), err)
 		}
 	}
+	for _, mc := range p.unannotated {
+		const key = fleetv1.ReachedClustersAnnotation
+		patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, key, mc.Annotations[key]))
+		if err := hub.Patch(ctx, mc.DeepCopy(), patch, client.FieldOwner(annotator)); err != nil {
+			return fmt.Errorf("annotating %s: %w", idOf(mc), err)
+		}
+	}
 	catalogs, err := p.catalogUIDs(ctx, hub)
 	if err != nil {
 		return err

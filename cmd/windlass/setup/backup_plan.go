@@ -31,6 +31,8 @@ type RestorePlan struct {
 	create []client.Object
 	// unowned has the saved objects whose field managers and owners are still to be written.
 	unowned []client.Object
+	// unannotated has the saved management clusters that were registered again, and lack their fleetv1.ReachedClustersAnnotation.
+	unannotated []*fleetv1.ManagementCluster
 	// finish has the saved catalogs and policies whose status is still to be written.
 	finish []client.Object
 	// kept existed before the restore, and deleted were restored by an earlier run.
@@ -132,6 +134,7 @@ func (r planner) planNamespace(p *RestorePlan, s saved) {
 		}
 	}
 	p.expired = append(p.expired, r.expired(s)...)
+	p.unannotated = append(p.unannotated, r.unannotated(s)...)
 	r.planOwners(p, ordered)
 }
 
@@ -267,6 +270,14 @@ func (r planner) expired(s saved) []*fleetv1.ManagementCluster {
 			}
 		}
 		return expiry == nil || expiry.After(r.now)
+	})
+}
+
+func (r planner) unannotated(s saved) []*fleetv1.ManagementCluster {
+	const key = fleetv1.ReachedClustersAnnotation
+	return slices.DeleteFunc(all[*fleetv1.ManagementCluster](s), func(mc *fleetv1.ManagementCluster) bool {
+		current := r.hub.objects[idOf(mc)]
+		return current == nil || mc.Annotations[key] == "" || current.GetAnnotations()[key] == mc.Annotations[key]
 	})
 }
 

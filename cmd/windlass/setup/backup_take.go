@@ -13,9 +13,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/notify"
 )
 
@@ -55,6 +57,9 @@ func TakeBackup(ctx context.Context, hub client.Reader, hubID string, now time.T
 	if len(a.Items) == 0 { // A scheduled backup of a new hub would replace the one that it needs.
 		return nil, nil, errors.New("the hub has no objects to save; check the context")
 	}
+	if err := a.addReachedClusters(ctx, hub); err != nil {
+		return nil, nil, err
+	}
 	if warnings, err = a.addSecrets(ctx, hub); err != nil {
 		return nil, nil, err
 	}
@@ -63,6 +68,23 @@ func TakeBackup(ctx context.Context, hub client.Reader, hubID string, now time.T
 	}
 	tooLarge, err := a.sizeWarnings(maxBytes)
 	return a, append(warnings, tooLarge...), err
+}
+
+// addReachedClusters sets fleetv1.ReachedClustersAnnotation on the saved ManagementClusters.
+func (a *Archive) addReachedClusters(ctx context.Context, hub client.Reader) error {
+	clusters := &fleetv1.WorkloadClusterList{}
+	if err := hub.List(ctx, clusters); err != nil {
+		return fmt.Errorf("listing WorkloadCluster objects: %w", err)
+	}
+	for _, o := range a.Items {
+		if o.GetKind() != "ManagementCluster" {
+			continue
+		}
+		if keys := model.ReachedClusters(o, clusters.Items); keys != "" {
+			o.SetAnnotations(labels.Merge(o.GetAnnotations(), labels.Set{fleetv1.ReachedClustersAnnotation: keys}))
+		}
+	}
+	return nil
 }
 
 func (a *Archive) addSecrets(ctx context.Context, hub client.Reader) (warnings []string, err error) {

@@ -14,6 +14,9 @@ const (
 	// RestoringAnnotation holds `true` until windlass restore has written the saved status. The hub decides nothing about the object meanwhile.
 	// +windlass:annotation=Windlass;RolloutPolicy, VersionCatalog
 	RestoringAnnotation = "fleet.windlass.dev/restoring"
+	// ReachedClustersAnnotation holds short keys of the clusters whose API the hub had reached before the backup. Their workloads are still checked.
+	// +windlass:annotation=Windlass;ManagementCluster
+	ReachedClustersAnnotation = "fleet.windlass.dev/reached-clusters"
 )
 
 // OtherHubAnnotation holds the claim of another hub with the same ID. This hub leaves the cluster alone while it has that claim.

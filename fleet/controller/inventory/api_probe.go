@@ -22,6 +22,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/cluster/workload"
 	"github.com/windlass-dev/windlass/fleet/controller/check"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
@@ -72,7 +73,8 @@ func (r *Reconciler) probeAPI(
 		return nil, 0
 	}
 	p, isNew := r.probes.of(req, w.Cluster.UID, mc.Generation)
-	if isNew && meta.IsStatusConditionTrue(r.stored(ctx, mc, w.Cluster).Conditions, fleetv1.APIReachedCondition) {
+	wasReached := isNew && meta.IsStatusConditionTrue(r.stored(ctx, mc, w.Cluster).Conditions, fleetv1.APIReachedCondition)
+	if wasReached || p.condition.Status != metav1.ConditionTrue && model.WasReachedBeforeRestore(mc, newWorkloadCluster(mc, w.Cluster).Name) {
 		p.record(nil, r.Clock.Now())
 	}
 	wait := p.poll(r.Clock.Now(), func() <-chan nodeResult {
