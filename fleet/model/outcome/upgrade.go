@@ -57,7 +57,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	at := metav1.NewTime(now.Truncate(time.Second))
 	step := skipped(cu, in.Step)
 	s.ObservedGeneration, s.FailedRequest = cu.Generation, nil
-	if s.Reason != step.Reason || s.Phase != fleetv1.UpgradePhase(step.Phase) || s.Since == nil {
+	if !isSameWait(s.Reason, step) || s.Phase != fleetv1.UpgradePhase(step.Phase) || s.Since == nil {
 		s.Since = &at
 	}
 	s.Phase, s.Reason, s.Message = fleetv1.UpgradePhase(step.Phase), step.Reason, fleetv1.Bound(step.Message)
@@ -179,6 +179,13 @@ func earlierStart(s *fleetv1.ClusterUpgradeStatus) *metav1.Time {
 		return cmp.Or(s.EarlierStartedAt, s.StartedAt)
 	}
 	return s.EarlierStartedAt
+}
+
+// isSameWait reports whether a step continues the wait with some reason. A deferred cluster whose health alternates between bad and
+// unknown would otherwise restart its patience each time, and never be replaced as a canary or require action.
+func isSameWait(reason string, step cluster.Step) bool {
+	forHealth := policy.ReasonIs(reason, policy.ForHealth) && policy.ReasonIs(step.Reason, policy.ForHealth)
+	return reason == step.Reason || forHealth && step.Phase == policy.Deferred
 }
 
 func setCommit(s *fleetv1.ClusterUpgradeStatus, in Input, at metav1.Time) {

@@ -178,6 +178,9 @@ func TestSinceChangesWithPhaseAndReason(t *testing.T) {
 		{emit(2, policy.Progressing, "Waiting", "b"), at(2), "another phase"},
 		{emit(3, policy.Progressing, "Upgrading", "b"), at(3), "another reason"},
 		{emit(4, policy.Progressing, "Upgrading", "b"), at(3), "the same"},
+		{emit(5, policy.Deferred, policy.ReasonClusterUnhealthy, "b"), at(5), "deferred"},
+		{emit(6, policy.Deferred, policy.ReasonHealthUnknown, "c"), at(5), "still not healthy"},
+		{emit(7, policy.Deferred, policy.ReasonClusterPaused, "d"), at(7), "deferred for another cause"},
 	} {
 		if !c.got.Equal(c.want) {
 			t.Errorf("%s: since %s, want %s", c.why, c.got, c.want)
