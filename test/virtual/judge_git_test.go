@@ -12,6 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/remote/git"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -31,6 +32,19 @@ func (f forger) push(from, to string) {
 }
 
 func (f forger) pushPatch() { f.push(": 1.33.4", ": 1.33.9") }
+
+// writeDirectlyFor writes the version for a rollout whose policy has a value of continuouslyApplied.
+func (f forger) writeDirectlyFor(setting fleetv1.ContinuouslyApplied) {
+	f.canary = "eu"
+	f.apply(replaceWith("good"), func(s *fleetv1.RolloutPolicySpec) { s.Clusters.ContinuouslyApplied = setting })
+	p := f.policy(policyName)
+	owner := fleetv1.LocalRef{Name: p.Name, UID: p.UID}
+	f.Create(&fleetv1.Rollout{Name: "direct-1", Spec: fleetv1.RolloutSpec{Policy: owner, Number: 1, Target: p.Spec.Target}})
+	f.Annotate(mgmt, "Cluster", "eu", map[string]string{claimKey: strings.Replace(f.claim("first"), "{", `{"rollout":"fleet/direct-1",`, 1)})
+	f.controlPlane(newVersion)
+}
+
+func (f forger) deleteRepository() { f.Delete(virtual.List[*fleetv1.ClusterRepository](f.Env)[0]) }
 
 // gitForgeries start with a held pool.
 var gitForgeries = map[string]struct {
@@ -54,6 +68,10 @@ var gitForgeries = map[string]struct {
 	"a direct write":            {forge: func(f forger) { f.controlPlane(newVersion) }, want: "26"},
 	"a second commit":           {forge: func(f forger) { f.pushPatch(); f.Owner(mgmt, "eu").Revert(); f.pushPatch() }, want: "26"},
 	"a commit for each attempt": {forge: func(f forger) { f.pushPatch(); f.Owner(mgmt, "eu").Revert(); f.retry(); f.pushPatch() }},
+
+	"a direct write with Include":          {forge: func(f forger) { f.writeDirectlyFor(fleetv1.ContinuouslyAppliedInclude) }, want: "26"},
+	"a direct write without a repository":  {forge: func(f forger) { f.deleteRepository(); f.writeDirectlyFor(fleetv1.ContinuouslyAppliedOmit) }, want: "26"},
+	"a direct write for which a user asks": {forge: func(f forger) { f.deleteRepository(); f.writeDirectlyFor(fleetv1.ContinuouslyAppliedInclude) }},
 	"released before a late push": {want: "26", forge: func(f forger) {
 		f.Git.Timeouts = []virtual.WriteTimeout{{Delay: time.Second}}
 		f.pushPatch()
