@@ -13,8 +13,12 @@ jobs:
     uses: ./.github/workflows/ci.yaml
     permissions:
       contents: read
+  scheduled:
+    uses: ./.github/workflows/scheduled.yaml
+    permissions:
+      contents: read
   release:
-    needs: test
+    needs: [test, scheduled]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:

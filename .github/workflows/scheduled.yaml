@@ -7,6 +7,7 @@ on:
   schedule:
   - cron: 23 2 * * *
   workflow_dispatch:
+  workflow_call:
 permissions:
   contents: read
 jobs:

@@ -22,8 +22,9 @@ import (
 
 type workflow struct {
 	Jobs map[string]struct {
-		Uses, Needs string
-		Steps       []struct {
+		Uses  string
+		Needs []string
+		Steps []struct {
 			Uses, Run string
 			With      map[string]string
 		}
@@ -72,8 +73,12 @@ func TestWorkflowsPinActionsAndUseTheNewestPatchOfGo(t *testing.T) {
 
 func TestAReleaseIsTestedScannedAndAttestedBeforeItIsPublished(t *testing.T) {
 	jobs := readYAML[workflow](t, root+"/.github/workflows/release.yaml").Jobs
-	if got := jobs[jobs["release"].Needs].Uses; got != "./.github/workflows/ci.yaml" {
-		t.Errorf("the release waits for %q, want the CI workflow", got)
+	var awaited []string
+	for _, job := range jobs["release"].Needs {
+		awaited = append(awaited, jobs[job].Uses)
+	}
+	if diff := cmp.Diff([]string{"./.github/workflows/ci.yaml", "./.github/workflows/scheduled.yaml"}, awaited); diff != "" {
+		t.Errorf("the workflows that the release waits for (-want +got):\n%s", diff)
 	}
 	want := []string{"REQUIRE_SCAN=true", "make release", "helm push", "cosign sign ", "actions/attest@", "gh release create"}
 	stages := regexp.MustCompile(strings.Join(want, "|"))
