@@ -228,7 +228,8 @@ type ClusterUpgradeSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	TimeZone string `json:"timeZone,omitempty"`
-	// from are the kubelet versions that its machines had at planning, the oldest first; at most 5.
+	// from are the kubelet versions that its machines had at planning, the oldest first; at most 5. If none reported one and Cluster API
+	// replaces them, it has the version of the control plane.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5

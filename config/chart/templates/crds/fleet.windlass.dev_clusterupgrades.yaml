@@ -345,8 +345,9 @@ spec:
                 minimum: 0
                 type: integer
               from:
-                description: from are the kubelet versions that its machines had at
-                  planning, the oldest first; at most 5.
+                description: |-
+                  from are the kubelet versions that its machines had at planning, the oldest first; at most 5. If none reported one and Cluster API
+                  replaces them, it has the version of the control plane.
                 items:
                   maxLength: 64
                   type: string
