@@ -42,7 +42,9 @@ func (a forgotten) items(p *fleetv1.RolloutPolicy, listed []Item) (items []Item)
 
 // withoutRollout returns an item for the clusters whose step has had no rollout for a week, because it can upgrade none of them.
 func (a forgotten) withoutRollout(p *fleetv1.RolloutPolicy, listed []Item) []Item {
-	hasNoRollout := func(step fleetv1.PolicyStep) bool { return step.Rollout == "" && step.Reason == policy.ReasonNoNewerVersion }
+	hasNoRollout := func(step fleetv1.PolicyStep) bool {
+		return step.Rollout == "" && step.Reason == policy.ReasonNoNewerVersion
+	}
 	if !slices.ContainsFunc(p.Status.Steps, hasNoRollout) {
 		return nil
 	}

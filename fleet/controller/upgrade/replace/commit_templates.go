@@ -119,7 +119,9 @@ func (all configs) whyUnconfirmed(u method.Upgrade, previous []string) string {
 	witnessed := started(u) && u.Object.Status.Phase != fleetv1.UpgradeFailed
 	implied := len(u.Repository.Markers) > 0 && len(values) == 0
 	switch {
-	case implied, maps.Equal(u.Repository.VerifiedValues, u.Object.Spec.Repository.Values), witnessed && len(previous) > 0:
+	case implied, maps.Equal(u.Repository.VerifiedValues, u.Object.Spec.Repository.Values):
+		return ""
+	case witnessed && (len(previous) > 0 || len(all) == 0): // A hosted control plane without pools has no template.
 		return ""
 	case !all.have(values...):
 		return "no machine template has one of them"
