@@ -76,7 +76,7 @@ func TestTwoHundredClustersGetAnExpeditedPatchInTheTimeThatTheirGatesRequire(t *
 
 	f.publish(laterPatch)
 	f.wantOnly(time.Hour, laterPatch)
-	f.want("status", "^No action required", `v1.33.10 .* less than 24h ago \(minAge\)`)
+	f.want("status", "^No action required", "v1.33.10 Next, from Wed 2 Sep")
 }
 
 func TestARunningRolloutOfAFixedVersionIsExpeditedAndApprovedAgain(t *testing.T) {

@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -160,7 +159,7 @@ func (c *forecastCase) forecast(file string, more ...client.Object) (all []rollo
 		result := step.Simulation
 		outcome := rolloutOutcome{
 			Version: result.Version, Phase: result.Phase, Start: result.From, End: result.EndedAt,
-			Rollback: step.RollbackOf != "", RolledBack: strings.HasPrefix(result.Message, policy.ReasonRolledBack),
+			Rollback: step.RollbackOf != "", RolledBack: result.Reason == policy.ReasonRolledBack,
 		}
 		for _, wave := range result.Waves {
 			outcome.Succeeded += wave.Succeeded
