@@ -64,7 +64,7 @@ func (p *page) clustersOf(ro Rollout) {
 	if p.Policy == "" {
 		for c := range ro.Clusters {
 			// Proposals have a list of their own, and the rollout that upgrades a cluster says more than one that waits for it.
-			isListedElsewhere := c.Branch != "" || (c.IsUpgrading && c.Stage != status.StageUpgrading)
+			isListedElsewhere := c.Branch != "" || c.AwaitsClaim || (c.IsUpgrading && c.Stage != status.StageUpgrading)
 			if !isUneventful(*c) && !isListedElsewhere {
 				p.text.WriteString(p.cluster(*c))
 			}

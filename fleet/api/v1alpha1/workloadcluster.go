@@ -117,7 +117,7 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Template string `json:"template,omitempty"`
-	// claimedBy is the rollout that holds the claim, as "<hub>/<namespace>/<rollout>".
+	// claimedBy is the rollout that holds the claim, such as "rollout fleet/k8s-cd13f of hub hub-1".
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	ClaimedBy string `json:"claimedBy,omitempty"`

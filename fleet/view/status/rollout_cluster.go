@@ -34,6 +34,10 @@ func (f *Fleet) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *advice.Why) Roll
 	if p := s.AwaitedProposal(); p != nil {
 		c.Branch = p.Branch
 	}
+	if s.Phase == fleetv1.UpgradePending && s.Reason == policy.ReasonClaimedByOther {
+		hasClaim := func(other *fleetv1.ClusterUpgrade) bool { return other.Status.Claimed && other.Status.EndedAt == nil }
+		c.AwaitsClaim = slices.ContainsFunc(f.State.UpgradesOf(cu.Namespace, cu.Path()), hasClaim)
+	}
 	c.StartedAt, c.EndedAt = s.StartedAt, s.EndedAt
 	c.Groups = nodeGroups(cu, c.Groups)
 	c.Machines = machines(cu, c.Groups)

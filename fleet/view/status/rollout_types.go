@@ -123,6 +123,8 @@ type RolloutCluster struct {
 	IsFrozen bool `json:"-"`
 	// IsUpgrading means that its machines are changing, in this rollout or in another.
 	IsUpgrading bool `json:"-"`
+	// AwaitsClaim means that it only waits for the upgrade of another rollout, whose machines need not be changing yet.
+	AwaitsClaim bool `json:"-"`
 	// Healthy and Reachable are True, False or Unknown. An unreachable cluster is shown as it was last observed.
 	Healthy   string `json:"healthy"`
 	Reachable string `json:"reachable"`
@@ -145,7 +147,7 @@ type RolloutCluster struct {
 	Deleted bool `json:"deleted,omitempty"`
 	// Paused means that the Cluster is paused in its management cluster.
 	Paused bool `json:"paused"`
-	// ClaimedBy is the rollout that upgrades it: <hub>/<namespace>/<rollout>; empty if there is none.
+	// ClaimedBy is the rollout that upgrades it, such as "rollout fleet/k8s-cd13f of hub hub-1"; empty if there is none.
 	ClaimedBy string `json:"claimedBy,omitempty"`
 	// ControlPlane and Workers count the upgraded machines.
 	ControlPlane Ratio `json:"controlPlane"`

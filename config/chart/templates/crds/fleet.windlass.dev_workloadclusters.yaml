@@ -129,7 +129,8 @@ spec:
                   last 30 minutes.
                 type: boolean
               claimedBy:
-                description: claimedBy is the rollout that holds the claim, as "<hub>/<namespace>/<rollout>".
+                description: claimedBy is the rollout that holds the claim, such as
+                  "rollout fleet/k8s-cd13f of hub hub-1".
                 maxLength: 512
                 type: string
               classReadsAnnotations:
