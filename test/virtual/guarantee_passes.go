@@ -26,7 +26,7 @@ type soak struct {
 	// healthySince is zero while one of those nodes is not ready. A failure of a Soak check moves it.
 	healthySince time.Time
 	passed       bool
-	// upgradedFurther means that a minor upgrade has ended the soak, which says nothing against the artifact.
+	// upgradedFurther means that a minor upgrade has ended the soak, or has come before any machine, which says nothing against the artifact.
 	upgradedFurther bool
 }
 
@@ -65,7 +65,16 @@ func (h *history) observeChange(u *seenUpgrade) {
 		if other.soak.nodes != nil {
 			other.soak = soak{upgradedFurther: u.raisesMinor}
 		}
+		if u.raisesMinor && other != u && h.hasOnlyCommitted(other) {
+			other.soak.upgradedFurther = true
+		}
 	}
+}
+
+// hasOnlyCommitted reports whether the version of an upgrade was pushed to Git, and is in no spec of its cluster, as after a revert.
+func (h *history) hasOnlyCommitted(u *seenUpgrade) bool {
+	hasVersion := func(g *group) bool { return reaches(g.version(), h.targetOf(u).Version) }
+	return u.inGit && u.changed && !slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, hasVersion)
 }
 
 // observeSoaks is called after each change in a cluster.
