@@ -53,14 +53,18 @@ func (s *State) linkedSuspension(use Use, t Target) policy.Waiting {
 }
 
 // reportsFaultOf reports whether a version has a fault in this linked policy, which then recovers or requires action itself. That ends
-// when a user cancels its rollout.
+// when a user cancels its rollout, or when it has nothing left to install in that minor version, as after an edit of its target.
 func (l Link) reportsFaultOf(version string) bool {
 	isCancelled := func(step StepStatus) bool { return step.Version == version && step.Phase == policy.PhaseCancelled }
 	hasFailed := func(e Entry) bool {
 		own, _ := SplitArtifact(e.Artifact)
 		return e.Evidence == policy.EvidenceFailed && own == version
 	}
-	if slices.ContainsFunc(l.Status.Steps, isCancelled) {
+	hasWork := func(step StepStatus) bool {
+		return step.Minor == MinorNumber(version) && (step.Rollout != "" || step.Outcome.Reason != policy.ReasonNoNewerVersion)
+	}
+	isIdle := len(l.Status.Steps) > 0 && !slices.ContainsFunc(l.Status.Steps, hasWork)
+	if isIdle || slices.ContainsFunc(l.Status.Steps, isCancelled) {
 		return false
 	}
 	return slices.ContainsFunc(l.Status.Evidence, hasFailed) || l.hasIncidentOf(version)

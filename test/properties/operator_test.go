@@ -51,7 +51,9 @@ func (f *randomFleet) finish() {
 			continue
 		}
 		if ways = f.withoutNeedlessCancel(ways); len(ways) == 0 {
-			f.acceptUnverifiedReleases()
+			if !f.correctTemplates() {
+				f.acceptUnverifiedReleases()
+			}
 			f.Run(2 * time.Hour)
 			continue
 		}
@@ -67,6 +69,28 @@ func (f *randomFleet) finish() {
 		}
 	}
 	f.violates("dead end", "the rollouts do not finish after these commands: %v", tried)
+}
+
+// correctTemplates follows the advice to correct the target of a policy, and reports whether that has named other templates.
+func (f *randomFleet) correctTemplates() (corrected bool) {
+	for _, item := range f.required() {
+		for _, step := range item.Steps {
+			if !strings.Contains(strings.ToLower(step.When), "correct the target") || !f.replace {
+				continue
+			}
+			virtual.Edit(f.Env, step.Args[1], func(p *fleetv1.RolloutPolicy) {
+				t := p.Spec.Target.ClusterAPI
+				for _, name := range []*string{&t.ClusterClass, &t.Templates.ControlPlane, &t.Templates.Workers} {
+					if *name != "" && *name != "good" && !strings.Contains(*name, "${") {
+						f.note("correct %s in policy %s", *name, p.Name)
+						*name = "good"
+						corrected = true
+					}
+				}
+			})
+		}
+	}
+	return corrected
 }
 
 // givesUp reports whether a command ends an upgrade without its target.

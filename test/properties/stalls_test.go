@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
+	k8sversion "github.com/windlass-dev/windlass/policy/version"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -96,8 +97,8 @@ func (f *randomFleet) checkReach() {
 	for since := f.Clock.Now(); ; {
 		covered := f.covered()
 		unreached := f.judge.Unreached(func(cluster, policy string) bool {
-			isCancelledInStaging := f.staged && policy == productionPolicy && f.isCancelled(patchPolicy)
-			return covered(cluster, policy) || f.isTakenByRival(cluster, policy) || f.isCancelled(policy) || isCancelledInStaging
+			isCancelledInStaging := f.staged && policy == productionPolicy && f.isCancelled(patchPolicy, cluster)
+			return covered(cluster, policy) || f.isTakenByRival(cluster, policy) || f.isCancelled(policy, cluster) || isCancelledInStaging
 		})
 		if len(unreached) == 0 {
 			return
@@ -116,11 +117,14 @@ func (f *randomFleet) isTakenByRival(cluster, policy string) bool {
 	return last != "" && last != policy && !f.sharesReleases(policy, last)
 }
 
-// isCancelled reports whether a user has cancelled the last rollout of a policy. That also stops the clusters that its plan lacks.
-func (f *randomFleet) isCancelled(policy string) bool {
+// isCancelled reports whether a user has cancelled the last rollout of a policy, apart from those of minor versions that a cluster has left.
+// That also stops the clusters that its plan lacks.
+func (f *randomFleet) isCancelled(policy, cluster string) bool {
 	last := &fleetv1.Rollout{}
+	oldest, _ := f.VersionRange(mgmt, cluster)
 	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
-		if ro.Spec.Policy.Name == policy && !ro.IsRollback() && ro.Spec.Number >= last.Spec.Number {
+		hasLeft := k8sversion.LaterMinor(oldest, ro.Spec.Target.Version)
+		if ro.Spec.Policy.Name == policy && !ro.IsRollback() && !hasLeft && ro.Spec.Number >= last.Spec.Number {
 			last = ro
 		}
 	}

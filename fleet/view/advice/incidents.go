@@ -306,7 +306,7 @@ func dismissFailures(s subject) []Step {
 // That action ends when a user cancels the rollout there.
 func hasFailedInLinkedPolicy(s subject, version string) bool {
 	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool {
-		return hasFailedIn(p, version) && !linked{s, p}.hasCancelled(version)
+		return hasFailedIn(p, version) && !linked{s, p}.hasGivenUp(version)
 	})
 }
 

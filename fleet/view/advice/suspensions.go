@@ -91,13 +91,18 @@ type linked struct {
 	policy *fleetv1.RolloutPolicy
 }
 
-// hasCancelled reports whether a user has cancelled the policy's last rollout of a version.
-func (l linked) hasCancelled(version string) bool {
+// hasGivenUp reports whether a user has cancelled the policy's last rollout of a version, or it has nothing left to install in that
+// minor version.
+func (l linked) hasGivenUp(version string) bool {
 	isCancelled := func(step fleetv1.PolicyStep) bool {
 		return step.Version == version && step.Phase == fleetv1.RolloutCancelled
 	}
+	hasWork := func(step fleetv1.PolicyStep) bool {
+		return release.SameMinor(step.Minor, version) && (step.Rollout != "" || step.Reason != policy.ReasonNoNewerVersion)
+	}
+	isIdle := len(l.policy.Status.Steps) > 0 && !slices.ContainsFunc(l.policy.Status.Steps, hasWork)
 	ro := l.Rollout(l.policy.Namespace, l.policy.Status.Rollout) // A policy with a fixed version has no steps.
-	return slices.ContainsFunc(l.policy.Status.Steps, isCancelled) ||
+	return isIdle || slices.ContainsFunc(l.policy.Status.Steps, isCancelled) ||
 		ro != nil && ro.Spec.Target.Version == version && ro.Status.Phase == fleetv1.RolloutCancelled
 }
 
@@ -109,6 +114,6 @@ func isStoppedForUser(why *Why, s subject) bool {
 		return why.Until == fleetv1.UntilAct
 	}
 	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool {
-		return hasFailedIn(p, s.version) && linked{s, p}.hasCancelled(s.version)
+		return hasFailedIn(p, s.version) && linked{s, p}.hasGivenUp(s.version)
 	})
 }

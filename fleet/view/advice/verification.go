@@ -135,7 +135,8 @@ func acceptUnverified(s subject) []Step {
 }
 
 func acceptSuspended(s subject) []Step {
-	if s.follow().After == "" { // The annotation overrides only staging.
+	hasFailed := func(p *fleetv1.RolloutPolicy) bool { return hasFailedIn(p, s.version) }
+	if s.follow().After == "" && !slices.ContainsFunc(linkedPolicies(s), hasFailed) { // The annotation overrides only other policies.
 		return nil
 	}
 	return s.accept("if the release is not the cause, install it anyway")
