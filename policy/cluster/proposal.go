@@ -259,7 +259,7 @@ func (s *clusterSnapshot) afterProposal() (Step, bool) {
 
 // reportUnexpectedMerge makes a merge require action while the rollout would not have started the cluster.
 func (s *clusterSnapshot) reportUnexpectedMerge(step Step) Step {
-	if c := s.Replacement.Commit; c == nil || !c.Proposal.Unexpected || Final(s.Phase) {
+	if c := s.Replacement.Commit; c == nil || !c.mayBeUnexpected() || Final(s.Phase) {
 		return step
 	}
 	merged := s.proposalName() + " was merged although "
@@ -285,6 +285,12 @@ func (s *clusterSnapshot) reportUnexpectedMerge(step Step) Step {
 	}
 	step.Reason, step.WaitUntil = policy.ReasonUnexpectedMerge, time.Time{}
 	return step
+}
+
+// mayBeUnexpected reports whether a proposal was merged without permission. While the repository cannot be read, only the cluster shows a
+// merge, and not when it was made.
+func (c *Commit) mayBeUnexpected() bool {
+	return c.Proposal.Unexpected || c.Proposal.Arrived && c.Problem.Reason != ""
 }
 
 // announcesMerge reports whether the Cluster has yet to get the annotation that keeps the holds until a merged proposal is applied.
