@@ -12,6 +12,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model/stored"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // A canary soaks on v1.35.8, and its owner upgrades it to v1.35.9. It stays healthy and passes its checks, but that says nothing about
@@ -26,18 +27,18 @@ func wasChangedInSoak(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleet
 		return false
 	}
 	isCurrent := cu.Status.EndedAt != nil && fleetv1.Instant(wc.Status.ObservedTime).Sub(cu.Status.EndedAt.Time) > inventoryLag
-	controlPlane, assignment := groupOf(new(value(wc.Status.ControlPlane))), assignmentOf(cu)
+	groups, assignment := machinesOf(wc).Groups, assignmentOf(cu)
 	var reached []string
 	for _, v := range cu.Status.Versions {
 		reached = append(reached, v.Version)
 	}
-	if assignment.IsOvertakenIn(controlPlane, reached) {
+	if slices.ContainsFunc(groups, func(g release.NodeGroup) bool { return assignment.IsOvertakenIn(g, reached) }) {
 		return true
 	}
 	if !isCurrent {
 		return false
 	}
-	return slices.ContainsFunc(machinesOf(wc).Groups, assignment.IsUndoneIn) || lacksWrittenValue(ro.Spec.Target, cu, wc) || hasOtherSource(cu, wc)
+	return slices.ContainsFunc(groups, assignment.IsUndoneIn) || lacksWrittenValue(ro.Spec.Target, cu, wc) || hasOtherSource(cu, wc)
 }
 
 // applyStoredLoss keeps a cluster from soaking until its return is stored, and then lets its soak count from that. Without that record, a
