@@ -64,26 +64,28 @@ func (s *State) publications(minor int, now time.Time) []publication {
 		published := Published{Version: r.Version, VersionSince: r.CreatedAt, Since: r.CreatedAt, Blocked: recalled}
 		all = append(all, publication{Published: published, target: r.Target, rollout: r, isFixedTarget: i == 0 && !s.follows()})
 	}
-	if !s.follows() { // The last edit of the target counts, even if it has lowered the version.
-		return append(unstartedPublications(s, minor), all...)
+	if s.follows() { // Otherwise the last edit of the target counts, even if it has lowered the version.
+		slices.SortStableFunc(all, func(a, b publication) int { return version.CompareReleases(b.Version, a.Version) })
+	} else if named, found := s.Settings.unstartedVersion(minor, s.releases()); found && !s.Policy.OneVersion {
+		target := s.Target(named.Version)
+		named.Blocked = s.Block(target) != ""
+		all = slices.Insert(all, 0, publication{Published: named, target: target})
 	}
-	slices.SortStableFunc(all, func(a, b publication) int { return version.CompareReleases(b.Version, a.Version) })
 	return all
 }
 
-// unstartedPublications returns the entry of target.versions for a minor version if it has no rollout, for example because none of its
-// clusters is eligible. No object has the time of that edit, so it counts from the last rollout that the policy has created.
-func unstartedPublications(s *State, minor int) []publication {
-	named, releases := policy.First(s.Settings.Versions, func(v string) bool { return MinorNumber(v) == minor }), s.releases()
-	if s.Policy.OneVersion || named == "" || slices.ContainsFunc(releases, func(r *Record) bool { return r.Version == named }) {
-		return nil
+// unstartedVersion returns the entry of target.versions for a minor version if it has no rollout, for example because none of its
+// clusters is eligible. No object has the time of that edit, so it counts from the first of the rollouts, which is the newest.
+func (s Settings) unstartedVersion(minor int, rollouts []*Record) (named Published, found bool) {
+	v := policy.First(s.Versions, func(v string) bool { return MinorNumber(v) == minor })
+	if v == "" || slices.ContainsFunc(rollouts, func(r *Record) bool { return r.Version == v }) {
+		return Published{}, false
 	}
-	since := s.Settings.CreatedAt
-	if len(releases) > 0 {
-		since = releases[0].CreatedAt
+	since := s.CreatedAt
+	if len(rollouts) > 0 {
+		since = rollouts[0].CreatedAt
 	}
-	published := Published{Version: named, VersionSince: since, Since: since, Blocked: s.Block(s.Target(named)) != ""}
-	return []publication{{Published: published, target: s.Target(named)}}
+	return Published{Version: v, VersionSince: since, Since: since}, true
 }
 
 // listedPublications returns the current and the retained values of each version in the catalog that the policy follows.
