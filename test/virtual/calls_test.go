@@ -163,7 +163,7 @@ func TestAnOwnersStopCallsWhenTheLagIsOverdue(t *testing.T) {
 				s.Deferral = &fleetv1.Deferral{Max: &metav1.Duration{Duration: 4 * week}}
 			})
 			f.Annotate(mgmt, "Cluster", "eu2", map[string]string{fleetv1.HoldAnnotation: "sale"})
-		}, names: "on hold: sale"},
+		}, names: "deferred it without a date: sale"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if !tc.quick {

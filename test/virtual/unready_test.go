@@ -143,7 +143,7 @@ var unreadyScenarios = map[string]func(revisionFleet){
 		f.EditNode(other, func(n *virtual.Node) { n.NotReady = true })
 		f.PublishSnap(oldRelease)
 		f.wantRevisions(2*time.Hour, 2, brokenControlPlane)
-		f.wantOneAction("^NoSuccessYet.*etcd could lose its quorum")
+		f.wantOneAction("^ClusterBroken.*etcd could lose its quorum")
 		f.EditNode(other, func(n *virtual.Node) { n.NotReady = false })
 		f.wantRevisions(2*time.Hour, 2, onlyCanaryRepaired)
 	},
