@@ -14,6 +14,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -34,10 +35,7 @@ func (f *Fleet) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *advice.Why) Roll
 	if p := s.AwaitedProposal(); p != nil {
 		c.Branch = p.Branch
 	}
-	if s.Phase == fleetv1.UpgradePending && s.Reason == policy.ReasonClaimedByOther {
-		hasClaim := func(other *fleetv1.ClusterUpgrade) bool { return other.Status.Claimed && other.Status.EndedAt == nil }
-		c.AwaitsClaim = slices.ContainsFunc(f.State.UpgradesOf(cu.Namespace, cu.Path()), hasClaim)
-	}
+	c.AwaitsClaim = awaitsClaim(cu, f.State)
 	c.StartedAt, c.EndedAt = s.StartedAt, s.EndedAt
 	c.Groups = nodeGroups(cu, c.Groups)
 	c.Machines = machines(cu, c.Groups)
@@ -55,6 +53,13 @@ func (f *Fleet) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *advice.Why) Roll
 	c.PartiallyUpgraded = model.Traits(cu).InstallsSnap && c.ControlPlane.Done > 0 && all.Done < all.Total && !changesMachines(cu)
 	c.MachinesLeftOff = max(0, all.Total-len(c.Machines))
 	return c
+}
+
+// awaitsClaim reports whether an upgrade has yet to start because another one of this hub has the claim.
+func awaitsClaim(cu *fleetv1.ClusterUpgrade, s *hubstate.State) bool {
+	hasClaim := func(other *fleetv1.ClusterUpgrade) bool { return other.Status.Claimed && other.Status.EndedAt == nil }
+	isWaiting := cu.Status.Phase == fleetv1.UpgradePending && cu.Status.Reason == policy.ReasonClaimedByOther
+	return isWaiting && slices.ContainsFunc(s.UpgradesOf(cu.Namespace, cu.Path()), hasClaim)
 }
 
 // setRepair records a rollback that has ended. ro may be nil.
