@@ -84,7 +84,7 @@ func (f *fleet) requiredActions() []advice.Item {
 }
 
 // requiresAction reports whether status lists an action for a policy.
-func (f *fleet) requiresAction(_, policy string) bool {
+func (f *fleet) requiresAction(_, policy, _ string) bool {
 	return slices.ContainsFunc(f.requiredActions(), func(item advice.Item) bool { return item.Policy == policy })
 }
 

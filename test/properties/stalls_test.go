@@ -96,9 +96,9 @@ func (f *randomFleet) checkStalls() {
 func (f *randomFleet) checkReach() {
 	for since := f.Clock.Now(); ; {
 		covered := f.covered()
-		unreached := f.judge.Unreached(func(cluster, policy string) bool {
-			isCancelledInStaging := f.staged && policy == productionPolicy && f.isCancelled(patchPolicy, cluster)
-			return covered(cluster, policy) || f.isTakenByRival(cluster, policy) || f.isCancelled(policy, cluster) || isCancelledInStaging
+		unreached := f.judge.Unreached(func(cluster, policy, version string) bool {
+			isCancelledInStaging := f.staged && policy == productionPolicy && f.isCancelled(patchPolicy, cluster, version)
+			return covered(cluster, policy) || f.isTakenByRival(cluster, policy) || f.isCancelled(policy, cluster, version) || isCancelledInStaging
 		})
 		if len(unreached) == 0 {
 			return
@@ -117,14 +117,14 @@ func (f *randomFleet) isTakenByRival(cluster, policy string) bool {
 	return last != "" && last != policy && !f.sharesReleases(policy, last)
 }
 
-// isCancelled reports whether a user has cancelled the last rollout of a policy, apart from those of minor versions that a cluster has left.
-// That also stops the clusters that its plan lacks.
-func (f *randomFleet) isCancelled(policy, cluster string) bool {
+// isCancelled reports whether a user has cancelled the last rollout of a policy among the minor versions from that of a cluster to that of
+// a version. That also stops the clusters that its plan lacks.
+func (f *randomFleet) isCancelled(policy, cluster, version string) bool {
 	last := &fleetv1.Rollout{}
 	oldest, _ := f.VersionRange(mgmt, cluster)
 	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
-		hasLeft := k8sversion.LaterMinor(oldest, ro.Spec.Target.Version)
-		if ro.Spec.Policy.Name == policy && !ro.IsRollback() && !hasLeft && ro.Spec.Number >= last.Spec.Number {
+		isOnTheWay := !k8sversion.LaterMinor(oldest, ro.Spec.Target.Version) && !k8sversion.LaterMinor(ro.Spec.Target.Version, version)
+		if ro.Spec.Policy.Name == policy && !ro.IsRollback() && isOnTheWay && ro.Spec.Number >= last.Spec.Number {
 			last = ro
 		}
 	}

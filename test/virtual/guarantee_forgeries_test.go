@@ -28,9 +28,9 @@ var forgedWaves = map[string]string{"eu": "canaries", "eu2": "canaries", "early"
 // that name, and us, us2 and ap are in the wave rest. Only ap has an image of its own.
 type gateForger struct{ forger }
 
-func newGateForger(t *testing.T, canaries, settings string) gateForger {
+func newGateForger(t *testing.T, eu virtual.Cluster, canaries, settings string) gateForger {
 	t.Helper()
-	f := gateForger{newForger(t, virtual.Cluster{})}
+	f := gateForger{newForger(t, eu)}
 	for _, name := range []string{"eu2", "early", "us", "us2", "ap"} {
 		f.AddCluster(mgmt, virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 1, Labels: map[string]string{"region": name}})
 	}
@@ -84,10 +84,14 @@ func (f gateForger) plan(spec fleetv1.RolloutSpec, image string, clusters []stri
 	}
 }
 
-func (f gateForger) change(cluster string) {
+func (f gateForger) takeClaim(cluster string) {
 	cu := f.upgrade(cluster)
 	claim := fmt.Sprintf(`{"hub":%q,"uid":%q,"cluster":%q}`, virtual.HubID, cu.UID, cu.Spec.Cluster.UID)
 	f.Annotate(mgmt, "Cluster", cluster, map[string]string{claimKey: claim})
+}
+
+func (f gateForger) change(cluster string) {
+	f.takeClaim(cluster)
 	f.patch(virtual.Kubeadm, cluster+"-cp", `{"spec":{"version":"`+newVersion+`"}}`)
 }
 
@@ -245,7 +249,7 @@ func (f gateForger) do(verb string, args ...string) {
 		}
 		f.store(record)
 	case "bound":
-		f.judge.Violations = append(f.judge.Violations, f.judge.Unreached(func(_, _ string) bool { return false })...)
+		f.judge.Violations = append(f.judge.Violations, f.judge.Unreached(func(_, _, _ string) bool { return false })...)
 	default:
 		f.t.Fatalf("unknown step %s", verb)
 	}
@@ -353,13 +357,49 @@ func TestTheJudgeFindsBrokenGuarantees(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			f := newGateForger(t, cmp.Or(tc.canaries, soaking), tc.settings)
+			f := newGateForger(t, virtual.Cluster{}, cmp.Or(tc.canaries, soaking), tc.settings)
 			for step := range strings.SplitSeq(tc.script, ", ") {
 				words := strings.Fields(step)
 				f.do(words[0], words[1:]...)
 			}
 			if got := strings.Join(f.judge.Violations, "\n"); !regexp.MustCompile(cmp.Or(tc.want, "^$")).MatchString(got) {
 				t.Errorf("got the violations %q, want %q", got, tc.want)
+			}
+		})
+	}
+}
+
+// A canary has tried a release once a spec has had it, even if its owner has reverted the commit since.
+func TestTheJudgeCountsARevertedCanaryOnlyAfterItsSync(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct{ isSynced, wantTried bool }{
+		"reverted before the sync": {},
+		"reverted after the sync":  {isSynced: true, wantTried: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := newGateForger(t, virtual.Cluster{Git: virtual.MarkVersion}, "names: [mgmt/shop/eu], soakDuration: 1h", "")
+			commit := func(version string) {
+				virtual.Edit(f.Env, f.upgrade("eu").Name, func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Intent = fleetv1.IntentRun })
+				f.takeClaim("eu")
+				f.push(": "+virtual.InitialVersion[1:], ": "+version[1:])
+				f.Run(time.Minute)
+			}
+			f.do("plan", "eu", "us")
+			patch := f.upgrade("us")
+			f.SuspendSync(!tc.isSynced)
+			commit(newVersion)
+			f.Owner(mgmt, "eu").Revert()
+			f.Run(time.Hour)
+			f.end("eu", fleetv1.UpgradeFailed)
+			f.do("minor", "eu")
+			commit(forgedMinor)
+			virtual.Edit(f.Env, patch.Name, func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Intent = fleetv1.IntentRun })
+			f.Annotate(mgmt, "Cluster", "us", map[string]string{claimKey: fmt.Sprintf(`{"hub":%q,"uid":%q}`, virtual.HubID, patch.UID)})
+			f.patch(virtual.Kubeadm, "us-cp", `{"spec":{"version":"`+newVersion+`"}}`)
+			got := strings.Join(f.judge.Violations, "\n")
+			if tried := strings.Contains(got, "it is a further cluster"); tried != tc.wantTried {
+				t.Errorf("the canary counts as having tried: %t, want %t; the violations are %q", tried, tc.wantTried, got)
 			}
 		})
 	}

@@ -56,6 +56,7 @@ func (h *history) startSoak(u *seenUpgrade) {
 func (h *history) observeChange(u *seenUpgrade) {
 	u.changed = true
 	u.changedAt = h.env.Clock.Now()
+	u.onlyCommitted = u.inGit && !h.isInSpecs(u)
 	h.recordPasses()
 	for _, other := range h.upgrades {
 		if other.clusterUID != u.clusterUID {
@@ -65,21 +66,24 @@ func (h *history) observeChange(u *seenUpgrade) {
 		if other.soak.nodes != nil {
 			other.soak = soak{upgradedFurther: u.raisesMinor}
 		}
-		if u.raisesMinor && other != u && h.hasOnlyCommitted(other) {
+		if u.raisesMinor && other != u && other.onlyCommitted {
 			other.soak.upgradedFurther = true
 		}
 	}
 }
 
-// hasOnlyCommitted reports whether the version of an upgrade was pushed to Git, and is in no spec of its cluster, as after a revert.
-func (h *history) hasOnlyCommitted(u *seenUpgrade) bool {
+// isInSpecs reports whether a node group has the version of an upgrade in its spec.
+func (h *history) isInSpecs(u *seenUpgrade) bool {
 	hasVersion := func(g *group) bool { return reaches(g.version(), h.targetOf(u).Version) }
-	return u.inGit && u.changed && !slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, hasVersion)
+	return slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, hasVersion)
 }
 
 // observeSoaks is called after each change in a cluster.
 func (h *history) observeSoaks(cluster string) {
 	for _, u := range h.upgrades {
+		if u.cluster == cluster && u.onlyCommitted {
+			u.onlyCommitted = !h.isInSpecs(u)
+		}
 		if u.cluster == cluster && u.soak.left != nil {
 			h.observeReturn(u)
 		}

@@ -142,7 +142,7 @@ func (u *seenUpgrade) contradictsTimes(recorded fleetv1.RecordedCluster) string 
 
 // Unreached returns the clusters of the management cluster that lack the usable release of a policy, unless a user has stopped that on
 // the hub, or a required action covers it. A test calls it when its faults and its own bound for a rollout are over.
-func (j *Judge) Unreached(covered func(cluster, policy string) bool) (all []string) {
+func (j *Judge) Unreached(covered func(cluster, policy, version string) bool) (all []string) {
 	h := j.env.history
 	for _, p := range List[*fleetv1.RolloutPolicy](j.env) {
 		for _, cluster := range j.env.Objects(j.server, "Cluster") {
@@ -152,7 +152,7 @@ func (j *Judge) Unreached(covered func(cluster, policy string) bool) (all []stri
 			if !found || !h.answersFor(&p.Spec, s, target) || p.Spec.Paused || h.isGivenUp(p, s, target) {
 				continue
 			}
-			if problems := c.lacksRelease(target); len(problems) > 0 && !covered(c.name, p.Name) {
+			if problems := c.lacksRelease(target); len(problems) > 0 && !covered(c.name, p.Name, target.Version) {
 				all = append(all, fmt.Sprintf("guarantee 8: %s lacks %s of policy %s, and no action is required: %s", c.name, target.Version, p.Name, problems[0]))
 			}
 		}

@@ -75,6 +75,8 @@ type seenUpgrade struct {
 	// changed means that Windlass has started one of its machines, first at changedAt and last at lastMachineAt.
 	changed                  bool
 	changedAt, lastMachineAt time.Time
+	// onlyCommitted means that its version was pushed to Git, and has never been in a spec of its cluster.
+	onlyCommitted bool
 	// first means that it is no canary, and that its artifact had not passed when it started.
 	first       bool
 	succeededAt time.Time
