@@ -81,13 +81,16 @@ func (h Hub) stageFinder(p *fleetv1.RolloutPolicy) func(*fleetv1.WorkloadCluster
 	}
 }
 
+// LinkTo returns a policy as those see it that patchedBy relates to it.
+func LinkTo(p *fleetv1.RolloutPolicy) release.Link { return release.Link{Status: statusOf(p)} }
+
 // links returns the policies in patchedBy, or for a patch policy those that name it there.
 func (c *converter) links() (all []release.Link) {
 	own := c.series.Policy
 	if !own.HasPatchPolicies() {
 		for _, p := range c.series.Policies {
 			if areLinked(own, p) {
-				all = append(all, release.Link{Status: statusOf(p)})
+				all = append(all, LinkTo(p))
 			}
 		}
 		return all

@@ -129,7 +129,7 @@ func (s *State) Hold(r *Record) *policy.Waiting {
 	}
 	hold.RequiresAction = policy.RequiresAction(hold.Reason)
 	if hold.Reason == policy.ReasonVersionSuspended {
-		hold.RequiresAction = !slices.ContainsFunc(s.Links, func(l Link) bool { return l.reportsFaultOf(r.Target.Version) })
+		hold.RequiresAction = !slices.ContainsFunc(s.Links, func(l Link) bool { return l.ReportsFaultOf(r.Target.Version) })
 	}
 	return new(pausing(hold))
 }

@@ -52,22 +52,35 @@ func (s *State) linkedSuspension(use Use, t Target) policy.Waiting {
 	return refusal(policy.ReasonVersionSuspended, "%s %s, in the rollout of another policy", f.Artifact, f.Predicate())
 }
 
-// reportsFaultOf reports whether a version has a fault in this linked policy, which then recovers or requires action itself. That ends
-// when a user cancels its rollout, or when it has nothing left to install in that minor version, as after an edit of its target.
-func (l Link) reportsFaultOf(version string) bool {
-	isCancelled := func(step StepStatus) bool { return step.Version == version && step.Phase == policy.PhaseCancelled }
+// ReportsFaultOf reports whether a version has a fault in this linked policy, which then recovers or requires action itself.
+func (l Link) ReportsFaultOf(version string) bool {
+	return l.HasFaultOf(version) && !l.hasGivenUp(version)
+}
+
+// HasFaultOf reports whether an artifact of a version has failed in this linked policy, or has broken one of its clusters.
+func (l Link) HasFaultOf(version string) bool {
 	hasFailed := func(e Entry) bool {
 		own, _ := SplitArtifact(e.Artifact)
 		return e.Evidence == policy.EvidenceFailed && own == version
 	}
-	hasWork := func(step StepStatus) bool {
-		return step.Minor == MinorNumber(version) && (step.Rollout != "" || step.Outcome.Reason != policy.ReasonNoNewerVersion)
-	}
-	isIdle := len(l.Status.Steps) > 0 && !slices.ContainsFunc(l.Status.Steps, hasWork)
-	if isIdle || slices.ContainsFunc(l.Status.Steps, isCancelled) {
+	return slices.ContainsFunc(l.Status.Evidence, hasFailed) || l.hasIncidentOf(version)
+}
+
+// hasGivenUp reports whether a user has cancelled the last rollout of a version in this linked policy, or that has nothing left to install
+// in its minor version, as after an edit of its target.
+func (l Link) hasGivenUp(version string) bool {
+	if len(l.Status.Steps) == 0 { // Its version is fixed.
 		return false
 	}
-	return slices.ContainsFunc(l.Status.Evidence, hasFailed) || l.hasIncidentOf(version)
+	i := slices.IndexFunc(l.Status.Steps, func(step StepStatus) bool { return step.Minor == MinorNumber(version) })
+	if i < 0 {
+		return true
+	}
+	step := l.Status.Steps[i]
+	if step.Rollout == "" {
+		return step.Outcome.Reason == policy.ReasonNoNewerVersion
+	}
+	return step.Version == version && step.Phase == policy.PhaseCancelled
 }
 
 // retryWait returns the wait of a policy while this linked one repeats a failed canary or trial of a release. The retry has removed the failure

@@ -144,6 +144,11 @@ var unreadyScenarios = map[string]func(revisionFleet){
 		f.PublishSnap(oldRelease)
 		f.wantRevisions(2*time.Hour, 2, brokenControlPlane)
 		f.wantOneAction("^ClusterBroken.*etcd could lose its quorum")
+		for _, step := range f.wantAdvice("^ClusterBroken")[0].Steps {
+			if step.Verb == "upgrade-now" {
+				f.t.Errorf("no bypass starts the repair, but the action offers %s", step.Command("", ""))
+			}
+		}
 		f.EditNode(other, func(n *virtual.Node) { n.NotReady = false })
 		f.wantRevisions(2*time.Hour, 2, onlyCanaryRepaired)
 	},

@@ -228,6 +228,8 @@ func hurryRepair(s subject) []Step {
 		return nil
 	case !ro.IsRollback() && len(s.clusters) > 0 && !s.clusters[0].Spec.Repair: // It is the upgrade that has broken the cluster.
 		return nil
+	case len(s.clusters) > 0 && policy.ReasonIs(s.clusters[0].Status.Reason, policy.ForHealth):
+		return nil
 	case waitOf(ro).Freeze != "":
 		return bypass("freeze", "start its repair now, in spite of the Freeze")(s)
 	}
@@ -305,9 +307,7 @@ func dismissFailures(s subject) []Step {
 // hasFailedInLinkedPolicy reports whether another policy has the fault for which a version is suspended, and thus its required action.
 // That action ends when a user cancels the rollout there.
 func hasFailedInLinkedPolicy(s subject, version string) bool {
-	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool {
-		return hasFailedIn(p, version) && !linked{s, p}.hasGivenUp(version)
-	})
+	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool { return linked{s, p}.reportsFaultOf(version) })
 }
 
 // addSuspendedPolicies names a policy in the items of a linked one whose failure has suspended its rollout, since it has no item of its own.
@@ -328,11 +328,5 @@ func (a advisor) addSuspendedPolicies(items []Item) {
 }
 
 func hasFailedIn(p *fleetv1.RolloutPolicy, version string) bool {
-	hasVersion := func(artifact string) bool {
-		own, _ := release.SplitArtifact(artifact)
-		return own == version
-	}
-	hasFailed := func(a fleetv1.PolicyArtifact) bool { return a.Evidence == fleetv1.ArtifactFailed && hasVersion(a.Name) }
-	hasBroken := func(x release.Incident) bool { return x.State != release.IncidentEnded && hasVersion(x.Artifact) }
-	return slices.ContainsFunc(p.Status.Artifacts, hasFailed) || slices.ContainsFunc(model.Incidents(p), hasBroken)
+	return model.LinkTo(p).HasFaultOf(version)
 }

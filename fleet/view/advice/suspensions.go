@@ -91,19 +91,11 @@ type linked struct {
 	policy *fleetv1.RolloutPolicy
 }
 
-// hasGivenUp reports whether a user has cancelled the policy's last rollout of a version, or it has nothing left to install in that
-// minor version.
-func (l linked) hasGivenUp(version string) bool {
-	isCancelled := func(step fleetv1.PolicyStep) bool {
-		return step.Version == version && step.Phase == fleetv1.RolloutCancelled
-	}
-	hasWork := func(step fleetv1.PolicyStep) bool {
-		return release.SameMinor(step.Minor, version) && (step.Rollout != "" || step.Reason != policy.ReasonNoNewerVersion)
-	}
-	isIdle := len(l.policy.Status.Steps) > 0 && !slices.ContainsFunc(l.policy.Status.Steps, hasWork)
-	ro := l.Rollout(l.policy.Namespace, l.policy.Status.Rollout) // A policy with a fixed version has no steps.
-	return isIdle || slices.ContainsFunc(l.policy.Status.Steps, isCancelled) ||
-		ro != nil && ro.Spec.Target.Version == version && ro.Status.Phase == fleetv1.RolloutCancelled
+// reportsFaultOf reports whether the policy recovers from a fault of a version, or requires action for it.
+func (l linked) reportsFaultOf(version string) bool {
+	ro := l.Rollout(l.policy.Namespace, l.policy.Status.Rollout) // A policy with a fixed version has no step that shows a cancellation.
+	isCancelled := ro != nil && ro.Spec.Target.Version == version && ro.Status.Phase == fleetv1.RolloutCancelled
+	return !isCancelled && model.LinkTo(l.policy).ReportsFaultOf(version)
 }
 
 // isStoppedForUser reports whether only a user can end the wait of the subject's rollout. That includes a retry in a halted rollout
@@ -114,6 +106,6 @@ func isStoppedForUser(why *Why, s subject) bool {
 		return why.Until == fleetv1.UntilAct
 	}
 	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool {
-		return hasFailedIn(p, s.version) && linked{s, p}.hasGivenUp(s.version)
+		return hasFailedIn(p, s.version) && !linked{s, p}.reportsFaultOf(s.version)
 	})
 }

@@ -175,14 +175,14 @@ func correctTarget(s subject) []Step {
 }
 
 // correctSuspended is correctTarget for a release that the policy itself or a linked one has suspended. Without an image to publish, the
-// fault lies in the target of the policy in which the release has failed.
+// fault may lie in the target of the policy in which the release has failed.
 func correctSuspended(s subject) []Step {
 	if s.follow().After != "" || s.rollout == "" || s.policyName == "" {
 		return nil
 	}
 	failed := policy.First(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool { return hasFailedIn(p, s.version) })
 	if failed != nil && !hasFailedIn(s.ownPolicy(), s.version) && len(s.publishCorrection(s.ownRollout().Spec.Target)) == 0 {
-		return kubectl("correct the target in the policy in which it has failed", "edit", []string{"rolloutpolicy", failed.Name})
+		return kubectl("if the fault lies in the policy in which it has failed, correct the target there", "edit", []string{"rolloutpolicy", failed.Name})
 	}
 	return replaceTarget(s, s.ownRollout())
 }
