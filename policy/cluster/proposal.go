@@ -275,8 +275,9 @@ func (s *clusterSnapshot) reportUnexpectedMerge(step Step) Step {
 		step.Message = merged + "it was withdrawn, " + effect
 	case s.Replacement.Commit.Proposal.Declined:
 		step.Message = merged + "it had been deleted, " + effect
-	case stopped:
-		step.Message = merged + "the rollout is stopped, " + effect + " until it continues"
+	case stopped: // The hub knows only when it has seen the merge, which may have come before the stop.
+		step.Message = s.proposalName() + " was merged, and the rollout is stopped. " +
+			"The control plane is upgraded, and the pools are held until the rollout continues"
 		if s.Hold.Reason != policy.ReasonProposalWithdrawn {
 			step.Message += ": " + s.Hold.Message
 		}
@@ -290,7 +291,8 @@ func (s *clusterSnapshot) reportUnexpectedMerge(step Step) Step {
 // mayBeUnexpected reports whether a proposal was merged without permission. While the repository cannot be read, only the cluster shows a
 // merge, and not when it was made.
 func (c *Commit) mayBeUnexpected() bool {
-	return c.Proposal.Unexpected || c.Proposal.Arrived && c.Problem.Reason != ""
+	isUnread := c.Proposal.Arrived && c.Problem.Reason != ""
+	return c.Proposal.Unexpected || isUnread
 }
 
 // announcesMerge reports whether the Cluster has yet to get the annotation that keeps the holds until a merged proposal is applied.
