@@ -73,8 +73,10 @@ func (r *Reconciler) probeAPI(
 		return nil, 0
 	}
 	p, isNew := r.probes.of(req, w.Cluster.UID, mc.Generation)
-	wasReached := isNew && meta.IsStatusConditionTrue(r.stored(ctx, mc, w.Cluster).Conditions, fleetv1.APIReachedCondition)
-	if wasReached || p.condition.Status != metav1.ConditionTrue && model.WasReachedBeforeRestore(mc, newWorkloadCluster(mc, w.Cluster).Name) {
+	switch {
+	case p.condition.Status == metav1.ConditionTrue:
+	case isNew && meta.IsStatusConditionTrue(r.stored(ctx, mc, w.Cluster).Conditions, fleetv1.APIReachedCondition),
+		model.WasReachedBeforeRestore(mc, newWorkloadCluster(mc, w.Cluster).Name):
 		p.record(nil, r.Clock.Now())
 	}
 	wait := p.poll(r.Clock.Now(), func() <-chan nodeResult {
