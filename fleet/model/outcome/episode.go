@@ -227,8 +227,10 @@ func (o observer) lastStarted(wc *fleetv1.WorkloadCluster) *fleetv1.ClusterUpgra
 	return last
 }
 
-// healthDecides reports whether a cluster has had incidents, and its machines were the cause of each. No check then has to pass.
-func (o observer) healthDecides(wc *fleetv1.WorkloadCluster) (had bool) {
+// healthDecides reports whether the machines of a cluster were the cause of its fault. No check then has to pass. A short fault leaves no
+// incident that names its cause, so the last results of the checks have to show that.
+func (o observer) healthDecides(wc *fleetv1.WorkloadCluster) bool {
+	hasIncident := false
 	for _, x := range o.incidents {
 		if x.Cluster != wc.Path() {
 			continue
@@ -236,9 +238,21 @@ func (o observer) healthDecides(wc *fleetv1.WorkloadCluster) (had bool) {
 		if x.Cause == release.CauseCheck || x.Cause == release.CauseFinal && !hasFailedAtMachine(model.Named(o.ClusterUpgrades, x.Upgrade)) {
 			return false
 		}
-		had = true
+		hasIncident = true
 	}
-	return had
+	return hasIncident || !o.hasFailedCheck(wc)
+}
+
+// hasFailedCheck reports whether a check has failed in a cluster, and has not passed there since.
+func (o observer) hasFailedCheck(wc *fleetv1.WorkloadCluster) bool {
+	runs := policy.Filter(o.CheckRuns, func(run *fleetv1.CheckRun) bool { return run.Spec.WorkloadCluster == wc.Name && !run.Spec.RecordsBaseline })
+	return slices.ContainsFunc(runs, func(failed *fleetv1.CheckRun) bool {
+		passesLater := func(run *fleetv1.CheckRun) bool {
+			isLater := fleetv1.Instant(run.Status.ObservedAt).After(fleetv1.Instant(failed.Status.ObservedAt))
+			return isLater && run.Spec.Check == failed.Spec.Check && run.Status.Result == fleetv1.CheckPassed
+		}
+		return failed.Status.Result == fleetv1.CheckFailed && !slices.ContainsFunc(runs, passesLater)
+	})
 }
 
 // hasFailedAtMachine reports whether an upgrade, which may be nil, has failed for another reason than a check.
