@@ -6,9 +6,11 @@ package properties_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -97,7 +99,7 @@ func (f *randomFleet) publishCorrections(idle time.Duration) {
 	const maxCorrections = 3 // No image helps a ClusterClass that ignores it.
 	for _, ro := range f.unfinished() {
 		mayStillEnd := !f.hasRollback(ro.Name) && idle < 2*catchUp
-		if mayStillEnd || !f.awaitsNextRelease(ro) {
+		if mayStillEnd || !f.awaitsNextRelease(ro) && !f.isAdvisedToCorrect(ro) {
 			continue
 		}
 		entry, _ := f.catalogEntry(ro.Spec.Target.Version)
@@ -111,4 +113,14 @@ func (f *randomFleet) publishCorrections(idle time.Duration) {
 		f.list(entry)
 		f.Run(time.Minute) // It supersedes the rollout, whose commands status lists until then.
 	}
+}
+
+// isAdvisedToCorrect reports whether the action for a cluster that a rollout has broken offers to publish another image.
+func (f *randomFleet) isAdvisedToCorrect(ro *fleetv1.Rollout) bool {
+	publishes := func(step advice.Step) bool {
+		return strings.Contains(step.Command("", ""), "catalog add upstream "+ro.Spec.Target.Version+" ")
+	}
+	return slices.ContainsFunc(f.required(), func(item advice.Item) bool {
+		return item.Reason == fleetv1.ClusterBrokenReason && item.Policy == ro.Spec.Policy.Name && slices.ContainsFunc(item.Steps, publishes)
+	})
 }
