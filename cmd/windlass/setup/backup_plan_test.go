@@ -217,3 +217,34 @@ func TestAPolicyKeepsItsEvidenceAndNoRollout(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestARestoreRecordsTheReachedClusters(t *testing.T) {
+	const key = fleetv1.ReachedClustersAnnotation
+	registered := func(keys string) []client.Object {
+		return []client.Object{&fleetv1.ManagementCluster{Namespace: "fleet", Name: "eu", Annotations: map[string]string{key: keys}}}
+	}
+	for name, tt := range map[string]struct {
+		existing []client.Object
+		want     []string
+	}{
+		"on a new hub":           {want: []string{"create a b"}},
+		"after its registration": {existing: registered(""), want: []string{"annotate a b"}},
+		"a second time":          {existing: registered("a b")},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := planFor(t, []string{"kind: ManagementCluster, metadata: {name: eu, annotations: {" + key + ": a b}}"}, tt.existing...)
+			var got []string
+			for _, o := range p.create {
+				if keys := o.GetAnnotations()[key]; keys != "" {
+					got = append(got, "create "+keys)
+				}
+			}
+			for _, mc := range p.unannotated {
+				got = append(got, "annotate "+mc.Annotations[key])
+			}
+			if diff := cmp.Diff(tt.want, got); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}
