@@ -181,7 +181,9 @@ func (u *Upgrade) hasSoakedIn(r *Record) bool {
 
 // changedAt is zero if the upgrade has neither changed nor verified its cluster.
 func (u *Upgrade) changedAt() time.Time {
-	if !u.succeeded() && !u.Verified && u.Retries == 0 && !u.Written {
+	// A failure clears Verified, but only verified machines are checked. A restored hub may have found them at the target.
+	hasFailedCheck := u.failed() && u.Reason == policy.ReasonCheckFailed
+	if !u.succeeded() && !u.Verified && !hasFailedCheck && u.Retries == 0 && !u.Written {
 		return time.Time{}
 	}
 	return cmp.Or(u.StartedAt, u.EndedAt, u.EarlierStartedAt, u.CreatedAt)
