@@ -245,7 +245,9 @@ func (o observer) healthDecides(wc *fleetv1.WorkloadCluster) bool {
 
 // hasFailedCheck reports whether a check has failed in a cluster, and has not passed there since.
 func (o observer) hasFailedCheck(wc *fleetv1.WorkloadCluster) bool {
-	runs := policy.Filter(o.CheckRuns, func(run *fleetv1.CheckRun) bool { return run.Spec.WorkloadCluster == wc.Name && !run.Spec.RecordsBaseline })
+	runs := policy.Filter(o.CheckRuns, func(run *fleetv1.CheckRun) bool {
+		return run.Spec.WorkloadCluster == wc.Name && !run.Spec.RecordsBaseline
+	})
 	return slices.ContainsFunc(runs, func(failed *fleetv1.CheckRun) bool {
 		passesLater := func(run *fleetv1.CheckRun) bool {
 			isLater := fleetv1.Instant(run.Status.ObservedAt).After(fleetv1.Instant(failed.Status.ObservedAt))
