@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -27,7 +28,7 @@ func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 	if ro.Status.Phase == fleetv1.RolloutCancelled || ro.Status.Phase == fleetv1.RolloutSuperseded {
 		reason, what, left = partiallyUpgraded, "rollout %s has left %s partially upgraded", nil
 		for _, cu := range a.filter(ro, a.halfUpgraded) {
-			left = append(left, Cause{cu.Path(), action(reason, "it runs "+strings.Join(a.kubelets(cu), " and "), ro.Status.EndedAt)})
+			left = append(left, Cause{cu.Path(), action(reason, runs(a.kubelets(cu)), ro.Status.EndedAt)})
 		}
 	} else if behind, unnamed, automatic := Behind(a.State, ro); !automatic {
 		behind = slices.DeleteFunc(behind, func(c Cause) bool { return s.isBrieflyUnhealthy(c) || s.wasJustUpgraded(c) || s.isStoppedByOwner(c) })
@@ -42,6 +43,18 @@ func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 	item := s.item(reason, fmt.Sprintf(what, s.label(), text.Count(len(left)+more, "cluster")), left...)
 	item.More = more
 	return []Item{item}
+}
+
+// runs describes the kubelet versions of a cluster.
+func runs(kubelets []string) string {
+	known := policy.Filter(kubelets, func(v string) bool { return v != release.Unreported })
+	switch len(known) {
+	case 0:
+		return "its machines report no version"
+	case len(kubelets):
+		return "it runs " + strings.Join(known, " and ")
+	}
+	return "it runs " + strings.Join(known, " and ") + ", and a machine reports no version"
 }
 
 // isTakenCareOf reports whether another rollout is going to upgrade a cluster, or its minor upgrade has an item of its own.

@@ -151,7 +151,7 @@ func (u *abandonedUpgrade) item() Item {
 	what := fmt.Sprintf("the minor upgrade to %s is unfinished in %s, which no policy patches meanwhile", u.record.Version, text.Count(len(u.clusters), "cluster"))
 	item := u.subject().item(policy.ReasonMinorUpgradeUnfinished, what)
 	for _, wc := range u.clusters {
-		parts := []string{u.whyStopped(wc), "it runs " + strings.Join(hubstate.Kubelets(wc, policy.ControlPlaneFirst), " and ")}
+		parts := []string{u.whyStopped(wc), runs(hubstate.Kubelets(wc, policy.ControlPlaneFirst))}
 		if last := cmp.Or(u.lastStarted(wc), &fleetv1.ClusterUpgrade{}); item.Kind == "Rollout" && item.Name != last.Spec.Rollout.Name {
 			parts = slices.Insert(parts, 1, "rollout "+item.Name+" has not continued it")
 		}

@@ -257,6 +257,9 @@ func restartOrNewPolicy(s subject) []Step {
 	remaining := s.unsettled(s.ownRollout(), func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Status.Phase != fleetv1.UpgradeSucceeded && s.ClusterOf(cu) != nil
 	})
+	if s.ownRollout().IsRollback() && len(remaining) > 0 { // No policy finishes a rollback.
+		return repairByHand(s.with(remaining...))
+	}
 	if heir := heirOf(s.State, s.ownRollout(), remaining); heir != "" {
 		return []Step{{When: "let policy " + heir + " finish the remaining clusters, which it also selects. See when", Verb: "clusters", ReadOnly: true}}
 	}

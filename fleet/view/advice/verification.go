@@ -122,7 +122,7 @@ func (s subject) partlyAtVersion(own model.Series) (all []Cause) {
 	for _, wc := range own.Selected() {
 		kubelets := hubstate.Kubelets(wc, policy.Order(own.Policy.Spec.Upgrade.Settings().Order))
 		if len(kubelets) > 1 && slices.ContainsFunc(kubelets, func(kubelet string) bool { return version.Same(kubelet, s.version) }) {
-			all = append(all, Cause{wc.Path(), action(partiallyUpgraded, "it runs "+strings.Join(kubelets, " and "), nil)})
+			all = append(all, Cause{wc.Path(), action(partiallyUpgraded, runs(kubelets), nil)})
 		}
 	}
 	slices.SortFunc(all, func(a, b Cause) int { return cmp.Compare(a.Cluster, b.Cluster) })
