@@ -79,10 +79,15 @@ func (o *observer) recheck(all []Incident) (next time.Time) {
 
 // ExplainsSuspension reports whether only incidents suspend a release. They end by themselves, or require action for their clusters.
 func (s *State) ExplainsSuspension(t Target) bool {
-	hasLostUpgrade := func(x Incident) bool { // Nothing repairs its cluster any more.
-		return x.State == IncidentFailed && x.Result == "" && t.has(x.Artifact) && s.upgrade(x.Upgrade) == nil
+	// Nothing repairs a cluster whose upgrade is lost. A deleted cluster requires no action, and without a catalog no next release comes.
+	isAbandoned := func(x Incident) bool {
+		if x.State != IncidentFailed || x.Result != "" || !t.has(x.Artifact) {
+			return false
+		}
+		u := s.upgrade(x.Upgrade)
+		return u == nil || s.workloadOf(u) == nil && s.Policy.Catalog == ""
 	}
-	if slices.ContainsFunc(s.Status.Incidents, hasLostUpgrade) {
+	if slices.ContainsFunc(s.Status.Incidents, isAbandoned) {
 		return false
 	}
 	stops := func(x Suspension) bool { return x.State != OnTrial && t.has(x.Artifact) }
