@@ -14,7 +14,7 @@ import (
 )
 
 // Approvals name a hash of these encodings. Each test starts from JSON, so that Go names can change. The values are those of
-// release b3db34d7: do not update them.
+// release b3db34d7, or of the one that a case names: do not update them.
 
 func reencoded[T plan.Plan | plan.Target](t *testing.T, text string) string {
 	t.Helper()
@@ -76,6 +76,10 @@ func TestStoredSettingsKeepTheirDigest(t *testing.T) {
 			"catchUpFor": 14, "onMovedHalt": true, "order": "WorkersFirst", "machinesAtOnce": 15, "singleControlPlane": "Allow",
 			"allowManagedTopology": true, "priority": 16, "requestedBy": "editor",
 			"checks": [{"name": "up", "at": "Soak", "waves": ["rest"], "hash": "def"}]}`, "d3c059c5916df0854d1a78f3f73f51ae36b3fdbf81563228338b8110cf6e42e2"},
+		"the fields of 986f4f29": {
+			`{"byCluster": ["eu"], "regional": ["apac", "us"], "patchedBy": ["patches"]}`,
+			"9ac36c590a09924e3719e8ba944215de9c16af5e7c2108dedb2cd420805a38c6",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			settings, err := plan.ParseSettings(tc.stored)

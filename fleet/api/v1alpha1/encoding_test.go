@@ -32,7 +32,7 @@ func reencoded[T hashed](t *testing.T, text string) string {
 }
 
 // A hash changes if fields are reordered, or if one that an object lacks is encoded. So a new field needs omitempty or omitzero.
-// The texts are those of release b3db34d7: do not update them.
+// The texts are those of release b3db34d7, or of the one that a case names: do not update them.
 func TestHashedTypesKeepTheirEncoding(t *testing.T) {
 	target, calendar, check := reencoded[fleetv1.Target], reencoded[fleetv1.MaintenanceCalendarSpec], reencoded[fleetv1.CheckSpec]
 	clusters, action := reencoded[fleetv1.ClusterSelection], reencoded[fleetv1.RolloutActionSpec]
@@ -51,6 +51,8 @@ func TestHashedTypesKeepTheirEncoding(t *testing.T) {
 			"follow": {"catalog": "c", "after": "staging", "afterTimeout": "1h0m0s", "minAge": "0s", "upTo": "v1.34", "maxMinorsBehind": 0, "revisions": true},
 			"valuesFrom": "c", "values": [{"name": "n", "value": "v", "clusters": {"matchLabels": {"region": "eu"}}}],
 			"refreshedAfter": "2027-01-04T00:00:00Z", "minorUpgrade": "Allow", "architecture": "amd64", "onMoved": "Halt", "snapsHeld": true}`},
+		"a target with the fields of 986f4f29": {target, `{"follow": {"catalog": "c", "minAge": "0s", "maxVersions": ["v1.33.9"], "upTo": "v1.34",
+			"revisions": false}}`},
 		"an empty calendar":           {calendar, `{}`},
 		"a calendar with empty parts": {calendar, `{"windows": [{}], "exclusions": [{}], "clusterSelector": {}}`},
 		"a calendar with all fields": {calendar, `{"timeZone": "UTC", "timeZoneFrom": "Cluster",
