@@ -5,6 +5,8 @@ package released
 
 import (
 	"context"
+	"crypto/sha256"
+	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"os"
@@ -119,12 +121,20 @@ func (f *Fleet) load(ctx context.Context) (recording, error) {
 					return fleetv1.ObjectRef{Namespace: o.Namespace, Name: o.Name, UID: uid}
 				}
 				pairs = append(pairs, inventory.Hash(string(old.ClusterID), ref(o.UID)), inventory.Hash(string(now.ClusterID), ref(now.Objects[i].UID)))
+				pairs = append(pairs, clusterKey(name, old.ClusterID, ref(o.UID)), clusterKey(name, now.ClusterID, ref(now.Objects[i].UID)))
 			}
 		}
 	}
 	age := time.Since(recorded.Time).Truncate(time.Second)
 	moved := moveTimes(strings.NewReplacer(pairs...).Replace(string(text)), age)
 	return s, yaml.Unmarshal([]byte(moved), &s)
+}
+
+// clusterKey returns the short hash by which releases name a WorkloadCluster in lists such as status.deferrals. It does not call the
+// code of the hub, so that a test fails if that hash changes.
+func clusterKey(member string, clusterID types.UID, cluster fleetv1.ObjectRef) string {
+	hash := sha256.Sum256([]byte(inventory.Name(member, string(clusterID), cluster)))
+	return base64.RawURLEncoding.EncodeToString(hash[:6])
 }
 
 // restoreNodes repeats the refreshes of the record, and waits until the Machines show the versions of their nodes.
