@@ -8,6 +8,7 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
+	"net/url"
 	"os"
 	"path/filepath"
 )
@@ -38,6 +39,11 @@ func (f *Fleet) Backup(ctx context.Context) error {
 	}
 	if f.Git != nil {
 		text = bytes.ReplaceAll(text, []byte(f.Git.HTTPS.URL), []byte(gitURL))
+		server, err := url.Parse(f.Git.HTTPS.URL)
+		if err != nil {
+			return err
+		}
+		text = bytes.ReplaceAll(text, []byte(`"`+server.Host+`"`), []byte(`"`+gitHost+`"`)) // in the annotation of its Secret
 	}
 	return os.WriteFile(filepath.Join(f.Dir, BackupFile), text, 0o644)
 }

@@ -20,8 +20,8 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// A scenario with the policy Soaking has policies that write no recovery, rollback, checks or catchUp, so that a new default would
-// apply to them. Their clusters are in K8sd.
+// A scenario with the policy Soaking has policies without automatic recovery, rollbacks, checks or catch-ups. Those of b3db34d7 omit
+// these settings, so that a new default would apply to them, and later ones turn them off. Their clusters are in K8sd.
 const (
 	// Soaking has upgraded SoakingCanary, which soaks for a day. The wave of SoakingRest is approved.
 	Soaking       = "soaking"
@@ -71,10 +71,19 @@ func (f *Fleet) startSoak(ctx context.Context, scenario []*unstructured.Unstruct
 	if err := f.decide(ctx, Soaking, "rest", "approver", fleetv1.DecisionApproved); err != nil {
 		return err
 	}
-	return poll(ctx, func() bool {
-		waves := f.Rollout(ctx, Soaking).Status.Waves
+	return f.awaitSoak(ctx, Soaking)
+}
+
+// awaitSoak waits until the canaries of a policy soak.
+func (f *Fleet) awaitSoak(ctx context.Context, name string) error {
+	err := poll(ctx, func() bool {
+		waves := f.Rollout(ctx, name).Status.Waves
 		return len(waves) > 0 && waves[0].Soak != nil && waves[0].Soak.Until != nil
 	})
+	if err != nil {
+		return fmt.Errorf("waiting for the soak of %s: %w", name, err)
+	}
+	return nil
 }
 
 // addLatecomer waits for the end of a policy's rollout, and then lets it select Latecomer.

@@ -5,13 +5,15 @@
 //
 // To record a release, run make build at its commit, and then:
 //
-//  1. In test/integration/upgrade/testdata/<release>, write install.yaml with windlass init --out and --set hubID=eu.
+//  1. In test/integration/upgrade/testdata/<release>, write install.yaml with windlass init --out, --set hubID=eu and any image. Like
+//     member.yaml it has one object per line, as JSON, and no descriptions in its CRDs.
 //  2. Write member.yaml there, with the objects that windlass register --member-out produces for both engines and both values of
 //     --refresh, with --cluster-api --variables image, --workload-access Read and --namespaces shop. With --hub-out that needs no hub,
-//     and an agent has only --refresh K8sd. Their ServiceAccount must have the name windlass-member, without a suffix.
+//     and an agent has only --refresh K8sd and --namespaces '*'. Their ServiceAccount must have the name windlass-member, without a
+//     suffix. Take the admission policies of the agent's registration, and omit its Deployment and NetworkPolicy.
 //  3. Copy scenario.yaml from the previous release, and extend it. waits.go brings its policies waits-… to their states, and minor.go
 //     applies the minor upgrades that the release's CLI drafts. The policies of defaults.go and rollback.go must write the settings whose
-//     defaults have changed since.
+//     defaults have changed since. Those of defaulted.go rely on the defaults of the release.
 //  4. Run the command below. It runs the release's hub, agent and CLI, and writes what they have stored to stored.yaml, and the output of
 //     windlass backup to backup.json, without its credentials.
 //  5. Add the release to releases in test/integration/upgrade/upgrade_test.go, and make it newest. Leave its oldCRD empty until a CRD
@@ -71,8 +73,11 @@ var clusters = map[string][]string{
 
 const namespace = "shop"
 
-// gitURL stands for the address of the Git server in the files of a release.
-const gitURL = "https://git.example.com/clusters.git"
+// These stand for the address of the Git server in the files of a release.
+const (
+	gitHost = "git.example.com"
+	gitURL  = "https://" + gitHost + "/clusters.git"
+)
 
 // Fleet is an empty hub cluster and the management clusters of a scenario.
 type Fleet struct {

@@ -110,7 +110,7 @@ func (f *Fleet) Play(ctx context.Context) error {
 func (f *Fleet) awaitMiddle(ctx context.Context, scenario []*unstructured.Unstructured) error {
 	err := errors.Join(
 		f.startReplacing(ctx, scenario), f.awaitValues(ctx), f.awaitProposal(ctx, scenario), f.startRecovery(ctx, scenario), f.startWaits(ctx, scenario),
-		f.startMinor(ctx, scenario), f.startSoak(ctx, scenario), f.startRollback(ctx, scenario),
+		f.startMinor(ctx, scenario), f.startSoak(ctx, scenario), f.startDefaultSoak(ctx, scenario), f.startRollback(ctx, scenario),
 	)
 	if err != nil {
 		return err

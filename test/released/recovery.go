@@ -70,7 +70,9 @@ func (f *Fleet) revertVersion(ctx context.Context, policy, cluster, version stri
 	if err := f.awaitControlPlane(ctx, cluster, version); err != nil {
 		return err
 	}
-	if err := f.patch(ctx, build.ControlPlaneGVK(), cluster+"-cp", `{"spec":{"version":%q}}`, clusterSpec(cluster).Version()); err != nil {
+	// The guard of a registration refuses a lower version without this annotation.
+	const revert = `{"metadata":{"annotations":{"` + fleetv1.AllowVersionAnnotation + `":%[1]q}},"spec":{"version":%[1]q}}`
+	if err := f.patch(ctx, build.ControlPlaneGVK(), cluster+"-cp", revert, clusterSpec(cluster).Version()); err != nil {
 		return err
 	}
 	if err := poll(ctx, func() bool { return f.Rollout(ctx, policy).Status.Phase == fleetv1.RolloutHalted }); err != nil {

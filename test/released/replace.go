@@ -49,6 +49,7 @@ func (f *Fleet) createForClusterAPI(ctx context.Context, t gitserver.T) error {
 	err = errors.Join(
 		f.createWithValues(ctx, t), f.createForWaits(ctx, scenario), f.createForIncident(ctx, scenario), f.createForProposal(ctx, scenario),
 		f.createForMinor(ctx, scenario), f.createForDefaults(ctx, scenario), f.createForRollback(ctx, scenario),
+		f.createForDefaulted(ctx, scenario),
 	)
 	if err != nil || !hasPolicy(scenario, Recovered) {
 		return err

@@ -76,6 +76,7 @@ var waits = []waitingPolicy{
 	{Failed, nil, policy.ReasonCanaryFailed},
 	{Finished, (*Fleet).addLatecomer, ""},
 	{NotRolledBack, (*Fleet).replaceForNewImage, policy.ReasonCanaryFailed},
+	{Deferred, (*Fleet).awaitDeferral, ""},
 }
 
 // createForWaits creates the clusters of the policies that wait.
