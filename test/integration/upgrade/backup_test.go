@@ -82,7 +82,7 @@ func normalized(scheme *runtime.Scheme, o *unstructured.Unstructured) *unstructu
 // keptParts returns the JSON of an object's content, and of the history in the status of a policy.
 func keptParts(o *unstructured.Unstructured) []byte {
 	kept := map[string]any{"spec": o.Object["spec"], "data": o.Object["data"]}
-	for _, field := range []string{"verified", "incidents", "fixes"} {
+	for _, field := range []string{"verified", "incidents", "fixes", "deferrals"} {
 		kept[field], _, _ = unstructured.NestedFieldNoCopy(o.Object, "status", field) // It is nil if it is absent.
 	}
 	incidents, _ := kept["incidents"].([]any)

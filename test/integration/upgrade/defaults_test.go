@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/test/released"
 )
 
-// The policies of these specs write no setting whose default has changed. Their Rollouts must keep the behavior of their release.
+// The policies of these specs have the defaults of b3db34d7, which later records write. Their Rollouts must keep that behavior.
 
 // finishSoak expects the recorded soak to continue, ends it, and expects the next wave to start with the recorded approval.
 func (in installation) finishSoak(ctx context.Context, recorded fleetv1.Rollout) {

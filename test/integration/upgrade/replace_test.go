@@ -5,6 +5,7 @@ package upgrade_test
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -65,7 +66,33 @@ func (in installation) finishWithHeldPool(ctx context.Context, cluster, version 
 	Eventually(ctx, pool).ShouldNot(HaveKey(capi.PausedAnnotation))
 	Expect(in.ReplaceMachine(ctx, cluster+"-a-0", version)).To(Succeed())
 	Eventually(ctx, func() fleetv1.RolloutStatus { return in.Rollout(ctx, cluster).Status }).Should(HaveField("Phase", fleetv1.RolloutSucceeded))
-	Eventually(ctx, in.Annotations).WithArguments(released.Provider, cluster).Should(HaveEach(Not(HaveKey(ContainSubstring("windlass")))))
+	Eventually(ctx, in.windlassAnnotations).WithArguments(cluster).Should(ConsistOf(in.recordsForGuard(cluster, version)))
+}
+
+// windlassAnnotations returns the annotations of Windlass on the objects of a cluster of released.Provider, as "<kind>/<name> <key>=<value>".
+func (in installation) windlassAnnotations(ctx context.Context, cluster string) ([]string, error) {
+	objects, err := in.Annotations(ctx, released.Provider, cluster)
+	var found []string
+	for name, annotations := range objects {
+		for key, value := range annotations {
+			if strings.Contains(key, "windlass") {
+				found = append(found, name+" "+key+"="+value)
+			}
+		}
+	}
+	return found, err
+}
+
+// recordsForGuard returns the only windlassAnnotations that outlast an upgrade by a variable or a commit. Without the guard, none does.
+func (in installation) recordsForGuard(cluster, version string) []string {
+	if !in.hasGuard {
+		return nil
+	}
+	if cluster == released.Imaged {
+		return []string{"Cluster/" + cluster + " " + fleetv1.EarlierVariablesAnnotation + "=image=" + released.OldImage}
+	}
+	verified := fleetv1.VerifiedVersionAnnotation + "=" + version
+	return []string{"CK8sControlPlane/" + cluster + "-cp " + verified, "MachineDeployment/" + cluster + "-a " + verified}
 }
 
 // finishProposal expects the recorded proposal and its branch unchanged, merges it, and plays the GitOps tool and Cluster API.

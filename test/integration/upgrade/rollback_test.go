@@ -7,12 +7,13 @@ import (
 	"context"
 
 	. "github.com/onsi/gomega"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/released"
 )
 
-// expectCheckRuns expects the recorded CheckRuns with their results.
+// expectCheckRuns expects the recorded CheckRuns with their results. Only the run after a machine is deleted at the end of its Rollout.
 func (in installation) expectCheckRuns(ctx context.Context, recorded []fleetv1.CheckRun) {
 	results := func(runs []fleetv1.CheckRun) map[string]fleetv1.CheckResult {
 		byName := map[string]fleetv1.CheckResult{}
@@ -23,8 +24,14 @@ func (in installation) expectCheckRuns(ctx context.Context, recorded []fleetv1.C
 	}
 	Expect(results(recorded)).To(ContainElements(fleetv1.CheckPassed, fleetv1.CheckFailed))
 	current := results(in.checkRuns(ctx))
-	for name, result := range results(recorded) {
-		Expect(current).To(HaveKeyWithValue(name, result))
+	for _, run := range recorded {
+		if _, isKept := current[run.Name]; !isKept && run.Spec.At == fleetv1.AfterMachine {
+			var ro fleetv1.Rollout
+			Expect(in.Hub.Client.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Rollout.Name}, &ro)).To(Succeed())
+			Expect(ro.Status.EndedAt).NotTo(BeNil(), "CheckRun %s was deleted before the end of its Rollout", run.Name)
+			continue
+		}
+		Expect(current).To(HaveKeyWithValue(run.Name, run.Status.Result))
 	}
 }
 

@@ -52,6 +52,8 @@ type installation struct {
 
 	kubeconfig string
 	programs   map[string]string
+	// hasGuard is set if released.Provider is registered with --guard-versions.
+	hasGuard bool
 }
 
 func start(ctx context.Context, release string) installation {

@@ -49,12 +49,16 @@ var releases = map[string]struct {
 	expedited bool
 	// minor is set if it also has running minor upgrades, as its CLI has drafted them beside patch policies.
 	minor bool
-	// defaults is set if it also has a soaking, a halted and a finished rollout whose policies rely on the defaults of the release.
+	// defaults is set if it also has a soaking, a halted and a finished rollout whose policies have the defaults of b3db34d7.
 	defaults bool
 	// rollback is set if it also has CheckRuns and a running rollback.
 	rollback bool
 	// backup is set if it also has a backup.
 	backup bool
+	// defaulted is set if it also has a rollout with the default soak, check and wave, and a cluster that its owner defers.
+	defaulted bool
+	// guard is set if its management cluster for Cluster API is registered with --guard-versions.
+	guard bool
 }{
 	"5f7093c":  {install: installation.withKubectl, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
 	"2b1470d":  {install: installation.withHelm, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
@@ -74,6 +78,10 @@ var releases = map[string]struct {
 	"b3db34d7": {
 		install: installation.withHelm, oldCRD: "rolloutpolicies", clusterAPI: true, values: true, waits: true, incident: true, proposal: true,
 		expedited: true, minor: true, defaults: true, rollback: true, backup: true,
+	},
+	"986f4f29": {
+		install: installation.withHelm, clusterAPI: true, values: true, waits: true, incident: true, proposal: true,
+		expedited: true, minor: true, defaults: true, rollback: true, backup: true, defaulted: true, guard: true,
 	},
 }
 
@@ -106,23 +114,27 @@ var _ = Describe("Release", func() {
 
 func upgradeSpecs(release string) {
 	var in installation
-	var recovered, substituted, minor, soaking, rollback fleetv1.Rollout // as the release has stored them
+	var recovered, substituted, minor, soaking, defaulted, rollback fleetv1.Rollout // as the release has stored them
 	var checkRuns []fleetv1.CheckRun
 	var waits map[string][]string
 	var proposal *fleetv1.Proposal
 	var recorded history
 	var expedited []fleetv1.ExpeditedRelease
+	var deferrals []fleetv1.DeferralGroup
 	further := 0 // counts the Rollouts beside the first of each policy
 	finalizers := map[string]int{"ended": 0, "waves": 0, "canceled": 0, "rejected": 1}
 
 	BeforeAll(func(ctx SpecContext) {
 		in = start(ctx, release)
+		in.hasGuard = releases[release].guard
 		releases[release].install(in, ctx)
 		Expect(in.Restore(ctx)).To(Succeed())
 		recovered = in.Rollout(ctx, released.Recovered)
 		substituted = in.Rollout(ctx, released.Substituted)
 		minor = in.Rollout(ctx, released.MinorPrefix+released.Kept)
 		soaking = in.Rollout(ctx, released.Soaking)
+		defaulted = in.Rollout(ctx, released.Defaulted)
+		deferrals = in.Deferrals(ctx, released.Deferred)
 		rollback = in.Rollout(ctx, released.RolledBack)
 		proposal = in.Proposal(ctx)
 		if releases[release].rollback {
@@ -302,6 +314,17 @@ func upgradeSpecs(release string) {
 
 		It("upgrades a cluster that is behind a finished policy with one version only once the policy asks for it", func(ctx SpecContext) {
 			in.expectFinishedToRest(ctx)
+		}, NodeTimeout(time.Minute))
+	}
+
+	if releases[release].defaulted {
+		finalizers[released.Defaulted] = 0
+		It("finishes a rollout with the default soak, check and wave that it had", func(ctx SpecContext) {
+			in.finishDefaultSoak(ctx, defaulted)
+		}, NodeTimeout(3*time.Minute))
+
+		It("continues the clock of a deferral", func(ctx SpecContext) {
+			in.expectDeferral(ctx, deferrals)
 		}, NodeTimeout(time.Minute))
 	}
 
