@@ -26,7 +26,7 @@ import (
 )
 
 // make test-suites upgrades these two releases, and make test-slow-suites all of them.
-const oldest, newest = "5f7093c", "b3db34d7"
+const oldest, newest = "5f7093c", "986f4f29"
 
 var releases = map[string]struct {
 	// install installs the release as its users have.
