@@ -25,8 +25,8 @@ import (
 	"github.com/windlass-dev/windlass/test/suite"
 )
 
-// make test-suites upgrades these two releases, and make test-slow-suites all of them.
-const oldest, newest = "5f7093c", "986f4f29"
+// make test-suites upgrades this release and restores its backup, and make test-slow-suites does so for all releases.
+const newest = "986f4f29"
 
 var releases = map[string]struct {
 	// install installs the release as its users have.
@@ -89,7 +89,7 @@ var _ = It("Every recorded release is upgraded", func() {
 	records, err := os.ReadDir("testdata")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(records).To(HaveLen(len(releases)))
-	Expect(releases).To(And(HaveKey(oldest), HaveKey(newest)))
+	Expect(releases).To(HaveKey(newest))
 	Expect(os.ReadFile(filepath.Join("..", "..", "compat", "released", "decisions.txt"))).
 		To(HavePrefix("# Release "+newest+" "), "set newest to the release that was recorded last")
 	for _, record := range records {
@@ -100,7 +100,7 @@ var _ = It("Every recorded release is upgraded", func() {
 var _ = Describe("Release", func() {
 	for _, release := range slices.Sorted(maps.Keys(releases)) {
 		labels := suite.Slow()
-		if release == oldest || release == newest {
+		if release == newest {
 			labels = Label()
 		}
 		Describe(release+": its hub", Ordered, labels, func() { upgradeSpecs(release) })
