@@ -17,7 +17,7 @@ import (
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=11"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=12"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:printcolumn:name="Builtin",type=string,JSONPath=`.spec.builtin`
 // +kubebuilder:printcolumn:name="Timeout",type=string,JSONPath=`.spec.timeout`

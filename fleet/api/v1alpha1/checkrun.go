@@ -12,7 +12,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=11"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=12"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:printcolumn:name="Check",type=string,JSONPath=`.spec.check`
 // +kubebuilder:printcolumn:name="At",type=string,JSONPath=`.spec.at`

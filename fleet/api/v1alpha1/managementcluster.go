@@ -60,7 +60,7 @@ const PoliciesFromSame PoliciesFromKind = "Same"
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=mc,categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=11"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=12"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:printcolumn:name="Engine",type=string,JSONPath=`.spec.engine`
 // +kubebuilder:printcolumn:name="Refresh",type=string,JSONPath=`.spec.refresh`

@@ -34,7 +34,7 @@ const (
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:shortName=rr,categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=11"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=12"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:selectablefield:JSONPath=`.spec.rollout.name`
 // +kubebuilder:printcolumn:name="Policy",type=string,JSONPath=`.spec.policy`

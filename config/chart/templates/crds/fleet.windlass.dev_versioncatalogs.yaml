@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.23.0
-    fleet.windlass.dev/revision: "11"
+    fleet.windlass.dev/revision: "12"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: windlass
