@@ -9,6 +9,7 @@ import (
 	"context"
 
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
@@ -92,7 +93,8 @@ func New(o Options) (*Set, error) {
 func (s *Set) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 	local := mgr.GetLocalManager()
 	return kube.Join(
-		s.Inventory.Setup(ctx, mgr),
+		IndexFields(ctx, local.GetFieldIndexer()),
+		s.Inventory.Setup(mgr),
 		s.Calendars.Setup(local),
 		s.Freezes.Setup(local),
 		s.Approvals.Setup(local),
@@ -100,11 +102,16 @@ func (s *Set) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 		s.Catalogs.Setup(local),
 		s.Rollouts.Setup(local),
 		s.Records.Setup(local),
-		s.Upgrades.Setup(ctx, mgr),
+		s.Upgrades.Setup(mgr),
 		s.Checks.Setup(local),
-		s.Orphans.Setup(ctx, mgr),
+		s.Orphans.Setup(mgr),
 		s.Failures.Setup(mgr),
 		s.Announcements.Setup(local),
 		local.Add(s.RequiredActions),
 	)
+}
+
+// IndexFields adds the indexes by which the controllers list objects of the hub.
+func IndexFields(ctx context.Context, indexer client.FieldIndexer) error {
+	return kube.Join(inventory.IndexFields(ctx, indexer), upgrade.IndexFields(ctx, indexer))
 }

@@ -10,10 +10,7 @@ import (
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
@@ -25,10 +22,10 @@ const (
 
 // NewController returns the builder of a controller for a kind of the fleet API. Each log line names the object under
 // key, including those that controller-runtime writes about errors.
-func NewController(mgr ctrl.Manager, name, key string, workers int) *builder.Builder {
+func NewController(mgr ctrl.Manager, name, key string, workers int, watches []Watch[reconcile.Request]) *builder.Builder {
 	logger := mgr.GetLogger().WithValues("controller", name)
 	retry := workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay)
-	return ctrl.NewControllerManagedBy(mgr).Named(name).
+	b := ctrl.NewControllerManagedBy(mgr).Named(name).
 		WithOptions(controller.Options{MaxConcurrentReconciles: workers, RateLimiter: retry}).
 		WithLogConstructor(func(req *reconcile.Request) logr.Logger {
 			if req == nil {
@@ -36,9 +33,8 @@ func NewController(mgr ctrl.Manager, name, key string, workers int) *builder.Bui
 			}
 			return logger.WithValues(key, req.String())
 		})
-}
-
-// Changed passes the updates for which differs is true, and all other events.
-func Changed[T client.Object](differs func(before, after T) bool) predicate.Funcs {
-	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool { return differs(e.ObjectOld.(T), e.ObjectNew.(T)) }}
+	for _, w := range watches {
+		b = b.WatchesRawSource(w.Source(mgr.GetCache()))
+	}
+	return b
 }

@@ -10,10 +10,8 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -34,17 +32,20 @@ func CacheOptions() map[client.Object]cache.ByObject {
 
 // Setup adds the controller to the manager of the hub.
 func (r *Reconciler) Setup(mgr ctrl.Manager) error {
-	all := handler.EnqueueRequestsFromMapFunc(r.allInNamespace)
-	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
-	return kube.NewController(mgr, "approval", "approval", 1).
-		For(&fleetv1.Approval{}, specChanged).
-		Watches(&fleetv1.Approval{}, handler.EnqueueRequestsFromMapFunc(r.ofSameRollout), specChanged).
-		Watches(&fleetv1.Rollout{}, handler.EnqueueRequestsFromMapFunc(r.ofRollout),
-			builder.WithPredicates(kube.Changed(planChanged))).
-		Watches(&fleetv1.RolloutPolicy{}, all, specChanged).
-		Watches(&admissionv1.ValidatingAdmissionPolicy{}, all).
-		Watches(&admissionv1.ValidatingAdmissionPolicyBinding{}, all).
-		Complete(process.Track("approval", r))
+	return kube.NewController(mgr, "approval", "approval", 1, r.Watches()).Complete(process.Track("approval", r))
+}
+
+// Watches returns the watches of the controller: Approvals, the plans that they are for, and what verifies their authors.
+func (r *Reconciler) Watches() []kube.Watch[reconcile.Request] {
+	edited := predicate.GenerationChangedPredicate{}
+	return []kube.Watch[reconcile.Request]{
+		{Kind: &fleetv1.Approval{}, Requests: kube.Itself, Only: edited},
+		{Kind: &fleetv1.Approval{}, Requests: kube.Map(r.ofSameRollout), Only: edited},
+		{Kind: &fleetv1.Rollout{}, Requests: r.ofRollout, Only: kube.Changed(planChanged)},
+		{Kind: &fleetv1.RolloutPolicy{}, Requests: r.allInNamespace, Only: edited},
+		{Kind: &admissionv1.ValidatingAdmissionPolicy{}, Requests: r.allInNamespace},
+		{Kind: &admissionv1.ValidatingAdmissionPolicyBinding{}, Requests: r.allInNamespace},
+	}
 }
 
 // planChanged reports whether a Rollout has another plan than before, or other requesters, rejections or waves that need approvals.
@@ -63,9 +64,8 @@ func (r *Reconciler) ofRollout(ctx context.Context, o client.Object) []reconcile
 
 // ofSameRollout returns the Approvals of the same Rollout, since creating or deleting one can change whether another is
 // replaced.
-func (r *Reconciler) ofSameRollout(ctx context.Context, o client.Object) []reconcile.Request {
-	a, ok := o.(*fleetv1.Approval)
-	if !ok || a.Spec.Rollout == "" {
+func (r *Reconciler) ofSameRollout(ctx context.Context, a *fleetv1.Approval) []reconcile.Request {
+	if a.Spec.Rollout == "" {
 		return nil
 	}
 	return r.requests(ctx, a.Namespace, a.Spec.Rollout)

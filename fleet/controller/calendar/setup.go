@@ -7,9 +7,7 @@ import (
 	"context"
 
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -20,12 +18,16 @@ import (
 
 // Setup adds the controller to the manager of the hub.
 func (r *Reconciler) Setup(mgr ctrl.Manager) error {
-	calendars := handler.EnqueueRequestsFromMapFunc(r.withClusterZones)
-	return kube.NewController(mgr, "maintenancecalendar", "calendar", 1).
-		For(&fleetv1.MaintenanceCalendar{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&fleetv1.WorkloadCluster{}, calendars, builder.WithPredicates(kube.Changed(clusterZoneChanged))).
-		Watches(&fleetv1.ManagementCluster{}, calendars, builder.WithPredicates(kube.Changed(memberZoneChanged))).
-		Complete(process.Track("calendar", r))
+	return kube.NewController(mgr, "maintenancecalendar", "calendar", 1, r.Watches()).Complete(process.Track("calendar", r))
+}
+
+// Watches returns the watches of the controller: calendars, and the time zones of clusters.
+func (r *Reconciler) Watches() []kube.Watch[reconcile.Request] {
+	return []kube.Watch[reconcile.Request]{
+		{Kind: &fleetv1.MaintenanceCalendar{}, Requests: kube.Itself, Only: predicate.GenerationChangedPredicate{}},
+		{Kind: &fleetv1.WorkloadCluster{}, Requests: r.withClusterZones, Only: kube.Changed(clusterZoneChanged)},
+		{Kind: &fleetv1.ManagementCluster{}, Requests: r.withClusterZones, Only: kube.Changed(memberZoneChanged)},
+	}
 }
 
 func clusterZoneChanged(before, after *fleetv1.WorkloadCluster) bool {

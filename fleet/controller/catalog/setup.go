@@ -9,9 +9,7 @@ import (
 
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/process"
@@ -25,14 +23,20 @@ const workers, share = 32, 4
 // Setup adds the controller to the hub's manager.
 func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 	const name = "versioncatalog"
-	return kube.NewController(mgr, name, "catalog", workers).
+	return kube.NewController(mgr, name, "catalog", workers, r.Watches()).
 		WithOptions(controller.Options{
 			MaxConcurrentReconciles: workers, NewQueue: newQueue,
 			RateLimiter: workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](time.Second, time.Minute),
 		}).
-		For(&fleetv1.VersionCatalog{}).
-		Watches(&fleetv1.RolloutPolicy{}, handler.EnqueueRequestsFromMapFunc(awaitedCatalog)).
 		Complete(process.Track(name, r))
+}
+
+// Watches returns the watches of the controller: catalogs, and the policies that need a recent read of one.
+func (r *Reconciler) Watches() []kube.Watch[reconcile.Request] {
+	return []kube.Watch[reconcile.Request]{
+		{Kind: &fleetv1.VersionCatalog{}, Requests: kube.Itself},
+		{Kind: &fleetv1.RolloutPolicy{}, Requests: kube.Map(awaitedCatalog)},
+	}
 }
 
 // newQueue keeps the hanging sources of one namespace from delaying the catalogs of another.
@@ -41,8 +45,8 @@ func newQueue(name string, retry workqueue.TypedRateLimiter[reconcile.Request]) 
 	return process.NewQueue(queue, func(r reconcile.Request) string { return r.Namespace }, func(own, all int) bool { return own < share && all < workers/2 })
 }
 
-func awaitedCatalog(_ context.Context, o client.Object) []reconcile.Request {
-	if p, is := o.(*fleetv1.RolloutPolicy); is && maxAge(p) < interval {
+func awaitedCatalog(_ context.Context, p *fleetv1.RolloutPolicy) []reconcile.Request {
+	if maxAge(p) < interval {
 		return []reconcile.Request{{Namespace: p.Namespace, Name: p.Spec.Target.Follow.Catalog}}
 	}
 	return nil

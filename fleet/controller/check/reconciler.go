@@ -10,20 +10,14 @@ import (
 	"sync"
 	"time"
 
-	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
-	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
-	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/model"
@@ -63,39 +57,6 @@ type Reconciler struct {
 	settling settlingRuns
 	// notified has the time of the last notification by rollout and check.
 	notified sync.Map
-}
-
-// Setup adds the controllers of Checks and CheckRuns to the hub's manager.
-func (r *Reconciler) Setup(mgr ctrl.Manager) error {
-	if err := kube.NewController(mgr, "check", "check", 1).For(&fleetv1.Check{}).Complete(process.Track("check", reconcile.Func(r.reportValidity))); err != nil {
-		return err
-	}
-	changed := kube.Changed(func(before, after *fleetv1.Rollout) bool {
-		previous, current := &before.Status, &after.Status
-		return !previous.EndedAt.Equal(current.EndedAt) || !slices.EqualFunc(previous.Checks, current.Checks, func(a, b fleetv1.PolicyCheck) bool { return a.Name == b.Name })
-	})
-	ofRollout := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, ro client.Object) []reconcile.Request {
-		return kube.Requests(ctx, r.Hub, ro.GetNamespace(), func(run *fleetv1.CheckRun) bool {
-			return run.Spec.Rollout != nil && run.Spec.Rollout.Name == ro.GetName()
-		})
-	})
-	// A sampled run would otherwise outlast its policy until it is due.
-	ofPolicy := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, p client.Object) []reconcile.Request {
-		return kube.Requests(ctx, r.Hub, p.GetNamespace(), func(run *fleetv1.CheckRun) bool { return run.Labels[model.PolicyLabel] == p.GetName() })
-	})
-	logger := mgr.GetLogger().WithValues("controller", "checkrun")
-	return kube.NewController(mgr, "checkrun", "checkRun", workers).
-		WithOptions(r.controllerOptions()).
-		WithLogConstructor(func(req *reconcile.Request) logr.Logger {
-			if req == nil {
-				return logger
-			}
-			return kube.WithClusterLog(logger.WithValues("checkRun", req.String()), r.Hub, req.NamespacedName, &fleetv1.CheckRun{})
-		}).
-		For(&fleetv1.CheckRun{}).
-		Watches(&fleetv1.Rollout{}, ofRollout, builder.WithPredicates(changed)).
-		Watches(&fleetv1.RolloutPolicy{}, ofPolicy, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Complete(process.Track("checkrun", r))
 }
 
 // Reconcile evaluates a run if that is due, and deletes it once nothing needs it.
@@ -155,7 +116,10 @@ func (r *Reconciler) evaluateIfDue(ctx context.Context, run *fleetv1.CheckRun, r
 	if wait := policy.Later(dueAt(&run.Status), r.settling.of(run).endsAt).Sub(now); wait > 0 {
 		return wait, nil
 	}
-	return 0, r.evaluateAndReport(ctx, run, ro, now) // the event of the write triggers the next reconcile
+	if err := r.evaluateAndReport(ctx, run, ro, now); err != nil || run.Status.Done {
+		return 0, err
+	}
+	return kube.RequeueAt(dueAt(&run.Status), r.Clock.Now()), nil // A heartbeat causes no event.
 }
 
 // demand is whether something waits for the result of a run.

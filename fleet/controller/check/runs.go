@@ -13,8 +13,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/kube"
@@ -83,13 +81,4 @@ func SyncRuns(ctx context.Context, hub client.Writer, wanted, existing []*fleetv
 		return fmt.Errorf("requesting checks: %w", err)
 	}
 	return nil
-}
-
-// RunChanged filters out evaluations that change no decision and no message.
-func RunChanged() predicate.TypedPredicate[*fleetv1.CheckRun] {
-	return predicate.TypedFuncs[*fleetv1.CheckRun]{UpdateFunc: func(e event.TypedUpdateEvent[*fleetv1.CheckRun]) bool {
-		previous, current := &e.ObjectOld.Status, &e.ObjectNew.Status
-		return e.ObjectOld.Spec.Stopped != e.ObjectNew.Spec.Stopped || previous.Result != current.Result || !previous.Since.Equal(current.Since) || !previous.FinalAt.Equal(current.FinalAt) ||
-			previous.Running != current.Running || previous.Overdue != current.Overdue || previous.Done != current.Done || current.Result != fleetv1.CheckPassed && previous.Message != current.Message
-	}}
 }

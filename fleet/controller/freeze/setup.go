@@ -7,10 +7,8 @@ import (
 	"context"
 
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -22,13 +20,17 @@ import (
 
 // Setup adds the controller to the manager of the hub.
 func (r *Reconciler) Setup(mgr ctrl.Manager) error {
-	freezes := handler.EnqueueRequestsFromMapFunc(r.freezesFor)
-	return kube.NewController(mgr, "freeze", "freeze", 1).
-		For(&fleetv1.Freeze{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&fleetv1.WorkloadCluster{}, freezes, builder.WithPredicates(predicate.LabelChangedPredicate{})).
-		Watches(&fleetv1.Rollout{}, freezes, builder.WithPredicates(kube.Changed(clustersChanged))).
-		Watches(&fleetv1.ClusterUpgrade{}, freezes, builder.WithPredicates(stoppedChanged())).
-		Complete(process.Track("freeze", r))
+	return kube.NewController(mgr, "freeze", "freeze", 1, r.Watches()).Complete(process.Track("freeze", r))
+}
+
+// Watches returns the watches of the controller: Freezes, and the clusters and upgrades that they may cover.
+func (r *Reconciler) Watches() []kube.Watch[reconcile.Request] {
+	return []kube.Watch[reconcile.Request]{
+		{Kind: &fleetv1.Freeze{}, Requests: kube.Itself, Only: predicate.GenerationChangedPredicate{}},
+		{Kind: &fleetv1.WorkloadCluster{}, Requests: r.freezesFor, Only: predicate.LabelChangedPredicate{}},
+		{Kind: &fleetv1.Rollout{}, Requests: r.freezesFor, Only: kube.Changed(clustersChanged)},
+		{Kind: &fleetv1.ClusterUpgrade{}, Requests: r.freezesFor, Only: stoppedChanged()},
+	}
 }
 
 // clustersChanged reports whether a Rollout has other clusters than before, or has ended.

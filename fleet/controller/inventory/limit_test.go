@@ -20,7 +20,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
@@ -194,13 +193,11 @@ func TestFewClustersAreRecordedAtOnce(t *testing.T) {
 
 func TestOnlyEventsOfOwnStatusWritesAreFiltered(t *testing.T) {
 	r, wc := newReconciler(t, time.Unix(0, 0), nil), &fleetv1.WorkloadCluster{}
-	wakes := func(after *fleetv1.WorkloadCluster) bool {
-		return r.notOwnWrite(t.Context()).Update(event.TypedUpdateEvent[*fleetv1.WorkloadCluster]{ObjectOld: wc, ObjectNew: after})
-	}
+	wakes := func(after *fleetv1.WorkloadCluster) bool { return r.isNotOwnWrite(wc, after) }
 	if !wakes(wc) {
 		t.Error("the write of somebody else is not looked at")
 	}
-	r.RateLimit.Wrote(clusterOfRecord(t.Context(), wc)[0])
+	r.RateLimit.Wrote(requestOfRecord(wc))
 	if wakes(wc) {
 		t.Error("its own write is looked at")
 	}

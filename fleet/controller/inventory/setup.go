@@ -12,8 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
@@ -39,50 +37,43 @@ func clusterPath(managementCluster string, key types.NamespacedName) string {
 	return managementCluster + "/" + key.String()
 }
 
-// Setup adds the controller to the manager. It watches the Cluster API objects of every management cluster, and
-// WorkloadClusters, ClusterUpgrades and ManagementClusters on the hub.
-func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
-	local := mgr.GetLocalManager()
-	err := kube.Index(ctx, local.GetFieldIndexer(), pathField, func(wc *fleetv1.WorkloadCluster) string {
-		return clusterPath(wc.Spec.ManagementCluster, wc.Spec.Cluster.Key())
-	})
-	if err != nil {
-		return err
-	}
-	err = kube.Index(ctx, local.GetFieldIndexer(), memberField, func(wc *fleetv1.WorkloadCluster) string {
-		return wc.Spec.ManagementCluster
-	})
-	if err != nil {
-		return err
-	}
-	err = kube.Index(ctx, local.GetFieldIndexer(), clusterField, func(cu *fleetv1.ClusterUpgrade) string {
-		return cu.Spec.WorkloadCluster.Name
-	})
-	if err != nil {
-		return err
-	}
+// IndexFields adds the indexes that the controller needs.
+func IndexFields(ctx context.Context, indexer client.FieldIndexer) error {
+	return kube.Join(
+		kube.Index(ctx, indexer, pathField, func(wc *fleetv1.WorkloadCluster) string {
+			return clusterPath(wc.Spec.ManagementCluster, wc.Spec.Cluster.Key())
+		}),
+		kube.Index(ctx, indexer, memberField, func(wc *fleetv1.WorkloadCluster) string { return wc.Spec.ManagementCluster }),
+		kube.Index(ctx, indexer, clusterField, func(cu *fleetv1.ClusterUpgrade) string { return cu.Spec.WorkloadCluster.Name }),
+	)
+}
+
+// Setup adds the controller to the manager.
+func (r *Reconciler) Setup(mgr mcmanager.Manager) error {
 	c, err := member.NewController(mgr, "inventory", "cluster", r, 4, time.Second, 2*time.Minute)
 	if err != nil {
 		return err
 	}
-	c.WatchMembers(r.Members, capi.Kinds.All, clusterOf)
-	if err := c.Watch(member.Local(local.GetCache(), &fleetv1.WorkloadCluster{}, clusterOfRecord, r.notOwnWrite(ctx))); err != nil {
-		return err
-	}
-	if err := c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, clusterOfUpgrade)); err != nil {
-		return err
-	}
-	if err := c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterRepository{}, r.clustersOfRepository)); err != nil {
-		return err
-	}
-	return c.Watch(member.Changes(local.GetCache(), r.clustersOfMember))
+	return c.WatchAll(mgr.GetLocalManager().GetCache(), r.Members, r.Watches())
 }
 
-// notOwnWrite filters out the event of a status that was written just now. A later one counts: a reconcile may have read the old status.
-func (r *Reconciler) notOwnWrite(ctx context.Context) predicate.TypedPredicate[*fleetv1.WorkloadCluster] {
-	return predicate.TypedFuncs[*fleetv1.WorkloadCluster]{UpdateFunc: func(e event.TypedUpdateEvent[*fleetv1.WorkloadCluster]) bool {
-		return !maps.Equal(e.ObjectOld.Labels, e.ObjectNew.Labels) || r.RateLimit.Wait(clusterOfRecord(ctx, e.ObjectNew)[0]) == 0
-	}}
+// Watches returns the watches of the controller: the Cluster API objects of every management cluster, and what the hub knows about
+// their clusters.
+func (r *Reconciler) Watches() member.Watches {
+	return member.Watches{
+		Members: clusterOf,
+		Hub: []kube.Watch[mcreconcile.Request]{
+			{Kind: &fleetv1.WorkloadCluster{}, Requests: kube.Map(clusterOfRecord), Only: kube.Changed(r.isNotOwnWrite)},
+			{Kind: &fleetv1.ClusterUpgrade{}, Requests: kube.Map(clusterOfUpgrade)},
+			{Kind: &fleetv1.ClusterRepository{}, Requests: kube.Map(r.clustersOfRepository)},
+			member.Changes(kube.Map(r.clustersOfMember)),
+		},
+	}
+}
+
+// isNotOwnWrite is false for the event of a status that was written just now. A later one counts: a reconcile may have read the old status.
+func (r *Reconciler) isNotOwnWrite(before, after *fleetv1.WorkloadCluster) bool {
+	return !maps.Equal(before.Labels, after.Labels) || r.RateLimit.Wait(requestOfRecord(after)) == 0
 }
 
 // clusterOf returns the cluster that an object of a management cluster belongs to. A new control plane names none until
@@ -98,9 +89,11 @@ func clusterOf(_ context.Context, name multicluster.ClusterName, o *unstructured
 // clusterOfRecord returns the cluster of a WorkloadCluster. This detects a Cluster that was deleted while the hub
 // was down.
 func clusterOfRecord(_ context.Context, wc *fleetv1.WorkloadCluster) []mcreconcile.Request {
-	return []mcreconcile.Request{
-		member.Request(member.Name(wc.Namespace, wc.Spec.ManagementCluster), wc.Spec.Cluster.Key()),
-	}
+	return []mcreconcile.Request{requestOfRecord(wc)}
+}
+
+func requestOfRecord(wc *fleetv1.WorkloadCluster) mcreconcile.Request {
+	return member.Request(member.Name(wc.Namespace, wc.Spec.ManagementCluster), wc.Spec.Cluster.Key())
 }
 
 // clusterOfUpgrade returns the cluster of a ClusterUpgrade that has succeeded, or has the duration of a machine.

@@ -12,9 +12,7 @@ import (
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -69,17 +67,18 @@ func (k *GarbageCollector) Reconcile(ctx context.Context, req reconcile.Request)
 
 // Setup adds the controller to the hub's manager.
 func (k *GarbageCollector) Setup(mgr ctrl.Manager) error {
-	ofPolicy := handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
-		policy := client.ObjectKey{Namespace: o.GetNamespace(), Name: o.GetLabels()[model.PolicyLabel]}
-		return []reconcile.Request{{NamespacedName: policy}}
-	})
-	ended := predicate.NewPredicateFuncs(func(o client.Object) bool {
-		ro, is := o.(*fleetv1.Rollout)
-		return is && ro.Status.EndedAt != nil
-	})
-	return kube.NewController(mgr, "record", "policy", 1).
-		For(&fleetv1.RolloutPolicy{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&fleetv1.Rollout{}, ofPolicy, builder.WithPredicates(ended)).
-		Watches(&fleetv1.RolloutRecord{}, ofPolicy, builder.OnlyMetadata).
-		Complete(k)
+	return kube.NewController(mgr, "record", "policy", 1, k.Watches()).Complete(k)
+}
+
+// Watches returns the watches of the controller: policies, their Rollouts that have ended, and the metadata of their records.
+func (k *GarbageCollector) Watches() []kube.Watch[reconcile.Request] {
+	ofPolicy := referenced(func(o client.Object) string { return o.GetLabels()[model.PolicyLabel] })
+	ended := predicate.NewPredicateFuncs(func(o client.Object) bool { return !isOpen(o.(*fleetv1.Rollout)) })
+	record := &metav1.PartialObjectMetadata{}
+	record.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("RolloutRecord"))
+	return []kube.Watch[reconcile.Request]{
+		{Kind: &fleetv1.RolloutPolicy{}, Requests: kube.Itself, Only: predicate.GenerationChangedPredicate{}},
+		{Kind: &fleetv1.Rollout{}, Requests: ofPolicy, Only: ended},
+		{Kind: record, Requests: ofPolicy},
+	}
 }

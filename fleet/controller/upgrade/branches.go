@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -36,17 +35,22 @@ type Branches struct {
 }
 
 func (b Branches) setup(mgr manager.Manager) error {
-	repositoryOf := func(_ context.Context, o client.Object) []reconcile.Request {
-		cu, is := o.(*fleetv1.ClusterUpgrade)
-		if !is || storedProposal(cu) == nil {
-			return nil
-		}
-		return []reconcile.Request{{Namespace: cu.Namespace, Name: cu.Spec.Repository.Name}}
+	return kube.NewController(mgr, "branch", "repository", 1, b.Watches()).Complete(process.Track("branch", b))
+}
+
+// Watches returns the watches of the controller: repositories, and the upgrades that have a proposal in one.
+func (b Branches) Watches() []kube.Watch[reconcile.Request] {
+	return []kube.Watch[reconcile.Request]{
+		{Kind: &fleetv1.ClusterRepository{}, Requests: kube.Itself},
+		{Kind: &fleetv1.ClusterUpgrade{}, Requests: kube.Map(repositoryOfProposal)},
 	}
-	return kube.NewController(mgr, "branch", "repository", 1).
-		For(&fleetv1.ClusterRepository{}).
-		Watches(&fleetv1.ClusterUpgrade{}, handler.EnqueueRequestsFromMapFunc(repositoryOf)).
-		Complete(process.Track("branch", b))
+}
+
+func repositoryOfProposal(_ context.Context, cu *fleetv1.ClusterUpgrade) []reconcile.Request {
+	if storedProposal(cu) == nil {
+		return nil
+	}
+	return []reconcile.Request{{Namespace: cu.Namespace, Name: cu.Spec.Repository.Name}}
 }
 
 // Reconcile requests a sweep of the repository if a proposal has changed, or if one is due.

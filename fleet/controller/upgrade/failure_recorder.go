@@ -44,33 +44,34 @@ func (f *FailureRecorder) Setup(mgr mcmanager.Manager) error {
 	if err != nil {
 		return err
 	}
-	cache := mgr.GetLocalManager().GetCache()
-	return kube.Join(
-		c.Watch(member.Changes(cache, func(ctx context.Context, mc *fleetv1.ManagementCluster) []mcreconcile.Request {
-			return f.Requests(ctx, mc)
-		})),
-		c.Watch(member.Local[client.Object](cache, &fleetv1.ClusterUpgrade{}, f.Requests)),
-		c.Watch(member.Local[client.Object](cache, &fleetv1.RolloutPolicy{}, f.Requests)),
-		c.Watch(member.Local[client.Object](cache, &fleetv1.WorkloadCluster{}, f.Requests)),
-	)
+	return c.WatchAll(mgr.GetLocalManager().GetCache(), f.Upgrades.Members, f.Watches())
 }
 
-// Requests returns the clusters whose records a changed object of the hub may affect. An update is mapped before and after, so that a
-// cluster which loses its last record is included.
-func (f *FailureRecorder) Requests(ctx context.Context, changed client.Object) []mcreconcile.Request {
-	switch o := changed.(type) {
-	case *fleetv1.ManagementCluster:
-		return f.guardedClusters(ctx, o)
-	case *fleetv1.ClusterUpgrade:
-		return append(f.clusterInMinorUpgrade(ctx, o), f.clusterWithNewVariables(ctx, o)...)
-	case *fleetv1.RolloutPolicy:
-		clusters, _ := kube.Shared[fleetv1.WorkloadCluster](ctx, f.Upgrades.Hub, o.Namespace) // A cached read fails only when the hub stops.
-		// Each cluster in Git has a verified commit, which no policy changes.
-		return failureRequests(o, slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return !dependsOn(o, wc) })...)
-	case *fleetv1.WorkloadCluster:
-		return append(failureRequests(&fleetv1.RolloutPolicy{}, o), f.variableRequests(ctx, o)...)
-	}
-	return nil
+// Watches returns the watches of the controller: the objects of the hub that may affect the records of a cluster. An update is mapped
+// before and after, so that a cluster which loses its last record is included.
+func (f *FailureRecorder) Watches() member.Watches {
+	return member.Watches{Hub: []kube.Watch[mcreconcile.Request]{
+		member.Changes(kube.Map(f.guardedClusters)),
+		{Kind: &fleetv1.ClusterUpgrade{}, Requests: kube.Map(f.clusterInMinorUpgrade)},
+		{Kind: &fleetv1.ClusterUpgrade{}, Requests: kube.Map(f.clusterWithNewVariables)},
+		{Kind: &fleetv1.RolloutPolicy{}, Requests: kube.Map(f.clustersOfPolicy)},
+		{Kind: &fleetv1.WorkloadCluster{}, Requests: kube.Map(clusterWithRecords)},
+		{Kind: &fleetv1.WorkloadCluster{}, Requests: kube.Map(f.clusterWithVariables)},
+	}}
+}
+
+// clustersOfPolicy omits the clusters that only have a verified commit, as each in Git does, since no policy changes that.
+func (f *FailureRecorder) clustersOfPolicy(ctx context.Context, p *fleetv1.RolloutPolicy) []mcreconcile.Request {
+	clusters, _ := kube.Shared[fleetv1.WorkloadCluster](ctx, f.Upgrades.Hub, p.Namespace) // A cached read fails only when the hub stops.
+	return failureRequests(p, slices.DeleteFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool { return !dependsOn(p, wc) })...)
+}
+
+func (f *FailureRecorder) clusterWithVariables(ctx context.Context, wc *fleetv1.WorkloadCluster) []mcreconcile.Request {
+	return f.variableRequests(ctx, wc)
+}
+
+func clusterWithRecords(_ context.Context, wc *fleetv1.WorkloadCluster) []mcreconcile.Request {
+	return failureRequests(&fleetv1.RolloutPolicy{}, wc)
 }
 
 // clusterInMinorUpgrade returns a request for the cluster of an upgrade if that records a minor upgrade, which its result may end.

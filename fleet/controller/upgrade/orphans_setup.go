@@ -25,30 +25,29 @@ import (
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
-// Setup adds the controller to the manager. It runs when a ClusterUpgrade is deleted, when a ManagementCluster
-// changes (it may be reachable again), and when an object of a management cluster names an upgrade that the cache
-// does not contain.
-func (o *Orphans) Setup(ctx context.Context, mgr mcmanager.Manager) error {
-	local := mgr.GetLocalManager()
-	err := kube.Index(ctx, local.GetFieldIndexer(), uidField, func(cu *fleetv1.ClusterUpgrade) string {
-		return string(cu.UID)
-	})
-	if err != nil {
-		return err
-	}
+// Setup adds the controller to the manager.
+func (o *Orphans) Setup(mgr mcmanager.Manager) error {
 	c, err := member.NewController(mgr, "orphan", "cluster", o, 2, time.Second, time.Minute)
 	if err != nil {
 		return err
 	}
-	c.WatchMembers(o.Upgrades.Members, capi.Kinds.All, o.requestsForObject)
-	gone := predicate.TypedFuncs[*fleetv1.ClusterUpgrade]{
-		CreateFunc: func(event.TypedCreateEvent[*fleetv1.ClusterUpgrade]) bool { return false },
-		UpdateFunc: func(event.TypedUpdateEvent[*fleetv1.ClusterUpgrade]) bool { return false },
+	return c.WatchAll(mgr.GetLocalManager().GetCache(), o.Upgrades.Members, o.Watches())
+}
+
+// Watches returns the watches of the controller. It runs when a ClusterUpgrade is deleted, when a ManagementCluster changes (it may be
+// reachable again), and when an object of a management cluster names an upgrade that the cache does not contain.
+func (o *Orphans) Watches() member.Watches {
+	deleted := predicate.Funcs{
+		CreateFunc: func(event.CreateEvent) bool { return false },
+		UpdateFunc: func(event.UpdateEvent) bool { return false },
 	}
-	return kube.Join(
-		c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, clusterOfDeleted, gone)),
-		c.Watch(member.Changes(local.GetCache(), o.clustersOfMember)),
-	)
+	return member.Watches{
+		Members: o.requestsForObject,
+		Hub: []kube.Watch[mcreconcile.Request]{
+			{Kind: &fleetv1.ClusterUpgrade{}, Requests: kube.Map(clusterOfDeleted), Only: deleted},
+			member.Changes(kube.Map(o.clustersOfMember)),
+		},
+	}
 }
 
 // clusterOfDeleted returns a request for the cluster of a deleted upgrade.

@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
-	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/controller/check"
 	"github.com/windlass-dev/windlass/fleet/kube"
@@ -32,41 +31,51 @@ const (
 	rolloutField = "turn"
 )
 
-// Setup adds the controller to the manager. It watches ClusterUpgrades and ManagementClusters on the hub, and the
-// objects of their clusters in every management cluster, so that it reacts at once when a machine is done.
-func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
-	local := mgr.GetLocalManager()
-	for field, of := range map[string]func(*fleetv1.ClusterUpgrade) string{
-		clusterField: func(cu *fleetv1.ClusterUpgrade) string { return member.RequestFor(cu).String() },
-		memberField:  func(cu *fleetv1.ClusterUpgrade) string { return cu.Spec.ManagementCluster },
-		rolloutField: rolloutToWatch,
-	} {
-		err := kube.Index(ctx, local.GetFieldIndexer(), field, func(cu *fleetv1.ClusterUpgrade) string {
+// IndexFields adds the indexes that the controllers of this package need.
+func IndexFields(ctx context.Context, indexer client.FieldIndexer) error {
+	indexUnfinished := func(field string, value func(*fleetv1.ClusterUpgrade) string) error {
+		return kube.Index(ctx, indexer, field, func(cu *fleetv1.ClusterUpgrade) string {
 			if isTerminal(cu) && !mayBeMergedLate(cu) {
 				return ""
 			}
-			return of(cu)
+			return value(cu)
 		})
-		if err != nil {
-			return err
-		}
 	}
-	if err := check.IndexRuns(ctx, local.GetFieldIndexer()); err != nil {
-		return err
-	}
+	return kube.Join(
+		indexUnfinished(clusterField, func(cu *fleetv1.ClusterUpgrade) string { return member.RequestFor(cu).String() }),
+		indexUnfinished(memberField, func(cu *fleetv1.ClusterUpgrade) string { return cu.Spec.ManagementCluster }),
+		indexUnfinished(rolloutField, rolloutToWatch),
+		kube.Index(ctx, indexer, uidField, func(cu *fleetv1.ClusterUpgrade) string { return string(cu.UID) }),
+		check.IndexRuns(ctx, indexer),
+	)
+}
+
+// Setup adds the controller to the manager, and that of Branches.
+func (r *Reconciler) Setup(mgr mcmanager.Manager) error {
 	c, err := member.NewController(mgr, "clusterupgrade", "upgrade", r, 4, 200*time.Millisecond, time.Minute)
 	if err != nil {
 		return err
 	}
-	c.WatchMembers(r.Members, capi.Kinds.All, r.requestsForObject)
+	local := mgr.GetLocalManager()
 	return kube.Join(
 		Branches{Upgrades: r}.setup(local),
-		c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, requestFor)),
-		c.Watch(member.Local(local.GetCache(), &fleetv1.Rollout{}, r.upgradesOfRollout)),
-		c.Watch(member.Local(local.GetCache(), &fleetv1.CheckRun{}, r.upgradeOfRun, check.RunChanged())),
+		c.WatchAll(local.GetCache(), r.Members, r.Watches()),
 		c.Watch(source.TypedFunc[mcreconcile.Request](r.commits().watchCommits)),
-		c.Watch(member.Changes(local.GetCache(), r.upgradesOfMember)),
 	)
+}
+
+// Watches returns the watches of the controller. They include the objects of each upgrade's cluster, so that it reacts at once when
+// a machine is done.
+func (r *Reconciler) Watches() member.Watches {
+	return member.Watches{
+		Members: r.requestsForObject,
+		Hub: []kube.Watch[mcreconcile.Request]{
+			{Kind: &fleetv1.ClusterUpgrade{}, Requests: kube.Map(requestFor)},
+			{Kind: &fleetv1.Rollout{}, Requests: kube.Map(r.upgradesOfRollout)},
+			{Kind: &fleetv1.CheckRun{}, Requests: kube.Map(r.upgradeOfRun), Only: kube.Changed(check.RunChanged)},
+			member.Changes(kube.Map(r.upgradesOfMember)),
+		},
+	}
 }
 
 // upgradeOfRun returns the request of the upgrade that waits for a run.

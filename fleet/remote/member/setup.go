@@ -7,8 +7,8 @@ import (
 	"context"
 
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/process"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -26,7 +26,8 @@ func (r *Reconciler) Setup(ctx context.Context, mgr ctrl.Manager) error {
 	if err != nil {
 		return err
 	}
-	return kube.NewController(mgr, "managementcluster", "member", maxMembers).
-		For(&fleetv1.ManagementCluster{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Complete(process.Track("managementcluster", r))
+	watches := []kube.Watch[reconcile.Request]{
+		{Kind: &fleetv1.ManagementCluster{}, Requests: kube.Itself, Only: predicate.GenerationChangedPredicate{}},
+	}
+	return kube.NewController(mgr, "managementcluster", "member", maxMembers, watches).Complete(process.Track("managementcluster", r))
 }

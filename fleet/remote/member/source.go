@@ -17,9 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
@@ -51,6 +49,26 @@ type memberWatch struct {
 	members    Members
 	pick       func(capi.Kinds) []schema.GroupVersionKind
 	toRequests Map
+}
+
+// Watches are those of a Controller.
+type Watches struct {
+	Hub []kube.Watch[mcreconcile.Request]
+	// Members maps each change of the kinds of Cluster API in a management cluster. If it is nil, those are not watched.
+	Members Map
+}
+
+// WatchAll adds the watches on the hub, whose cache is given, and in management clusters. It must be called before the manager starts.
+func (c *Controller) WatchAll(hub cache.Cache, members Members, watches Watches) error {
+	if watches.Members != nil {
+		c.WatchMembers(members, capi.Kinds.All, watches.Members)
+	}
+	for _, w := range watches.Hub {
+		if err := c.Watch(w.Source(hub)); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // WatchMembers watches some kinds in every management cluster, in the version that it serves. It must be called before
@@ -140,21 +158,13 @@ func requestLogger(logger logr.Logger, hub client.Reader, key string, req mcreco
 	return logger
 }
 
-// Local is a source for a kind on the hub, for controllers whose requests name a management cluster.
-func Local[T client.Object](
-	c cache.Cache, object T, toRequests func(context.Context, T) []mcreconcile.Request, only ...predicate.TypedPredicate[T],
-) source.TypedSource[mcreconcile.Request] {
-	return source.TypedKind(c, object, handler.TypedEnqueueRequestsFromMapFunc(toRequests), only...)
+// Changes is a watch of ManagementClusters. It ignores updates of only status.lastProbeTime.
+func Changes[R comparable](requests func(context.Context, client.Object) []R) kube.Watch[R] {
+	return kube.Watch[R]{Kind: &fleetv1.ManagementCluster{}, Requests: requests, Only: kube.Changed(changedBeyondProbeTime)}
 }
 
-// Changes is a source for changes of ManagementClusters. It ignores updates of only status.lastProbeTime.
-func Changes[R comparable](c cache.Cache, toRequests func(context.Context, *fleetv1.ManagementCluster) []R) source.TypedSource[R] {
-	return source.TypedKind(c, &fleetv1.ManagementCluster{}, handler.TypedEnqueueRequestsFromMapFunc(toRequests),
-		predicate.TypedFuncs[*fleetv1.ManagementCluster]{UpdateFunc: changedBeyondProbeTime})
-}
-
-func changedBeyondProbeTime(e event.TypedUpdateEvent[*fleetv1.ManagementCluster]) bool {
-	before, after := e.ObjectOld, *e.ObjectNew
+func changedBeyondProbeTime(before, changed *fleetv1.ManagementCluster) bool {
+	after := *changed
 	after.ResourceVersion, after.ManagedFields = before.ResourceVersion, before.ManagedFields
 	after.Status.LastProbeTime = before.Status.LastProbeTime
 	return !equality.Semantic.DeepEqual(before, &after)
