@@ -300,8 +300,8 @@ release: $(CYCLONEDX_GOMOD) ## Make the files of a release in dist/: VERSION=v0.
 	@cat dist/checksums.txt
 
 .PHONY: clean
-clean: ## Remove what was built, but for the programs that tests run beside ours, which take long.
-	rm -rf $(TOOLS) $(BIN)/windlass $(BIN)/windlass-hub $(BIN)/windlass-engine $(BIN)/demo .demo .sandbox .sandbox-clusterapi .tour dist
+clean: ## Remove what was built. The third-party programs stay in the user's cache, such as ~/.cache/windlass.
+	rm -rf "$(BIN)" .demo .sandbox .sandbox-clusterapi .tour dist
 
 # What the tests run beside our programs: found, downloaded, or built once.
 .PHONY: binaries

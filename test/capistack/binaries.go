@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/env/cache"
 )
 
 // Version is the Cluster API release that is built. It must match go.mod and binaries/go.mod.
@@ -23,26 +24,24 @@ const (
 	infra        = "inmemory"
 )
 
-func recipes() []env.Recipe {
-	flags := []string{"-ldflags", "-s -w"}
+func recipes() []cache.Recipe {
 	const library = "sigs.k8s.io/cluster-api/"
-	return []env.Recipe{
-		{Name: core, Package: library + "core", Flags: flags, Usual: "4 minutes"},
-		{Name: bootstrap, Package: library + "bootstrap/kubeadm", Flags: flags, Usual: "15 seconds"},
-		{Name: controlPlane, Package: library + "controlplane/kubeadm", Flags: flags, Usual: "15 seconds"},
-		{Name: infra, Package: "./inmemory", Flags: flags, Usual: "30 seconds"},
+	return []cache.Recipe{
+		{Name: core, Package: library + "core", Usual: "4 minutes"},
+		{Name: bootstrap, Package: library + "bootstrap/kubeadm", Usual: "15 seconds"},
+		{Name: controlPlane, Package: library + "controlplane/kubeadm", Usual: "15 seconds"},
+		{Name: infra, Package: "./inmemory", Usual: "30 seconds"},
 	}
 }
 
-// Binaries returns the directory of Cluster API's controllers under bin/. Missing binaries are built from the Go module
+// Binaries returns the directory of Cluster API's controllers in the user's cache. The first call builds them from the Go module
 // proxy, with progress written to log.
 func Binaries(ctx context.Context, log io.Writer) (string, error) {
 	root, err := env.RepositoryRoot()
 	if err != nil {
 		return "", err
 	}
-	dir := filepath.Join(root, "bin", "capi", Version)
-	err = env.Build(ctx, filepath.Join(root, "test", "capistack", "binaries"), dir, log, recipes()...)
+	dir, err := cache.Provide(ctx, log, cache.Built("cluster-api-"+Version, filepath.Join(root, "test", "capistack", "binaries"), recipes()...))
 	if err != nil {
 		return "", fmt.Errorf("building Cluster API %s: %w", Version, err)
 	}

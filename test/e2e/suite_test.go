@@ -9,8 +9,8 @@
 // Kubernetes link to binaries that all nodes share. k8sd is simulated, but its refresh restarts the real kubelet, API server and
 // kube-controller-manager. The judge reads only Nodes and /version, and a client calls an application throughout.
 //
-// Each node is a set of namespaces without a route to the outside, and gets the CPU before other programs. Only the downloads and logs in
-// bin/e2e outlast the test, even if it is killed.
+// Each node is a set of namespaces without a route to the outside, and gets the CPU before other programs. Only the downloads in the
+// user's cache and the logs in bin/e2e outlast the test, even if it is killed.
 package e2e_test
 
 import (

@@ -4,7 +4,6 @@
 package env
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,6 +17,8 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
+
+	"github.com/windlass-dev/windlass/test/env/cache"
 )
 
 // The supported versions of Kubernetes.
@@ -48,15 +49,11 @@ type Search struct {
 	Log io.Writer
 	// Fetch downloads a minor version into Store. The default runs setup-envtest.
 	Fetch func(ctx context.Context, minor string) error
-	// Conda installs a version between two minor versions from conda-forge into dir. The default runs micromamba.
-	Conda func(ctx context.Context, oldest, newest, dir string) error
-	// Build compiles both binaries into dir if no download succeeds. The default uses sources from the Go module proxy.
-	Build func(ctx context.Context, root, dir string, log io.Writer) error
 }
 
-// Binaries returns a directory that contains etcd and kube-apiserver: KUBEBUILDER_ASSETS if it is set, or else the result
-// of an earlier run or a directory of the PATH. Otherwise the binaries are downloaded by setup-envtest or from conda-forge, and compiled only as a
-// last resort. Progress is logged to standard error.
+// Binaries returns a directory that contains etcd and kube-apiserver: KUBEBUILDER_ASSETS if it is set, or else the result of an earlier
+// run in any clone, or a directory of the PATH. Otherwise the binaries are downloaded by setup-envtest or from conda-forge, and compiled
+// only as a last resort. Progress is logged to standard error.
 func Binaries(ctx context.Context) (string, error) {
 	return Search{Log: os.Stderr}.Dir(ctx)
 }
@@ -78,37 +75,26 @@ func (s Search) Dir(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	built, conda := builtDir(root), filepath.Join(root, "bin", "k8s", "conda-"+want.String())
-	buildable := want.contains(semver.MustParse(KubernetesVersion))
-	switch stored := s.stored(want); {
-	case stored != "":
-		return stored, nil
-	case buildable && checkBinaries(built) == nil:
-		return built, nil
-	case checkBinaries(conda) == nil:
-		return conda, nil
+	var built []cache.Entry
+	if want.contains(semver.MustParse(KubernetesVersion)) {
+		built = append(built, builtServers(root))
 	}
-	if dir := s.atHand(ctx, want, root); dir != "" {
+	if dir := s.stored(want); dir != "" {
 		return dir, nil
 	}
-	if dir := s.download(ctx, want, conda); dir != "" {
+	if dir := cache.Find(append(built, condaServers(want))...); dir != "" {
 		return dir, nil
 	}
-	if !buildable {
-		return "", fmt.Errorf("no source has Kubernetes %s: install micromamba, or set KUBEBUILDER_ASSETS", want)
+	if dir := s.atHand(ctx, want); dir != "" {
+		return dir, nil
 	}
-	if err := s.Build(ctx, root, built, s.Log); err != nil {
-		return "", err
-	}
-	return built, checkBinaries(built)
+	return s.obtain(ctx, want, built)
 }
-
-func builtDir(root string) string { return filepath.Join(root, "bin", "k8s", KubernetesVersion) }
 
 // atHand returns a directory of the PATH, or one that a run with another version has downloaded, whose API server reports a wanted
 // version. It returns "" if there is none.
-func (s Search) atHand(ctx context.Context, want versions, root string) string {
-	downloaded, _ := filepath.Glob(filepath.Join(root, "bin", "k8s", "conda-*"))
+func (s Search) atHand(ctx context.Context, want versions) string {
+	downloaded := cache.WithPrefix(condaServersPrefix)
 	slices.Reverse(downloaded) // The newest comes first.
 	for _, dir := range slices.Concat(filepath.SplitList(s.Getenv("PATH")), downloaded) {
 		if checkBinaries(dir) != nil {
@@ -122,21 +108,19 @@ func (s Search) atHand(ctx context.Context, want versions, root string) string {
 	return ""
 }
 
-// download returns a directory with prebuilt binaries, or "" if no source has them.
-func (s Search) download(ctx context.Context, want versions, conda string) string {
-	logf(s.Log, "downloading an API server with setup-envtest")
-	if err := s.Fetch(ctx, want.newest); err != nil {
-		logf(s.Log, "setup-envtest cannot download an API server: %v", err)
-	} else if dir := s.stored(want); dir != "" {
-		logf(s.Log, "using the API server that setup-envtest has downloaded to %s", dir)
-		return dir
+// obtain downloads the binaries, or else builds them. A failed download is only reported if no other source succeeds.
+func (s Search) obtain(ctx context.Context, want versions, built []cache.Entry) (string, error) {
+	_, _ = fmt.Fprintln(s.Log, "Looking for a prebuilt Kubernetes API server. This happens once, and can take a minute or two.")
+	fetchErr := s.Fetch(ctx, want.newest)
+	if dir := s.stored(want); fetchErr == nil && dir != "" {
+		_, _ = fmt.Fprintf(s.Log, "Stored in %s for later runs.\n", dir)
+		return dir, nil
 	}
-	if err := cmp.Or(s.Conda(ctx, want.oldest, want.newest, conda), checkBinaries(conda)); err != nil {
-		logf(s.Log, "conda-forge provides no API server: %v", err)
-		return ""
+	dir, err := cache.Provide(ctx, s.Log, append([]cache.Entry{condaServers(want)}, built...)...)
+	if err != nil {
+		return "", fmt.Errorf("no source has Kubernetes %s: install micromamba, or set KUBEBUILDER_ASSETS\n%w", want, errors.Join(fetchErr, err))
 	}
-	logf(s.Log, "using the API server of conda-forge in %s", conda)
-	return conda
+	return dir, nil
 }
 
 // versions is a range of minor versions, such as 1.30 to 1.37.
@@ -175,12 +159,6 @@ func (s Search) withDefaults() Search {
 	}
 	if s.Fetch == nil {
 		s.Fetch = fetchBinaries
-	}
-	if s.Conda == nil {
-		s.Conda = installFromConda
-	}
-	if s.Build == nil {
-		s.Build = buildBinaries
 	}
 	if s.Store == "" {
 		s.Store, _ = envtest.SetupEnvtestDefaultBinaryAssetsDirectory() // no home, no store

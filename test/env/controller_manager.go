@@ -10,6 +10,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/windlass-dev/windlass/test/env/cache"
 )
 
 const controllerManager = "kube-controller-manager"
@@ -24,8 +26,9 @@ func ControllerManager(ctx context.Context, dir string, log io.Writer) (string, 
 	if err != nil {
 		return "", err
 	}
-	return filepath.Join(builtDir(root), controllerManager), Build(ctx, filepath.Join(root, "test", "binaries"), builtDir(root), log,
-		kubernetesRecipe(controllerManager, "2 minutes after kube-apiserver"))
+	recipe := kubernetesRecipe(controllerManager, "2 minutes after kube-apiserver")
+	dir, err = cache.Provide(ctx, log, builtKubernetes(root, controllerManager, recipe))
+	return filepath.Join(dir, controllerManager), err
 }
 
 // RunControllerManager starts the controllers of Kubernetes that delete namespaces, collect garbage and type-check admission

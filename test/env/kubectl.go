@@ -6,19 +6,17 @@ package env
 import (
 	"context"
 	"io"
-	"os/exec"
-	"path/filepath"
+
+	"github.com/windlass-dev/windlass/test/env/cache"
 )
 
-// Kubectl returns the path of kubectl: the one on the PATH, or else one that is built once.
+// Kubectl returns the path of kubectl: the one on the PATH, or else one that is downloaded from conda-forge or built, once.
 func Kubectl(ctx context.Context, log io.Writer) (string, error) {
-	if path, err := exec.LookPath("kubectl"); err == nil {
-		return path, nil
-	}
+	const name = "kubectl"
 	root, err := RepositoryRoot()
 	if err != nil {
 		return "", err
 	}
-	dir := builtDir(root)
-	return filepath.Join(dir, "kubectl"), Build(ctx, filepath.Join(root, "test", "binaries"), dir, log, kubernetesRecipe("kubectl", "1 minute"))
+	return cache.Program(ctx, name, log, cache.Conda(name+"-conda", []string{"kubernetes-client>=" + OldestKubernetes}, name),
+		builtKubernetes(root, name, kubernetesRecipe(name, "1 minute")))
 }

@@ -24,6 +24,7 @@ import (
 	"k8s.io/client-go/util/cert"
 
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/env/cache"
 )
 
 // The account of the hub has all repositories.
@@ -78,12 +79,12 @@ type Server struct {
 func Start(ctx context.Context, t testing.TB) *Server {
 	t.Helper()
 	s := &Server{t: t, password: rand.Text()}
-	program, err := binary(ctx)
+	program, err := cache.Program(ctx, "gitea", t.Output(), cache.Conda("gitea-conda", []string{"gitea=1.25"}, "gitea"))
 	if errors.Is(err, exec.ErrNotFound) {
 		t.Skip("this test needs gitea, or micromamba to install it")
 	}
 	s.must(err)
-	s.dir, err = os.MkdirTemp("/tmp", "gitea") // The parents of the repository and of TMPDIR may be closed to other users.
+	s.dir, err = os.MkdirTemp("/tmp", "gitea") // The user's cache and the parents of TMPDIR may be closed to other users.
 	s.must(err)
 	t.Cleanup(func() { // Its last git commands may still write.
 		s.retry(time.Minute, func() error { return os.RemoveAll(s.dir) })
@@ -101,20 +102,6 @@ func Start(ctx context.Context, t testing.TB) *Server {
 	})
 	s.signIn()
 	return s
-}
-
-func binary(ctx context.Context) (string, error) {
-	root, err := env.RepositoryRoot()
-	if err != nil {
-		return "", err
-	}
-	installed := filepath.Join(root, "bin", "gitea", "gitea")
-	for _, candidate := range []string{"gitea", installed} {
-		if path, err := exec.LookPath(candidate); err == nil {
-			return path, nil
-		}
-	}
-	return installed, env.InstallFromConda(ctx, filepath.Dir(installed), []string{"gitea=1.25"}, "gitea")
 }
 
 // writeFiles fills the server's directory with a copy of the program, its keys and its configuration.

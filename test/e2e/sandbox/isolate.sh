@@ -73,8 +73,10 @@ init() {
   rm -rf "$bin/e2e/logs"
   mkdir -p "$bin/e2e/logs"
   mount -t tmpfs tmpfs /dev/shm
-  mkdir /dev/shm/{bin,logs,scripts,home,tmp}
-  mount -o bind,ro "$bin/e2e" /dev/shm/bin
+  mkdir /dev/shm/{bin,logs,scripts,home,home/.cache,tmp}
+  # The test has a home of its own, but needs the Cluster API in the user's cache.
+  ln -s "${XDG_CACHE_HOME:-$HOME/.cache}/windlass" /dev/shm/home/.cache/windlass
+  mount -o bind,ro "$bin/e2e/programs/" /dev/shm/bin
   mount -o bind,ro "$here" /dev/shm/scripts
   mount -o bind "$bin/e2e/logs" /dev/shm/logs
   ip link set lo up

@@ -3,7 +3,7 @@
 
 //go:build unix
 
-package env
+package cache
 
 import (
 	"context"
