@@ -188,9 +188,8 @@ demo-clusterapi: demo-programs ## Publish a good and a bad node image for four c
 	@exec "$(BIN)/demo" -clusterapi
 
 demo-programs:
-	@echo "Compiling the hub and the CLI. The first time takes some minutes."
-	@go build -o "$(BIN)/" ./test/demo ./cmd/windlass ./cmd/windlass-hub ./cmd/windlass-engine
-	@$(MAKE) --no-print-directory apiservers
+	@echo "Compiling Windlass. The first time takes some minutes."
+	@go run ./test/env/cmd/compile -o "$(BIN)/" ./test/demo $(PROGRAMS)
 
 .PHONY: test-ui pictures
 test-ui pictures: export AXE := $(AXE)

@@ -18,6 +18,8 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
+	"github.com/windlass-dev/windlass/test/capistack"
+	"github.com/windlass-dev/windlass/test/env"
 )
 
 func main() {
@@ -26,17 +28,7 @@ func main() {
 	byHand := flag.Bool("sandbox", false, "start the fleet, and keep it running until Ctrl-C")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
-	var err error
-	switch {
-	case *byHand && *clusterAPI:
-		err = tryClusterAPI(ctx)
-	case *byHand:
-		err = try(ctx)
-	case *clusterAPI:
-		err = run(ctx, "clusterapi", "make sandbox-clusterapi", replacing)
-	default:
-		err = run(ctx, "in-place", "make sandbox", inPlace)
-	}
+	err := start(ctx, *byHand, *clusterAPI)
 	interrupted := ctx.Err() != nil
 	stop()
 	if interrupted {
@@ -45,4 +37,31 @@ func main() {
 		_, _ = fmt.Fprintln(term.Escaped{Writer: os.Stderr}, "\nError:", err)
 		os.Exit(1)
 	}
+}
+
+func start(ctx context.Context, byHand, clusterAPI bool) error {
+	if err := provideServers(ctx, clusterAPI); err != nil {
+		return err
+	}
+	switch {
+	case byHand && clusterAPI:
+		return tryClusterAPI(ctx)
+	case byHand:
+		return try(ctx)
+	case clusterAPI:
+		return run(ctx, "clusterapi", "make sandbox-clusterapi", replacing)
+	}
+	return run(ctx, "in-place", "make sandbox", inPlace)
+}
+
+// provideServers downloads or compiles any missing third-party programs, with progress in the terminal, before the demo's clock starts.
+func provideServers(ctx context.Context, clusterAPI bool) error {
+	if _, err := env.Binaries(ctx); err != nil {
+		return err
+	}
+	if _, err := env.Kubectl(ctx, os.Stderr); err != nil || !clusterAPI {
+		return err
+	}
+	_, err := capistack.Binaries(ctx, os.Stderr)
+	return err
 }

@@ -17,8 +17,7 @@ const goodImage = "ubuntu-feb"
 // replacing publishes a good and a bad node image. It gives no other command.
 func replacing(ctx context.Context, d *demo) (err error) {
 	d.printf("Starting a hub, and a management cluster with the real controllers of Cluster API. They create four clusters with "+
-		"a ClusterClass and simulated machines, which have the node image %s. This takes a minute or two. The first run also compiles "+
-		"Cluster API.", sandbox.FirstImage)
+		"a ClusterClass and simulated machines, which have the node image %s. This takes a minute or two.", sandbox.FirstImage)
 	if d.sandbox, err = sandbox.StartClusterAPI(ctx, d.dir, d.log); err != nil {
 		return err
 	}

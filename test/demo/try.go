@@ -89,7 +89,7 @@ func try(ctx context.Context) (err error) {
 func tryClusterAPI(ctx context.Context) (err error) {
 	begin := time.Now()
 	fmt.Println("Starting a hub, and a management cluster with the real controllers of Cluster API and simulated machines.")
-	fmt.Println("This takes a minute or two. The first run also compiles Cluster API.")
+	fmt.Println("This takes a minute or two.")
 	s, err := sandbox.StartClusterAPI(ctx, sandboxDir+"-clusterapi", os.Stdout)
 	if err != nil {
 		return err
