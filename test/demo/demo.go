@@ -42,6 +42,8 @@ type demo struct {
 	// catalog, canary and the concurrency of each wave are those of the policy.
 	catalog, canary string
 	limits          map[string]int
+	// times are the current settings of the policy that upgrades in place.
+	times sandbox.Times
 	// printed has the keys of the milestones that have been printed.
 	printed map[string]bool
 }

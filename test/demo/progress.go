@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -47,9 +48,16 @@ func (d *demo) followUntil(ctx context.Context, number int64, reached func(show.
 		return fmt.Errorf("waiting for rollout %d: %w", number, err)
 	}
 	for _, item := range r.Required {
-		d.printf("Action required: %s (%s)", item.What, item.Reason)
+		d.printf("Action required: %s", describeAction(item))
 	}
 	return nil
+}
+
+func describeAction(item advice.Item) string {
+	if len(item.Causes) == 0 || item.Causes[0].Why == nil {
+		return item.What
+	}
+	return item.What + ": " + item.Causes[0].Why.Message
 }
 
 // milestone is a line of the demo. It is printed when its key first appears.

@@ -43,14 +43,17 @@ type Times struct {
 	Soak, MachineTimeout time.Duration
 	// LateWindow is the minute in which the window of LateRegion opens. The other windows are open.
 	LateWindow time.Time
+	// SkipWorkloads turns off the check of workloads, which waits ten seconds after each machine.
+	SkipWorkloads bool
 }
 
 // WritePolicy writes PolicyFile.
 func (s *Sandbox) WritePolicy(times Times) error {
 	values := struct {
 		Soak, MachineTimeout, Operator string
+		SkipWorkloads                  bool
 		Windows                        []dailyWindow
-	}{Soak: text.Setting(times.Soak), MachineTimeout: text.Setting(times.MachineTimeout), Operator: operator}
+	}{Soak: text.Setting(times.Soak), MachineTimeout: text.Setting(times.MachineTimeout), Operator: operator, SkipWorkloads: times.SkipWorkloads}
 	for _, r := range regions {
 		zone, err := time.LoadLocation(r.zone)
 		if err != nil {
