@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
@@ -27,8 +28,9 @@ const (
 
 // demo is a running hub and the output about it.
 type demo struct {
-	// out is the terminal and the log. log is only the log.
-	out, log io.Writer
+	// out is the terminal, the transcript and the log. log is only the log.
+	out, log   io.Writer
+	transcript strings.Builder
 	// dir has the demo's files.
 	dir   string
 	begin time.Time
@@ -57,9 +59,8 @@ func run(ctx context.Context, name, sandboxCommand string, scenario func(context
 	if err != nil {
 		return err
 	}
-	d := &demo{
-		out: io.MultiWriter(os.Stdout, log), log: log, dir: dir, begin: time.Now(), closers: []io.Closer{log}, printed: map[string]bool{},
-	}
+	d := &demo{log: log, dir: dir, begin: time.Now(), closers: []io.Closer{log}, printed: map[string]bool{}}
+	d.out = io.MultiWriter(os.Stdout, &d.transcript, log)
 	defer d.close()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

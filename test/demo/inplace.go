@@ -60,7 +60,7 @@ func inPlace(ctx context.Context, d *demo) (err error) {
 			return err
 		}
 	}
-	return d.verifyInPlace()
+	return errors.Join(d.verifyInPlace(), d.verifyReadme())
 }
 
 // apply writes the policy and its calendars with the current times, and applies them.

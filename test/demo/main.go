@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command demo shows the main job on real API servers: a policy takes a good release through its canary and its waves, and stops a bad
-// one. The machines are upgraded in place, or with -clusterapi replaced by Cluster API. It fails if an invariant is violated. With
-// -sandbox, it leaves the commands to the user.
+// one. The machines are upgraded in place, or with -clusterapi replaced by Cluster API. It fails if an invariant is violated, or
+// if the README misquotes it. With -sandbox, it leaves the commands to the user.
 package main
 
 import (
