@@ -111,6 +111,8 @@ func (p *progress) count(line string) {
 func (p *progress) report() {
 	var state string
 	switch {
+	case p.total > 0 && p.compiled >= p.total:
+		state = "linking"
 	case p.total > 0:
 		state = fmt.Sprintf("%d of %d packages", p.compiled, p.total)
 	case p.downloaded > 0:
