@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// restoreInterval is how often a policy is read during its restore, since the removal of an annotation causes no event.
+// restoreInterval is how often a policy is read during its restore, since the restore of its status causes no event.
 const restoreInterval = 2 * time.Second
 
 // awaitRestore reports a policy that does not have its saved status yet. A Rollout that was created now would not know which

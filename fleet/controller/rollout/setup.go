@@ -34,7 +34,8 @@ func (r *PolicyReconciler) Setup(mgr ctrl.Manager) error {
 func (r *PolicyReconciler) Watches() []kube.Watch[reconcile.Request] {
 	edited := predicate.GenerationChangedPredicate{}
 	return []kube.Watch[reconcile.Request]{
-		{Kind: &fleetv1.RolloutPolicy{}, Requests: kube.Itself, Only: edited},
+		// Annotations dismiss a fault, accept a release, and mark a restore.
+		{Kind: &fleetv1.RolloutPolicy{}, Requests: kube.Itself, Only: predicate.Or[client.Object](edited, predicate.AnnotationChangedPredicate{})},
 		{Kind: &fleetv1.RolloutPolicy{}, Requests: r.followers},
 		{
 			Kind: &fleetv1.Rollout{}, Requests: referenced(func(ro *fleetv1.Rollout) string { return ro.Spec.Policy.Name }),
