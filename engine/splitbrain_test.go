@@ -10,7 +10,6 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
-	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -50,7 +49,6 @@ type pausedReconcile struct {
 // at a time, and the control plane to one machine. For pools that holds between reconciliations only: two engines that
 // reconcile at the same moment may each start a machine.
 func TestTwoEnginesWithStaleCachesRefreshNoMachineTwiceAtOnce(t *testing.T) {
-	sample.Scenario(t)
 	t.Parallel()
 	for name, within := range map[string]bool{"between reconciliations": false, "within reconciliations": true} {
 		t.Run(name, func(t *testing.T) {

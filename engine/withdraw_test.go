@@ -19,6 +19,7 @@ import (
 // holder, attempt or lock remains. The hub also ends the start permission. A user only removes the node group's request,
 // which stops an already annotated machine too (invariant "Nothing is left behind").
 func TestAWithdrawalAtAnyPointStopsAtAMachineBoundaryAndLeavesNothing(t *testing.T) {
+	virtual.RaiseBudget(t, 8_000) // It has many short cases.
 	t.Parallel()
 	points := countCrashPoints(t)
 	for name, c := range map[string]struct {

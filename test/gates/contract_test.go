@@ -114,6 +114,7 @@ func TestEachGateHasAScenario(t *testing.T) {
 }
 
 func TestEachGateKeepsTheContract(t *testing.T) {
+	virtual.RaiseBudget(t, 45_000) // It has a case for each gate.
 	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
 	all := scenarios()
 	for _, r := range rows() {

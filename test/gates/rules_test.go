@@ -27,6 +27,7 @@ const (
 )
 
 func TestEachRuleHoldsAClusterBack(t *testing.T) {
+	virtual.RaiseBudget(t, 12_000) // It has a case for each mutant.
 	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
 	all := stopScenarios()
 	maps.Copy(all, orderScenarios())

@@ -53,7 +53,7 @@ func TestEachMutantNamesATestOfCI(t *testing.T) {
 				t.Errorf("%s has no subtest %s", name, subtest)
 			}
 			if slices.Contains(wordsIn(test), "sample") {
-				t.Errorf("%s uses test/sample, so it may be left to the sweeps", name)
+				t.Errorf("%s uses test/sample, so it may be left to make test-all", name)
 			}
 		})
 	}

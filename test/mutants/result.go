@@ -14,6 +14,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/windlass-dev/windlass/test/sample"
 )
 
 // outcome is how a test has ended. Only a failure notices a mutant: the other outcomes say nothing about its gate.
@@ -37,7 +39,7 @@ type result struct {
 func reportedName(test string) string { return strings.ReplaceAll(test, " ", "_") }
 
 // runTests runs some tests from the binary of a package in dir, and returns the events of go test -json. mutantName may be empty. It uses
-// the sample of CI, which skips a test of the sweeps.
+// the sample of CI, which skips a long test.
 func runTests(dir, pkg string, tests []string, mutantName string) ([]byte, error) {
 	var patterns []string
 	for _, test := range tests {
@@ -46,7 +48,7 @@ func runTests(dir, pkg string, tests []string, mutantName string) ([]byte, error
 	binary := filepath.Join(dir, filepath.Base(pkg)+".test")
 	cmd := exec.Command("go", "tool", "test2json", binary, "-test.v=test2json", "-test.timeout=10m", "-test.run", strings.Join(patterns, "|"))
 	cmd.Dir = pkg
-	cmd.Env = append(os.Environ(), "WINDLASS_SAMPLE=true", mutantVariable+"="+mutantName)
+	cmd.Env = append(os.Environ(), sample.Variable+"=true", mutantVariable+"="+mutantName)
 	cmd.Stderr = os.Stderr
 	events, err := cmd.Output()
 	if _, exited := errors.AsType[*exec.ExitError](err); err != nil && !exited {

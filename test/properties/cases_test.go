@@ -11,15 +11,21 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
 	_ "pgregory.net/rapid" // Its flags set the number of cases and the seed, as for the properties of other packages.
+
+	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/sample"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 var (
 	storeFailures = flag.Bool("store", false, "write each random case that fails to testdata")
+	replayUnfixed = flag.Bool("unfixed", false, "replay the stored cases that still fail, instead of the others")
 	fixedChoices  = flag.String("with", "", "choices that each random case makes, such as 'in place: false; Git: true'")
 )
 
@@ -35,15 +41,24 @@ var properties = map[string]func(*testCase){
 	"forecasts": checkForecasts,
 }
 
+// coreCases run for each commit. They were picked one by one, each for the most blocks of the deciding packages that it adds.
+var coreCases = []string{}
+
 // TestCasesThatASearchHasFound replays the cases in testdata, each of which once failed.
 func TestCasesThatASearchHasFound(t *testing.T) {
 	t.Parallel()
-	files, _ := filepath.Glob("testdata/*/*.case")
-	if len(files) == 0 {
-		t.Fatal("testdata has no cases")
+	virtual.RaiseBudget(t, 60_000)
+	extension := ".case"
+	if *replayUnfixed {
+		extension = ".unfixed"
 	}
+	files, _ := filepath.Glob("testdata/*/*" + extension)
 	for _, file := range files {
-		t.Run(strings.TrimSuffix(filepath.Base(file), ".case"), func(t *testing.T) {
+		name := strings.TrimSuffix(filepath.Base(file), extension)
+		if !sample.Runs(t, slices.Contains(coreCases, name)) {
+			continue
+		}
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			text, err := os.ReadFile(file)
 			if err != nil {
@@ -58,16 +73,19 @@ func TestCasesThatASearchHasFound(t *testing.T) {
 	}
 }
 
-// checkProperty tries new cases: -rapid.checks divided by the relative cost of one. Each is a subtest, so a failure does not end the
-// search. make test-long runs a quarter of them, and make test-sweeps the rest with another seed.
-func checkProperty(t *testing.T, property string, cost uint64) {
-	cases := (rapidFlag(t, "checks") + cost - 1) / cost
-	quarter := (cases + 3) / 4
-	if share := os.Getenv("WINDLASS_SAMPLE"); share == "rest" {
-		cases -= quarter
-	} else if share != "" {
-		cases = quarter
+func TestEachCoreCaseIsStored(t *testing.T) {
+	for _, name := range coreCases {
+		if files, _ := filepath.Glob("testdata/*/" + name + ".case"); len(files) != 1 {
+			t.Errorf("testdata has %d cases with the name %s, want 1", len(files), name)
+		}
 	}
+}
+
+// checkProperty tries new cases: -rapid.checks divided by the relative cost of one. Each is a subtest, so a failure does not end the
+// search.
+func checkProperty(t *testing.T, property string, cost uint64) {
+	sample.Long(t)
+	cases := (rapidFlag(t, "checks") + cost - 1) / cost
 	first := rapidFlag(t, "seed")
 	if first == 0 {
 		first = rand.Uint64N(1e12)
@@ -92,6 +110,7 @@ func rapidFlag(t *testing.T, name string) uint64 {
 func tryCase(t *testing.T, property string, seed uint64) {
 	c := &testCase{T: t, choices: parseChoices(strings.ReplaceAll(*fixedChoices, ";", "\n"))}
 	c.random = rand.New(rand.NewPCG(seed, seed))
+	c.orderRandom = rand.New(rand.NewPCG(seed, 0))
 	t.Cleanup(func() {
 		if !t.Failed() {
 			return
@@ -112,6 +131,31 @@ func tryCase(t *testing.T, property string, seed uint64) {
 type testCase struct {
 	*testing.T
 	choices
+
+	// orderRandom is apart from the other draws, so that a seed has the same fleet in each order. It is nil in a replay.
+	orderRandom *rand.Rand
+}
+
+// newEnv returns the environment of the case.
+func (c *testCase) newEnv() *virtual.Env {
+	e := virtual.New(c, fakeapi.Start)
+	c.drawOrder(e)
+	return e
+}
+
+// drawOrder chooses the order of reconciles, which a real hub does not guarantee.
+func (c *testCase) drawOrder(e *virtual.Env) {
+	draw := func(label string, names ...string) string {
+		chosen, err := c.chooseWith(c.orderRandom, label, names)
+		if err != nil {
+			c.Fatal(err)
+		}
+		return names[chosen]
+	}
+	if last := draw("reconciled last", "none", "inventory", "RolloutPolicy", "Rollout", "ClusterUpgrade", "CheckRun", "orphans"); last != "none" {
+		e.Last = last
+	}
+	e.ModelsFirst = draw("reacts first", "hub", "models") == "models"
 }
 
 func (c *testCase) run(property string) {

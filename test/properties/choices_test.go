@@ -46,9 +46,13 @@ func (c *choices) file() string { return caseHeader + strings.Join(c.made, "\n")
 
 // choose returns the index of one of some names.
 func (c *choices) choose(label string, names []string) (int, error) {
+	return c.chooseWith(c.random, label, names)
+}
+
+func (c *choices) chooseWith(random *rand.Rand, label string, names []string) (int, error) {
 	prefix, chosen := label+": ", 0
-	if c.random != nil {
-		chosen = c.random.IntN(len(names))
+	if random != nil {
+		chosen = random.IntN(len(names))
 	}
 	if next := slices.IndexFunc(c.stored, func(line string) bool { return strings.HasPrefix(line, prefix) }); next >= 0 {
 		if chosen = slices.Index(names, strings.TrimPrefix(c.stored[next], prefix)); chosen < 0 {

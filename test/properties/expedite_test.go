@@ -59,7 +59,7 @@ func TestAnExpeditedPatchOvertakesAnOlderRollout(t *testing.T) {
 
 func TestTwoHundredClustersGetAnExpeditedPatchInTheTimeThatTheirGatesRequire(t *testing.T) {
 	t.Parallel()
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	f := newStagedFleet(t, withImages, 19, 181)
 	f.editBoth(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].MaxConcurrency = new(intstr.FromInt32(18)) })
 	f.stopOlderRollout()
@@ -100,6 +100,7 @@ func TestARunningRolloutOfAFixedVersionIsExpeditedAndApprovedAgain(t *testing.T)
 }
 
 func TestAFaultStopsAnExpeditedPatch(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, c := range map[string]struct {
 		broken, after string
@@ -187,6 +188,7 @@ func checkExpeditedFleet(t *testCase) {
 	draws := &randomFleet{t: t}
 	f := newStagedFleet(t, oneOf(draws, "route", inPlace, withImages), 2, 3)
 	draws.Env = f.Env
+	t.drawOrder(f.Env)
 	f.editBoth(oneOf(draws, "recovery", asUsual, manually))
 	oneOf(draws, "older rollout", f.closeWindows, f.stopOlderRollout)()
 	f.publish(urgentPatch)

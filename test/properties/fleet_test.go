@@ -12,7 +12,6 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/clitest"
-	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -99,7 +98,7 @@ func newRandomFleet(t *testCase) *randomFleet { return drawFleet(t, func(*random
 // drawFleet calls a function before it draws anything itself.
 func drawFleet(t *testCase, prepare func(*randomFleet)) *randomFleet {
 	f := &randomFleet{
-		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{},
+		Env: t.newEnv(), t: t, rollouts: map[string]knownRollout{},
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{},
 		failedAtObstacle: map[string]bool{}, replacedImages: map[string]bool{},
 		advisedAt: map[string]time.Time{}, tiers: map[string]string{}, upgradedBy: map[string]string{},

@@ -16,7 +16,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -38,7 +37,7 @@ type forecastCase struct {
 }
 
 func newForecastCase(t *testCase) *forecastCase {
-	f := &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}
+	f := &randomFleet{Env: t.newEnv(), t: t}
 	c := &forecastCase{randomFleet: f, minor: oneOf(f, "minor", 30, 33, 36, 39, 40), patch: oneOf(f, "patch", 2, 5, 9, 10, 11, 20)}
 	f.shortest = f.oneIn(4, "the shortest policy")
 	f.replace = f.oneIn(2, "replace")

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -46,7 +45,7 @@ func checkHealthyFleet(t *testCase) {
 }
 
 func newHealthyFleet(t *testCase) *healthyFleet {
-	f := &healthyFleet{randomFleet: &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}, patch: 4}
+	f := &healthyFleet{randomFleet: &randomFleet{Env: t.newEnv(), t: t}, patch: 4}
 	f.shortest = f.oneIn(2, "the shortest policy")
 	f.images, f.climbs = f.oneIn(2, "images"), !f.oneIn(3, "only patches")
 	f.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: copiedKinds})

@@ -5,6 +5,7 @@ package properties_test
 
 import (
 	"errors"
+	"flag"
 	"log"
 	"os"
 	"path/filepath"
@@ -16,7 +17,12 @@ import (
 
 // TestMain sets what all tests share, since they run in parallel.
 func TestMain(m *testing.M) {
-	debug.SetGCPercent(800) // A case keeps little memory, and discards much.
+	debug.SetGCPercent(800)              // A case keeps little memory, and discards much.
+	if os.Getenv("RAPID_CHECKS") == "" { // A case takes seconds, so the default of 100 is left to make search.
+		if err := flag.Set("rapid.checks", "25"); err != nil {
+			log.Fatal(err)
+		}
+	}
 	dir, err := os.MkdirTemp("", "windlass-properties-")
 	if err != nil {
 		log.Fatal(err)

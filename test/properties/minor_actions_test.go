@@ -23,6 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/test/clitest"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -191,6 +192,7 @@ func (u onCall) wantWatchToWait() {
 }
 
 func TestMinorActionAfterACancellation(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	scenario := func(u onCall) {
 		u.awaitStart("s1")
@@ -500,6 +502,7 @@ func TestMinorActionViewsCountANewCluster(t *testing.T) {
 }
 
 func TestMinorActionNamesTheWindowThatOutrunsWeeklyRevisions(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	const day = 24 * time.Hour
 	for name, firstRevision := range map[string]int{"midweek": 4, "just before the window": 7} {

@@ -22,6 +22,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -131,6 +132,7 @@ func TestAFixedDraftWidensNeitherClustersNorWindows(t *testing.T) {
 }
 
 func TestExpediteNamesTheFixForAMinorUpgrade(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for _, r := range []route{withImages, inPlace} {
 		onRoute(t, r, func(f *stagedFleet) {
@@ -356,6 +358,7 @@ func TestADraftHasTheDefaultWaveOfEachPatchPolicy(t *testing.T) {
 }
 
 func TestThePlanOfADraftWarnsIfItsWindowsDoNotFitBetweenRevisions(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	onRoute(t, inPlace, func(f *stagedFleet) {
 		f.editBoth(asUsual)
@@ -374,6 +377,7 @@ func TestThePlanOfADraftWarnsIfItsWindowsDoNotFitBetweenRevisions(t *testing.T) 
 }
 
 func TestTheForecastOfADraftAgreesWithTheHub(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, c := range map[string]struct {
 		route              route

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -110,6 +111,7 @@ func TestAnExpeditedPatchOvertakesThePullRequestOfAMinorUpgradeAtOnce(t *testing
 }
 
 func TestAPatchOvertakesThePullRequestOfAMinorUpgradeAfterReviewTimeout(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	onReviewedMinors(t, func(f *reviewedMinor) {
 		timeout := f.open.CreatedAt.Add(minorReviewTimeout)

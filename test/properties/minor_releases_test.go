@@ -9,6 +9,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -83,6 +84,7 @@ func TestAMinorUpgradeRemovesNoExpeditedFix(t *testing.T) {
 }
 
 func TestAnExpeditedPatchWithdrawsTheProposalOfAMinorUpgrade(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	onRoutes(t, []route{withReviews}, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
@@ -248,6 +250,7 @@ func TestARestartRepeatsOnlyAnUnfinishedLongSoak(t *testing.T) {
 }
 
 func TestEachStopOfAPatchPolicyHoldsItsClustersInTheMinorUpgrade(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	stops := map[string]func(*stagedFleet) (lift func()){
 		"paused": func(f *stagedFleet) func() {

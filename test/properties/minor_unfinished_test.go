@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -92,6 +93,7 @@ func TestNoPatchPolicyContinuesWhereTheMinorCanaryHasFailed(t *testing.T) {
 }
 
 func TestAHealthyMinorUpgradeStartsNoOtherRolloutAndMayBeKept(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	onBothKinds(t, routes, func(f *stagedFleet, kind minorKind) {
 		check := func(s *fleetv1.RolloutPolicySpec) {
@@ -155,6 +157,7 @@ func TestAMinorUpgradeWaitsForTheSoakChecksOfAPatchWithoutASoakDuration(t *testi
 }
 
 func TestAMinorUpgradeDoesNotHideAFailingSoakCheckOfAPatch(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, recovers := range map[string]bool{"the check passes again": true, "the check keeps failing": false} {
 		t.Run(name, func(t *testing.T) {
@@ -200,6 +203,7 @@ func TestAnotherClusterTriesAPatchWhoseCanaryHasLeftInItsSoak(t *testing.T) {
 }
 
 func TestAPatchEndsWhenAMinorUpgradeTakesItsLastClusters(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	onBothKinds(t, routes, func(f *stagedFleet, kind minorKind) {
 		f.edit("production", func(s *fleetv1.RolloutPolicySpec) {

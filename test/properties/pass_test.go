@@ -181,6 +181,7 @@ func TestAMinorUpgradeWaitsForASoakCheckNoLongerThanItsTimeout(t *testing.T) {
 }
 
 func TestAStagingClusterThatLosesAPatchInItsSoakDoesNotPassIt(t *testing.T) {
+	virtual.RaiseBudget(t, 15_000) // It has many short cases.
 	t.Parallel()
 	cases := map[string]struct {
 		on func(stagingKind) bool
@@ -224,6 +225,7 @@ func TestAStagingClusterThatLosesAPatchInItsSoakDoesNotPassIt(t *testing.T) {
 }
 
 func TestProductionContinuesWithoutAPassOnlyAsItsUserDecides(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for _, way := range []string{"afterTimeout", "accept-unverified"} {
 		t.Run(way, func(t *testing.T) {
@@ -269,6 +271,7 @@ func TestAnotherStagingClusterPassesAPatchInPlaceOfOneThatAMinorUpgradeHasTaken(
 }
 
 func TestAClusterSoaksInCatchUpIfItsArtifactHasNotPassed(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, state := range map[string]virtual.Workloads{"passes": virtual.WorkloadsAvailable, "fails": virtual.WorkloadsBroken} {
 		t.Run(name, func(t *testing.T) {

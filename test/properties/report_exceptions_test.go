@@ -123,6 +123,7 @@ func TestTheReportHasAClusterThatIsDeletedBeforeAnyRolloutListsIt(t *testing.T) 
 	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
 		f.publish(urgentPatch)
 		f.Run(8 * time.Hour) // The release waits for minAge.
+		f.Last = "inventory" // A new hub reconciles its policies while it connects to the management cluster.
 		f.StartHub()
 		f.RemoveCluster(mgmt, "p3")
 		f.clusters = f.clusters[:4]

@@ -17,6 +17,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/version"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -101,6 +102,7 @@ func (j *nodeJudge) compare(objective time.Duration) {
 }
 
 func TestTheReportOfASeasonEqualsWhatTheNodesShow(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.editBoth(atOnce)

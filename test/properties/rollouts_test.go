@@ -19,6 +19,10 @@
 //
 //	go test ./test/properties -run TestCasesThat/<name> -v
 //
+// A case that is found before its fix has the extension .unfixed, and only -unfixed replays it.
+//
+// Each case also draws the order of reconciles. -with 'reconciled last: none; reacts first: hub' is that of the scenarios.
+//
 // A replay fails if a stored choice no longer exists, or is not drawn. A draw that the file lacks takes its first value, so give a new
 // draw a new label, and list first the value that changes nothing.
 package properties_test

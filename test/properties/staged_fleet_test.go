@@ -242,7 +242,7 @@ func (f *stagedFleet) wantOnly(after time.Duration, v string, clusters ...string
 	f.require(slices.Equal(f.running(v), clusters), fmt.Sprintf("%v run %s, want %v", f.running(v), v, clusters))
 }
 
-// onRoutesWithDefaults runs a scenario with two clusters in staging and three in production. make test-long runs the first route.
+// onRoutesWithDefaults runs a scenario with two clusters in staging and three in production. The sample has the first route.
 func onRoutesWithDefaults(t *testing.T, some []route, scenario func(*stagedFleet)) {
 	t.Helper()
 	for _, i := range sample.Below(t, len(some)) {

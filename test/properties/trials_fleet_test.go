@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -67,7 +66,7 @@ type trialImage struct {
 }
 
 func newTrialFleet(t *testCase) *trialFleet {
-	f := &trialFleet{randomFleet: &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}, releases: map[string]*trialRelease{}}
+	f := &trialFleet{randomFleet: &randomFleet{Env: t.newEnv(), t: t}, releases: map[string]*trialRelease{}}
 	f.BootTime = 20 * time.Second
 	f.DrainTime = 5 * time.Second
 	f.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: copiedKinds})

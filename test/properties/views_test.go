@@ -21,7 +21,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/show"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/metrics"
-	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -60,7 +59,7 @@ func checkViewedFleet(t *testCase) {
 }
 
 func newViewedFleet(t *testCase) *viewedFleet {
-	f := &viewedFleet{randomFleet: &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}, patch: 4, good: viewedRelease{version: virtual.InitialVersion}}
+	f := &viewedFleet{randomFleet: &randomFleet{Env: t.newEnv(), t: t}, patch: 4, good: viewedRelease{version: virtual.InitialVersion}}
 	f.replace = !f.oneIn(3, "in place")
 	f.BootTime = 20 * time.Second
 	f.DrainTime = 5 * time.Second

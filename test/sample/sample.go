@@ -1,44 +1,44 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package sample divides long tests between the targets of the Makefile, which set WINDLASS_SAMPLE:
-//
-//   - "short" (make test) skips all scenarios but a few, and runs a sample of each test's variants.
-//   - "true" (make test-long) runs that sample of all scenarios.
-//   - "rest" (make test-sweeps) runs the other variants, in each package whose tests import this one.
-//
-// make test-suites sets "true" too, for which package suite omits the specs with the label "slow". A plain go test runs everything.
+// Package sample selects the tests that run for each commit. make test and .ci/run set WINDLASS_SAMPLE=true, which omits long tests
+// and most variants of the others. make test-all and a plain go test run everything.
 package sample
 
 import (
 	"os"
+	"strings"
+	"sync"
 	"testing"
 )
 
+// Variable is the environment variable that limits a run to the sample, if it is "true".
+const Variable = "WINDLASS_SAMPLE"
+
+// Omitted is the message about a test or a spec that is not in the sample. Package skips accepts no other reason for a skip.
+const Omitted = "make test-all runs this"
+
+// longTests has the names of the top-level tests that have run something outside the sample.
+var longTests sync.Map
+
 // Runs reports whether this run includes a variant of a test.
-// Do not call it in a variant that it has selected: no run would try the remaining combinations.
 func Runs(t testing.TB, inSample bool) bool {
 	t.Helper()
-	share := os.Getenv("WINDLASS_SAMPLE")
-	return share == "" || inSample != (share == "rest")
+	if inSample {
+		return true
+	}
+	if os.Getenv(Variable) == "true" {
+		return false
+	}
+	longTests.Store(TopLevel(t), nil)
+	return true
 }
 
-// LeftToSweeps is the message with which OnlyInSweeps skips a test.
-const LeftToSweeps = "make test-sweeps runs this test"
-
-// OnlyInSweeps moves a long test from make test-long to make test-sweeps.
-func OnlyInSweeps(t testing.TB) {
+// Long leaves a test or a subtest to make test-all.
+func Long(t testing.TB) {
 	t.Helper()
 	if !Runs(t, false) {
-		t.Skip(LeftToSweeps)
-	}
-}
-
-// SkipInSweeps keeps make test-sweeps from repeating a long test that make test-long runs completely.
-func SkipInSweeps(t testing.TB) {
-	t.Helper()
-	if !Runs(t, true) {
-		t.Skip("make test-long runs this test")
+		t.Skip(Omitted)
 	}
 }
 
@@ -53,5 +53,14 @@ func Below(t testing.TB, limit int) (numbers []int) {
 	return numbers
 }
 
-// LeftToSlowSuites follows the name of a spec that package suite has omitted.
-const LeftToSlowSuites = "make test-slow-suites runs this spec"
+// IsLong reports whether the top-level test of t has run something outside the sample, to which no budget applies.
+func IsLong(t testing.TB) bool {
+	_, found := longTests.Load(TopLevel(t))
+	return found
+}
+
+// TopLevel returns the name of a test without those of its subtests.
+func TopLevel(t testing.TB) string {
+	name, _, _ := strings.Cut(t.Name(), "/")
+	return name
+}

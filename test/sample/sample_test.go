@@ -9,36 +9,39 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestEachCrashPointRunsInOneTarget(t *testing.T) {
-	want, got := map[string][]int{"": {0, 1, 2, 3, 4, 5, 6}, "true": {0, 5}, "rest": {1, 2, 3, 4, 6}}, map[string][]int{}
-	for share := range want {
-		t.Setenv("WINDLASS_SAMPLE", share)
-		got[share] = Below(t, 7)
+func TestTheSampleHasEveryFifthNumber(t *testing.T) {
+	want, got := map[string][]int{"": {0, 1, 2, 3, 4, 5, 6}, "true": {0, 5}}, map[string][]int{}
+	for value := range want {
+		t.Setenv(Variable, value)
+		got[value] = Below(t, 7)
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("points by WINDLASS_SAMPLE (-want +got):\n%s", diff)
+		t.Errorf("numbers by %s (-want +got):\n%s", Variable, diff)
 	}
 }
 
-// skipRecorder records a skip instead of ending the test.
-type skipRecorder struct {
+// namedTest records a skip instead of ending the test.
+type namedTest struct {
 	testing.TB
+
+	name    string
 	skipped bool
 }
 
-func (r *skipRecorder) Skip(...any) { r.skipped = true }
+func (n *namedTest) Name() string { return n.name }
+func (n *namedTest) Skip(...any)  { n.skipped = true }
 
-func TestALongTestRunsInOneTarget(t *testing.T) {
-	type skipped struct{ SkipInSweeps, OnlyInSweeps bool }
-	want, got := map[string]skipped{"": {}, "true": {OnlyInSweeps: true}, "rest": {SkipInSweeps: true}}, map[string]skipped{}
-	for share := range want {
-		t.Setenv("WINDLASS_SAMPLE", share)
-		inTest, inSweeps := &skipRecorder{TB: t}, &skipRecorder{TB: t}
-		SkipInSweeps(inTest)
-		OnlyInSweeps(inSweeps)
-		got[share] = skipped{inTest.skipped, inSweeps.skipped}
+func TestATestIsSkippedInTheSampleAndLongOutsideIt(t *testing.T) {
+	type result struct{ Skipped, ParentIsLong, OtherIsLong bool }
+	want, got := map[string]result{"": {ParentIsLong: true}, "true": {Skipped: true}}, map[string]result{}
+	for value := range want {
+		t.Setenv(Variable, value)
+		parent := "TestWith" + value
+		subtest := &namedTest{TB: t, name: parent + "/variant"}
+		Long(subtest)
+		got[value] = result{subtest.skipped, IsLong(&namedTest{TB: t, name: parent}), IsLong(&namedTest{TB: t, name: "TestOther"})}
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("skips by WINDLASS_SAMPLE (-want +got):\n%s", diff)
+		t.Errorf("by %s (-want +got):\n%s", Variable, diff)
 	}
 }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command skips fails if go test has skipped a test or a spec, which then verifies nothing, unless another make target runs it.
+// Command skips fails if go test has skipped a test or a spec, which then verifies nothing, unless make test-all runs it.
 // gotestsum starts it after each run, and names the file with the events in GOTESTSUM_JSONFILE.
 package main
 
@@ -66,12 +66,11 @@ var specTotals = regexp.MustCompile(`(\d+) Pending.* \| .*?(\d+) Skipped`)
 
 func hasUnexplainedSkip(action, output string) bool {
 	if action == "skip" {
-		return !strings.Contains(output, sample.LeftToSweeps) && !strings.Contains(output, sample.LeftToLong)
+		return !strings.Contains(output, sample.Omitted)
 	}
 	totals := specTotals.FindStringSubmatch(output)
 	if totals == nil {
 		return false
 	}
-	leftToSlowSuites := strings.Count(output, sample.LeftToSlowSuites)
-	return totals[1] != "0" || totals[2] != strconv.Itoa(leftToSlowSuites)
+	return totals[1] != "0" || totals[2] != strconv.Itoa(strings.Count(output, sample.Omitted))
 }

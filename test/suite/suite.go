@@ -19,8 +19,7 @@ import (
 
 const slowLabel = "slow"
 
-// Slow labels a spec or a container that make test-suites leaves to make test-slow-suites. The only test of a safety gate
-// must not have it.
+// Slow labels a spec or a container that only make test-all runs. The only test of a safety gate must not have it.
 func Slow() ginkgo.Labels { return ginkgo.Label(slowLabel) }
 
 // RunsSlowSpecs reports whether a running suite includes the specs with the label Slow, and so needs their fixtures.
@@ -40,7 +39,7 @@ func Run(t *testing.T, description string) {
 			name := cmp.Or(spec.FullText(), spec.LeafNodeType.String())
 			switch {
 			case omitsSlow && slices.Contains(spec.Labels(), slowLabel):
-				fmt.Printf("%s: %s\n", name, sample.LeftToSlowSuites)
+				fmt.Printf("%s: %s\n", name, sample.Omitted)
 			case spec.RunTime.Seconds() >= 1:
 				fmt.Printf("spec took %.0fs: %s\n", spec.RunTime.Seconds(), name)
 			}

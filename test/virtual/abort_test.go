@@ -334,6 +334,7 @@ func TestAnAbortReturnsToTheTemplatesThatThePolicyHadNamed(t *testing.T) {
 }
 
 func TestAnAbortSurvivesACrash(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for cp, release := range map[string]func(*fixture){
 		oldGroup:  func(f *fixture) { f.release(newVersion, "bad") },

@@ -155,7 +155,7 @@ var timeoutScenarios = map[string]func(*fixture){
 }
 
 func TestProductionWaitsForStagingUntilItsTimeout(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for name, scenario := range timeoutScenarios {
 		t.Run(name, func(t *testing.T) {

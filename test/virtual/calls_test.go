@@ -66,6 +66,7 @@ func endCatchUpAfter(d time.Duration) func(*fleetv1.RolloutPolicySpec) {
 }
 
 func TestAFaultThatLastsAcrossReleasesCallsOnce(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, fault := range map[string]struct {
 		cause func(*fixture)
@@ -96,6 +97,7 @@ func TestAFaultThatLastsAcrossReleasesCallsOnce(t *testing.T) {
 }
 
 func TestEachFurtherFaultCalls(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	f := withCalls(trialFleet(t, "eu1", "eu2", "eu3", "eu4"))
 	f.breakWorkers("eu2")
@@ -115,6 +117,7 @@ func TestEachFurtherFaultCalls(t *testing.T) {
 }
 
 func TestAFailureThatEachAttemptRepeatsCallsOnce(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	f := withCalls(plainFleet(t, virtual.Canonical))
 	f.setBudget("web", "us-md-1")
@@ -130,6 +133,7 @@ func TestAFailureThatEachAttemptRepeatsCallsOnce(t *testing.T) {
 }
 
 func TestAnOwnersStopCallsWhenTheLagIsOverdue(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	pause := func(f *fixture) { f.Owner(mgmt, "eu2").SetPaused(true) }
 	for name, tc := range map[string]struct {
@@ -167,7 +171,7 @@ func TestAnOwnersStopCallsWhenTheLagIsOverdue(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			if !tc.quick {
-				sample.OnlyInSweeps(t)
+				sample.Long(t)
 			}
 			t.Parallel()
 			f := withCalls(trialFleet(t, "eu1", "eu2", "eu3"))
@@ -271,6 +275,7 @@ func TestTheOutageOfAManagementClusterDoesNotStallASoak(t *testing.T) {
 }
 
 func TestAMissingImageCallsWhenTheLagIsOverdue(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	f := withCalls(trialFleet(t, "eu1", "eu2"))
 	f.addStaging("eu2")

@@ -23,6 +23,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/notify"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -92,6 +93,7 @@ func (f *fixture) passQuietHours(end time.Time) {
 }
 
 func TestAChatGetsFewerPostsThanEventsForNineClustersAndSixPatches(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	staging, production := []string{"dev1", "dev2"}, []string{"eu1", "eu2", "eu3", "eu4", "us1", "us2", "us3"}
 	var clusters []virtual.Cluster

@@ -83,6 +83,7 @@ func (f *fixture) bypassChecks(cluster string) {
 }
 
 func TestAFailedCheckAtEachPointStopsTheRolloutUntilItIsResolved(t *testing.T) {
+	virtual.RaiseBudget(t, 8_000) // It has many short cases.
 	const broken, unreachable = virtual.WorkloadsBroken, virtual.WorkloadsUnreachable
 	repair := func(f *fixture) { f.SetWorkloads(mgmt, "canary", virtual.WorkloadsAvailable) }
 	repairAnd := func(verb fleetv1.Verb, clusters ...string) func(*fixture) {

@@ -6,6 +6,7 @@ package virtual
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"sync"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
@@ -38,7 +39,7 @@ type hooks struct {
 }
 
 func newClient(h hooks) *fakeapi.Client {
-	c := &fakeapi.Client{Storage: h.env.storage(h.server), Hooks: &h, Types: scheme(), Mapper: restMapper(), Indexes: indexes, TrackSpecOnly: true}
+	c := &fakeapi.Client{Storage: h.env.storage(h.server), Hooks: &h, Types: scheme(), Mapper: restMapper(), Indexes: indexes(), TrackSpecOnly: true}
 	c.StatusKinds = []string{K8sdUpgradeKind.Kind}
 	if h.process != nil {
 		c.StatusKinds = statusKinds()
@@ -60,7 +61,7 @@ func (c *hooks) connect() error {
 	return nil
 }
 
-// Read implements fakeapi.Hooks. It records the query, so that a change of its result triggers the running task again.
+// Read implements fakeapi.Hooks. It records the query, so that the running task notices a change of its result.
 func (c *hooks) Read(q fakeapi.Query) (fakeapi.Sorted, int, error) {
 	from := c.cache
 	if from == nil {
@@ -72,9 +73,7 @@ func (c *hooks) Read(q fakeapi.Query) (fakeapi.Sorted, int, error) {
 		}
 		from = c.env.objects
 	}
-	if toolKinds[q.Kind].Empty() && q.Kind != K8sdUpgradeKind.Kind { // The hub does not watch these.
-		c.env.tasks.read(queried(c.server, q))
-	}
+	c.env.tasks.read(queried(c.server, q))
 	return from[c.server][q.Kind], c.env.version, nil
 }
 
@@ -119,13 +118,16 @@ func (c *hooks) Write(r fakeapi.Request, do func(client.Object) error) error {
 	})
 }
 
-// statusKinds are the kinds of Cluster API and k8sd, whose status Windlass cannot change by writing the object.
-var statusKinds = sync.OnceValue(func() (names []string) {
+// clusterAPIKinds are the kinds that the hub watches in management clusters.
+var clusterAPIKinds = sync.OnceValue(func() (names []string) {
 	for _, kind := range Kinds.All() {
 		names = append(names, kind.Kind)
 	}
-	return append(names, K8sdUpgradeKind.Kind)
+	return names
 })
+
+// statusKinds are the kinds of Cluster API and k8sd, whose status Windlass cannot change by writing the object.
+var statusKinds = sync.OnceValue(func() []string { return append(slices.Clone(clusterAPIKinds()), K8sdUpgradeKind.Kind) })
 
 // restMapper maps the kinds that the hub and the CLI look up.
 var restMapper = sync.OnceValue(func() meta.RESTMapper {

@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -43,6 +44,7 @@ func (f *fixture) deleteRollouts() {
 }
 
 func TestEachMethodKeepsTheContractAfterACrash(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, m := range map[string]struct {
 		target  fleetv1.Target

@@ -127,6 +127,7 @@ var correctionScenarios = map[string]func(*fixture){
 }
 
 func TestEachFormOfCorrection(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	names := slices.Sorted(maps.Keys(correctionScenarios))
 	for _, i := range sample.Below(t, len(names)) {

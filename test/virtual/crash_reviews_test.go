@@ -99,7 +99,7 @@ var reviewSteps = map[string]struct{ before, during, after func(*fixture) }{
 
 func TestAReviewSurvivesAHubCrashAtAnyStep(t *testing.T) {
 	t.Parallel()
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	for i, name := range slices.Sorted(maps.Keys(reviewSteps)) {
 		step := reviewSteps[name]
 		for _, shape := range []string{gitShapes[i%len(gitShapes)], gitShapes[(i+3)%len(gitShapes)]} {

@@ -61,6 +61,7 @@ func (e *Env) RestartEngine(i int) *Engine {
 func (e *Env) newEngine(server, hub string, p *Process, mayStart func(types.NamespacedName) bool) *Engine {
 	p.isAgent = hub == ""
 	running := &Engine{Process: p, server: server, cache: store{}, blocked: map[reconcile.Request]*blockedCall{}}
+	running.tasks.countRun = e.tasks.countRun
 	mc := e.members[server]
 	running.controllers = engine.NewControllers(engine.Site{
 		Name: server, Kinds: Kinds, Provider: mc.Refresh == fleetv1.RefreshProvider, MayStart: mayStart,

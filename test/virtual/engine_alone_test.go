@@ -309,6 +309,7 @@ func (f *engineAlone) stateOfFailedMachine() string {
 }
 
 func TestTheEngineAloneHasTheSameOutcomeWithBothKeys(t *testing.T) {
+	virtual.RaiseBudget(t, 12_000) // It has many short cases.
 	t.Parallel()
 	for name, page := range engineAlonePage {
 		t.Run(name, func(t *testing.T) {

@@ -77,6 +77,7 @@ var downgradeScenarios = map[string]func(*engineAlone){
 }
 
 func TestTheFirstMachineShowsADowngrade(t *testing.T) {
+	virtual.RaiseBudget(t, 6_000) // It has many short cases.
 	t.Parallel()
 	for name, scenario := range downgradeScenarios {
 		for route, c := range map[string]struct {

@@ -5,8 +5,8 @@
 // memory. Cluster API, the Canonical Kubernetes provider, Git and the nodes are models, and the connection to management clusters is
 // simulated. Nothing happens except in Run and Settle.
 //
-// The engine is triggered by its own watches, through a cache that a test may delay. A hub controller is triggered when anything that
-// it has read changes, except for a few frequent changes. Its watches are therefore tested only on real API servers.
+// The hub and the engine are triggered by their own watches, the engine through a cache that a test may delay. Reconciles run in the
+// order of their events, unless Settings.Last or ModelsFirst changes that.
 //
 // Run skips the periodic reconciles that would find nothing new, unless Settings.EveryPoll is set. Deadlines keep their instants.
 // A change that only time causes and only a poll notices is therefore found late; polls.go has the rules. Jump also passes the deadlines,
@@ -73,7 +73,6 @@ import (
 	"maps"
 	"slices"
 	"sync"
-	"testing"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -84,7 +83,6 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/test/fakeapi"
-	"github.com/windlass-dev/windlass/test/sample"
 )
 
 // Namespaces of the fleet on the hub, and of clusters in management clusters.
@@ -129,8 +127,11 @@ type Settings struct {
 	Releases map[string]string
 	// Distort changes the status that Cluster API or a provider is about to write, if it is set.
 	Distort func(kind, name string, status map[string]any)
-	// SkipIdlePolls makes months of Jump cheaper. The inventory stops polling a cluster an hour after its last change, and a policy notices a
-	// changed WorkloadCluster only at its next poll, as in a real hub.
+	// Last is a controller of the hub that runs only when no other one and no model is ready, such as inventory or Rollout.
+	Last string
+	// ModelsFirst lets Cluster API and the other models react to a change before the hub does.
+	ModelsFirst bool
+	// SkipIdlePolls makes months of Jump cheaper: the inventory stops polling a cluster an hour after its last change.
 	SkipIdlePolls bool
 	// EveryPoll also runs the polls that would find nothing new, for tests that count requests.
 	EveryPoll bool
@@ -185,6 +186,7 @@ type Env struct {
 	repeats         map[string]repeat
 	responses       map[string]response
 	tasks           queue
+	undelivered     []watchEvent
 	timers          []timer
 	writing         sync.Mutex
 	// infrastructures are by the name of the cluster. layouts are those of their templates, and images those that they can boot.
@@ -210,11 +212,9 @@ type timer struct {
 	do func()
 }
 
-// New returns an environment in which no hub runs yet. In make test, it skips all tests but a few (see sample.Scenario).
+// New returns an environment in which no hub runs yet. It fails a test that has more than 5,000 reconciles, unless that is long
+// (budget.go).
 func New(t T, now time.Time) *Env {
-	if test, is := t.(testing.TB); is {
-		sample.Scenario(test)
-	}
 	e := &Env{
 		RefreshTime: 20 * time.Second, BootTime: 2 * time.Minute, DrainTime: 30 * time.Second, Releases: map[string]string{},
 		AnswerTime: 40 * time.Second, FeatureTime: 20 * time.Second, LeaderTime: time.Minute, NodeLeaseTime: 10 * time.Second,
@@ -229,6 +229,7 @@ func New(t T, now time.Time) *Env {
 		leaderOutages: map[string]leaderOutage{},
 	}
 	e.tasks.isIdle = e.isIdlePoll
+	e.tasks.countRun = countReconciles(t)
 	for _, o := range authorPolicy(now.Add(-time.Hour)) {
 		e.create(hubServer, o)
 	}
@@ -264,31 +265,44 @@ func (e *Env) Revision() int { return e.version }
 func (e *Env) changed(server string, before, o client.Object) {
 	known := cmp.Or(o, before)
 	k := keyOf(server, known)
+	cachedBefore, cached := before, o
 	if _, is := known.(*unstructured.Unstructured); is {
-		var trimmed client.Object
+		cachedBefore = e.cached.get(k)
 		if o != nil {
 			small, _ := capi.Trim(o.DeepCopyObject())
-			trimmed = small.(client.Object)
+			cached = small.(client.Object)
 		}
-		e.cached.set(k, trimmed)
+		e.cached.set(k, cached)
 		for _, engine := range e.Engines {
-			engine.notify(k, trimmed)
+			engine.notify(k, cached)
 		}
 	}
 	if server != hubServer {
 		e.noteOutsideChange()
 	}
 	if !isHeartbeat(before, o) {
-		e.tasks.wake(e.Clock.Now(), affected(k, known)...)
+		e.tasks.noteChange(e.Clock.Now(), affected(k, known)...)
 	}
-	e.triggerModels(k, known)
-	if e.Hub != nil {
-		e.Hub.trigger(k, known)
-		e.Hub.triggerRecorder(before)
-		e.Hub.triggerObserver(before, o)
-	}
+	e.undelivered = append(e.undelivered, watchEvent{key: k, object: known, before: cachedBefore, after: cached})
 	e.history.observe(before, o)
 	e.OnChange(before, o)
+}
+
+// deliver triggers the hub and then the models for each change. Their watches read objects, which no write may do.
+func (e *Env) deliver() {
+	events := e.undelivered
+	e.undelivered = nil
+	if e.ModelsFirst {
+		for _, event := range events {
+			e.triggerModels(event.key, event.object)
+		}
+	}
+	for _, event := range events {
+		if e.Hub != nil {
+			e.Hub.notify(event)
+		}
+		e.triggerModels(event.key, event.object)
+	}
 }
 
 // After calls a function after a duration of virtual time.
@@ -338,11 +352,13 @@ func (e *Env) Settle() {
 
 // work runs one task of the models or of the hub.
 func (e *Env) work() bool {
+	e.deliver()
 	hub := e.Hub
-	if hub != nil {
-		hub.runRecorderWatches()
+	mayRun := func(controller string) bool { return isModel(controller) || hub.mayRun(controller) }
+	t, err := e.tasks.work(e.Clock.Now, func(controller string) bool { return controller != e.Last && mayRun(controller) })
+	if t == nil && e.Last != "" {
+		t, err = e.tasks.work(e.Clock.Now, mayRun)
 	}
-	t, err := e.tasks.work(e.Clock.Now, func(controller string) bool { return isModel(controller) || hub.mayRun(controller) })
 	e.report(t, err)
 	if t != nil && isModel(t.id.controller) {
 		e.noteOutsideChange()
@@ -353,6 +369,7 @@ func (e *Env) work() bool {
 // SettleModels runs only the models, for tests that schedule engines themselves.
 func (e *Env) SettleModels() {
 	for {
+		e.deliver()
 		if t, _ := e.tasks.work(e.Clock.Now, isModel); t == nil {
 			return
 		}

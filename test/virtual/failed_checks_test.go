@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -57,6 +58,7 @@ func (f *fixture) wantUnchecked(want ...string) {
 }
 
 func TestANewRolloutDoesNotForgetABrokenCanary(t *testing.T) {
+	sample.Long(t)
 	for how, renew := range map[string]func(*fixture){
 		"restarted half-way": (*fixture).cancelAndRestart,
 		"restarted twice at the target": func(f *fixture) {

@@ -24,7 +24,7 @@ func TestACorrectionThatFailsInTheCanaryReachesNoOtherCluster(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			if tc.correction != "bad" || tc.staging {
-				sample.OnlyInSweeps(t)
+				sample.Long(t)
 			}
 			t.Parallel()
 			f := trialFleet(t, "eu1", "us1", "us2")

@@ -21,7 +21,7 @@ var (
 	allRoutes       = []route{viaSnap, viaVariable, viaCopies, viaGit}
 )
 
-// forRoutes demands the same outcome on each route. make test-long runs the first.
+// forRoutes demands the same outcome on each route. The sample has the first.
 func forRoutes(t *testing.T, routes []route, clusters int, scenario func(*routedFleet)) {
 	t.Helper()
 	t.Parallel()
@@ -34,6 +34,7 @@ func forRoutes(t *testing.T, routes []route, clusters int, scenario func(*routed
 }
 
 func TestAPatchThatBreaksAllClustersLateIsOneAction(t *testing.T) {
+	sample.Long(t)
 	forRoutes(t, allRoutes, 3, func(f *routedFleet) {
 		f.offer(newVersion, "leaks")
 		f.wantBuilds(leakTime+4*time.Hour, "leaks", "leaks", "leaks")
@@ -169,6 +170,7 @@ func TestARenamedPolicyDoesNotInstallARolledBackImage(t *testing.T) {
 }
 
 func TestAnUnrelatedFaultOfTheCanaryCondemnsNoBuild(t *testing.T) {
+	sample.Long(t)
 	forRoutes(t, allRoutes, 3, func(f *routedFleet) {
 		f.stage("eu3")
 		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge = minutes(180) })

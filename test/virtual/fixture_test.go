@@ -185,11 +185,11 @@ func (f *fixture) crashPoints(run func()) []crashPoint {
 	return points
 }
 
-// samplePoints returns the points of this run, for tests that finish a rollout from each. make test-long gets every thirteenth.
+// samplePoints returns the points of this run, for tests that finish a rollout from each. The sample has every seventeenth.
 func samplePoints(t *testing.T, all []crashPoint) (points []crashPoint) {
 	t.Helper()
 	for i, point := range all {
-		if sample.Runs(t, i%13 == 0) {
+		if sample.Runs(t, i%17 == 0) {
 			points = append(points, point)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 func TestANodeThatFlapsInStagingMakesNoLagOverdue(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	f := withCalls(trialFleet(t, "eu1", "eu2"))
 	f.addStaging("eu2")

@@ -141,7 +141,7 @@ func (f *fixture) outpace() {
 }
 
 func TestProductionFollowsTheEvidenceOfStaging(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for name, scenario := range stagingScenarios {
 		t.Run(name, func(t *testing.T) {
@@ -267,6 +267,7 @@ var releaseScenarios = map[string]func(*fixture){
 }
 
 func TestEachClusterGetsTheNewestReleaseThatQualifies(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, scenario := range releaseScenarios {
 		t.Run(name, func(t *testing.T) {

@@ -56,7 +56,7 @@ func newGitShape(t *testing.T, shape string) gitFixture {
 	return newGitFixture(t, version, inGit("eu", strings.HasPrefix(shape, "class")))
 }
 
-// runGitScenarios runs each scenario with each of gitShapes. make test-long takes one for each scenario, in turn.
+// runGitScenarios runs each scenario with each of gitShapes. The sample has one for each scenario, in turn.
 func runGitScenarios(t *testing.T, scenarios map[string]func(gitFixture)) {
 	t.Helper()
 	t.Parallel()

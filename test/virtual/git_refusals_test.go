@@ -76,7 +76,10 @@ var gitRefusals = map[string]func(gitFixture){
 	}, func(f gitFixture) { f.Delete(virtual.List[*fleetv1.ClusterRepository](f.Env)[1]) }),
 }
 
-func TestAClusterIsRefusedBeforeTheFirstWrite(t *testing.T) { runChartScenarios(t, gitRefusals) }
+func TestAClusterIsRefusedBeforeTheFirstWrite(t *testing.T) {
+	virtual.RaiseBudget(t, 7_000) // It has many short cases.
+	runChartScenarios(t, gitRefusals)
+}
 
 func TestAMarkerOfAnotherClusterIsRefused(t *testing.T) {
 	t.Parallel()

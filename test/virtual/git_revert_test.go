@@ -230,6 +230,7 @@ func (f gitFixture) wantLateArrivalReported() {
 }
 
 func TestTheHubRevertsACommitThatDoesNotArrive(t *testing.T) {
+	virtual.RaiseBudget(t, 11_000) // It has many short cases.
 	t.Parallel()
 	for i, name := range slices.Sorted(maps.Keys(afterUnappliedPush)) {
 		for j, shape := range gitShapes {

@@ -151,6 +151,7 @@ func (f gitFixture) wantGivenUp() {
 }
 
 func TestPoolsStayHeldWhileACommitMayBeApplied(t *testing.T) {
+	virtual.RaiseBudget(t, 10_000) // It has many short cases.
 	scenarios := map[string]func(gitFixture){}
 	for name, run := range whileUnapplied {
 		scenarios[name] = func(f gitFixture) { f.edit(noCanaries); f.pushUnapplied(); run(f) }

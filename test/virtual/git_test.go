@@ -57,6 +57,7 @@ Windlass-Upgrade: %s
 }
 
 func TestEachShapeIsUpgradedThroughGit(t *testing.T) {
+	virtual.RaiseBudget(t, 7_000) // It has many short cases.
 	t.Parallel()
 	listed := fleetv1.ClusterAPITarget{Values: []string{"image"}}
 	for name, tt := range map[string]struct {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
@@ -16,14 +17,17 @@ import (
 	"github.com/windlass-dev/windlass/engine/outbound"
 	"github.com/windlass-dev/windlass/fleet"
 	"github.com/windlass-dev/windlass/fleet/controller/check"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/fleet/remote/member"
 )
 
 // newControllers returns the controllers of windlass-hub with the virtual clock, and with transports that lead to the models.
 func (h *Hub) newControllers() *fleet.Set {
-	c := newClient(hooks{env: h.env, process: h.Process})
+	own := hooks{env: h.env, process: h.Process}
+	c := newClient(own)
 	set, err := fleet.New(fleet.Options{
-		Clock: resyncClock{h.env.Clock, &h.env.tasks}, Hub: c, Live: c, Server: "https://hub.example.com", Members: h, Health: h, Events: recorder{h.Process},
+		Clock: resyncClock{h.env.Clock, &h.env.tasks}, Hub: kube.CachedClient{Client: c, Cache: informers{hooks: own}}, Live: c,
+		Server: "https://hub.example.com", Members: h, Health: h, Events: recorder{h.Process},
 		MayWrite: func() error { return nil }, HubID: HubID, HubNamespace: "windlass-system", KeepRecords: 400 * 24 * time.Hour,
 		Outbound: outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}},
 	})
@@ -75,6 +79,9 @@ type connection struct {
 
 // GetClient implements cluster.Cluster.
 func (c connection) GetClient() client.Client { return c.cached }
+
+// GetCache implements cluster.Cluster.
+func (c connection) GetCache() cache.Cache { return readOnlyCache{Reader: c.cached} }
 
 // GetAPIReader implements cluster.Cluster.
 func (c connection) GetAPIReader() client.Reader { return c.live }

@@ -62,9 +62,7 @@ func (f imageFleet) release(version string, entries ...string) {
 
 func inTemplatesAndVariables(t *testing.T, run func(t *testing.T, hasClass bool)) {
 	t.Parallel()
-	if sample.Runs(t, true) {
-		t.Run("templates", func(t *testing.T) { run(t, false) })
-	}
+	t.Run("templates", func(t *testing.T) { run(t, false) })
 	if sample.Runs(t, false) {
 		t.Run("variables", func(t *testing.T) { run(t, true) })
 	}

@@ -60,6 +60,7 @@ func (f *fixture) installRevisions(held bool) {
 }
 
 func TestInstalledTargetIsRecognizedWhileTemplatesOverwriteTheRelease(t *testing.T) {
+	virtual.RaiseBudget(t, 7_000) // It has many short cases.
 	t.Parallel()
 	const twice = stableTarget + " " + stableTarget
 	for _, release := range []string{"channel=1.32-classic/stable", stableTarget} {

@@ -117,6 +117,7 @@ var interruptions = map[string]func(*fixture){
 }
 
 func TestAnInterruptedRefreshIsProtectedAndCountsOnlyForItsOwnTarget(t *testing.T) {
+	virtual.RaiseBudget(t, 8_000) // It has many short cases.
 	t.Parallel()
 	for scenario, c := range map[string]struct {
 		outcomes []virtual.Outcome

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -154,6 +155,7 @@ var drainScenarios = map[string]func(*fixture){
 }
 
 func TestLocalDrains(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, scenario := range drainScenarios {
 		t.Run(name, func(t *testing.T) {
@@ -199,6 +201,7 @@ func TestLocalDrainsInPlace(t *testing.T) {
 }
 
 func TestLocalDenials(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for kind, target := range map[string]fleetv1.Target{virtual.Canonical: inPlace(), virtual.Kubeadm: replaceWith("")} {
 		for _, denial := range []virtual.Denial{{Code: 403}, {Code: 500}, {Code: 403, Kind: "MachineDeployment"}} {

@@ -13,6 +13,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -38,6 +39,7 @@ func (f *fixture) wantNoFailedArtifact() {
 }
 
 func TestARefreshThatInstallsNothingIsLocal(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	const notStarted = `^Deferred RefreshNotStarted .*snap store is unreachable.*"sudo snap refresh k8s --amend --channel=` + channel + `" on node eu-cp-1`
 	for fault, want := range map[virtual.Fault]string{
@@ -73,6 +75,7 @@ func TestAStoreOutageIsNotAlwaysLocal(t *testing.T) {
 }
 
 func TestAnOldMachineThatCannotBeDeletedIsLocal(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for _, fault := range virtual.DeletionFaults {
 		t.Run(string(fault), func(t *testing.T) {
@@ -173,6 +176,7 @@ func (f *fixture) revertCanary() {
 }
 
 func TestAFailureIsLocalByWhatHasHappened(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, scenario := range localRuleScenarios {
 		t.Run(name, func(t *testing.T) {

@@ -140,7 +140,7 @@ func TestAFailedTrialStopsAllLookups(t *testing.T) {
 			})
 			f.wantPatched(3*time.Hour, "aws-0", "azure-1")
 			f.SetWorkloads(mgmt, "azure-1", virtual.WorkloadsBroken)
-			f.wantPatched(12*time.Hour, "aws-0", "azure-1")
+			f.wantPatched(8*time.Hour, "aws-0", "azure-1")
 			f.wantAdvice("azure-1")
 		})
 	}

@@ -300,7 +300,7 @@ func TestAFailureSurvivesTheHub(t *testing.T) {
 }
 
 func TestAPatchIsAbortedAfterARestore(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		release      func(*fixture)
@@ -321,7 +321,7 @@ func TestAPatchIsAbortedAfterARestore(t *testing.T) {
 }
 
 func TestAFailureInGitRequiresActionAfterARestore(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for _, shape := range []string{"chart image", "class image"} {
 		t.Run(shape, func(t *testing.T) {

@@ -217,6 +217,7 @@ var machineCheckScenarios = map[string]func(*storageFleet){
 }
 
 func TestACheckRunsBetweenMachines(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for i, name := range slices.Sorted(maps.Keys(machineCheckScenarios)) {
 		for k, mc := range refreshEngines {

@@ -12,7 +12,7 @@ import (
 )
 
 func TestAQuotaInTheCanaryCostsNoImage(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	a := draftedFleet(t, "eu1", "eu2", "eu3")
 	a.StartFault(mgmt, "eu1", virtual.QuotaExceeded)
@@ -29,7 +29,7 @@ func TestAQuotaInTheCanaryCostsNoImage(t *testing.T) {
 }
 
 func TestAnotherClusterTriesIfAHealthCheckRemovesTheMachineWithoutQuota(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	a := draftedFleet(t, "eu1", "eu2")
 	a.AddHealthCheck(mgmt, "eu1")

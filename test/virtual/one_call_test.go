@@ -15,7 +15,7 @@ import (
 )
 
 func TestAHeldRollbackThatDoesNotHealCallsOnce(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	a := draftedFleet(t, "eu1", "eu2")
 	f := withCalls(a.fixture)

@@ -4,13 +4,14 @@
 package virtual
 
 import (
-	"reflect"
+	"slices"
 	"time"
 
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/controller/check"
 	"github.com/windlass-dev/windlass/fleet/kube"
 )
 
@@ -79,9 +80,9 @@ func (e *Env) hasTimerBefore(at time.Time) bool {
 	return false
 }
 
-// hasDecisionBefore reports whether a policy, a rollout or an upgrade has a deadline by then.
+// hasDecisionBefore reports whether a policy, a rollout or an upgrade has a deadline by then. A task that is due now has left the timers.
 func (e *Env) hasDecisionBefore(at time.Time) bool {
-	for _, t := range e.tasks.timed {
+	for _, t := range slices.Concat(e.tasks.timed, e.tasks.ready) {
 		switch t.id.controller {
 		case "RolloutPolicy", "Rollout", "ClusterUpgrade":
 			if !t.deadline.IsZero() && !t.deadline.After(at) {
@@ -92,17 +93,11 @@ func (e *Env) hasDecisionBefore(at time.Time) bool {
 	return false
 }
 
-// isHeartbeat reports whether a write has only renewed the times of a CheckRun. No other controller watches those.
+// isHeartbeat reports whether a write has only renewed the times of a CheckRun.
 func isHeartbeat(before, after client.Object) bool {
 	previous, existed := before.(*fleetv1.CheckRun)
 	current, exists := after.(*fleetv1.CheckRun)
-	if !existed || !exists || previous.Status.ObservedAt.Equal(current.Status.ObservedAt) {
-		return false
-	}
-	renewed := previous.Status
-	renewed.StartedAt = current.Status.StartedAt
-	renewed.ObservedAt = current.Status.ObservedAt
-	return reflect.DeepEqual(&renewed, &current.Status)
+	return existed && exists && !check.ChangedBeyondHeartbeat(previous, current)
 }
 
 // awaitsHeartbeat reports whether a CheckRun has just passed again. Unlike one that fails, it has no deadline.
@@ -110,20 +105,26 @@ func awaitsHeartbeat(run *fleetv1.CheckRun, wait time.Duration) bool {
 	return run.Status.Result == fleetv1.CheckPassed && wait > heartbeatPeriod-time.Second && wait <= heartbeatPeriod
 }
 
-// notePolls finds the periods of the controllers that keep their own schedule, and so do not tell the clock.
-func (h *Hub) notePolls(wait time.Duration) {
+// notePolls finds the periods of the controllers that keep their own schedule, and so do not tell the clock. It returns the wait
+// until the running task is due.
+func (h *Hub) notePolls(wait time.Duration) time.Duration {
 	t := h.env.tasks.running
-	if t == nil {
-		return
-	}
 	switch t.id.controller {
 	case "CheckRun":
 		if run, exists := h.env.objects.get(t.id.object).(*fleetv1.CheckRun); exists && awaitsHeartbeat(run, wait) {
 			t.period, t.onlyPolls = heartbeatPeriod, true
 		}
 	case "inventory":
-		if wait >= time.Minute && h.env.Clock.Since(t.changedAt) > inventoryPatience {
+		isIdle := h.env.Clock.Since(t.changedAt) > inventoryPatience
+		if isIdle && h.env.SkipIdlePolls {
+			t.stoppedPeriod = wait
+			return 0
+		}
+		if isIdle && wait >= time.Minute {
 			t.period, t.onlyPolls = wait, true
 		}
+	case "records": // No test runs until a record expires.
+		return 0
 	}
+	return wait
 }

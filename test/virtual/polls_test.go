@@ -13,6 +13,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -44,6 +45,7 @@ func rollOutOverTwoDays(t *testing.T, everyPoll bool) (writes []string, heartbea
 }
 
 func TestSkippingIdlePollsMovesNoWrite(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	want, allHeartbeats := rollOutOverTwoDays(t, true)
 	got, heartbeats := rollOutOverTwoDays(t, false)

@@ -43,6 +43,7 @@ func (f *fixture) awaitStart(group string) {
 }
 
 func TestPoolsMayChangeAtAnyStageOfAnUpgrade(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	stages := map[string]func(*fixture) *fleetv1.Freeze{
 		"before the start":         func(f *fixture) *fleetv1.Freeze { return f.freeze() },

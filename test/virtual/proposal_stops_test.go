@@ -231,7 +231,7 @@ var laterReviews = map[string]func(gitFixture, virtual.GitBranch){
 }
 
 func TestReviewsInALaterWave(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	runChartScenarios(t, afterTheCanary(laterReviews), inGit("us", false), inGit("za", false))
 }
 
@@ -282,7 +282,7 @@ func TestTheWaveOfAReview(t *testing.T) {
 
 func TestARepairIsProposedAndRequiresActionAtOnce(t *testing.T) {
 	t.Parallel()
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	f := newGitShape(t, "chart image")
 	f.requireReviews()
 	f.setImages("bad")

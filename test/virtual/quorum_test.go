@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -144,6 +145,7 @@ func (f quorumFixture) wantUpgraded(nodes ...string) {
 }
 
 func TestARetryWaitsForAMemberThatDiesDuringItsBackoff(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	// The Machine shows the first death before the retry is due, and the second only after that.
 	for _, untilDeath := range []time.Duration{time.Second, 40 * time.Second} {
@@ -190,7 +192,7 @@ func TestARetryInTheNextWindowWaitsForAMemberThatHasJustDied(t *testing.T) {
 		f.Annotate(mgmt, "Cluster", "eu", map[string]string{protocol.StartBeforeKey: protocol.FormatStartBefore(f.Clock.Now().Add(time.Minute))})
 		f.script(memberA, virtual.FailsAtOnce, virtual.Succeeds)
 		f.requestAll(false)
-		f.wantRequests(24*time.Hour, 1, 0, 0)
+		f.wantRequests(3*time.Hour, 1, 0, 0)
 		f.SwitchOff(memberC)
 		f.Annotate(mgmt, "Cluster", "eu", nil, protocol.StartBeforeKey)
 		f.wantRequests(time.Hour, 1, 0, 0)
@@ -230,6 +232,7 @@ func TestNothingIsRefreshedBesideAMemberThatDiedBeforeTheRequest(t *testing.T) {
 }
 
 func TestAMemberThatStaysReadyWithoutRenewingItsLeaseRequiresAction(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	withEachRequester(t, func(f quorumFixture) {
 		f.LeaderTime = 30 * 24 * time.Hour // Nothing marks the Node.

@@ -194,7 +194,7 @@ func TestAWaitingRollbackFollowsThePolicy(t *testing.T) {
 }
 
 func TestAWaitingRollbackAfterTheSoakNeedsPatches(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	a := draftedFleet(t, "eu1", "eu2")
 	a.Owner(mgmt, "eu2").SetPaused(true)

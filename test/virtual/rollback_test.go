@@ -269,7 +269,7 @@ func TestEachFormOfRollback(t *testing.T) {
 }
 
 func TestStagingIsRolledBackIfItBreaksAfterItsSoak(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	f := trialFleet(t, "eu1", "us1", "us2")
 	f.edit(rollsBack)
@@ -349,6 +349,7 @@ func TestRollbackInGit(t *testing.T) {
 }
 
 func TestRollbackSurvivesACrash(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	f := recoveringFleet(t, "bad", rollsBack)
 	f.await(time.Hour, "eu", "^Failed")

@@ -321,6 +321,7 @@ var sequenceScenarios = map[string]func(*applications){
 }
 
 func TestAVerdictFollowsTheEvidence(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	names := slices.Sorted(maps.Keys(sequenceScenarios))
 	for _, i := range sample.Below(t, len(names)) {
@@ -344,7 +345,7 @@ func TestOneDeadWorkerOfACanaryCostsNoImage(t *testing.T) {
 }
 
 func TestObservationEndsAfterThreeDays(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	a := draftedFleet(t, "eu1", "eu2")
 	a.setImages("a")

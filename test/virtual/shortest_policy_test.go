@@ -132,6 +132,7 @@ var shortestPolicyScenarios = map[string]func(*fixture){
 }
 
 func TestTheShortestPolicyKeepsTheGuarantees(t *testing.T) {
+	virtual.RaiseBudget(t, 25_000) // It notices the mutants of the defaults.
 	t.Parallel()
 	for name, scenario := range shortestPolicyScenarios {
 		t.Run(name, func(t *testing.T) {

@@ -60,7 +60,7 @@ func (f *fixture) wantImageIn(image string, clusters ...string) {
 }
 
 func TestAMonthlyWindowDelaysNoOtherCluster(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	// The image a is published on day 0, and b on day 10. Without a monthly window, each takes two nights, and one more after staging.
 	for name, tc := range map[string]struct {
@@ -156,6 +156,7 @@ func TestAClusterThatOutlastsItsMonthlyWindowFreesItsSlot(t *testing.T) {
 }
 
 func TestAShortFaultDoesNotCostTheLastWaveItsTurn(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	// The last wave starts in the night of day 4, when the next image has long been waiting.
 	for name, tc := range map[string]struct {

@@ -18,6 +18,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/lenient"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -342,6 +343,7 @@ func TestNewPatchesDoNotPreventMinorUpgradesUpToTheLimit(t *testing.T) {
 
 // Each month has a patch for three minor versions. One breaks the workloads, and the operator blocks it and cancels its rollout.
 func TestAFleetFollowsSixMonthsOfReleases(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	const bad, minAge = "v1.33.4", 72 * time.Hour
 	staging, production := []string{"s32", "s33", "s34"}, []string{"p32", "p33", "p34", "q33"}

@@ -13,8 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/remote/member"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
@@ -35,24 +33,15 @@ func (k key) objectKey() client.ObjectKey {
 	return client.ObjectKey{Namespace: k.namespace, Name: k.name}
 }
 
-// indexes are the fields that reconcilers select by.
-var indexes = append([]fakeapi.Index{
-	fakeapi.IndexOf("place", func(o *fleetv1.WorkloadCluster) string {
-		return o.Spec.ManagementCluster + "/" + o.Spec.Cluster.Key().String()
-	}),
-	fakeapi.IndexOf("uid", func(o *fleetv1.ClusterUpgrade) string { return string(o.UID) }),
-	fakeapi.IndexOf("cluster", func(o *fleetv1.ClusterUpgrade) string { return o.Spec.WorkloadCluster.Name }),
-	fakeapi.IndexOf("member", func(o *fleetv1.ClusterUpgrade) string { return o.Spec.ManagementCluster }),
-	fakeapi.IndexOf("place", func(o *fleetv1.ClusterUpgrade) string { return member.RequestFor(o).String() }),
-	fakeapi.IndexOf("clusterUpgrade", func(o *fleetv1.CheckRun) string { return o.Spec.ClusterUpgrade }),
-}, fakeapi.EventFields...)
-
 // affected returns the keys of the queries that can find an object.
 func affected(k key, o client.Object) []key {
 	keys := []key{k, k.list(), k.index(o.GetLabels()[capi.ClusterNameLabel])}
-	for _, i := range indexes {
-		if i.Kind == k.kind {
-			keys = append(keys, k.index(i.Values(o)[0]))
+	for _, i := range indexes() {
+		if i.Kind != k.kind {
+			continue
+		}
+		for _, value := range i.Values(o) {
+			keys = append(keys, k.index(value))
 		}
 	}
 	return keys

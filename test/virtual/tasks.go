@@ -17,7 +17,8 @@ type task struct {
 	run func() (reconcile.Result, error)
 	// number is the order of its creation.
 	number int
-	// reads are the objects and lists that its last run has read. A change of one of them runs it again, unless its value is false.
+	// reads are the objects and lists that its last run has read. A change of one of them runs a model again, and keeps the next
+	// poll of a controller from being skipped.
 	reads    map[key]bool
 	queued   bool
 	due      time.Time
@@ -29,6 +30,8 @@ type task struct {
 	// period is how often its last run has asked to be repeated, and deadline when it is due for another reason. Both can be zero.
 	period   time.Duration
 	deadline time.Time
+	// stoppedPeriod is the period of the polls that Settings.SkipIdlePolls has stopped after its last run; zero if they continue.
+	stoppedPeriod time.Duration
 	// onlyPolls means that the RequeueAfter of its last run is no deadline.
 	onlyPolls bool
 }
@@ -46,6 +49,8 @@ type queue struct {
 	timed []*task
 	// isIdle reports whether a poll is skipped. It is nil if none is.
 	isIdle func(*task) bool
+	// countRun is called before each run of a task that is no model.
+	countRun func()
 	// readers has the tasks that may have each key in their reads. After months, most tasks are those of finished objects.
 	readers map[key]map[*task]bool
 	created int
@@ -53,18 +58,25 @@ type queue struct {
 	running *task
 }
 
-func (q *queue) add(id taskID, run func() (reconcile.Result, error)) {
-	t := q.byID[id]
-	if t == nil {
-		if q.byID == nil {
-			q.byID = map[taskID]*task{}
-			q.readers = map[key]map[*task]bool{}
-		}
-		q.created++
-		t = &task{id: id, number: q.created, run: run, reads: map[key]bool{}}
-		q.byID[id] = t
+func (q *queue) add(id taskID, run func() (reconcile.Result, error)) { q.enqueue(q.taskFor(id, run)) }
+
+// addAt enqueues a task later.
+func (q *queue) addAt(id taskID, at time.Time, run func() (reconcile.Result, error)) {
+	t := q.taskFor(id, run)
+	t.deadline = earlier(t.deadline, at)
+	q.schedule(t, at)
+}
+
+func (q *queue) taskFor(id taskID, run func() (reconcile.Result, error)) *task {
+	if q.byID == nil {
+		q.byID = map[taskID]*task{}
+		q.readers = map[key]map[*task]bool{}
 	}
-	q.enqueue(t)
+	if q.byID[id] == nil {
+		q.created++
+		q.byID[id] = &task{id: id, number: q.created, run: run, reads: map[key]bool{}}
+	}
+	return q.byID[id]
 }
 
 func (q *queue) enqueue(t *task) {
@@ -85,24 +97,32 @@ func (q *queue) read(k key) {
 	q.readers[k][q.running] = true
 }
 
-// wake enqueues the tasks that have read and watch one of these keys.
-func (q *queue) wake(now time.Time, keys ...key) {
+// noteChange enqueues the models that have read one of these keys. A controller needs a watch for that, and otherwise only polls again.
+func (q *queue) noteChange(now time.Time, keys ...key) {
 	var woken []*task
 	for _, k := range keys {
 		for t := range q.readers[k] {
-			switch watches, reads := t.reads[k]; {
-			case !reads || q.byID[t.id] != t:
+			switch {
+			case !t.reads[k] || q.byID[t.id] != t:
 				delete(q.readers[k], t)
-			case watches:
+			case isModel(t.id.controller):
 				woken = append(woken, t)
 			default:
 				t.changedAt = now
+				q.resumePolls(t, now)
 			}
 		}
 	}
 	slices.SortFunc(woken, byNumber)
 	for _, t := range woken {
 		q.enqueue(t)
+	}
+}
+
+// resumePolls schedules a task whose polls have stopped because it was idle.
+func (q *queue) resumePolls(t *task, now time.Time) {
+	if t.stoppedPeriod > 0 && !t.queued {
+		q.schedule(t, now.Add(t.stoppedPeriod))
 	}
 }
 
@@ -136,7 +156,10 @@ func (q *queue) work(now func() time.Time, allowed func(controller string) bool)
 		t.changedAt = start
 	}
 	t.ranAt = start
-	t.period, t.onlyPolls = 0, false
+	t.period, t.stoppedPeriod, t.onlyPolls = 0, 0, false
+	if !isModel(t.id.controller) {
+		q.countRun()
+	}
 	q.running = t
 	result, err := t.run()
 	q.running = nil

@@ -270,7 +270,7 @@ var trialScenarios = map[string]func(*fixture){
 }
 
 func TestWhoeverGoesFirstIsACanary(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for name, scenario := range trialScenarios {
 		t.Run(name, func(t *testing.T) {

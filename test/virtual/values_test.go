@@ -286,6 +286,7 @@ var valueScenarios = map[string]func(*fixture){
 }
 
 func TestValuesWorkWithEachFormOfTarget(t *testing.T) {
+	virtual.RaiseBudget(t, 12_000) // It has many short cases.
 	t.Parallel()
 	targets := map[string]fleetv1.Target{
 		"version":  {Version: newVersion, ValuesFrom: "upstream"},

@@ -149,7 +149,7 @@ var lostWitnessScenarios = map[string]func(*fixture){
 }
 
 func TestALostWitnessLeavesItsArtifactUntested(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for name, scenario := range lostWitnessScenarios {
 		t.Run(name, func(t *testing.T) {
@@ -160,7 +160,7 @@ func TestALostWitnessLeavesItsArtifactUntested(t *testing.T) {
 }
 
 func TestTheLossOfTheOnlyClusterVerifiesNothing(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	remove := func(f *fixture) { f.RemoveCluster(mgmt, "eu1") }
 	pause := func(f *fixture) { f.Owner(mgmt, "eu1").SetPaused(true) }

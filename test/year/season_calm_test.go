@@ -35,7 +35,7 @@ type calmSeason struct {
 }
 
 func TestACalmSeasonRaisesNoAlarm(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	s := newCalmSeason(t)
 	s.schedule(2*day, func() { s.lacksMarker.Store(true) })

@@ -33,7 +33,7 @@ type repairs struct {
 const verdictTime = 3 * time.Hour
 
 func TestASeasonWithBadMonthlyPatches(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		spec seasonSpec

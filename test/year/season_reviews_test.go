@@ -42,7 +42,7 @@ type reviewSeason struct {
 }
 
 func TestASeasonWithReviews(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	s := &reviewSeason{chance: rand.New(rand.NewPCG(1, 1)), seen: map[string]int{}, listedAt: map[string]time.Time{}, told: map[*cause]bool{}}
 	s.season = newSeason(t, seasonSpec{

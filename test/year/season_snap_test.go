@@ -13,19 +13,18 @@ import (
 )
 
 func TestAFleetStaysPatchedInPlaceForASeason(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		seed       uint64
 		byRevision bool
 		flaw       flaw
-		assign     func(testing.TB)
 	}{
-		"by revision": {1, true, flaw{damage: failsToInstall}, sample.SkipInSweeps},
-		"by channel":  {2, false, flaw{damage: breaksApplication}, sample.OnlyInSweeps},
-		"unready":     {3, true, flaw{damage: neverReady}, sample.OnlyInSweeps},
+		"by revision": {1, true, flaw{damage: failsToInstall}},
+		"by channel":  {2, false, flaw{damage: breaksApplication}},
+		"unready":     {3, true, flaw{damage: neverReady}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			tc.assign(t)
 			t.Parallel()
 			s := newSnapSeason(t, snapSeasonSpec{
 				seed: tc.seed, weeks: 4, staging: 1, production: 2, badBuilds: map[int]flaw{1: tc.flaw},
@@ -71,7 +70,7 @@ func measureSnapSeason(b *testing.B, spec snapSeasonSpec) {
 }
 
 func TestARevisionThatLeavesAStagingNodeNotReadyDoesNotTimeOut(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	s := newSnapSeason(t, snapSeasonSpec{
 		seed: 1, weeks: 2, staging: 1, production: 2, badBuilds: map[int]flaw{1: {damage: neverReady}},

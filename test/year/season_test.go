@@ -38,7 +38,7 @@ type seasonSpec struct {
 func days(d time.Duration) float64 { return d.Hours() / 24 }
 
 func TestAFleetStaysPatchedForASeasonWithoutACommand(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	s := shortSeason(t, seasonSpec{
 		weeks: 7, delivery: withVariable, cadence: week / 2, regional: true,
@@ -63,7 +63,7 @@ func TestAFleetStaysPatchedForASeasonWithoutACommand(t *testing.T) {
 }
 
 func TestAFleetStaysPatchedForASeasonByCopies(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	s := shortSeason(t, seasonSpec{
 		weeks: 6, delivery: withImages, cadence: week, monthly: true, lateImages: true,
@@ -82,7 +82,7 @@ func TestAFleetStaysPatchedForASeasonByCopies(t *testing.T) {
 }
 
 func TestASeasonWhoseRolloutsOutlastTheirReleases(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	shortSeason(t, seasonSpec{
 		weeks: 2, delivery: withVariable, cadence: day, badBuilds: map[int]flaw{},
@@ -91,7 +91,7 @@ func TestASeasonWhoseRolloutsOutlastTheirReleases(t *testing.T) {
 }
 
 func TestASeasonWithOutagesOfTheSnapStore(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	shortSeason(t, seasonSpec{
 		weeks: 6, delivery: byChannel, cadence: patchInterval, badBuilds: map[int]flaw{},
@@ -144,7 +144,7 @@ var overlappingSeasons = map[string]struct {
 }
 
 func TestASeasonWithOverlappingFaults(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for name, tc := range overlappingSeasons {
 		t.Run(name, func(t *testing.T) {
@@ -160,7 +160,7 @@ func TestASeasonWithOverlappingFaults(t *testing.T) {
 }
 
 func TestASeasonOfTwentyClustersOfWhichOneIsUnhealthy(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	const unhealthy = 10 // It has no MachineHealthCheck.
 	s := newSeason(t, seasonSpec{
@@ -182,7 +182,7 @@ func TestASeasonOfTwentyClustersOfWhichOneIsUnhealthy(t *testing.T) {
 }
 
 func TestStagingIsRolledBackInASeason(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		flaw       flaw
@@ -205,7 +205,7 @@ func TestStagingIsRolledBackInASeason(t *testing.T) {
 }
 
 func TestASeasonInWhichStagingCatchesUpWhileProductionStarts(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	s := shortSeason(t, seasonSpec{
 		weeks: 2, delivery: withVariable, cadence: week, regional: true, badBuilds: map[int]flaw{},
@@ -217,7 +217,7 @@ func TestASeasonInWhichStagingCatchesUpWhileProductionStarts(t *testing.T) {
 }
 
 func TestASeasonInWhichStagingBreaksDuringABlockedDrain(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for _, damage := range []damage{breaksWorkers, breaksApplication} {
 		s := newSeason(t, seasonSpec{

@@ -117,7 +117,7 @@ func (s *weeklySeason) run() {
 }
 
 func TestNoClusterStartsEarlierThanAnnouncedInWeeklyWindows(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for seed := range uint64(3) {
 		s := newWeeklySeason(t, seed, 2, 2)

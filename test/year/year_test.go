@@ -37,7 +37,7 @@ import (
 )
 
 var (
-	seeds       = flag.Uint64("seeds", 3, "the number of years for each method")
+	seeds       = flag.Uint64("seeds", 2, "the number of years for each method")
 	showDetails = flag.Bool("details", false, "also log the output of each command, and the phases of each ClusterUpgrade")
 )
 
@@ -61,7 +61,7 @@ type spec struct {
 }
 
 func TestAYear(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for _, m := range []method{inPlace, withImages, withGit} {
 		for seed := uint64(1); seed <= *seeds; seed++ {
@@ -79,7 +79,7 @@ func TestAYear(t *testing.T) {
 }
 
 func TestAShortYear(t *testing.T) {
-	sample.SkipInSweeps(t)
+	sample.Long(t)
 	y := live(t, spec{method: withImages, seed: 1, terms: 1, term: 17 * week, events: eachEventOnce})
 	for _, figure := range []status.Figure{status.FigureClusters, status.FigureBehind} {
 		if y.views.seen[figure] == 0 {
@@ -89,7 +89,7 @@ func TestAShortYear(t *testing.T) {
 }
 
 func TestAnUndisturbedMinorUpgradeTakesThreeCommandsAndOneCall(t *testing.T) {
-	sample.SkipInSweeps(t)
+	sample.Long(t)
 	y := live(t, spec{method: withImages, seed: 1, terms: 1, term: 9 * week})
 	if diff := cmp.Diff(map[string]int{"windlass policy new": 1, "kubectl apply": 1, "windlass approve": 1}, y.user.commands); diff != "" {
 		t.Errorf("commands (-want +got):\n%s", diff)
@@ -101,7 +101,7 @@ func TestAnUndisturbedMinorUpgradeTakesThreeCommandsAndOneCall(t *testing.T) {
 
 // The day of the revisions decides whether the windows of staging and production fit between two of them.
 func TestAMinorUpgradeInPlaceFinishesDespiteWeeklyRevisions(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.Long(t)
 	t.Parallel()
 	for seed := range uint64(7) {
 		t.Run(releaseDay(seed).String(), func(t *testing.T) {

@@ -207,6 +207,7 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 }
 
 func TestEachStopIsListedUntilItsStepResolvesIt(t *testing.T) {
+	virtual.RaiseBudget(t, 9_000) // It has many short cases.
 	runScenarios(t, stopScenarios)
 }
 

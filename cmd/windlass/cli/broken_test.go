@@ -17,6 +17,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/test/clitest"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -153,6 +154,7 @@ func TestAFailedRefreshThatHasChangedNothingBreaksNoCluster(t *testing.T) {
 }
 
 func TestAClusterIsBrokenOnlyWhileTheMachineOfItsFailedUpgradeIsNotReady(t *testing.T) {
+	sample.Long(t)
 	for node, inPlace := range map[string]bool{"a-md-1": true, "a-md-2": false} {
 		t.Run(fmt.Sprint("in place=", inPlace), func(t *testing.T) {
 			afterFailure(t, func(t *testing.T, recovery fleetv1.Recovery, cancels bool) {

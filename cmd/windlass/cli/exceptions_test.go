@@ -77,6 +77,7 @@ func randomWaves(random *rand.Rand, others []string) string {
 }
 
 func TestNoClusterWaitsForOneThatIsExempt(t *testing.T) {
+	sample.Long(t)
 	for means, exempt := range exemptions {
 		for _, seed := range sample.Below(t, 10) {
 			t.Run(fmt.Sprint(means, "/", seed), func(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -37,6 +38,7 @@ func (s *situation) prints(line string, texts ...string) string {
 }
 
 func TestADraftThatFollowsPatchesStagingAndThenAllOthers(t *testing.T) {
+	sample.Long(t)
 	s := kubeadmSituation(t)
 	s.Owner("mgmt-us", "us-3").SetLabel("env", "staging")
 	s.Owner("mgmt-eu", "eu-1").SetLabel("env", "prod")
@@ -60,6 +62,7 @@ func TestADraftThatFollowsPatchesStagingAndThenAllOthers(t *testing.T) {
 }
 
 func TestADraftUpgradesAClusterThatIsCreatedAfterItsRollout(t *testing.T) {
+	sample.Long(t)
 	s := kubeadmSituation(t)
 	file := filepath.Join(s.files, "policy.yaml")
 	if err := os.WriteFile(file, []byte(s.prints("policy new --follow")), 0o600); err != nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -102,6 +103,7 @@ func setNotReady(node string, notReady bool) func(*views) {
 }
 
 func TestAMinorUpgradeSharesTheRequiredActionOfAPatchThatHasStoppedHalfway(t *testing.T) {
+	sample.Long(t)
 	const (
 		manual, automatic  = fleetv1.RecoveryManual, fleetv1.RecoveryAutomatic
 		direct, throughGit = virtual.NotInGit, virtual.MarkVersion

@@ -42,6 +42,7 @@ var shortWaits = strings.NewReplacer("72h", "2h", "12h", "1h", "test-eu]}", "tes
 const patchingGuide = "docs/platforms/image-staging.md"
 
 func TestThePatchingGuideWorks(t *testing.T) {
+	virtual.RaiseBudget(t, 7_000) // It keeps the output in the manual true.
 	s := imageSession(t)
 	objects, err := input.Read(nil, filepath.Join(s.dir, "guide.yaml"))
 	if err != nil {

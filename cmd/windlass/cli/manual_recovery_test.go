@@ -12,6 +12,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/clitest"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -58,6 +59,7 @@ spec:
 `
 
 func TestCommandsWithAFixedTargetAndManualRecovery(t *testing.T) {
+	sample.Long(t)
 	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
 	for name, scenario := range manualSituations {
 		t.Run(name, func(t *testing.T) {

@@ -68,6 +68,7 @@ var (
 
 // The test runs every command on the pages and compares its output with the documented output.
 func TestPagesMatchTheOutputOfCommands(t *testing.T) {
+	virtual.RaiseBudget(t, 20_000) // It keeps the output in the manual true.
 	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
 	for _, name := range []string{onCallPage, firstPage} {
 		t.Run(filepath.Base(name), func(t *testing.T) { playPage(t, name) })

@@ -18,6 +18,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/view/advice"
 	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -225,6 +226,7 @@ var proposalScenarios = map[string]func(*gitSession){
 }
 
 func TestTheStepsForProposalsWork(t *testing.T) {
+	sample.Long(t)
 	for name, run := range proposalScenarios {
 		t.Run(name, func(t *testing.T) {
 			s := newProposalSession(t)

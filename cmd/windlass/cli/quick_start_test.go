@@ -13,6 +13,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -75,6 +76,7 @@ func (p providerDefault) run(t *testing.T) *quickStart {
 }
 
 func TestTheQuickStartPatchesTheDefaultClusterOfEachProvider(t *testing.T) {
+	virtual.RaiseBudget(t, 9_000) // It has many short cases.
 	var rows []string
 	for _, p := range providerDefaults() {
 		t.Run(p.provider, func(t *testing.T) {
@@ -93,6 +95,7 @@ func TestTheQuickStartPatchesTheDefaultClusterOfEachProvider(t *testing.T) {
 }
 
 func TestAMissingImageDelaysNoOtherProvider(t *testing.T) {
+	sample.Long(t)
 	oneOfEachKind := []string{"AKS", "AWS", "EKS", "Hetzner", "Metal3", "Talos", "vSphere"}
 	all := slices.DeleteFunc(providerDefaults(), func(p providerDefault) bool { return !slices.Contains(oneOfEachKind, p.provider) })
 	others, late := all[:len(all)-1], all[len(all)-1]

@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -188,6 +189,7 @@ func (s *cloneSession) follow(command, previous string) string {
 }
 
 func TestTheFirstPatchFromGitTakesEightCommands(t *testing.T) {
+	sample.Long(t)
 	guide := page(t, "docs/platforms/gitops.md")
 	commands := strings.Split(strings.TrimSpace(strings.ReplaceAll(strings.Split(guide, "```\n")[1], "\\\n", "")), "\n")
 	if len(commands) > 8 || strings.ContainsAny(strings.Join(commands, ""), "|&;") {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -39,6 +40,7 @@ func (s *session) wantExit(line string, code int) {
 }
 
 func TestAWaitRequiresActionAfterItsPatience(t *testing.T) {
+	sample.Long(t)
 	runScenarios(t, map[string]func(*session, *virtual.Env){
 		"unhealthy-soak": func(s *session, e *virtual.Env) {
 			// The fault of a canary would suspend the release instead.

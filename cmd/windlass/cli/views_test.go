@@ -217,6 +217,7 @@ var viewFacts = map[string][]string{
 }
 
 func TestAllViewsOfAFleet(t *testing.T) {
+	virtual.RaiseBudget(t, 10_000) // It has many short cases.
 	for name, arrange := range viewSituations {
 		t.Run(name, func(t *testing.T) {
 			transcript := arrange(t).transcript.String()

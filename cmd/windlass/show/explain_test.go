@@ -41,6 +41,7 @@ func newEnv(t *testing.T) *virtual.Env {
 }
 
 func TestExplanationsMatchGoldenFiles(t *testing.T) {
+	virtual.RaiseBudget(t, 7_000) // It is the only test of most explanations.
 	anyTime := func(p *fleetv1.RolloutPolicy) { p.Spec.Calendars, p.Spec.AnyTime = nil, new(true) }
 	for name, c := range map[string]struct {
 		cluster string

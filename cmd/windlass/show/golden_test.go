@@ -143,6 +143,7 @@ var plays = map[string]func(stage) show.Report{
 }
 
 func TestTextMatchesGoldenFiles(t *testing.T) {
+	virtual.RaiseBudget(t, 27_000) // It is the only test of most output.
 	for name, play := range plays {
 		t.Run(name, func(t *testing.T) {
 			var page bytes.Buffer

@@ -22,6 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/view/hubstate"
 	"github.com/windlass-dev/windlass/fleet/view/status"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -92,6 +93,7 @@ func (f imageFleet) outlook() outlook {
 }
 
 func TestNoViewAwaitsAReleaseThatIsNotComing(t *testing.T) {
+	sample.Long(t)
 	const failed = "v1.33.4 with image=new has failed in mgmt/shop/test of policy staging"
 	afterStaging := func(recovery string, d time.Duration) func(imageFleet) {
 		return func(f imageFleet) {
