@@ -8,9 +8,11 @@ SHELL := /bin/bash
 .SUFFIXES:
 .DEFAULT_GOAL := help
 
-# Builds, tests, linters and releases compile alike, so that the build cache serves them all.
+# Builds, tests, linters and releases compile alike, so that the build cache serves them all. Only the linker omits DWARF, since a flag of
+# the compiler would split that cache.
 export CGO_ENABLED := 0
-export GOFLAGS := -trimpath $(filter-out -trimpath,$(shell go env GOFLAGS))
+OWN_GOFLAGS := -trimpath -ldflags=-w
+export GOFLAGS := $(OWN_GOFLAGS) $(filter-out $(OWN_GOFLAGS),$(shell go env GOFLAGS))
 
 # The tools' versions are those of the nested module cmd/tools/external.
 BIN := $(CURDIR)/bin
@@ -77,9 +79,21 @@ run: ## Run a hub on this machine against the current context, without an image.
 	@exec $(BIN)/windlass-hub --hub-id=hub --allow-member-addresses=127.0.0.0/8,::1/128 --metrics-bind-address=0 \
 		--health-probe-bind-address=0 --zap-encoder=console $(ARGS)
 
-# A commit that passed once passes again: make test tries properties with the same inputs in each run, make search with new
-# ones. GOGC trades memory for the processor time of the API servers and controllers that the tests start.
+# There are two tiers of tests (docs/development/testing.md). .ci/run calls test, test-scenarios and test-suites, which run the sample
+# of package test/sample. test-all runs everything.
+SAMPLE_TARGETS := test test-scenarios test-suites
+GO_TEST_TARGETS := $(SAMPLE_TARGETS) test-all-scenarios test-all-suites test-oldest
+.PHONY: $(GO_TEST_TARGETS)
+$(GO_TEST_TARGETS): $(GOTESTSUM)
+$(SAMPLE_TARGETS): export WINDLASS_SAMPLE := true
+test-suites test-all-suites test-ui: export WINDLASS_BUILT := true
+# A commit that passed once passes again: these targets try properties with the same inputs in each run, make search with new ones.
 RAPID_SEED ?= 20261130
+$(GO_TEST_TARGETS): export RAPID_SEED := $(RAPID_SEED)
+# This trades memory for the processor time of the compiler, and of the API servers and controllers that tests and demos start.
+$(GO_TEST_TARGETS) test-ui test-e2e mutants search sandbox sandbox-clusterapi demo demo-clusterapi: export GOGC := 400
+# With that alone, test/virtual grows to 15 GB.
+test-all-scenarios search: export GOMEMLIMIT := 8GiB
 # On Linux, timers may then fire up to 3 ms late, which saves dozens of mostly idle programs a tenth of their CPU time.
 # It applies to the commands on the same line.
 BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || true
@@ -90,55 +104,37 @@ GO_TEST = $(GOTESTSUM) --format-hide-empty-pkg --hide-summary=skipped --jsonfile
 # Each suite spends about half of its time waiting, so four run at once. Dozens of Go programs that each schedule for all CPUs would
 # waste a tenth of them on waking threads.
 GO_TEST_SUITES = GOMAXPROCS=$$(($(CPUS) < 8 ? 1 : $(CPUS) / 4)) $(GO_TEST) -p 4
-# In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
-SHORT_SUITES := ./test/integration/rollout ./test/integration/api
-SHORT := $(SHORT_SUITES) ./cmd/windlass/cli ./test/virtual ./policy/simulate
-LONG := $(addprefix ./test/integration/,hub capi install clusterapi upgrade security host engine ...) ./test/env
-# make test-suites omits these packages, and the specs with the label suite.Slow().
-ONLY_SLOW := $(addprefix ./test/integration/,argocd provider scale tasks clusterapi/extension clusterapi/minor)
-SLOW_SUITES = $(sort $(dir $(shell grep -rlF 'suite.Slow()' ./test/integration))) $(ONLY_SLOW)
-.PHONY: test test-long test-scenarios test-suites test-slow-suites test-sweeps
-unit test test-scenarios test-suites test-slow-suites test-oldest: $(GOTESTSUM)
-test test-scenarios test-suites test-slow-suites test-sweeps: export RAPID_SEED := $(RAPID_SEED)
-test test-scenarios test-suites test-slow-suites test-sweeps test-oldest test-ui: export GOGC := 400
-test-suites test-slow-suites test-ui: export WINDLASS_BUILT := true
-# This is not go test -short, which would also run a fifth of the cases of each property test.
-unit test: export WINDLASS_SAMPLE := short
-test-scenarios test-suites: export WINDLASS_SAMPLE := true
-test-sweeps: export WINDLASS_SAMPLE := rest
-# With that GOGC alone, test/virtual grows to 15 GB.
-test-sweeps: export GOMEMLIMIT := 8GiB
+
+# In each list, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
+QUICK_SUITES := ./test/integration/rollout ./test/integration/api
+QUICK := $(QUICK_SUITES) ./test/gates ./policy/... ./fleet/model/... ./fleet/controller/... $(addprefix ./engine/,machine orchestrate safety protocol)
+SCENARIOS = $(shell go list ./test/virtual ./test/properties ./test/year ./cmd/windlass/cli ./... | grep -v -e /test/integration/ -e '/test/env$$')
+SUITES := $(addprefix ./test/integration/,hub install upgrade security rollout/replacement host engine restore gitea) ./test/env
+ALL_SUITES := $(addprefix ./test/integration/,clusterapi upgrade argocd capi tasks hub ...) ./test/env
+
 test: export KUBERNETES_VERSION ?= any
-# WITHOUT_SCENARIOS=true omits the packages that make test-scenarios runs whole.
-WITHOUT_SCENARIOS :=
-TESTED = $(shell go list $(SHORT); go list ./... | grep -v -e /test/integration/ -e '/test/env$$' -e '/properties$$')
-test: apiservers clusterapi ## Run the unit tests, the API suite, one real rollout of each method, and the scenarios in test/sample/scenario.go.
-	@$(BATCH_TIMERS); $(GO_TEST) -timeout 40m $(filter-out $(if $(WITHOUT_SCENARIOS),$(SCENARIOS)),$(TESTED))
+test: apiservers ## Test the decisions, the controllers, the gates, the API and one real rollout.
+	@$(BATCH_TIMERS); $(GO_TEST) -timeout 20m $(shell go list $(QUICK))
 
-# One after the other, because the suites depend on real time and the scenarios would starve them.
-test-long: ## Run test-scenarios, test-suites and test-slow-suites.
-	@$(MAKE) --no-print-directory test-scenarios
-	@$(MAKE) --no-print-directory test-suites
-	@$(MAKE) --no-print-directory test-slow-suites
-
-# Packages whose tests use the virtual fleet.
-SCENARIOS = $(shell go list -test -f '{{.ImportPath}} {{join .Deps " "}} ' ./... | awk '$$1 ~ /\.test$$/ && $$1 !~ /\/test\/integration\// && /\/test\/virtual / {sub(/\.test$$/, "", $$1); print $$1}')
-# ONLY limits them to some names, such as 'TestAShortYear|TestLocalDrains'.
+# ONLY limits the scenarios to some names, such as 'TestAShortYear|TestLocalDrains'.
 ONLY := .*
-test-scenarios: ## Run all scenarios and property tests in virtual time, each with a sample of its variants.
-	@$(GO_TEST) -timeout 50m ./test/virtual ./test/properties ./test/year ./cmd/windlass/cli $(SCENARIOS) -run '^($(ONLY))$$'
+test-scenarios: ## Run the other unit tests, the scenarios within their budget, and the core of the stored cases.
+	@$(GO_TEST) -timeout 40m $(filter-out $(shell go list $(QUICK)),$(SCENARIOS)) -run '^($(ONLY))$$'
 
-test-suites: build binaries ## Run the integration suites that make test omits, without their slow specs.
-	@$(BATCH_TIMERS); $(GO_TEST_SUITES) -timeout 55m $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES) $(ONLY_SLOW))")
+test-suites: build binaries ## Run the suites that need a real server, without their slow specs, and one rollout with the real Cluster API.
+	@$(BATCH_TIMERS); $(GO_TEST_SUITES) -timeout 40m $(SUITES)
 
-test-slow-suites: build binaries argocd ## Run the suites that make test-suites omits or shortens, with all their specs.
-	@$(BATCH_TIMERS); $(GO_TEST_SUITES) -timeout 80m $(SLOW_SUITES)
+# The stages run one after the other, because the suites depend on real time and the scenarios would starve them.
+STAGES := verify demo test-oldest test-ui test-e2e mutants test-all-suites test-all-scenarios
+.PHONY: test-all
+test-all: ## Run every test, in stages that are also targets: up to two hours. Needs root for the real nodes.
+	@$(SCRIPTS)/run-stages.sh '$(MAKE)' $(STAGES)
 
-# Packages whose tests leave variants to test-sweeps. The property tests run separately, with another seed.
-SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / && !/\/properties$$/ {print $$NF}')
-test-sweeps: ## Run the seasons, crash points, variants and cases of property tests that make test-long omits.
-	@RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m ./test/properties; failed=$$?; \
-		go test -vet=off -timeout 80m $(SAMPLED) && exit $$failed
+test-all-scenarios: ## Run all unit tests, scenarios, years, stored cases and some random ones.
+	@$(GO_TEST) -timeout 2h $(SCENARIOS) -run '^($(ONLY))$$'
+
+test-all-suites: build binaries argocd ## Run all suites with all their specs, including the upgrade from each release.
+	@$(BATCH_TIMERS); $(GO_TEST_SUITES) -timeout 2h $(ALL_SUITES)
 
 .PHONY: mutants
 mutants: ## Disable one safety gate after another, and fail unless a test notices each.
@@ -163,13 +159,6 @@ test-e2e: ## Deploy the hub and upgrade real kubeadm nodes in Linux namespaces. 
 	@go build -o $(BIN)/ $(PROGRAMS)
 	@go test -vet=off -c -tags e2e -o $(BIN)/e2e.test ./test/e2e
 	@$(BATCH_TIMERS); exec setpriv --pdeathsig KILL test/e2e/sandbox/isolate.sh run $(BIN)/e2e.test -ginkgo.v -ginkgo.no-color -ginkgo.timeout 40m
-
-# Packages whose test binaries contain neither the code that starts API servers nor the virtual fleet.
-UNIT = $(shell go list -test -f '{{.ImportPath}} {{join .Deps " "}} ' ./... | awk '$$1 ~ /\.test$$/ && !/\/(envtest|test\/virtual) / {sub(/\.test$$/, "", $$1); print $$1}')
-.PHONY: unit
-unit: export RAPID_SEED := $(RAPID_SEED)
-unit: ## Run the tests that need neither an API server nor a virtual fleet.
-	@$(GO_TEST) -timeout 10m $(UNIT)
 
 # Unlike go run, exec lets the program get each signal and stop its servers.
 .PHONY: sandbox sandbox-clusterapi demo demo-clusterapi demo-programs
@@ -239,12 +228,14 @@ fuzz: ## Look for calendars, fleets, files and Git packs that break a test, FUZZ
 	$(FUZZ) '^FuzzPack$$' ./fleet/remote/git/
 	$(FUZZ) '^FuzzMarkers$$' ./fleet/remote/commit/
 
-# A failure prints the seed to repeat it with: make test test-scenarios RAPID_SEED=<seed>.
+# A failure prints the seed to repeat it with: make test-all-scenarios RAPID_SEED=<seed>.
 SEARCHCHECKS := 3000
+SEARCHYEARS := 6
 PROPERTIES = $(shell go list -f '{{range .XTestImports}}{{if eq . "pgregory.net/rapid"}}{{$$.ImportPath}}{{end}}{{end}}' ./...)
 .PHONY: search
-search: ## Try each property with SEARCHCHECKS (3000) new inputs: an hour or two. Not part of CI.
-	RAPID_SEED=0 RAPID_CHECKS=$(SEARCHCHECKS) go test -count=1 -timeout 4h $(PROPERTIES)
+search: ## Try each property with SEARCHCHECKS (3000) new inputs, and the years with SEARCHYEARS (6) seeds: hours. Not part of CI.
+	RAPID_SEED=0 RAPID_CHECKS=$(SEARCHCHECKS) go test -count=1 -timeout 8h $(PROPERTIES)
+	go test -count=1 -timeout 4h ./test/year -run '^TestAYear$$' -seeds $(SEARCHYEARS)
 
 .PHONY: lint
 lint: $(GOLANGCI_LINT) ## Type-check all code, and run go vet and the other linters of .golangci.yml.
@@ -320,7 +311,6 @@ argocd:
 controller-manager:
 	@go run ./test/env/cmd/binaries -controller-manager > /dev/null
 
-# make demo needs no more.
 .PHONY: apiservers
 apiservers:
 	@go run ./test/env/cmd/binaries > /dev/null

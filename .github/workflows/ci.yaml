@@ -14,8 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # These are the stages of .ci/run but e2e: hosted runners lack the cgroup v1 that real nodes need.
-        stage: [test, scenarios, suites, ui, verify]
+        stage: [test, scenarios, suites, verify]
     runs-on: ubuntu-24.04
     timeout-minutes: 90 # a cold run also compiles Kubernetes, Cluster API or the linter
     steps:
@@ -26,9 +25,9 @@ jobs:
       with:
         go-version: 1.27.x # go.mod names the oldest patch that works
         check-latest: true
-    - name: Install Node.js, and micromamba, with which the tests get Gitea and oauth2-proxy
+    - name: Install micromamba, with which the tests get Gitea
       run: |
-        "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba nodejs=26
-        sudo ln -sf "$RUNNER_TEMP"/mamba/bin/{micromamba,node,npm} /usr/local/bin/
-    # As root it can install Chromium, and start the hub as a container does.
+        "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba
+        sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
+    # As root it can start the hub as a container does.
     - run: sudo env "PATH=$PATH" "HOME=$HOME" .ci/run ${{ matrix.stage }}

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# These targets take too long for each commit.
+# These are the stages of make test-all, except verify, which CI runs, and test-e2e: hosted runners lack the cgroup v1 that real nodes need.
 name: Scheduled
 on:
   schedule:
@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test-sweeps, test-slow-suites, test-oldest, mutants]
+        target: [demo, test-oldest, test-ui, mutants, test-all-suites, test-all-scenarios]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
@@ -26,9 +26,11 @@ jobs:
       with:
         go-version: 1.27.x # go.mod names the oldest patch that works
         check-latest: true
-    - name: Install micromamba, with which the tests get Argo CD and Gitea
+    - name: Install Node.js, and micromamba, with which the tests get Argo CD, Gitea and oauth2-proxy
       run: |
-        "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba
-        sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
+        "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba nodejs=26
+        sudo ln -sf "$RUNNER_TEMP"/mamba/bin/{micromamba,node,npm} /usr/local/bin/
+    - if: matrix.target == 'test-ui'
+      run: command -v chromium || { sudo apt-get update --quiet && sudo apt-get install --yes --quiet --no-install-recommends chromium; }
     # As root it can start the hub as a container does.
     - run: sudo env "PATH=$PATH" "HOME=$HOME" make ${{ matrix.target }}

@@ -12,10 +12,12 @@ import (
 	"testing"
 )
 
-func TestMakeUnitStartsNoAPIServerAndNoVirtualFleet(t *testing.T) {
-	packages := unitPackages(t)
-	if !slices.Contains(packages, module+"/policy") {
-		t.Fatalf("make unit runs %q, which lacks the package policy", packages)
+// Each test binary takes seconds to link, and Cluster API minutes to compile.
+func TestMakeTestLinksFewBinariesAndNeedsNoClusterAPI(t *testing.T) {
+	const maxBinaries = 32
+	packages := testedPackages(t)
+	if !slices.Contains(packages, module+"/policy") || len(packages) > maxBinaries {
+		t.Fatalf("make test runs %q, want the package policy and at most %d", packages, maxBinaries)
 	}
 	direct := importsByPackage(t)
 	for _, pkg := range packages {
@@ -32,20 +34,18 @@ func TestMakeUnitStartsNoAPIServerAndNoVirtualFleet(t *testing.T) {
 		const tests = "tests"
 		direct[tests] = append([]string{pkg}, withTests[pkg]...)
 		via := reach(direct, tests)
-		for _, slow := range []string{"sigs.k8s.io/controller-runtime/pkg/envtest", module + "/test/virtual"} {
-			if _, reached := via[slow]; reached {
-				t.Errorf("make unit includes %s: %s", short(pkg), trail(via, tests, slow))
-			}
+		if _, reached := via[module+"/test/capistack"]; reached {
+			t.Errorf("make test includes %s: %s", short(pkg), trail(via, tests, module+"/test/capistack"))
 		}
 	}
 }
 
-func unitPackages(t *testing.T) []string {
+func testedPackages(t *testing.T) []string {
 	t.Helper()
 	if _, err := os.ReadFile(filepath.Join(root, "Makefile")); err != nil { // The cache of go test then sees it change.
 		t.Fatal(err)
 	}
-	command := exec.CommandContext(t.Context(), "make", "--dry-run", "--directory", root, "unit")
+	command := exec.CommandContext(t.Context(), "make", "--dry-run", "--directory", root, "test")
 	command.Env = append(os.Environ(), "MAKEFLAGS=")
 	out, err := command.Output()
 	if err != nil {

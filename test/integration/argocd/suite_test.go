@@ -4,8 +4,8 @@
 // Package argocd_test runs the hub beside the other writers of a cluster's version: the real Argo CD, kubectl and Helm. All clusters
 // are in one management cluster with the real Cluster API.
 //
-// argocd, redis-server, gitea and kubectl come from the PATH, or else from conda-forge into bin/conda. The suite is skipped if they or
-// git are missing. make argocd installs them or fails, and make test-slow-suites runs it first.
+// argocd, redis-server, gitea and kubectl come from the PATH, or else from conda-forge. The suite is skipped if they or
+// git are missing. make argocd installs them or fails, and make test-all-suites runs it first.
 package argocd_test
 
 import (
