@@ -41,8 +41,25 @@ var properties = map[string]func(*testCase){
 	"forecasts": checkForecasts,
 }
 
-// coreCases run for each commit. They were picked one by one, each for the most blocks of the deciding packages that it adds.
-var coreCases = []string{}
+// coreCases run for each commit. Each was picked among the short cases, for adding the most covered blocks of the deciding packages.
+var coreCases = []string{
+	"a-corrected-patch-policy-has-nothing-to-install",
+	"a-retry-waits-for-the-slot-of-a-suspended-rollout",
+	"a-restored-hub-finds-a-later-patch-from-the-channel",
+	"minor-upgrades-wait-for-a-patch-that-was-reverted-halfway",
+	"held-pools-belong-to-an-unfinished-minor-upgrade",
+	"a-crash-loses-the-first-refresh-before-the-expiry",
+	"a-corrected-image-is-published-again",
+	"two-policies-install-different-images-of-one-version",
+	"a-cluster-waits-for-a-staging-policy-without-clusters",
+	"a-new-image-is-committed-for-a-hosted-cluster-without-pools",
+	"a-restored-hub-finishes-a-commit-that-one-pool-lacks",
+	"a-check-passes-again-in-the-next-rollout",
+	"paused-pool-of-a-deleted-upgrade",
+	"a-late-cluster-catches-up-by-default",
+	"a-paused-machine-stops-a-partly-upgraded-canary",
+	"an-outage-suspends-the-soaks-of-two-rollouts",
+}
 
 // TestCasesThatASearchHasFound replays the cases in testdata, each of which once failed.
 func TestCasesThatASearchHasFound(t *testing.T) {
@@ -156,6 +173,7 @@ func (c *testCase) drawOrder(e *virtual.Env) {
 		e.Last = last
 	}
 	e.ModelsFirst = draw("reacts first", "hub", "models") == "models"
+	e.EagerPolicies = draw("policies poll", "at each change", "each minute") == "at each change"
 }
 
 func (c *testCase) run(property string) {

@@ -21,7 +21,8 @@
 //
 // A case that is found before its fix has the extension .unfixed, and only -unfixed replays it.
 //
-// Each case also draws the order of reconciles. -with 'reconciled last: none; reacts first: hub' is that of the scenarios.
+// Each case also draws the order of reconciles. -with 'reconciled last: none; reacts first: hub; policies poll: each minute'
+// is that of the scenarios.
 //
 // A replay fails if a stored choice no longer exists, or is not drawn. A draw that the file lacks takes its first value, so give a new
 // draw a new label, and list first the value that changes nothing.

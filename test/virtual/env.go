@@ -6,7 +6,7 @@
 // simulated. Nothing happens except in Run and Settle.
 //
 // The hub and the engine are triggered by their own watches, the engine through a cache that a test may delay. Reconciles run in the
-// order of their events, unless Settings.Last or ModelsFirst changes that.
+// order of their events, unless Settings.Last, ModelsFirst or EagerPolicies changes that.
 //
 // Run skips the periodic reconciles that would find nothing new, unless Settings.EveryPoll is set. Deadlines keep their instants.
 // A change that only time causes and only a poll notices is therefore found late; polls.go has the rules. Jump also passes the deadlines,
@@ -131,6 +131,8 @@ type Settings struct {
 	Last string
 	// ModelsFirst lets Cluster API and the other models react to a change before the hub does.
 	ModelsFirst bool
+	// EagerPolicies lets the poll of a policy coincide with each change of a cluster or a rollout, so that it sees states that soon end.
+	EagerPolicies bool
 	// SkipIdlePolls makes months of Jump cheaper: the inventory stops polling a cluster an hour after its last change.
 	SkipIdlePolls bool
 	// EveryPoll also runs the polls that would find nothing new, for tests that count requests.
@@ -229,6 +231,7 @@ func New(t T, now time.Time) *Env {
 		leaderOutages: map[string]leaderOutage{},
 	}
 	e.tasks.isIdle = e.isIdlePoll
+	e.tasks.pollsAt = e.pollsAtChange
 	e.tasks.countRun = countReconciles(t)
 	for _, o := range authorPolicy(now.Add(-time.Hour)) {
 		e.create(hubServer, o)

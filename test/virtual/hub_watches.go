@@ -149,7 +149,7 @@ func (e watchEvent) passes(only predicate.Predicate) bool {
 	return only.Update(event.UpdateEvent{ObjectOld: e.before, ObjectNew: e.after})
 }
 
-// notify passes a change to the watches of its kind.
+// notify passes a change to the watches of its kind. Of their requests, that of the oldest task runs first, whatever its name is.
 func (h *Hub) notify(e watchEvent) {
 	var watches []func(watchEvent)
 	switch {
@@ -158,7 +158,9 @@ func (h *Hub) notify(e watchEvent) {
 	case slices.Contains(clusterAPIKinds(), e.key.kind):
 		watches = h.memberWatches
 	}
+	queued := len(h.env.tasks.ready)
 	for _, watch := range watches {
 		watch(e)
 	}
+	slices.SortFunc(h.env.tasks.ready[queued:], byNumber)
 }

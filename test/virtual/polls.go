@@ -71,6 +71,10 @@ func (e *Env) isIdlePoll(t *task) bool {
 	return t.ranAt.After(t.changedAt) && gap <= max(shortestGap*t.period, now.Sub(t.changedAt)/4)
 }
 
+func (e *Env) pollsAtChange(t *task, changed key) bool {
+	return e.EagerPolicies && t.id.controller == "RolloutPolicy" && changed.kind != "ClusterUpgrade" && changed.kind != "CheckRun"
+}
+
 func (e *Env) hasTimerBefore(at time.Time) bool {
 	for _, t := range e.timers {
 		if !t.at.After(at) {

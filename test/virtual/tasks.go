@@ -49,6 +49,8 @@ type queue struct {
 	timed []*task
 	// isIdle reports whether a poll is skipped. It is nil if none is.
 	isIdle func(*task) bool
+	// pollsAt reports whether the change of a key that a controller has read causes its poll at once. It is nil in an engine.
+	pollsAt func(*task, key) bool
 	// countRun is called before each run of a task that is no model.
 	countRun func()
 	// readers has the tasks that may have each key in their reads. After months, most tasks are those of finished objects.
@@ -105,7 +107,7 @@ func (q *queue) noteChange(now time.Time, keys ...key) {
 			switch {
 			case !t.reads[k] || q.byID[t.id] != t:
 				delete(q.readers[k], t)
-			case isModel(t.id.controller):
+			case isModel(t.id.controller), q.pollsAt(t, k):
 				woken = append(woken, t)
 			default:
 				t.changedAt = now
