@@ -135,7 +135,7 @@ func TestACombinedEntryHasEachPartInItsDirectory(t *testing.T) {
 	fakeGo(t, succeeds)
 	part := cache.Built("server", clone(t, "README.md"), recipes...)
 	dir, err := cache.Provide(t.Context(), io.Discard, cache.Combined("both", map[string]cache.Entry{".": part, "v1": part}))
-	if err != nil || read(t, dir, "server")+read(t, dir, "v1", "server") != "complete\ncomplete\n" {
+	if err != nil || read(t, dir, "server")+read(t, dir, "v1", "server") != strings.Repeat("complete\n", 2) {
 		t.Errorf("%s lacks a binary: %v", dir, err)
 	}
 }
