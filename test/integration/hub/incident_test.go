@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"time"
 
+	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	eventsv1 "k8s.io/api/events/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -18,7 +19,12 @@ import (
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/suite"
 )
+
+var _ = It("stores the incident of a canary that breaks after its rollout, and ends it when a user declares it unrelated", suite.Slow(), func(ctx SpecContext) {
+	incident(ctx, Default)
+}, SpecTimeout(12*time.Minute))
 
 // incident lets a check fail in a canary after its rollout has ended. test/virtual has the whole sequence; this shows that the API
 // server accepts what the hub writes for it.

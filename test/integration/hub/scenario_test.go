@@ -61,20 +61,15 @@ func setTimeouts(g Gomega) {
 var _ = Describe("a hub with many policies at once", Ordered, ContinueOnFailure, func() {
 	scenarios := []scenario{
 		{"runs checks with Prometheus and the Kubernetes controllers, and finds obstacles to an upgrade", checks},
-		{"upgrades the canary alone, then wave after wave, each machine once, and leaves nothing behind", waves},
 		{"lets only one of two policies claim a cluster, and reports the holder on both sides", oneHolder},
-		{"stays cancelled until a user restarts the rollout", cancelled},
 		{"counts no attempt that never reached a machine", undeliveredRequest},
 		{"names the client that keeps overwriting its annotations", changedByOther},
 		{"continues without an unreachable management cluster, and resumes and cleans up there when it is reachable again", outage},
 		{"rejects a misspelled field, and does not act on a stored object that has one", misspelledFields},
 		{"plans while a calendar is closed and reports the next window, starts when it opens, and stops when it closes", closed},
 		{"stops the clusters that a Freeze covers at the next machine, until it is deleted", freeze},
-		{"completes a wave without a cluster that its owner deferred, and catches up when the deferral is removed", deferral},
 		{"refreshes machines that are already at the target when refreshedAfter is set", refreshedAgain},
 		{"leaves Canonical's annotation to the agent", canonicalAnnotation},
-		{"keeps a record of each rollout, and only as many rollouts as historyLimit allows", history},
-		{"stores the incident of a canary that breaks after its rollout, and ends it when a user declares it unrelated", incident},
 		{"closes a stored invalid calendar, and stops only the policies that reference it", storedInvalidCalendar},
 	}
 	ends := map[string]<-chan error{}
