@@ -67,21 +67,25 @@ func (r *Reconciler) Setup(mgr mcmanager.Manager) error {
 // Watches returns the watches of the controller. They include the objects of each upgrade's cluster, so that it reacts at once when
 // a machine is done.
 func (r *Reconciler) Watches() member.Watches {
+	f := upgradeFinder{r.Hub}
 	return member.Watches{
-		Members: r.requestsForObject,
+		Members: f.requestsForObject,
 		Hub: []kube.Watch[mcreconcile.Request]{
 			{Kind: &fleetv1.ClusterUpgrade{}, Requests: kube.Map(requestFor)},
-			{Kind: &fleetv1.Rollout{}, Requests: kube.Map(r.upgradesOfRollout)},
-			{Kind: &fleetv1.CheckRun{}, Requests: kube.Map(r.upgradeOfRun), Only: kube.Changed(check.RunChanged)},
-			member.Changes(kube.Map(r.upgradesOfMember)),
+			{Kind: &fleetv1.Rollout{}, Requests: kube.Map(f.upgradesOfRollout)},
+			{Kind: &fleetv1.CheckRun{}, Requests: kube.Map(f.upgradeOfRun), Only: kube.Changed(check.RunChanged)},
+			member.Changes(kube.Map(f.upgradesOfMember)),
 		},
 	}
 }
 
+// upgradeFinder maps other objects to the upgrades that they affect.
+type upgradeFinder struct{ hub client.Reader }
+
 // upgradeOfRun returns the request of the upgrade that waits for a run.
-func (r *Reconciler) upgradeOfRun(ctx context.Context, run *fleetv1.CheckRun) []mcreconcile.Request {
+func (f upgradeFinder) upgradeOfRun(ctx context.Context, run *fleetv1.CheckRun) []mcreconcile.Request {
 	cu := &fleetv1.ClusterUpgrade{}
-	if !check.IsUpgradeRun(run) || r.Hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.ClusterUpgrade}, cu) != nil {
+	if !check.IsUpgradeRun(run) || f.hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.ClusterUpgrade}, cu) != nil {
 		return nil
 	}
 	return requestFor(ctx, cu)
@@ -97,8 +101,8 @@ func rolloutToWatch(cu *fleetv1.ClusterUpgrade) string {
 }
 
 // upgradesOfRollout returns requests for the upgrades that depend on whether their wave is open.
-func (r *Reconciler) upgradesOfRollout(ctx context.Context, ro *fleetv1.Rollout) []mcreconcile.Request {
-	return r.requestsFor(ctx, ro.Namespace, client.MatchingFields{rolloutField: ro.Name})
+func (f upgradeFinder) upgradesOfRollout(ctx context.Context, ro *fleetv1.Rollout) []mcreconcile.Request {
+	return f.requestsFor(ctx, ro.Namespace, client.MatchingFields{rolloutField: ro.Name})
 }
 
 // requestFor returns the request of an upgrade. It names the management cluster, so that the upgrades of each get their share
@@ -110,20 +114,20 @@ func requestFor(_ context.Context, cu *fleetv1.ClusterUpgrade) []mcreconcile.Req
 }
 
 // requestsForObject returns requests for the upgrades of the cluster that an object belongs to.
-func (r *Reconciler) requestsForObject(
+func (f upgradeFinder) requestsForObject(
 	ctx context.Context, name multicluster.ClusterName, o *unstructured.Unstructured,
 ) []mcreconcile.Request {
 	key := member.Request(name, member.ClusterKey(o)).String()
-	return r.requestsFor(ctx, member.Key(name).Namespace, client.MatchingFields{clusterField: key})
+	return f.requestsFor(ctx, member.Key(name).Namespace, client.MatchingFields{clusterField: key})
 }
 
 // upgradesOfMember returns requests for the upgrades in a management cluster.
-func (r *Reconciler) upgradesOfMember(ctx context.Context, mc *fleetv1.ManagementCluster) []mcreconcile.Request {
-	return r.requestsFor(ctx, mc.Namespace, client.MatchingFields{memberField: mc.Name})
+func (f upgradeFinder) upgradesOfMember(ctx context.Context, mc *fleetv1.ManagementCluster) []mcreconcile.Request {
+	return f.requestsFor(ctx, mc.Namespace, client.MatchingFields{memberField: mc.Name})
 }
 
-func (r *Reconciler) requestsFor(ctx context.Context, namespace string, by client.MatchingFields) []mcreconcile.Request {
-	list, err := listUpgrades(ctx, r.Hub, namespace, by)
+func (f upgradeFinder) requestsFor(ctx context.Context, namespace string, by client.MatchingFields) []mcreconcile.Request {
+	list, err := listUpgrades(ctx, f.hub, namespace, by)
 	if err != nil {
 		return nil // a cached read fails only when the hub shuts down
 	}
