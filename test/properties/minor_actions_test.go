@@ -470,6 +470,7 @@ func TestMinorActionRepeatsNoneOfThePatchPolicies(t *testing.T) {
 }
 
 func TestMinorActionViewsCountANewCluster(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, changes := range map[string][]func(*fleetv1.RolloutPolicySpec){"patchedBy": nil, "fixed": {withFixedVersion}} {
 		t.Run(name, func(t *testing.T) {

@@ -28,6 +28,8 @@ type budgetedTest interface {
 type account struct {
 	mu     sync.Mutex
 	budget int64
+	// reported means that one subtest has already failed for the budget.
+	reported bool
 	// counts are by the name of the subtest, so that go test -count replaces those of its previous run.
 	counts map[string]*count
 }
@@ -80,8 +82,9 @@ func (a *account) check(t testing.TB, own *count) {
 	for _, c := range a.counts {
 		total += c.Load()
 	}
-	if total > a.budget && !sample.IsLong(t) {
-		t.Errorf("%s has made %d reconciles, and its budget is %d; run it for fewer days, sample its variants, or start it with sample.Long(t)",
+	if total > a.budget && !a.reported && !sample.IsLong(t) {
+		a.reported = true
+		t.Errorf("%s has made %d reconciles so far, and its budget is %d; run it for fewer days, sample its variants, or start it with sample.Long(t)",
 			sample.TopLevel(t), total, a.budget)
 	}
 }

@@ -139,9 +139,8 @@ func TestAnOwnersStopCallsWhenTheLagIsOverdue(t *testing.T) {
 	for name, tc := range map[string]struct {
 		stop  func(*fixture)
 		names string
-		quick bool
 	}{
-		"a paused cluster": {stop: pause, names: "the cluster is paused", quick: true},
+		"a paused cluster": {stop: pause, names: "the cluster is paused"},
 		"whose rollout ends": {
 			stop: func(f *fixture) {
 				f.edit(endCatchUpAfter(time.Hour))
@@ -155,7 +154,7 @@ func TestAnOwnersStopCallsWhenTheLagIsOverdue(t *testing.T) {
 				f.setImages("first")
 				f.afterControlPlane("eu2", pause)
 			},
-			names: "the cluster is paused; the unfinished upgrade keeps its hold", quick: true,
+			names: "the cluster is paused; the unfinished upgrade keeps its hold",
 		},
 		"a paused canary": {stop: func(f *fixture) {
 			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Canaries.Names = []string{path("eu2")} })
@@ -170,9 +169,6 @@ func TestAnOwnersStopCallsWhenTheLagIsOverdue(t *testing.T) {
 		}, names: "deferred it without a date: sale"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if !tc.quick {
-				sample.Long(t)
-			}
 			t.Parallel()
 			f := withCalls(trialFleet(t, "eu1", "eu2", "eu3"))
 			tc.stop(f.fixture)

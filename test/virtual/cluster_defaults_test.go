@@ -14,6 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -179,6 +180,7 @@ func TestWhichClustersGetAnAnnotation(t *testing.T) {
 }
 
 func TestAnOwnerIsNotOverruledAndRequiresActionAfterTwoWeeks(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	requests := map[string]map[string]string{
 		"a hold": {fleetv1.HoldAnnotation: "database migration"},

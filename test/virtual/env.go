@@ -295,6 +295,7 @@ func (e *Env) changed(server string, before, o client.Object) {
 func (e *Env) deliver() {
 	events := e.undelivered
 	e.undelivered = nil
+	sortParallelWrites(events)
 	if e.ModelsFirst {
 		for _, event := range events {
 			e.triggerModels(event.key, event.object)

@@ -10,11 +10,13 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 // TestAMergedMinorUpgradeStartsNoPatchRollout covers the time in which the kubelets still run the patch, and its image is no longer known.
 func TestAMergedMinorUpgradeStartsNoPatchRollout(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, merge := range map[string]func(gitFixture, virtual.GitBranch){
 		"the hub sees it first":  func(f gitFixture, b virtual.GitBranch) { f.Git.SyncDelay = 5 * time.Minute; f.squashAndDelete(b) },

@@ -149,6 +149,22 @@ func (e watchEvent) passes(only predicate.Predicate) bool {
 	return only.Update(event.UpdateEvent{ObjectOld: e.before, ObjectNew: e.after})
 }
 
+// sortParallelWrites orders each series of changes of one kind on the hub by name. The hub writes those in parallel, and a scenario must
+// have the same reconciles in each run.
+func sortParallelWrites(events []watchEvent) {
+	for len(events) > 0 {
+		first := events[0].key
+		n := slices.IndexFunc(events, func(e watchEvent) bool { return e.key.list() != first.list() })
+		if n < 0 {
+			n = len(events)
+		}
+		if first.server == hubServer {
+			slices.SortStableFunc(events[:n], func(a, b watchEvent) int { return cmp.Compare(a.key.name, b.key.name) })
+		}
+		events = events[n:]
+	}
+}
+
 // notify passes a change to the watches of its kind. Of their requests, that of the oldest task runs first, whatever its name is.
 func (h *Hub) notify(e watchEvent) {
 	var watches []func(watchEvent)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -126,6 +127,7 @@ func (f canonicalFleet) wantUndo(want fleetv1.K8sdControllers) {
 }
 
 func TestStoppedControllersAreReportedUntilTheNextGoodRevision(t *testing.T) {
+	sample.Long(t)
 	canonicalEngines(t, virtual.ManagementCluster{}, func(t *testing.T, mc virtual.ManagementCluster) {
 		for want, controlPlane := range map[fleetv1.K8sdControllers]int{
 			fleetv1.K8sdControllersStopped: 1, fleetv1.K8sdControllersLikelyStopped: 3, fleetv1.K8sdControllersUnknown: 1,

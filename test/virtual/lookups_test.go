@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -73,6 +74,7 @@ func (f *fixture) wantPatched(after time.Duration, want ...string) {
 }
 
 func TestEachLookupOfAnImageHasATrial(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, tc := range map[string]struct{ clusters, wantFirst []string }{
 		"another provider": {[]string{"aws-1", "azure-1", "azure-2"}, []string{"aws-0", "aws-1", "azure-1"}},

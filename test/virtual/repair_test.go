@@ -59,6 +59,7 @@ func (f *fixture) wantRepaired(within time.Duration, version, image string) {
 }
 
 func TestEachFormOfImageIsRepairedDespiteAHealthCheck(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	const initial = virtual.InitialVersion
 	type release struct{ version, image string }

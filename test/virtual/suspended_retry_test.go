@@ -11,10 +11,12 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 func TestASlowMachineInStagingRequiresNoActionInProduction(t *testing.T) {
+	sample.Long(t)
 	t.Parallel()
 	for name, pause := range map[string]time.Duration{"before its rollout": 2 * time.Hour, "during its rollout": 7 * time.Hour} {
 		t.Run(name, func(t *testing.T) {

@@ -60,8 +60,7 @@ func (c findingCase) commandsOf(row findings.Row) []findings.Command {
 }
 
 func TestTheContractOfEachFinding(t *testing.T) {
-	virtual.RaiseBudget(t, 20_000) // It has many short cases.
-	virtual.RaiseBudget(t, 12_000) // It has many short cases.
+	virtual.RaiseBudget(t, 22_000) // It has a case for each finding.
 	cases := findingCases()
 	for _, row := range findings.Table() {
 		for _, name := range slices.Sorted(maps.Keys(cases)) {
