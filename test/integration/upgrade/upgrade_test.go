@@ -25,7 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/test/suite"
 )
 
-// make test-suites upgrades this release and restores its backup, and make test-slow-suites does so for all releases.
+// make test-suites upgrades this release and restores its backup, and make test-all-suites does so for all releases.
 const newest = "986f4f29"
 
 var releases = map[string]struct {
