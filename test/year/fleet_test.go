@@ -105,6 +105,7 @@ func newFleet(t testing.TB, m method) *fleet {
 		onMachineWrite: func(string) {}, onMachine: func() {}, onArrival: func(*cluster, *release) {}, onStart: func(*cluster, *release) {},
 	}
 	f.SkipIdlePolls = true
+	f.EagerPolicies = true // The clock jumps over the polls by which a policy notices a new cluster.
 	f.BootTime = 6 * time.Second
 	f.DrainTime = 2 * time.Second
 	f.RefreshTime = 5 * time.Second
