@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -350,6 +351,7 @@ func TestObservationEndsAfterThreeDays(t *testing.T) {
 	a := draftedFleet(t, "eu1", "eu2")
 	a.setImages("a")
 	a.Run(3*day + 4*time.Hour)
+	a.Run(kube.MaxRequeue) // A baseline is deleted at its first poll after the observation.
 	if runs := virtual.List[*fleetv1.CheckRun](a.Env); len(runs) > 0 {
 		t.Errorf("%d CheckRuns are left, such as %+v", len(runs), runs[0].Spec)
 	}
