@@ -127,7 +127,7 @@ test-suites: build binaries ## Run the suites that need a real server, without t
 # The stages run one after the other, because the suites depend on real time and the scenarios would starve them.
 STAGES := verify demo test-oldest test-ui test-e2e mutants test-all-suites test-all-scenarios
 .PHONY: test-all
-test-all: ## Run every test, in stages that are also targets: up to two hours. Needs root for the real nodes.
+test-all: ## Run every test, in stages that are also targets. Needs Chromium, and root for the real nodes.
 	@$(SCRIPTS)/run-stages.sh '$(MAKE)' $(STAGES)
 
 test-all-scenarios: ## Run all unit tests, scenarios, years, stored cases and some random ones.
