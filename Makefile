@@ -125,7 +125,7 @@ test-suites: build binaries ## Run the suites that need a real server, without t
 	@$(BATCH_TIMERS); $(GO_TEST_SUITES) -timeout 40m $(SUITES)
 
 # The stages run one after the other, because the suites depend on real time and the scenarios would starve them.
-STAGES := verify demo test-oldest test-ui test-e2e mutants test-all-suites test-all-scenarios
+STAGES := test-e2e test-ui test-oldest demo test-all-suites mutants verify test-all-scenarios
 .PHONY: test-all
 test-all: ## Run every test, in stages that are also targets. Needs Chromium, and root for the real nodes.
 	@$(SCRIPTS)/run-stages.sh '$(MAKE)' $(STAGES)

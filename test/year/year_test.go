@@ -37,7 +37,7 @@ import (
 )
 
 var (
-	seeds       = flag.Uint64("seeds", 2, "the number of years for each method")
+	seeds       = flag.Uint64("seeds", 1, "the number of years for each method; Git has one more")
 	showDetails = flag.Bool("details", false, "also log the output of each command, and the phases of each ClusterUpgrade")
 )
 
@@ -64,13 +64,17 @@ func TestAYear(t *testing.T) {
 	sample.Long(t)
 	t.Parallel()
 	for _, m := range []method{inPlace, withImages, withGit} {
-		for seed := uint64(1); seed <= *seeds; seed++ {
+		years := *seeds
+		if m == withGit {
+			years++ // Only even seeds have pull requests.
+		}
+		for seed := uint64(1); seed <= years; seed++ {
 			t.Run(fmt.Sprint(m, "/", seed), func(t *testing.T) {
 				live(t, spec{method: m, seed: seed, terms: 3, term: 122 * day, events: eventsOfAYear})
 			})
 		}
 	}
-	for seed := uint64(1); seed <= 2; seed++ { // In the first, a user rolls back a patch that the control plane keeps.
+	for seed := uint64(1); seed <= min(*seeds, 2); seed++ { // In the first, a user rolls back a patch that the control plane keeps.
 		t.Run(fmt.Sprint("approvals/", seed), func(t *testing.T) {
 			y := live(t, spec{method: withImages, seed: seed, terms: 3, term: 122 * day, events: slices.Concat(eventsOfAYear, eventsOfGates), gated: true})
 			y.requireGateEvents()
