@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/onsi/ginkgo/v2"
 
@@ -29,6 +30,9 @@ func RunsSlowSpecs() bool { return Slow().MatchesLabelFilter(ginkgo.GinkgoLabelF
 func Run(t *testing.T, description string) {
 	t.Helper()
 	config, _ := ginkgo.GinkgoConfiguration()
+	if deadline, found := t.Deadline(); found { // Ginkgo has a timeout of its own, of one hour.
+		config.Timeout = time.Until(deadline) * 19 / 20
+	}
 	omitsSlow := !sample.Runs(t, false)
 	if omitsSlow {
 		config.LabelFilter = "!" + slowLabel
