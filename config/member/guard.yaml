@@ -81,6 +81,8 @@ spec:
     expression: 'variables.versions[0] != variables.versions[1] && (variables.versions[1] == "" || variables.comparable && variables.downgrades[0])'
   - name: undoesCommit # A commit that is not verified can be reverted.
     expression: 'variables.verified != "" && variables.versionGoesBack && (variables.versions[1] == "" || variables.downgrades[1])'
+  - name: reverted
+    expression: 'string(oldObject.?metadata.?annotations[?"windlass.dev/reverted-version"].orValue("")).find("[0-9.]+")'
   - name: templateGoesBack
     expression: >-
       variables.originals[0] != "" && variables.templates[0] != variables.templates[1] &&
@@ -167,12 +169,21 @@ spec:
       ". Update the manifest, chart values or code that you apply; 'windlass explain " + request.name + "' prints the lines" +
       ". To go back on purpose, which replaces machines, first run: kubectl annotate clusters.cluster.x-k8s.io " +
       request.name + " -n " + request.namespace + " --overwrite fleet.windlass.dev/allow-version=" + variables.versions[1]
-  # The hub may not read admission policies. It finds out in a dry run whether the installed guard has the rule above.
+  - expression: >- # A GitOps tool can still hold a commit that the hub has reverted.
+      variables.reverted == "" || variables.versions[0] == variables.versions[1] ||
+      variables.releases[1].replace("v", "") != variables.reverted || variables.overruled
+    reason: Forbidden
+    message: Windlass has reverted the commit with this version. To overrule this, set the annotation fleet.windlass.dev/allow-version
+    messageExpression: >-
+      "Windlass has reverted the commit with version " + variables.versions[1] + ", because it was not applied in time. Let your tool fetch the " +
+      "revert. To apply this version on purpose, which replaces machines, first run: kubectl annotate " + request.resource.resource + "." +
+      request.resource.group + " " + request.name + " -n " + request.namespace + " --overwrite fleet.windlass.dev/allow-version=" + variables.versions[1]
+  # The hub may not read admission policies. It finds out in a dry run whether the installed guard has the rules above.
   - expression: >-
       !request.dryRun || !("annotations" in object.metadata) || object.metadata.annotations == null ||
       !("windlass.dev/guard-probe" in object.metadata.annotations)
     reason: Forbidden
-    message: The guard covers the variables of Clusters
+    message: The guard covers the variables of Clusters, and reverted commits
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -81,6 +81,6 @@ func upgradeRepository(t fleetv1.Target, wc *fleetv1.WorkloadCluster, repo *flee
 		return nil
 	}
 	filled, _ := DeclaredTarget(t, wc)
-	timeout := repo.Spec.Sync(wc.Status.GitOps).Timeout
+	timeout := repo.Spec.TimeoutOfSync(wc.Status.GitOps)
 	return &fleetv1.UpgradeRepository{Name: repo.Name, SyncTimeout: metav1.Duration{Duration: timeout}, Values: valuesByName(filled)}
 }

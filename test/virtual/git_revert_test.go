@@ -134,7 +134,7 @@ var afterUnappliedPush = map[string]func(gitFixture){
 		f.editRepository(waitOnTimeout)
 		f.wantAfter(time.Hour, "SyncTimedOut .*sync window")
 		f.wantCommits(1)
-		f.editRepository(func(s *fleetv1.ClusterRepositorySpec) { s.OnSyncTimeout = "" })
+		f.editRepository(func(s *fleetv1.ClusterRepositorySpec) { s.OnSyncTimeout = fleetv1.OnSyncTimeoutRevert })
 		f.awaitDeferral()
 		f.wantRestored(2)
 	},
@@ -304,7 +304,7 @@ func TestACommitThatArrivesAfterTheDeferralRequiresAction(t *testing.T) {
 	f.wantLateArrivalReported()
 }
 
-func TestARevertDefersOnlyItsCluster(t *testing.T) {
+func TestARolloutContinuesByItselfAfterARevert(t *testing.T) {
 	t.Parallel()
 	eu := inGit("eu", false)
 	eu.Tool = virtual.Application
@@ -313,7 +313,7 @@ func TestARevertDefersOnlyItsCluster(t *testing.T) {
 	f.setSyncWindow(false)
 	f.awaitDeferral()
 	f.setSyncWindow(true)
-	f.await(150*time.Minute, "us", "WaitingForSync")
+	f.Run(2 * time.Hour)
 	f.wantAdvice("^$")
 	f.Run(2 * time.Hour)
 	f.wantDone(4)
@@ -355,7 +355,7 @@ func TestACrashNeverCausesASecondRevert(t *testing.T) {
 
 func TestTheCommitOfAToolThatSyncsByHandIsNotReverted(t *testing.T) {
 	t.Parallel()
-	f := behindSyncWindow(t, "chart version")
+	f := withDefaultRepository(behindSyncWindow(t, "chart version"))
 	f.eu().Configure("Application", "spec: {syncPolicy: {automated: null}}")
 	f.wantAfter(2*time.Hour, "SyncTimedOut")
 	f.wantCommits(1)

@@ -53,7 +53,8 @@ func (e *Env) AddRepository() {
 		&corev1.Secret{ObjectMeta: labeled, Data: map[string][]byte{"username": []byte("git"), "password": []byte(Password)}},
 		&fleetv1.ClusterRepository{ObjectMeta: meta, Spec: fleetv1.ClusterRepositorySpec{
 			URL: RepositoryURL, Branch: "main", SecretRef: fleetv1.SecretRef{Name: RepositoryName}, Path: "clusters/${cluster.namespace}/${cluster.name}",
-			Clusters: &metav1.LabelSelector{MatchLabels: map[string]string{GitLabel: "true"}},
+			Clusters:      &metav1.LabelSelector{MatchLabels: map[string]string{GitLabel: "true"}},
+			OnSyncTimeout: fleetv1.OnSyncTimeoutRevert, // Few tests have the guard and a readable tool, which the default requires.
 		}},
 	} {
 		if e.objects.get(keyOf(hubServer, o)) == nil {

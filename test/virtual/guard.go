@@ -37,15 +37,17 @@ func (o Owner) guardRefusal(values map[string]string) string {
 		return fmt.Sprintf("%s: this change would undo an upgrade. To go back on purpose, first run: kubectl annotate %s %s -n %s --overwrite %s=%s",
 			guardDenial, resource, refused.GetName(), refused.GetNamespace(), fleetv1.AllowVersionAnnotation, version)
 	}
+	isReverted := func(u *unstructured.Unstructured) bool { return u.GetAnnotations()[revertedVersionKey] == version }
 	if o.hasClass() {
-		if returnsToEarlierValue(o.object(), o.rendered(values)) {
+		if returnsToEarlierValue(o.object(), o.rendered(values)) || isReverted(o.object()) {
 			return refuse("clusters.cluster.x-k8s.io", o.object())
 		}
 		return ""
 	}
 	for _, g := range o.env.groupsOf(o.cluster) {
 		verified := g.object.GetAnnotations()[verifiedVersionKey]
-		if verified == "" || CompareVersions(version, verified) >= 0 || CompareVersions(version, g.version()) >= 0 {
+		goesBack := verified != "" && CompareVersions(version, verified) < 0 && CompareVersions(version, g.version()) < 0
+		if !goesBack && !isReverted(g.object) {
 			continue
 		}
 		if refusal := refuse(strings.ToLower(g.object.GetKind()), g.object); refusal != "" {

@@ -198,7 +198,7 @@ func (o Owner) revertedArtifact() string {
 		return ""
 	}
 	artifact, _ := o.env.artifact()
-	history, timeout := o.env.Git.History(path), new(fleetv1.ClusterRepositorySpec).Sync(nil).Timeout
+	history, timeout := o.env.Git.History(path), new(fleetv1.ClusterRepositorySpec).TimeoutOfSync(nil)
 	if n := len(history); n > 1 && history[n-2].isFromWindlass() && history[n-2].files[path] == artifact.files[path] && o.env.Clock.Since(history[n-1].At) < timeout-time.Second {
 		return artifact.files[path]
 	}

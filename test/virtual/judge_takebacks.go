@@ -41,7 +41,11 @@ func (j *Judge) takeBack(c clusterView, own GitCommit, original, pushed string) 
 	if repository.OnSyncTimeout == fleetv1.OnSyncTimeoutWait {
 		problems = append(problems, "the ClusterRepository has onSyncTimeout: Wait")
 	}
-	if waited := j.env.Clock.Since(own.At); waited < repository.Sync(nil).Timeout-timeTolerance {
+	mc, _ := j.env.objects.get(key{hubServer, "ManagementCluster", Namespace, c.server}).(*fleetv1.ManagementCluster)
+	if repository.OnSyncTimeout == "" && (c.owner().tool() == nil || mc == nil || !mc.Spec.GuardVersions) {
+		problems = append(problems, "the ClusterRepository has no onSyncTimeout, and the hub lacks the guard or cannot read the tool")
+	}
+	if waited := j.env.Clock.Since(own.At); waited < repository.TimeoutOfSync(nil)-timeTolerance {
 		problems = append(problems, fmt.Sprintf("it has waited only for %s", waited))
 	}
 	if applied := valuesIn(j.env.Git.applied[c.owner().cluster]); maps.Equal(applied, valuesIn(own.files[path])) {

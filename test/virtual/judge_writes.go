@@ -30,6 +30,7 @@ const (
 	minorUpgradeKey    = "windlass.dev/minor-upgrade"
 	nextUpgradeKey     = "windlass.dev/next-upgrade"
 	verifiedVersionKey = "windlass.dev/verified-version"
+	revertedVersionKey = "windlass.dev/reverted-version"
 	earlierValuesKey   = "windlass.dev/earlier-variables"
 	requestKey         = "windlass.dev/in-place-upgrade-to"
 	providerRequestKey = "v1beta2.k8sd.io/in-place-upgrade-to"

@@ -65,7 +65,7 @@ var hubCases = map[string]findingCase{
 			f.env.RegisterGuard(mgmt)
 			virtual.Edit(f.env, mgmt, func(mc *fleetv1.ManagementCluster) { mc.Status.GuardOutdated = true })
 		},
-		want: "its guard lets an old manifest revert the image",
+		want: "its guard lacks rules of this release",
 	},
 	"UnknownHost": {
 		setup: annotateCluster(fleetv1.RunsManagementClusterAnnotation, "mgmt-eu"), want: "such as mgmt",

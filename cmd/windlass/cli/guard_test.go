@@ -40,7 +40,7 @@ func TestDoctorSaysHowToRenewTheGuardOfAnEarlierRelease(t *testing.T) {
 	s := withNewImage(t)
 	s.expect("doctor", "!"+command)
 	virtual.Edit(s.env, mgmt, func(mc *fleetv1.ManagementCluster) { mc.Status.GuardOutdated = true })
-	s.expect("doctor", "its guard lets an old manifest revert the image", command)
+	s.expect("doctor", "its guard lacks rules of this release", command)
 	s.expect("status", "No action required")
 
 	s.env.Owner(mgmt, "eu").SetVariable("", "amiID", virtual.InitialImage)

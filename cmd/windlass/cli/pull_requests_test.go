@@ -21,7 +21,7 @@ func TestDoctorChecksARepositoryWithPushBranch(t *testing.T) {
 	s.server.Git("branch", "windlass", "main")
 	s.expect("doctor", "markers for 3 of 3", "requires pull requests, set pushBranch", "!whether your CI opens")
 
-	s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.PushBranch = "windlass" })
+	s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.PushBranch, r.Spec.OnSyncTimeout = "windlass", "" })
 	s.expect("doctor", conflict, "then check again", "!markers for 3 of 3")
 	s.expect("plan production", conflict, "Refused: mgmt/shop/")
 

@@ -22,7 +22,7 @@ func uninstallCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "uninstall",
 		Short: "Remove the hub from the current context",
-		Long: "uninstall removes the Helm release of the hub, and the finalizers of Rollouts, so that their namespaces can be\n" +
+		Long: "uninstall removes the Helm release of the hub, and the finalizers that it has set, so that namespaces can be\n" +
 			"deleted. It also completes a helm uninstall. The CRDs are kept, with all policies and records.",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {

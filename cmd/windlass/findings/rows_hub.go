@@ -67,7 +67,7 @@ func briefOutages(in *Input) (all List) {
 func outdatedGuards(in *Input) (all List) {
 	for _, mc := range in.ManagementClusters {
 		if mc.Spec.GuardVersions && mc.Status.GuardOutdated {
-			all = append(all, withSteps(in.name("management cluster", mc), "its guard lets an old manifest revert the image of a cluster with a ClusterClass",
+			all = append(all, withSteps(in.name("management cluster", mc), "its guard lacks rules of this release, so the hub reverts no late commit by default",
 				register(mc, "To update it:", "--guard-versions"))...)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"helm.sh/helm/v4/pkg/kube"
 	"helm.sh/helm/v4/pkg/storage/driver"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
@@ -83,26 +84,27 @@ func (h Installer) upgrading(ctx context.Context) ([]string, error) {
 }
 
 func (h Installer) removeFinalizers(ctx context.Context) error {
-	removed := 0
-	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
-		var all fleetv1.RolloutList
+	return errors.Join(h.removeFinalizersOf(ctx, "Rollout"), h.removeFinalizersOf(ctx, "ClusterRepository"))
+}
+
+func (h Installer) removeFinalizersOf(ctx context.Context, kind string) error {
+	return retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+		var all metav1.PartialObjectMetadataList
+		all.SetGroupVersionKind(fleetv1.GroupVersion.WithKind(kind + "List"))
 		if err := h.Client.List(ctx, &all); err != nil && !meta.IsNoMatchError(err) {
-			return fmt.Errorf("listing Rollouts: %w", err)
+			return fmt.Errorf("listing the objects of kind %s: %w", kind, err)
 		}
-		for _, ro := range all.Items {
-			base := ro.DeepCopy()
-			if !controllerutil.RemoveFinalizer(&ro, fleetv1.RolloutFinalizer) {
+		for _, o := range all.Items {
+			o.SetGroupVersionKind(fleetv1.GroupVersion.WithKind(kind))
+			base := o.DeepCopy()
+			if !controllerutil.RemoveFinalizer(&o, fleetv1.RolloutFinalizer) {
 				continue
 			}
-			if err := h.Client.Patch(ctx, &ro, client.MergeFromWithOptions(base, client.MergeFromWithOptimisticLock{})); client.IgnoreNotFound(err) != nil {
-				return fmt.Errorf("removing the finalizer of Rollout %s/%s: %w", ro.Namespace, ro.Name, err)
+			if err := h.Client.Patch(ctx, &o, client.MergeFromWithOptions(base, client.MergeFromWithOptimisticLock{})); client.IgnoreNotFound(err) != nil {
+				return fmt.Errorf("removing the finalizer of %s %s/%s: %w", kind, o.Namespace, o.Name, err)
 			}
-			removed++
+			h.printf("Removed the finalizer from %s %s/%s.", kind, o.Namespace, o.Name)
 		}
 		return nil
 	})
-	if removed > 0 {
-		h.printf("Removed the finalizer from %s.", term.Plural(removed, "Rollout"))
-	}
-	return err
 }

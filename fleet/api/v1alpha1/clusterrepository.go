@@ -133,7 +133,8 @@ type ClusterRepositorySpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')`,message="spec.syncTimeout: must be a duration from 1s to 24h, for example 15m"
 	SyncTimeout *metav1.Duration `json:"syncTimeout,omitempty"`
 	// onSyncTimeout selects whether to Revert a commit that is not applied within syncTimeout, so that it cannot start an upgrade
-	// later, or to Wait for it. Without it, the hub waits only for a tool that syncs by hand. It has no effect with pushBranch.
+	// later, or to Wait for it. Without it, the hub reverts only if the management cluster has the guard, and the hub has read
+	// that the tool follows this branch and syncs automatically. It has no effect with pushBranch.
 	// +optional
 	OnSyncTimeout OnSyncTimeout `json:"onSyncTimeout,omitempty"`
 	// authorEmail is the address in commits, for servers that verify it. Default: hub@windlass.invalid.
@@ -160,29 +161,19 @@ type ClusterRepositorySpec struct {
 	Unknown []string `json:"-"`
 }
 
-// SyncSettings are syncTimeout and onSyncTimeout for one cluster.
-//
-// +kubebuilder:object:generate=false
-type SyncSettings struct {
-	Timeout time.Duration
-	// Reverts means that the hub reverts a commit that is not applied within Timeout.
-	Reverts bool
+// TimeoutOfSync returns syncTimeout, or its default for the tool that applies a cluster, which is nil if none is known.
+func (s *ClusterRepositorySpec) TimeoutOfSync(tool *GitOpsStatus) time.Duration {
+	const baseTimeout, maxTimeout = 15 * time.Minute, 24 * time.Hour
+	if s.SyncTimeout != nil {
+		return s.SyncTimeout.Duration
+	}
+	return min(baseTimeout+time.Duration(cmp.Or(tool, &GitOpsStatus{}).IntervalSeconds)*time.Second, maxTimeout)
 }
 
-// Sync resolves the defaults of syncTimeout and onSyncTimeout for the tool that applies a cluster, which is nil if none is known.
-func (s *ClusterRepositorySpec) Sync(tool *GitOpsStatus) SyncSettings {
-	const baseTimeout, maxTimeout = 15 * time.Minute, 24 * time.Hour
-	tool = cmp.Or(tool, &GitOpsStatus{})
-	timeout := min(baseTimeout+time.Duration(tool.IntervalSeconds)*time.Second, maxTimeout)
-	if s.SyncTimeout != nil {
-		timeout = s.SyncTimeout.Duration
-	}
-	onTimeout := OnSyncTimeoutRevert
-	if tool.ManualSync { // A revert would usually come before the user's sync.
-		onTimeout = OnSyncTimeoutWait
-	}
-	// A merge is the decision of its reviewers, which the hub never reverts.
-	return SyncSettings{Timeout: timeout, Reverts: cmp.Or(s.OnSyncTimeout, onTimeout) == OnSyncTimeoutRevert && s.PushBranch == ""}
+// RevertsOnTimeout resolves onSyncTimeout. Its default is Revert if that isSafe. A merge is the decision of its reviewers, which the hub
+// never reverts.
+func (s *ClusterRepositorySpec) RevertsOnTimeout(isSafe bool) bool {
+	return s.PushBranch == "" && (s.OnSyncTimeout == OnSyncTimeoutRevert || s.OnSyncTimeout == "" && isSafe)
 }
 
 // TimeoutOfReview returns reviewTimeout or its default.

@@ -14,28 +14,31 @@ import (
 )
 
 func TestTheSyncSettingsDefaultByTheTool(t *testing.T) {
-	slow, manual := &fleetv1.GitOpsStatus{IntervalSeconds: 3660}, &fleetv1.GitOpsStatus{ManualSync: true}
+	type settings struct {
+		Timeout                time.Duration
+		Reverts, RevertsIfSafe bool
+	}
+	slow := &fleetv1.GitOpsStatus{IntervalSeconds: 3660}
 	for name, tc := range map[string]struct {
-		spec        string
-		tool        *fleetv1.GitOpsStatus
-		wantTimeout time.Duration
-		wantReverts bool
+		spec string
+		tool *fleetv1.GitOpsStatus
+		want settings
 	}{
-		"no known tool":             {"{}", nil, 15 * time.Minute, true},
-		"intervals":                 {"{}", slow, 76 * time.Minute, true},
-		"intervals of days":         {"{}", &fleetv1.GitOpsStatus{IntervalSeconds: 2 * 86400}, 24 * time.Hour, true},
-		"a written timeout":         {"{syncTimeout: 5m}", slow, 5 * time.Minute, true},
-		"a tool that syncs by hand": {"{}", manual, 15 * time.Minute, false},
-		"Revert is written for it":  {"{onSyncTimeout: Revert}", manual, 15 * time.Minute, true},
-		"Wait is written":           {"{onSyncTimeout: Wait}", nil, 15 * time.Minute, false},
-		"proposals":                 {"{pushBranch: windlass, onSyncTimeout: Revert}", nil, 15 * time.Minute, false},
+		"no known tool":     {"{}", nil, settings{15 * time.Minute, false, true}},
+		"intervals":         {"{}", slow, settings{76 * time.Minute, false, true}},
+		"intervals of days": {"{}", &fleetv1.GitOpsStatus{IntervalSeconds: 2 * 86400}, settings{24 * time.Hour, false, true}},
+		"a written timeout": {"{syncTimeout: 5m}", slow, settings{5 * time.Minute, false, true}},
+		"Revert is written": {"{onSyncTimeout: Revert}", nil, settings{15 * time.Minute, true, true}},
+		"Wait is written":   {"{onSyncTimeout: Wait}", nil, settings{15 * time.Minute, false, false}},
+		"proposals":         {"{pushBranch: windlass, onSyncTimeout: Revert}", nil, settings{15 * time.Minute, false, false}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var spec fleetv1.ClusterRepositorySpec
 			if err := yaml.Unmarshal([]byte(tc.spec), &spec); err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(fleetv1.SyncSettings{Timeout: tc.wantTimeout, Reverts: tc.wantReverts}, spec.Sync(tc.tool)); diff != "" {
+			got := settings{spec.TimeoutOfSync(tc.tool), spec.RevertsOnTimeout(false), spec.RevertsOnTimeout(true)}
+			if diff := cmp.Diff(tc.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})

@@ -48,7 +48,8 @@ const (
 // ManagementClusters or ClusterRepositories could make the hub use any credential in the namespace.
 const CredentialLabel = "fleet.windlass.dev/credential" //nolint:gosec // it is a label, and no credential
 
-// RolloutFinalizer keeps a deleted Rollout until its running upgrades are withdrawn. It is removed when the Rollout ends.
+// RolloutFinalizer keeps a deleted Rollout until its running upgrades are withdrawn. It is removed when the Rollout ends. A
+// ClusterRepository has it while a pushed commit waits for the GitOps tool.
 const RolloutFinalizer = "fleet.windlass.dev/rollout"
 
 // Annotations that the owner of a cluster may write on the Cluster in its management cluster.

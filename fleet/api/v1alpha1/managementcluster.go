@@ -317,7 +317,7 @@ type ManagementClusterStatus struct {
 	// windlass register again to grant the permission.
 	// +optional
 	MachinePoolsUnread bool `json:"machinePoolsUnread,omitempty"`
-	// guardOutdated means that spec.guardVersions is set, but no admission policy there guards the variables of Clusters. Run windlass
+	// guardOutdated means that spec.guardVersions is set, but the admission policy there lacks rules of this release. Run windlass
 	// register again to update it.
 	// +optional
 	GuardOutdated bool `json:"guardOutdated,omitempty"`

@@ -168,3 +168,8 @@ const VerifiedVersionAnnotation = "windlass.dev/verified-version"
 // of `windlass register --guard-versions` refuses them.
 // +windlass:annotation=Windlass;Cluster
 const EarlierVariablesAnnotation = "windlass.dev/earlier-variables"
+
+// RevertedVersionAnnotation holds the version of a commit that the hub has reverted, and that the GitOps tool may still apply. The guard
+// refuses it.
+// +windlass:annotation=Windlass;Cluster, node group
+const RevertedVersionAnnotation = "windlass.dev/reverted-version"

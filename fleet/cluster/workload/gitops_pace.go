@@ -13,10 +13,13 @@ import (
 // The default syncTimeout is 15 minutes plus the time that the tool may take to notice a commit. With a GitRepository of 1m and a
 // Kustomization of 10m, that is 26 minutes.
 
-// Sync returns syncTimeout and onSyncTimeout of the ClusterRepository for this tool.
-func (t Tool) Sync() fleetv1.SyncSettings {
-	return t.repository.Sync(&fleetv1.GitOpsStatus{IntervalSeconds: t.intervalSeconds(), ManualSync: t.syncsByHand()})
+func (t Tool) syncTimeout() time.Duration {
+	return t.repository.TimeoutOfSync(&fleetv1.GitOpsStatus{IntervalSeconds: t.intervalSeconds()})
 }
+
+// FollowsEachPush reports whether the hub has read that the tool applies the branch of the ClusterRepository by itself. Otherwise a commit
+// can be on its way to the tool, for example through a mirror, or be waiting for a user's sync.
+func (t Tool) FollowsEachPush() bool { return t.reachesBranch() && !t.syncsByHand() }
 
 // intervalSeconds is how long the source and the tool can take to notice a commit without any fault.
 func (t Tool) intervalSeconds() int64 {

@@ -19,23 +19,29 @@ func TestTheDefaultsOfARepositoryFitItsTool(t *testing.T) {
 			"GitRepository flux/git": "spec: {url: 'ssh://example.com/team/fleet', ref: {branch: main}, interval: " + source + "}",
 		}
 	}
+	type defaults struct {
+		Timeout         time.Duration
+		FollowsEachPush bool
+	}
+	const source = "source: {repoURL: 'ssh://example.com/team/fleet', targetRevision: "
 	for name, tc := range map[string]struct {
 		cluster string
 		objects objects
-		want    fleetv1.SyncSettings
+		want    defaults
 	}{
-		"Flux":                 {flux, kustomization("10m", "1h"), fleetv1.SyncSettings{Timeout: 85 * time.Minute, Reverts: true}},
-		"impossible intervals": {flux, kustomization("-1h", "2500000h"), fleetv1.SyncSettings{Timeout: 24 * time.Hour, Reverts: true}},
-		"a HelmRelease":        {helm, objects{hr: "spec: {interval: 5m, upgrade: {disableWait: true}}"}, fleetv1.SyncSettings{Timeout: 20 * time.Minute, Reverts: true}},
-		"an unread tool":       {flux, nil, fleetv1.SyncSettings{Timeout: 15 * time.Minute, Reverts: true}},
-		"automated sync":       {argo, objects{app: synced}, fleetv1.SyncSettings{Timeout: 15 * time.Minute, Reverts: true}},
-		"sync by hand":         {argo, objects{app: "spec: {}"}, fleetv1.SyncSettings{Timeout: 15 * time.Minute}},
+		"Flux":                 {flux, kustomization("10m", "1h"), defaults{85 * time.Minute, true}},
+		"impossible intervals": {flux, kustomization("-1h", "2500000h"), defaults{24 * time.Hour, true}},
+		"an unknown source":    {helm, objects{hr: "spec: {interval: 5m, upgrade: {disableWait: true}}"}, defaults{20 * time.Minute, false}},
+		"an unread tool":       {flux, nil, defaults{15 * time.Minute, false}},
+		"automated sync":       {argo, objects{app: "spec: {syncPolicy: {automated: {}}, " + source + "main}}"}, defaults{15 * time.Minute, true}},
+		"another branch":       {argo, objects{app: "spec: {syncPolicy: {automated: {}}, " + source + "prod}}"}, defaults{15 * time.Minute, false}},
+		"sync by hand":         {argo, objects{app: "spec: {" + source + "main}}"}, defaults{15 * time.Minute, false}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			tool, cluster := hub{}.read(t, tc.cluster, tc.objects)
-			planned := new(fleetv1.ClusterRepositorySpec).Sync(tool.Status(cluster))
-			if diff := cmp.Diff([]fleetv1.SyncSettings{tc.want, tc.want}, []fleetv1.SyncSettings{tool.Sync(), planned}); diff != "" {
-				t.Errorf("from the tool and from the inventory (-want +got):\n%s", diff)
+			got := defaults{new(fleetv1.ClusterRepositorySpec).TimeoutOfSync(tool.Status(cluster)), tool.FollowsEachPush()}
+			if diff := cmp.Diff(tc.want, got); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
 			}
 			if name == "Flux" && tool.Warning() != "" {
 				t.Errorf("a slow source has the warning %q", tool.Warning())

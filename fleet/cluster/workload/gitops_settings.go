@@ -71,7 +71,7 @@ func (t Tool) Fixes() (all []Fix) {
 
 // exceedsTimeout describes a delay that is longer than syncTimeout; empty for any other.
 func (t Tool) exceedsTimeout(delay time.Duration) string {
-	if limit := t.Sync().Timeout; delay > limit {
+	if limit := t.syncTimeout(); delay > limit {
 		return fmt.Sprintf("%s, which exceeds syncTimeout (%s)", text.Duration(delay), text.Duration(limit))
 	}
 	return ""

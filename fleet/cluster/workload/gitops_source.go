@@ -93,7 +93,7 @@ func otherRevision(t Tool, o object) difference {
 	}
 	return difference{delays: true, text: fmt.Sprintf("follows %.100q (%s), so a commit to branch %s upgrades the control plane whenever it is "+
 		"promoted, even outside a window; promote it within syncTimeout (%s), or use the same branch in both places",
-		own[0].value, own[0].field, t.repository.Branch, text.Duration(t.Sync().Timeout))}
+		own[0].value, own[0].field, t.repository.Branch, text.Duration(t.syncTimeout()))}
 }
 
 // otherRepository is never certain, because that may be a mirror.

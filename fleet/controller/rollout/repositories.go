@@ -43,7 +43,7 @@ func changesRepository(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, 
 	planned := cu.Spec.Repository
 	if repo != nil {
 		_, missing := model.DeclaredTarget(t, wc)
-		isCurrent := planned != nil && planned.Name == repo.Name && planned.SyncTimeout.Duration == repo.Spec.Sync(wc.Status.GitOps).Timeout
+		isCurrent := planned != nil && planned.Name == repo.Name && planned.SyncTimeout.Duration == repo.Spec.TimeoutOfSync(wc.Status.GitOps)
 		return len(missing) == 0 && !isCurrent
 	}
 	// The ClusterRepository may be missing by mistake, and a direct write would then compete with Git.

@@ -28,7 +28,7 @@ import (
 const sweepInterval = 24 * time.Hour
 
 // Branches deletes the branches of this hub that no upgrade needs, including those whose upgrade no longer exists. Its requests name a
-// ClusterRepository. Reconciler.Setup adds it to the manager.
+// ClusterRepository, which it also keeps while a commit waits. Reconciler.Setup adds it to the manager.
 type Branches struct {
 	// Upgrades has the clients, and the queue of each repository.
 	Upgrades *Reconciler
@@ -38,16 +38,16 @@ func (b Branches) setup(mgr manager.Manager) error {
 	return kube.NewController(mgr, "branch", "repository", 1, b.Watches()).Complete(process.Track("branch", b))
 }
 
-// Watches returns the watches of the controller: repositories, and the upgrades that have a proposal in one.
+// Watches returns the watches of the controller: repositories, and the upgrades that have a commit in one.
 func (b Branches) Watches() []kube.Watch[reconcile.Request] {
 	return []kube.Watch[reconcile.Request]{
 		{Kind: &fleetv1.ClusterRepository{}, Requests: kube.Itself},
-		{Kind: &fleetv1.ClusterUpgrade{}, Requests: kube.Map(repositoryOfProposal)},
+		{Kind: &fleetv1.ClusterUpgrade{}, Requests: kube.Map(repositoryOfCommit)},
 	}
 }
 
-func repositoryOfProposal(_ context.Context, cu *fleetv1.ClusterUpgrade) []reconcile.Request {
-	if storedProposal(cu) == nil {
+func repositoryOfCommit(_ context.Context, cu *fleetv1.ClusterUpgrade) []reconcile.Request {
+	if cu.Spec.Repository == nil || cu.Status.Commit == nil {
 		return nil
 	}
 	return []reconcile.Request{{Namespace: cu.Namespace, Name: cu.Spec.Repository.Name}}
@@ -59,9 +59,16 @@ func (b Branches) Reconcile(ctx context.Context, req reconcile.Request) (reconci
 	if err := r.Hub.Get(ctx, req.NamespacedName, repo); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	sweep, recheck, err := b.planSweep(ctx, repo)
-	if err != nil || len(sweep.Prefixes) == 0 {
+	isKept, err := b.keepForCommits(ctx, repo)
+	if err != nil {
 		return reconcile.Result{}, err
+	}
+	sweep, recheck, err := b.planSweep(ctx, repo)
+	if isKept { // An upgrade that drops its commit causes no request.
+		recheck = kube.MaxRequeue
+	}
+	if err != nil || len(sweep.Prefixes) == 0 {
+		return reconcile.Result{RequeueAfter: recheck}, err
 	}
 	queue := &r.commits().Queue
 	if last := queue.Swept(req.NamespacedName); last.Specs != sweep.ID || !r.Clock.Now().Before(nextSweep(last)) {

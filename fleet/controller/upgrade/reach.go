@@ -36,6 +36,8 @@ type Reach struct {
 	UnreachableSince time.Time
 	// WaveOpen means that the wave of the cluster is open, so that its upgrade may start at any time.
 	WaveOpen bool
+	// guarded means that it has the current guard.
+	guarded bool
 	// deferredSince is the start of a deferral that the upgrade continues from an earlier one, or zero.
 	deferredSince time.Time
 	// ProviderAbsent means that a provider's controllers should refresh machines there, but none is running.

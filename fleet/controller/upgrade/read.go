@@ -35,6 +35,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	reach.UnreachableSince = unreachableSince(mc, cu)
 	reach.ProviderAbsent, reach.EngineAbsent = providerAbsent(mc), engineAbsent(mc)
 	reach.engineTooOld = engineTooOld(mc)
+	reach.guarded = mc.Spec.GuardVersions && !mc.Status.GuardOutdated
 	reach.drainNotPermitted = model.LacksDrainPermission(cu, mc)
 	if mc.Spec.Engine != fleetv1.EngineAgent {
 		reach.Hub = r.HubID

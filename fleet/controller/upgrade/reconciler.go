@@ -306,6 +306,9 @@ func ineligibleStep(why *fleetv1.Ineligible) cluster.Step {
 // means that nothing was written, because the cluster has changed or the request was denied.
 func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSnapshot) (result reconcile.Result, refused bool, err error) {
 	now := r.Clock.Now()
+	if wrote, err := (revertedVersion{s}).record(ctx, step); wrote {
+		return resultOfWrite(err)
+	}
 	switch {
 	case step.Action == cluster.None && s.waitEndsWithoutEvent(step):
 		return reconcile.Result{RequeueAfter: kube.ResyncEvery(r.Clock, refusalRecheckInterval, step.Wait(now))}, false, nil
@@ -326,6 +329,10 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSna
 	default:
 		err = s.execute(ctx, step, now)
 	}
+	return resultOfWrite(err)
+}
+
+func resultOfWrite(err error) (result reconcile.Result, refused bool, _ error) {
 	if err != nil && !errors.Is(err, drive.ErrStale) && !errors.Is(err, drive.ErrClaimLost) {
 		return reconcile.Result{}, kube.IsDenied(err), err
 	}

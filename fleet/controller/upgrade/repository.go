@@ -82,10 +82,12 @@ func (c *committer) withRepository(ctx context.Context, s *clusterSnapshot, ro *
 	name := cu.Spec.Repository.Name
 	s.Repository = &method.Repository{
 		State: c.readRepository(ctx, cu, specsOf(s.State)), Name: name, VerifiedValues: model.CommittedValues(wc), ReplacedValues: replacedValues(wc),
-		Deleted: true, Hub: c.Hub, Rollback: ro.IsRollback(), DeletionError: c.Swept(client.ObjectKey{Namespace: cu.Namespace, Name: name}).Problem.Message,
+		Deleted: true, Guarded: s.reach.guarded, Hub: c.Hub, Rollback: ro.IsRollback(),
+		DeletionError: c.Swept(client.ObjectKey{Namespace: cu.Namespace, Name: name}).Problem.Message,
 	}
 	if i := slices.IndexFunc(all, func(o *fleetv1.ClusterRepository) bool { return o.Name == name }); i >= 0 {
 		s.Repository.Spec, s.Repository.Deleted = all[i].Spec, false
+		s.Repository.Deleting = all[i].DeletionTimestamp != nil
 	}
 	updateCommit(&cu.Status, Committer().ConfirmedCommit(s.Upgrade), c.Clock.Now())
 	return s.observeAgain(s.State), nil

@@ -45,7 +45,7 @@ func (c *committer) confirmRevert(ctx context.Context, s clusterSnapshot, readin
 	if err := c.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: s.Repository.Name}, repo); err != nil {
 		return nil, "", err
 	}
-	s.Repository = &method.Repository{Name: repo.Name, Hub: c.Hub, Reading: reading, Spec: repo.Spec}
+	s.Repository = &method.Repository{Name: repo.Name, Hub: c.Hub, Reading: reading, Spec: repo.Spec, Guarded: s.reach.guarded}
 	state, err := s.readUncached(ctx)
 	if err != nil {
 		return nil, "", err

@@ -47,7 +47,7 @@ func recordVerified(ctx context.Context, writer drive.Member, cluster capi.Clust
 		if o.ReturnedWith != "" && o.ReturnedWith != o.Version {
 			o.Version = ""
 		}
-		if err := drive.RecordVerified(ctx, writer, drive.NodeGroup{Meta: g.Meta, GVK: g.GVK}, o.Version); err != nil {
+		if err := drive.RecordVersion(ctx, writer, drive.NodeGroup{Meta: g.Meta, GVK: g.GVK}, fleetv1.VerifiedVersionAnnotation, o.Version); err != nil {
 			return err
 		}
 	}

@@ -21,11 +21,11 @@ func (m Member) RecordFailures(ctx context.Context, seen capi.Cluster, artifacts
 	return m.patch(ctx, m.Kinds.Cluster, seen.Meta, write)
 }
 
-// RecordVerified sets the verified version of a node group, or removes it if that is empty. It needs no claim either.
-func RecordVerified(ctx context.Context, m Member, o NodeGroup, version string) error {
-	write := remove(fleetv1.VerifiedVersionAnnotation)
+// RecordVersion sets an annotation with a version for the guard, or removes it if that is empty. It needs no claim either.
+func RecordVersion(ctx context.Context, m Member, o NodeGroup, key, version string) error {
+	write := remove(key)
 	if version != "" {
-		write = set(fleetv1.VerifiedVersionAnnotation, version)
+		write = set(key, version)
 	}
 	return m.patch(ctx, o.GVK, o.Meta, write)
 }

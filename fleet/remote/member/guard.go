@@ -18,13 +18,16 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// The guard of an earlier release does not cover the variables of Clusters, and stays installed until the next windlass register. The
+// The guard of an earlier release lacks some rules, and stays installed until the next windlass register. The
 // hub may not read admission policies, so config/member/guard.yaml has a rule that denies one dry run.
 
 // guardProbe is that dry run, and guardAnswer the message of its denial.
 var guardProbe = client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"windlass.dev/guard-probe":"tried"}}}`))
 
-const guardAnswer = "The guard covers the variables of Clusters"
+const (
+	earlierGuardAnswer = "The guard covers the variables of Clusters"
+	guardAnswer        = earlierGuardAnswer + ", and reverted commits"
+)
 
 // guardTest is the last result of the dry run.
 type guardTest struct {
@@ -47,15 +50,13 @@ func (e *entry) isGuardOutdated(ctx context.Context, confined *metav1.Condition,
 	if err := c.List(ctx, list, client.UnsafeDisableDeepCopy); err != nil {
 		return known.outdated
 	}
-	i := slices.IndexFunc(list.Items, func(o unstructured.Unstructured) bool {
-		return o.GetDeletionTimestamp() == nil && capi.ParseCluster(&o).Class != ""
-	})
-	if i < 0 { // No Cluster has variables.
+	i := slices.IndexFunc(list.Items, func(o unstructured.Unstructured) bool { return o.GetDeletionTimestamp() == nil })
+	if i < 0 {
 		return false
 	}
 	o := capi.Named(e.Kinds.Cluster, list.Items[i].GetNamespace(), list.Items[i].GetName())
 	switch err := c.Patch(ctx, o, guardProbe, client.DryRunAll); {
-	case err == nil:
+	case err == nil, apierrors.IsForbidden(err) && strings.HasSuffix(err.Error(), earlierGuardAnswer):
 		*known = guardTest{outdated: true}
 	case apierrors.IsForbidden(err) && strings.Contains(err.Error(), guardAnswer):
 		*known = guardTest{answered: now}

@@ -18,7 +18,7 @@ func TestAGuardIsOutdatedUntilItAnswersTheProbe(t *testing.T) {
 	}{
 		"an earlier guard":      {class: "aws", registered: true, confined: true, want: true},
 		"no guard":              {class: "aws", confined: true},
-		"no ClusterClass":       {registered: true, confined: true},
+		"no ClusterClass":       {registered: true, confined: true, want: true},
 		"no admission policies": {class: "aws", registered: true},
 	} {
 		t.Run(name, func(t *testing.T) {

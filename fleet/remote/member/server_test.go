@@ -195,7 +195,7 @@ func (s *server) patch(w http.ResponseWriter, r *http.Request) {
 	case probesGuard && s.guarded.Load():
 		reply(w, http.StatusForbidden, object{
 			"kind": "Status", "status": "Failure", "code": 403, "reason": "Forbidden",
-			"message": "ValidatingAdmissionPolicy 'windlass-member-guard' denied request: The guard covers the variables of Clusters",
+			"message": "ValidatingAdmissionPolicy 'windlass-member-guard' denied request: The guard covers the variables of Clusters, and reverted commits",
 		})
 	case !probesGuard && s.confined.Load():
 		reply(w, http.StatusForbidden, object{

@@ -183,6 +183,17 @@ func guardSpecs() {
 		Entry("ignores a record that is no version", "latest", "", "v1.33.9", Succeed()),
 	)
 
+	DescribeTable("after the revert of a commit", func(ctx SpecContext, allowed, byTool string, want OmegaMatcher) {
+		g := createGroup(ctx, kubeadmShape, "annotations: {"+fleetv1.RevertedVersionAnnotation+": v1.34.2, "+fleetv1.AllowVersionAnnotation+": '"+allowed+"'}")
+		Expect(g.apply(ctx, groupValues{version: byTool})).To(want)
+	},
+		Entry("rejects its version", "", "v1.34.2", And(beForbidden, MatchError(ContainSubstring("has reverted the commit with version v1.34.2")))),
+		Entry("rejects a build of it", "", "v1.34.2+rke2r1", beForbidden),
+		Entry("allows the version of the revert", "", declared.version, Succeed()),
+		Entry("allows another version", "", "v1.34.20", Succeed()),
+		Entry("allows it on purpose", "v1.34.2", "v1.34.2", Succeed()),
+	)
+
 	DescribeTable("orders versions", func(ctx SpecContext, byHub, byOwner string, want OmegaMatcher) {
 		Expect(upgraded(ctx, kubeadmShape, groupValues{version: byHub}).try(ctx, groupValues{version: byOwner})).To(want)
 	},

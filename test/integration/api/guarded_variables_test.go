@@ -118,6 +118,6 @@ func guardedVariableSpecs(windlass *client.Client) {
 	It("answers the hub's probe", func(ctx SpecContext) {
 		probe := client.RawPatch(types.MergePatchType, asJSON("metadata: {annotations: {windlass.dev/guard-probe: tried}}"))
 		Expect((*windlass).Patch(ctx, guardedTopology(ctx, topology, "", ""), probe, client.DryRunAll)).To(And(
-			beForbidden, MatchError(ContainSubstring("The guard covers the variables of Clusters"))))
+			beForbidden, MatchError(ContainSubstring("The guard covers the variables of Clusters, and reverted commits"))))
 	})
 }

@@ -18,8 +18,10 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/client-go/discovery"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -86,6 +88,24 @@ var _ = Describe("the shipped roles", Ordered, func() {
 		Entry("a hub that calls k8sd directly to keep its lock", "asker", accessRequest{"create", "", "configmaps", ""}),
 	)
 
+	It("let the hub change only the finalizers of a repository", func(ctx SpecContext) {
+		const account = "system:serviceaccount:windlass-system:windlass-hub"
+		create(ctx, &rbacv1.ClusterRoleBinding{
+			Name:     "test-hub-account",
+			RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "windlass-hub"},
+			Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: account}},
+		})
+		repo := object("ClusterRepository", minimalRepository, "")
+		create(ctx, repo)
+		patch := func(text string) error {
+			return as(account).Patch(ctx, repo.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(text)), client.DryRunAll)
+		}
+		Eventually(patch).WithArguments(`{"metadata":{"finalizers":["` + fleetv1.RolloutFinalizer + `"]}}`).Should(Succeed())
+		for _, change := range []string{`{"spec":{"branch":"other"}}`, `{"metadata":{"labels":{"a":"b"}}}`} {
+			Eventually(patch).WithArguments(change).Should(MatchError(ContainSubstring("may change only the finalizers")))
+		}
+	})
+
 	DescribeTable("refuse", func(ctx SpecContext, user string, what accessRequest) {
 		Consistently(may).WithArguments(ctx, user, what).WithTimeout(0).Should(BeFalse())
 	},
@@ -104,7 +124,7 @@ var _ = Describe("the shipped roles", Ordered, func() {
 		Entry("a viewer to act", "vera", accessRequest{"create", "fleet.windlass.dev", "rolloutactions", ""}),
 		Entry("an editor to change an action", "edith", accessRequest{"patch", "fleet.windlass.dev", "rolloutactions", ""}),
 		Entry("an editor to act for others", "edith", accessRequest{"attest", "fleet.windlass.dev", "rolloutactions", ""}),
-		Entry("the hub to change a repository", "hub", accessRequest{"patch", "fleet.windlass.dev", "clusterrepositories", ""}),
+		Entry("the hub to create a repository", "hub", accessRequest{"create", "fleet.windlass.dev", "clusterrepositories", ""}),
 		Entry("the hub to freeze", "hub", accessRequest{"create", "fleet.windlass.dev", "freezes", ""}),
 		Entry("the hub to approve", "hub", accessRequest{"create", "fleet.windlass.dev", "approvals", ""}),
 		Entry("an editor to delete a rollout", "edith", accessRequest{"delete", "fleet.windlass.dev", "rollouts", ""}),

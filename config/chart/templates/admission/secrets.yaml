@@ -41,7 +41,7 @@ spec:
 ---
 # RBAC cannot limit create by name. This policy allows the hub to write only the Secrets with the tokens that it renews
 # (spec.renewToken of a ManagementCluster) and its keys for hidden values, and none that Kubernetes would fill with the token of a
-# ServiceAccount.
+# ServiceAccount. Nor can RBAC limit a patch to finalizers, which is all that the hub may change in a ClusterRepository.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -54,11 +54,22 @@ spec:
       apiVersions: [v1]
       operations: [CREATE, UPDATE]
       resources: [secrets]
+    - apiGroups: [fleet.windlass.dev]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: [clusterrepositories]
   matchConditions:
   - name: by-hub
     expression: request.userInfo.username == "system:serviceaccount:windlass-system:windlass-hub"
   validations:
-  - expression: object.metadata.name.matches("-(renewed-token|hash-key)$") && object.type == "Opaque"
+  - expression: >-
+      request.resource.resource != "clusterrepositories" || dyn(object).spec == dyn(oldObject).spec &&
+      object.metadata.?labels == oldObject.metadata.?labels && object.metadata.?annotations == oldObject.metadata.?annotations &&
+      object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
+    reason: Forbidden
+    message: the hub may change only the finalizers of a ClusterRepository
+  - expression: >-
+      request.resource.resource != "secrets" || object.metadata.name.matches("-(renewed-token|hash-key)$") && dyn(object).type == "Opaque"
     reason: Forbidden
     message: the hub may write only Opaque Secrets whose names end in -renewed-token or -hash-key
 ---

@@ -165,7 +165,8 @@ spec:
               onSyncTimeout:
                 description: |-
                   onSyncTimeout selects whether to Revert a commit that is not applied within syncTimeout, so that it cannot start an upgrade
-                  later, or to Wait for it. Without it, the hub waits only for a tool that syncs by hand. It has no effect with pushBranch.
+                  later, or to Wait for it. Without it, the hub reverts only if the management cluster has the guard, and the hub has read
+                  that the tool follows this branch and syncs automatically. It has no effect with pushBranch.
                 enum:
                 - Wait
                 - Revert

@@ -438,7 +438,7 @@ spec:
                 x-kubernetes-list-type: set
               guardOutdated:
                 description: |-
-                  guardOutdated means that spec.guardVersions is set, but no admission policy there guards the variables of Clusters. Run windlass
+                  guardOutdated means that spec.guardVersions is set, but the admission policy there lacks rules of this release. Run windlass
                   register again to update it.
                 type: boolean
               lastProbeTime:

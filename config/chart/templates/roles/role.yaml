@@ -91,7 +91,6 @@ rules:
   resources:
   - approvals
   - checks
-  - clusterrepositories
   - freezes
   - maintenancecalendars
   - managementclusters
@@ -130,6 +129,15 @@ rules:
   verbs:
   - create
   - delete
+  - get
+  - list
+  - patch
+  - watch
+- apiGroups:
+  - fleet.windlass.dev
+  resources:
+  - clusterrepositories
+  verbs:
   - get
   - list
   - patch

@@ -54,6 +54,8 @@ type Committer interface {
 	PlannedEdits(Upgrade) ([]commit.Edit, error)
 	// RevertEdits returns the changes that undo the stored commit, or why it must not be reverted.
 	RevertEdits(Upgrade) ([]commit.Edit, error)
+	// HasTarget reports whether the files were read, and a commit of the target would change no marked value.
+	HasTarget(Upgrade) bool
 	// ObserveTool adds the state of the GitOps tool to the observation of the commit.
 	ObserveTool(Upgrade, workload.Tool)
 	// NewCommit returns the status to store before a push.
@@ -96,9 +98,11 @@ type Templates struct {
 // Repository describes the ClusterRepository of a cluster, and the last read of its files.
 type Repository struct {
 	commit.State
-	// Name of the ClusterRepository. Deleted means that it no longer exists.
-	Name    string
-	Deleted bool
+	// Name of the ClusterRepository. Deleted means that it no longer exists, and Deleting that it is only kept for commits that wait.
+	Name              string
+	Deleted, Deleting bool
+	// Guarded means that the management cluster has a guard that refuses a reverted commit.
+	Guarded bool
 	// Spec is the current one of the ClusterRepository; zero if it is deleted.
 	Spec fleetv1.ClusterRepositorySpec
 	// Rollback means that the upgrade belongs to a rollback or a correction.

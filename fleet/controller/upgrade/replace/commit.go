@@ -177,6 +177,9 @@ func revertedAt(u method.Upgrade) *metav1.Time {
 	}
 }
 
+// HasTarget implements method.Committer.
+func (Method) HasTarget(u method.Upgrade) bool { return hasTarget(u) }
+
 // hasTarget reports whether the files were read, and a commit of the target would change no marked value.
 func hasTarget(u method.Upgrade) bool {
 	edits, err := fill(u.Repository.Markers, u.Object, declaredStatus(u))

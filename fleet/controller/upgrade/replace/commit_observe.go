@@ -31,7 +31,8 @@ func observeCommit(u method.Upgrade) *cluster.Commit {
 func observePush(u method.Upgrade) *cluster.Commit {
 	r, previous := u.Repository, u.Object.Status.Commit
 	c := &cluster.Commit{
-		Repository: r.Name, ReadAt: r.At, Problem: r.Problem, PushError: r.PushError, Rejected: r.Rejected, Abandoned: r.Deleted || u.Object.Spec.Skip,
+		Repository: r.Name, ReadAt: r.At, Problem: r.Problem, PushError: r.PushError, Rejected: r.Rejected,
+		Abandoned: r.Deleted || r.Deleting || u.Object.Spec.Skip,
 	}
 	if previous == nil {
 		if started(u) { // It continues the rollout of an earlier commit.
@@ -78,6 +79,8 @@ func observeEdits(u method.Upgrade, c *cluster.Commit) {
 	switch edits, err := (Method{}).PlannedEdits(u); {
 	case err != nil:
 		c.Problem = commit.Refusal(c.Repository, err)
+	case len(edits) > 0 && u.Repository.Deleting:
+		c.Problem = commit.Refusal(c.Repository, errors.New("it is being deleted"))
 	case len(edits) > 0:
 		c.Phase, c.Announced, c.Problem = cluster.CommitDue, isAnnounced(u, edits), u.Repository.ReadOnly
 	case missingInSpecs(u) != "":

@@ -110,7 +110,7 @@ func withOwnRevert(u method.Upgrade, c *fleetv1.CommitStatus) *fleetv1.CommitSta
 func observeOwnRevert(u method.Upgrade, c *cluster.Commit) {
 	r, stored := u.Repository, u.Object.Status.Commit
 	c.Own = cluster.OwnRevert{
-		Offered: stored.Proposal == nil && !r.Deleted, Enabled: r.Spec.Sync(nil).Reverts, Hash: stored.RevertHash(),
+		Offered: stored.Proposal == nil && !r.Deleted, Enabled: r.Spec.RevertsOnTimeout(r.Guarded), Hash: stored.RevertHash(),
 		CommittedAt: stored.Since.Time, Pushing: r.Pushing, NotBefore: r.Revert.NotBefore, Error: r.Revert.Error,
 	}
 	if c.Phase == cluster.CommitPushed {
@@ -145,8 +145,8 @@ func revertRefusal(u method.Upgrade) string {
 }
 
 // observeToolForRevert adds the state of the GitOps tool, or the error with which its read has failed.
-func observeToolForRevert(c *cluster.Commit, tool workload.Tool, err error) {
-	c.Own.Enabled = c.Own.Enabled && tool.Sync().Reverts // The default depends on the tool.
+func observeToolForRevert(c *cluster.Commit, r *method.Repository, tool workload.Tool, err error) {
+	c.Own.Enabled = r.Spec.RevertsOnTimeout(r.Guarded && tool.FollowsEachPush())
 	c.Own.LikelyCause = tool.LikelyCause()
 	c.Own.Refusal = cmp.Or(c.Own.Refusal, tool.MayBeApplying())
 	if err != nil {

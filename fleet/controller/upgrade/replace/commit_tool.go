@@ -30,7 +30,7 @@ func inspectTool(ctx context.Context, u method.Upgrade) error {
 	if c.Phase == cluster.CommitDue && u.Observation.Intent == policy.Run && err != nil {
 		return err
 	}
-	observeToolForRevert(c, tool, err)
+	observeToolForRevert(c, u.Repository, tool, err)
 	// Otherwise an error must not delay a stop.
 	if (Method{}).ObserveTool(u, tool); err != nil && c.Phase == cluster.CommitPushed {
 		c.Revert = cluster.RevertBlocked
