@@ -38,7 +38,8 @@ func wasChangedInSoak(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleet
 	if !isCurrent {
 		return false
 	}
-	return slices.ContainsFunc(groups, assignment.IsUndoneIn) || lacksWrittenValue(ro.Spec.Target, cu, wc) || hasOtherSource(cu, wc)
+	isBeingUndone := wc.Status.Changing && !assignment.IsReachedBy(groups)
+	return isBeingUndone || slices.ContainsFunc(groups, assignment.IsUndoneIn) || lacksWrittenValue(ro.Spec.Target, cu, wc) || hasOtherSource(cu, wc)
 }
 
 // applyStoredLoss keeps a cluster from soaking until its return is stored, and then lets its soak count from that. Without that record, a
@@ -48,7 +49,7 @@ func applyStoredLoss(c *policy.Cluster, ro *fleetv1.Rollout, cu *fleetv1.Cluster
 	if wc == nil || c.Reverted || !cu.Spec.ArtifactLost || !awaitsResult(ro, cu) {
 		return
 	}
-	c.Regained = Completed(ro.Spec.Target, cu, wc)
+	c.Regained = !wc.Status.Changing && Completed(ro.Spec.Target, cu, wc)
 	loseArtifact(c)
 }
 

@@ -24,16 +24,20 @@ func soakingCanary(t *testing.T) *fixture {
 }
 
 func TestTheSoakStartsAgainWhenACanaryReturnsToItsImage(t *testing.T) {
+	virtual.RaiseBudget(t, 10_000)
 	t.Parallel()
-	f := soakingCanary(t)
-	freeze := f.freeze() // No other cluster takes its place.
-	f.Owner(mgmt, "a").SetVariable("", "amiID", initial)
-	f.Run(6 * time.Hour)
-	f.Owner(mgmt, "a").SetVariable("", "amiID", "new")
-	f.Run(time.Hour)
-	f.Delete(freeze)
-	f.wantFleet(3*time.Hour, 1, "new", initial, initial, initial)
-	f.wantFleet(3*time.Hour, 1, "new", "new", "new", "new")
+	for _, modelsFirst := range []bool{false, true} {
+		f := soakingCanary(t)
+		f.ModelsFirst = modelsFirst
+		freeze := f.freeze() // No other cluster takes its place.
+		f.Owner(mgmt, "a").SetVariable("", "amiID", initial)
+		f.Run(6 * time.Hour)
+		f.Owner(mgmt, "a").SetVariable("", "amiID", "new")
+		f.Run(time.Hour)
+		f.Delete(freeze)
+		f.wantFleet(3*time.Hour, 1, "new", initial, initial, initial)
+		f.wantFleet(3*time.Hour, 1, "new", "new", "new", "new")
+	}
 }
 
 func TestACanaryThatReturnsDoesNotEndTheSoakOfItsStandIn(t *testing.T) {
