@@ -300,7 +300,7 @@ func (a *action) resumeWave() Outcome {
 	o := Outcome{Message: "resumed: past failures, removed clusters, target moves and missed deadlines no longer halt it"}
 	for _, artifact := range a.artifacts.all {
 		if artifact.stored.Evidence == EvidenceFailed && !artifact.undone {
-			o.Trials = append(o.Trials, ArtifactState{Name: artifact.Name, Lookup: artifact.Lookup, Evidence: EvidenceUntested})
+			o.Trials = append(o.Trials, artifact.Scope().With(EvidenceUntested, ""))
 		}
 	}
 	return o
@@ -356,7 +356,7 @@ func (a *action) promote() Outcome {
 	var tried []string
 	for _, artifact := range a.artifacts.all {
 		if artifact.soakWait != nil {
-			o.Trials = append(o.Trials, ArtifactState{Name: artifact.Name, Lookup: artifact.Lookup, Evidence: EvidencePassed, Cluster: artifact.Cluster})
+			o.Trials = append(o.Trials, artifact.Scope().With(EvidencePassed, artifact.Cluster))
 			tried = append(tried, artifact.Cluster)
 		}
 	}

@@ -29,8 +29,9 @@ const (
 
 // ArtifactState is the evidence about one artifact. The caller stores it between decisions.
 type ArtifactState struct {
-	// Name and Lookup are the Cluster.Artifact and the Cluster.Lookup of the clusters that install it.
+	// Name, Lookup and Coverage are the Scope of the clusters that install it.
 	Name, Lookup string
+	Coverage     Coverage `json:",omitempty"`
 	Evidence     Evidence
 	// Cluster is the path of the cluster that tries it or has tried it. It is empty until that cluster has been changed.
 	Cluster string
@@ -50,8 +51,10 @@ type artifact struct {
 	// failure is set if its canary or its trial has failed, or that of another lookup. failedIn is the path of that cluster.
 	failure  *Waiting
 	failedIn string
-	// hasOtherLookups means that another artifact of the rollout has its name.
+	// hasOtherLookups means that another artifact of the rollout has its name, and another lookup.
 	hasOtherLookups bool
+	// uncovered are the kinds of machines that it needs a trial for, although its name has passed.
+	uncovered []string
 	// undone means that this failure is final, because the cluster is rolled back.
 	undone bool
 	// soakWait is set while a trial soaks. Canaries soak with their wave.
@@ -71,14 +74,14 @@ func (a *artifact) passed() bool { return a.Evidence == EvidencePassed && a.fail
 // artifacts tracks each artifact of a rollout, in the order of their first clusters.
 type artifacts struct {
 	all []*artifact
-	// byName has an artifact for each lookup.
+	// byName has an artifact for each Scope.
 	byName map[string][]*artifact
 }
 
-func (as *artifacts) of(c *Cluster) *artifact { return as.find(c.Artifact, c.Lookup) }
+func (as *artifacts) of(c *Cluster) *artifact { return as.find(c.Scope()) }
 
-func (as *artifacts) find(name, lookup string) *artifact {
-	return First(as.byName[name], func(a *artifact) bool { return a.Lookup == lookup })
+func (as *artifacts) find(scope Scope) *artifact {
+	return First(as.byName[scope.Artifact], func(a *artifact) bool { return a.Scope() == scope })
 }
 
 func (as *artifacts) anyPassed() bool { return slices.ContainsFunc(as.all, (*artifact).passed) }
@@ -95,34 +98,28 @@ func (as *artifacts) failed() *artifact {
 
 // add starts from the stored state of an artifact. Only a pass is kept, since a retry can undo a failure.
 func (as *artifacts) add(c *Cluster, stored ArtifactState) *artifact {
-	a := &artifact{Name: c.Artifact, Lookup: c.Lookup, Evidence: EvidenceUntested, stored: stored}
+	a := &artifact{ArtifactState: c.Scope().With(EvidenceUntested, ""), stored: stored}
 	if a.stored.Evidence == EvidencePassed {
 		a.record(EvidencePassed, a.stored.Cluster)
 	}
 	as.all = append(as.all, a)
 	for _, other := range as.byName[a.Name] {
-		other.hasOtherLookups = true
-		a.hasOtherLookups = true
+		if other.Lookup != a.Lookup {
+			other.hasOtherLookups = true
+			a.hasOtherLookups = true
+		}
 	}
 	as.byName[a.Name] = append(as.byName[a.Name], a)
 	return a
 }
 
-// storedFor returns the stored evidence about the artifact and the lookup of a cluster.
+// storedFor returns the stored evidence about the scope of a cluster, or the zero value.
 func (f *Fleet) storedFor(c *Cluster) ArtifactState {
-	return storedState(Filter(f.Artifacts, func(s ArtifactState) bool { return s.Lookup == c.Lookup }), c.Artifact)
-}
-
-// storedState returns the zero value for an unknown artifact.
-func storedState(stored []ArtifactState, name string) ArtifactState {
-	if i := slices.IndexFunc(stored, func(s ArtifactState) bool { return s.Name == name }); i >= 0 {
-		return stored[i]
-	}
-	return ArtifactState{}
+	return First(f.Artifacts, func(s ArtifactState) bool { return s.Scope() == c.Scope() })
 }
 
 func (a *artifact) record(evidence Evidence, cluster string) {
-	a.ArtifactState = ArtifactState{Name: a.Name, Lookup: a.Lookup, Evidence: evidence, Cluster: cluster}
+	a.ArtifactState = a.Scope().With(evidence, cluster)
 }
 
 // reached reports whether this rollout or an earlier one may have put the artifact on a machine of the cluster.
@@ -138,6 +135,7 @@ func (s *rolloutSnapshot) findArtifacts() {
 		a := s.artifacts.of(c)
 		if a == nil {
 			a = s.artifacts.add(c, s.storedFor(c))
+			a.uncovered, _, _ = a.Scope().Uncovered(s.Artifacts)
 		}
 		a.hasLastResort = a.hasLastResort || s.isLastResort(c)
 		switch lost := s.isLost(c); {
@@ -179,7 +177,7 @@ func (s *rolloutSnapshot) collectEvidence() {
 			a.soakWait = nil
 		}
 	}
-	s.artifacts.shareResults()
+	s.artifacts.shareResults(s.Artifacts)
 }
 
 // hasSoaked reports whether a wave is over, including its soak.
@@ -305,12 +303,13 @@ func (a *artifact) clockOf(c *Cluster) Clock {
 	return a.stored.SoakClock
 }
 
-// label returns the name of the artifact for messages, with its lookup if the rollout has several.
+// label returns the name of the artifact for messages, with what sets it apart from the passes and the other trials of that name.
 func (a *artifact) label() string {
+	name := cmp.Or(a.Name, "the target")
 	if a.hasOtherLookups {
-		return WithLookup(a.Name, a.Lookup)
+		name = WithLookup(name, a.Lookup)
 	}
-	return cmp.Or(a.Name, "the target")
+	return WithKinds(name, a.uncovered)
 }
 
 // artifactStates returns the evidence to store. It keeps that of artifacts whose clusters the plan omits.
@@ -322,7 +321,9 @@ func (s *rolloutSnapshot) artifactStates(phase Phase) (states []ArtifactState) {
 		}
 	}
 	for _, stored := range s.Artifacts {
-		if s.artifacts.find(stored.Name, stored.Lookup) == nil {
+		// The coverage of a cluster changes with its pools until it starts, which leaves an entry without a result.
+		isLeftover := stored.Evidence == EvidenceUntested && !stored.Cancelled && len(s.artifacts.byName[stored.Name]) > 0
+		if !isLeftover && s.artifacts.find(stored.Scope()) == nil {
 			states = append(states, stored)
 		}
 	}

@@ -172,6 +172,8 @@ func (c *Cluster) soakHealth() (Health, time.Time) {
 	case c.Health == Unhealthy:
 	case failing >= 0:
 		return Unhealthy, c.Checks[failing].Since
+	case c.EmptyPool.Name != "" && c.Health == Healthy:
+		return HealthUnknown, c.EmptyPool.Since
 	case unpassed && c.Health == Healthy:
 		return HealthUnknown, cmp.Or(check.Since, c.EndedAt)
 	case c.Health == Healthy:

@@ -46,11 +46,16 @@ func Decide(f Fleet, now time.Time) Decision {
 	}
 	checking := s.requestChecks(status.phase)
 	// A cluster that is unreachable cannot be cleaned up, and must not keep the rollout from ending.
-	d.Ended = status.phase.final() && s.slots.taken == s.slots.unreachable && !checking && !s.awaitsWithdrawal()
+	d.Ended = status.phase.final() && s.slots.taken == s.slots.unreachable && !checking && !s.awaitsWithdrawal() && !s.awaitsRemoval()
 	d.CheckRuns = s.runs
 	d.TrialChanges = s.trialChanges
 	d.Recheck = Earlier(s.recheck, s.poll)
 	return d
+}
+
+// awaitsRemoval reports whether the status of a cluster does not show yet that it has left the policy. The record of the rollout needs that.
+func (f *Fleet) awaitsRemoval() bool {
+	return f.findCluster(func(c *Cluster) bool { return c.Unselected && c.Reason != ReasonUnselected }) != nil
 }
 
 // decision returns a Decision with the state of the rollout and of its waves.

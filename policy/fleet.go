@@ -57,6 +57,8 @@ type Fleet struct {
 	Artifacts []ArtifactState
 	// Recovers means that the policy has recovery: Automatic.
 	Recovers bool
+	// RaisesMinor means that the plan takes a cluster to another minor version.
+	RaisesMinor bool `json:",omitempty"`
 	// OnMovedHalt halts the rollout if a cluster reaches a version that no canary verified.
 	OnMovedHalt bool
 
@@ -243,6 +245,10 @@ type Cluster struct {
 	Artifact string
 	// Lookup is how providers find its node images, as JoinLookups returns it. The artifact needs a trial for each lookup.
 	Lookup string
+	// Coverage lists the kinds of machines that it has, or had at its start.
+	Coverage Coverage `json:",omitempty"`
+	// EmptyPool pauses its soak.
+	EmptyPool EmptyPool `json:",omitzero"`
 	// ByRevision means that it installs snap revisions. Otherwise ChannelMoved describes the other release that its channel has now, if any.
 	ByRevision   bool
 	ChannelMoved string
@@ -322,6 +328,8 @@ type Cluster struct {
 	// Removed means that the cluster has left the inventory, so its health stays unknown. That also holds if it is Reverted: another
 	// client has undone its successful upgrade.
 	Removed, Reverted bool
+	// Unselected means that it is Removed because it has left the policy before its start.
+	Unselected bool `json:",omitempty"`
 	// Regained means that a Reverted cluster runs its artifact again. It stays Reverted until the caller has stored since when.
 	Regained bool
 	// PausedSince is set while the Cluster is paused. Otherwise UnpausedAt is when its last pause ended, if that is known.

@@ -61,6 +61,9 @@ func canaryUnsuccessful(s *rolloutSnapshot) *state {
 		if s.assignment.wave[i] == s.catchUp && s.isTolerated(c) {
 			continue
 		}
+		if c.Unselected {
+			return s.halt(ReasonCanaryRemoved, "the policy no longer selects canary %s", c.Path)
+		}
 		if c.Phase == Removed {
 			return s.halt(ReasonCanaryRemoved, "canary %s no longer exists", c.Path)
 		}

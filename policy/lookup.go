@@ -29,11 +29,12 @@ func WithLookup(artifact, lookup string) string {
 	return artifact + " for " + lookup
 }
 
-// shareResults applies the result of each lookup to the other lookups of its artifact.
-func (as *artifacts) shareResults() {
+// shareResults applies the result of each scope to the other scopes of its artifact. stored has the passes of earlier decisions and
+// rollouts, whose clusters need not be in this one.
+func (as *artifacts) shareResults(stored []ArtifactState) {
 	for _, a := range as.all {
-		lookups := as.byName[a.Name]
-		failed := First(lookups, func(other *artifact) bool { return other.failure != nil })
+		scopes := as.byName[a.Name]
+		failed := First(scopes, func(other *artifact) bool { return other.failure != nil })
 		switch {
 		case a.failure != nil:
 		case failed != nil: // Its own evidence stays, since a retry can undo that failure.
@@ -43,18 +44,17 @@ func (as *artifacts) shareResults() {
 			a.first = nil
 			a.soakWait = nil
 		case a.Evidence == EvidenceUntested && a.first == nil:
-			if passed := First(lookups, a.isCoveredBy); passed != nil {
-				a.record(EvidencePassed, passed.Cluster)
+			known := slices.Clone(stored)
+			for _, other := range scopes {
+				known = append(known, other.ArtifactState)
 			}
+			a.coverBy(known)
 		}
 	}
 }
 
-// isCoveredBy reports whether the artifact has passed in a cluster that has all of these lookups, and further ones.
-func (a *artifact) isCoveredBy(other *artifact) bool {
-	if !other.passed() {
-		return false
-	}
-	tried := strings.Split(other.Lookup, lookupSeparator)
-	return a.Lookup == "" || Every(strings.Split(a.Lookup, lookupSeparator), func(lookup string) bool { return slices.Contains(tried, lookup) })
+// includesLookups reports whether a cluster with the first lookups has all of the second.
+func includesLookups(tried, needed string) bool {
+	all := strings.Split(tried, lookupSeparator)
+	return needed == "" || Every(strings.Split(needed, lookupSeparator), func(lookup string) bool { return slices.Contains(all, lookup) })
 }

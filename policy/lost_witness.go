@@ -12,9 +12,6 @@ import "time"
 // that its owner pauses for a day, is lost: it neither passes nor fails its artifact, and one further cluster may try. A minor upgrade of
 // the hub is no fault, so a canary or a trial that it takes is lost with either kind of recovery.
 
-// pausePatience is how long a rollout waits for a witness that has got its artifact, and is paused.
-const pausePatience = 24 * time.Hour
-
 func (f *Fleet) isWitness(c *Cluster) bool {
 	wasTaken := c.LeftMinor && c.Reverted
 	return (f.Recovers || wasTaken) && (c.Trial || f.isCanary(c))
@@ -49,10 +46,12 @@ func (s *rolloutSnapshot) lostAt(c *Cluster) time.Time {
 	switch since := c.pausedByOwnerSince(); {
 	case !c.isDeleted() && since.IsZero(), !s.awaitsResultOf(c):
 		return time.Time{}
+	case s.isCanary(c) && !c.Reverted && s.keepsCanaries():
+		return time.Time{}
 	case c.isDeleted():
 		return s.now
 	default:
-		return since.Add(pausePatience)
+		return since.Add(StandInAfter)
 	}
 }
 

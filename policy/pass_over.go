@@ -9,14 +9,16 @@ import (
 )
 
 // The canary is unhealthy on Friday evening, and is deferred before it has got the release. Nothing starts before a canary, so the whole
-// fleet would wait until a user repairs it. With automatic recovery, the rollout continues without it after PassOverAfter, and another
-// cluster tries the artifact with the gates of the canaries. Likewise, if ami-us fails its trial after ami-eu has passed, only the
+// fleet would wait until a user repairs it. With automatic recovery, the rollout continues without it after StandInAfter, and another
+// cluster tries the artifact with the gates of the canaries. A minor upgrade cannot be undone, so it keeps waiting. Likewise, if ami-us fails its trial after ami-eu has passed, only the
 // clusters of ami-us wait.
 //
 // The clusters that a wave does not wait for keep their gates, and are upgraded in catch-up.
 
 const (
-	// PassOverAfter is how long a rollout waits for a deferred canary or trial.
+	// StandInAfter is how long a patch waits for a canary that is unavailable, or for a paused witness.
+	StandInAfter = 24 * time.Hour
+	// PassOverAfter is how long it waits for another deferred cluster that tries an artifact.
 	PassOverAfter = 2 * time.Hour
 	// suspectAfter is the number of failures in a row after which the cluster is a likelier cause than the releases.
 	suspectAfter = 2
@@ -35,20 +37,52 @@ func (s *rolloutSnapshot) passedOverAt(c *Cluster) time.Time {
 	if at := s.lostAt(c); !at.IsZero() && (c.final() || s.hasStandIn()) {
 		return at
 	}
+	if c.hasLeftMinor() || c.Unselected && !s.hasClusterLeft() { // That is no fault, so it needs no recovery.
+		return s.now
+	}
+	return standIns{s}.at(c)
+}
+
+// standIns has the rules for a cluster that goes first in place of a canary.
+type standIns struct{ *rolloutSnapshot }
+
+// refuse makes the wait for the canary of a minor upgrade require action at the time when a patch would continue without it.
+func (s standIns) refuse(c *Cluster, why *Waiting) {
+	at := s.deferredSince(c).Add(StandInAfter)
+	s.recheckAt(at)
+	why.RequiresAction = !s.now.Before(at)
+	why.Message += "; in a minor upgrade, no other cluster takes its place"
+	if why.RequiresAction {
+		why.Until = time.Time{}
+	}
+}
+
+// at returns when another cluster takes the place of an unavailable canary, or zero.
+func (s standIns) at(c *Cluster) time.Time {
 	gone := c.Phase == Removed || c.Phase == Ineligible
 	switch {
-	case c.hasLeftMinor(): // That is no fault, so it needs no recovery.
-		return s.now
 	// The canary keeps its place: a user decides, or the artifact may be what has made it unavailable.
-	case !s.Recovers, s.artifacts.of(c).reached(c) && !c.deferredLocally():
-	case gone && s.findCluster(func(other *Cluster) bool { return other.Phase != Removed }) != nil:
+	case !s.Recovers, s.keepsCanaries(), s.artifacts.of(c).reached(c) && !c.deferredLocally():
+	case gone && s.hasClusterLeft():
 		return s.now
 	case c.notStarted() && s.hasDistantWindow(c) && !s.Trials.CheckMissing:
 		return s.now
 	case c.Phase == Deferred && s.hasStandIn():
-		return s.deferredSince(c).Add(PassOverAfter)
+		return Earlier(s.deferredSince(c), c.PausedSince).Add(StandInAfter)
 	}
 	return time.Time{}
+}
+
+func (f *Fleet) hasClusterLeft() bool {
+	return f.findCluster(func(c *Cluster) bool { return c.Phase != Removed }) != nil
+}
+
+// keepsCanaries reports whether no cluster may stand in for a canary, because it would be the first with a new minor version. Once
+// the rollout has continued without a canary, it does not return to that.
+func (f *Fleet) keepsCanaries() bool {
+	return f.RaisesMinor && f.findCluster(func(c *Cluster) bool {
+		return !f.isCanary(c) && c.Urgent == nil && (c.Changed || c.hasStarted(c.InFlight()))
+	}) == nil
 }
 
 // hasStandIn reports whether another cluster can take the place of a deferred canary, or has done so.
@@ -98,7 +132,8 @@ func (s *rolloutSnapshot) betterCandidate(c *Cluster) *Cluster {
 		return nil
 	}
 	return s.findCluster(func(other *Cluster) bool {
-		if other.Artifact != c.Artifact || other.Lookup != c.Lookup || s.isLastResort(other) {
+		isUntested := other.Coverage == c.Coverage || !s.artifacts.of(other).passed()
+		if other.Artifact != c.Artifact || other.Lookup != c.Lookup || !isUntested || s.isLastResort(other) {
 			return false
 		}
 		return s.isAvailable(other) || other.InFlight()
@@ -197,6 +232,8 @@ func (s *rolloutSnapshot) passesOverWave(w *wave) bool {
 	case w.countedFailures() > 0:
 		return false
 	case w.setAside+w.tolerated > 0, !w.allMatch(func(c *Cluster) bool { return !s.isLost(c) && !c.hasLeftMinor() }):
+		return true
+	case w.allMatch(func(c *Cluster) bool { return c.Unselected }):
 		return true
 	case !s.Recovers || !s.Trials.Enabled || s.Trials.CheckMissing:
 		return false

@@ -66,9 +66,9 @@ func TimeWaits(f Fleet, d Decision, stored []WaitClock, covered func(*Cluster) b
 	}
 	m := &decisionTime{now: now}
 	current := m.clustersWaiting(&f, &d, covered)
-	outage := m.soakOutage(&f, d.Waiting)
+	pause := m.soakPause(&f, d.Waiting)
 	if w := d.Waiting; w != nil && isRolloutWait(w.Reason) && d.patience(&f, w.Reason) > 0 {
-		current[w.Reason] = currentWait{since: w.Since, allowed: outage.IsZero() && !m.frozenAsAWhole(&f)}
+		current[w.Reason] = currentWait{since: w.Since, allowed: pause.overdueAt.IsZero() && !m.frozenAsAWhole(&f)}
 	}
 	clocks := advanceClocks(stored, current, f.lastProgress(), now)
 	for i, c := range clocks {
@@ -77,41 +77,55 @@ func TimeWaits(f Fleet, d Decision, stored []WaitClock, covered func(*Cluster) b
 			m.recheckAt(c.Clock.Since.Add(patience - c.Clock.Elapsed))
 		}
 	}
-	d.Waiting = cmp.Or(f.failedStop(d.Phase), f.ownerStop(&d), m.longOutage(d.Waiting, outage), escalate(d.Waiting, clocks))
+	d.Waiting = cmp.Or(f.failedStop(d.Phase), f.ownerStop(&d), m.longPause(d.Waiting, pause), escalate(d.Waiting, clocks))
 	d.Recheck = Earlier(d.Recheck, m.recheck)
 	return d, clocks
 }
 
-// soakOutage returns since when a soak is suspended only because the hub cannot reach its clusters, or zero.
-func (m *decisionTime) soakOutage(f *Fleet, w *Waiting) (since time.Time) {
+// soakPause is an interruption of a soak that has a patience of its own. The zero value stands for none.
+type soakPause struct {
+	overdueAt time.Time
+	// overdue completes the message from then on.
+	overdue string
+}
+
+// soakPause returns the pause of a soak that is suspended only because the hub cannot reach its clusters, or their pools are empty.
+func (m *decisionTime) soakPause(f *Fleet, w *Waiting) (first soakPause) {
 	if w == nil || w.Reason != ReasonSoakStopped || w.RequiresAction {
-		return time.Time{}
+		return soakPause{}
 	}
 	s := newRolloutSnapshot(*f, m.now)
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
-		if health, _ := c.soakHealth(); c.Phase != Succeeded || health == Healthy || !s.soaks(c) {
+		health, _ := c.soakHealth()
+		if c.Phase != Succeeded || health == Healthy || !s.soaks(c) {
 			continue
 		}
-		member, registered := f.Members[c.Member]
-		if !registered || member.Ready {
-			return time.Time{}
+		var own soakPause
+		switch {
+		case s.isInOutage(c):
+			own.overdueAt = f.Members[c.Member].Since.Add(outagePatience)
+			own.overdue = "its management cluster has not been ready for more than " + text.Duration(outagePatience)
+		case c.EmptyPool.Name != "" && health != Unhealthy:
+			own.overdueAt = c.EmptyPool.Since.Add(EmptyPoolPatience)
+			own.overdue = "this has lasted for more than " + text.Duration(EmptyPoolPatience)
+		default:
+			return soakPause{}
 		}
-		since = Earlier(since, member.Since)
+		if first.overdueAt.IsZero() || own.overdueAt.Before(first.overdueAt) {
+			first = own
+		}
 	}
-	return since
+	return first
 }
 
-// longOutage returns the wait of a soak as one that requires action if an outage has suspended it for too long, and otherwise nil.
-func (m *decisionTime) longOutage(w *Waiting, since time.Time) *Waiting {
-	if since.IsZero() {
-		return nil
-	}
-	if m.recheckAt(since.Add(outagePatience)); m.now.Sub(since) < outagePatience {
+// longPause returns the wait of a soak as one that requires action if its pause has lasted too long, and otherwise nil.
+func (m *decisionTime) longPause(w *Waiting, pause soakPause) *Waiting {
+	if m.recheckAt(pause.overdueAt); pause.overdueAt.IsZero() || m.now.Before(pause.overdueAt) {
 		return nil
 	}
 	late := *w
-	late.Message += "; its management cluster has not been ready for more than " + text.Duration(outagePatience)
+	late.Message += "; " + pause.overdue
 	late.RequiresAction = true
 	return &late
 }
@@ -120,6 +134,9 @@ func (m *decisionTime) longOutage(w *Waiting, since time.Time) *Waiting {
 // their owners have stopped. Otherwise it returns nil. The patch lag reports those clusters.
 func (f *Fleet) ownerStop(d *Decision) *Waiting {
 	if !f.Recovers || d.Waiting == nil || !d.Waiting.RequiresAction || !d.Phase.continues() {
+		return nil
+	}
+	if f.RaisesMinor && d.Waiting.Reason == ReasonCanaryDeferred { // No patch lag shows a minor upgrade that waits.
 		return nil
 	}
 	isStop := func(reason string) bool { return ReasonIs(reason, UserStop) && ReasonIs(reason, ReleasesSlot) }

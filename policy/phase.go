@@ -161,18 +161,20 @@ func finished(s *rolloutSnapshot) *state {
 	return &state{PhaseSucceeded, ReasonSucceeded, message + s.skippedText()}
 }
 
-// skippedText returns a message suffix that lists the clusters that were skipped or are newer than the target, if any.
+// skippedText returns a message suffix that lists the clusters that the rollout does not upgrade, if any.
 func (s *rolloutSnapshot) skippedText() string {
 	if s.skipped == nil {
-		s.skipped = new(s.listed(Skipped, "skipped") + s.listed(Ineligible, "already newer than the target"))
+		s.skipped = new(s.listed("skipped", func(c *Cluster) bool { return c.Phase == Skipped }) +
+			s.listed("already newer than the target", func(c *Cluster) bool { return c.Phase == Ineligible }) +
+			s.listed("no longer selected", func(c *Cluster) bool { return c.Unselected }))
 	}
 	return *s.skipped
 }
 
-func (s *rolloutSnapshot) listed(phase ClusterPhase, label string) string {
+func (s *rolloutSnapshot) listed(label string, matches func(*Cluster) bool) string {
 	var paths []string
 	for i := range s.Clusters {
-		if s.Clusters[i].Phase == phase {
+		if matches(&s.Clusters[i]) {
 			paths = append(paths, s.Clusters[i].Path)
 		}
 	}

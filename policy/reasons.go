@@ -411,4 +411,6 @@ var (
 		"Deferred: the management cluster denies a write, or a request keeps failing; the message has the error",
 		event("next try"), Local, ReleasesSlot)
 	ReasonClusterRemoved = declare(OfUpgrade, "ClusterRemoved", "no longer exists", NoWait, "the cluster no longer exists")
+	ReasonUnselected     = declare(OfUpgrade, "Unselected", "has left the policy", NoWait,
+		"Removed: the policy stopped selecting the cluster before its start; it catches up if it is selected again")
 )

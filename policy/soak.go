@@ -275,6 +275,9 @@ func (s *soak) waiting(subject, clusters string, length time.Duration, check Che
 			s.stoppedBy.Path, s.stoppedBy.removal(), subject)
 		why.RequiresAction = true
 		return why
+	case s.stoppedBy.EmptyPool.Name != "" && s.stoppedBy.Health == Healthy:
+		why = wait(ReasonSoakStopped, "pool %s of %s is scaled to zero: the soak of %s is paused until it has machines again",
+			s.stoppedBy.EmptyPool.Name, s.stoppedBy.Path, subject)
 	default:
 		why = wait(ReasonSoakStopped, "the health of %s is not known: the soak of %s is paused until it is",
 			s.stoppedBy.Path, subject)

@@ -63,7 +63,7 @@ func (s *rolloutSnapshot) untried(c *Cluster) *Waiting {
 	case a.first != nil:
 		return s.waitForTrial(c, a)
 	}
-	if other := cmp.Or(s.onlyTrial(s.artifacts.all), s.onlyTrial(s.artifacts.byName[a.Name])); other != nil {
+	if other := cmp.Or(s.onlyTrial(s.artifacts.all), s.onlyTrial(s.artifacts.byName[a.Name]), (passes{s}).overlappingTrial(a)); other != nil {
 		return s.waitForTrial(c, other)
 	}
 	if better := s.betterCandidate(c); better != nil {

@@ -27,6 +27,14 @@ func inCluster(i int, change func(*policy.Cluster)) func(*policy.Fleet) {
 	return func(f *policy.Fleet) { change(&f.Clusters[i]) }
 }
 
+func covers(all ...policy.Coverage) func(*policy.Fleet) {
+	return func(f *policy.Fleet) {
+		for i := range f.Clusters {
+			f.Clusters[i].Coverage = all[i]
+		}
+	}
+}
+
 // tries makes a cluster a trial that has been changed.
 func tries(i int) func(*policy.Fleet) {
 	return inCluster(i, func(c *policy.Cluster) { c.Trial, c.Changed = true, true })
@@ -79,15 +87,24 @@ func TestAClusterStartsOnlyIfItsArtifactHasPassedOrItTriesIt(t *testing.T) {
 		"the approvals of the canaries":     {build(fleet(0, 2), images("aa"), approval), "AwaitingApproval AwaitingApproval"}, //nolint:dupword // the phase and the reason
 		"only the trial needs them":         {build(fleet(0, 2), images("ba"), approval, aPassed), "c1"},
 		"a deferred canary":                 {build(fleet(1, 2), images("aaa"), deferred(0, 9*time.Hour)), "Progressing CanaryDeferred"},
-		"a briefly deferred canary":         {build(fleet(1, 2), images("aaa"), recovers, deferred(0, time.Hour)), "Progressing CanaryDeferred"},
-		"a canary is passed over":           {build(fleet(1, 2), images("aaa"), recovers, deferred(0, 2*time.Hour)), "c1*"},
-		"a deferred wave is passed over":    {build(fleet(0, 1, 2), images("aaa"), recovers, deferred(0, 0)), "c1*"},
-		"a repeated failure halts nothing":  {build(fleet(0, 1, 1), images("aa"), recovers, aPassed, failedBefore(1), fails(0)), "c1"},
-		"unless recovery is manual":         {build(fleet(0, 2), images("aa"), aPassed, failedBefore(1), fails(0)), "Halted FailureBudgetExceeded"},
-		"after two failures another tries":  {build(fleet(0, 1, 1), images("aa"), recovers, failedBefore(2)), "c1*"},
-		"a cluster with a fault of its own": {build(fleet(0, 2), images("aa"), recovers, noWitness), "c1*"},
-		"it tries if no other can":          {build(fleet(0, 2), images("ab"), recovers, noWitness), "c0*"},
-		"unless there is no other":          {build(fleet(0, 2), images("ab"), recovers, failedBefore(2)), "c0*"},
+		"a briefly deferred canary":         {build(fleet(1, 2), images("aaa"), recovers, deferred(0, 23*time.Hour)), "Progressing CanaryDeferred"},
+		"a canary is passed over":           {build(fleet(1, 2), images("aaa"), recovers, deferred(0, 24*time.Hour)), "c1*"},
+		"but not in a minor upgrade": {
+			build(fleet(1, 2), images("aaa"), recovers, deferred(0, 99*time.Hour), func(f *policy.Fleet) { f.RaisesMinor = true }), "Progressing CanaryDeferred",
+		},
+		"a canary without workers": {build(fleet(1, 3), images("aaaa"), covers("cp", "cp; workers", "cp; workers", "cp"), succeeds(0, -1)), "c1* c3"},
+		"a canary with more kinds": {build(fleet(1, 2), images("aaa"), covers("cp; gpu; workers", "cp; workers", "cp"), succeeds(0, -1)), "c1 c2"},
+		"passes add up": {
+			build(fleet(2, 2), images("aaaa"), covers("cp; gpu", "cp; workers", "gpu; workers", "gpu; workers"), succeeds(0, -1), succeeds(1, -1)), "c2 c3",
+		},
+		"the pass of an earlier hub covers all": {build(fleet(0, 2), images("aa"), covers("cp; gpu", "cp; workers"), aPassed), "c0 c1"},
+		"a deferred wave is passed over":        {build(fleet(0, 1, 2), images("aaa"), recovers, deferred(0, 0)), "c1*"},
+		"a repeated failure halts nothing":      {build(fleet(0, 1, 1), images("aa"), recovers, aPassed, failedBefore(1), fails(0)), "c1"},
+		"unless recovery is manual":             {build(fleet(0, 2), images("aa"), aPassed, failedBefore(1), fails(0)), "Halted FailureBudgetExceeded"},
+		"after two failures another tries":      {build(fleet(0, 1, 1), images("aa"), recovers, failedBefore(2)), "c1*"},
+		"a cluster with a fault of its own":     {build(fleet(0, 2), images("aa"), recovers, noWitness), "c1*"},
+		"it tries if no other can":              {build(fleet(0, 2), images("ab"), recovers, noWitness), "c0*"},
+		"unless there is no other":              {build(fleet(0, 2), images("ab"), recovers, failedBefore(2)), "c0*"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := policy.Decide(build(tc.fleet, catchUp, concurrency(9)), noon)

@@ -109,6 +109,8 @@ func (s *rolloutSnapshot) canaryDeferred() *Waiting {
 			why.RequiresAction = false
 			why.Until = Earlier(why.Until, at)
 			why.Message += "; another cluster takes its place if that lasts"
+		} else if s.Recovers && s.keepsCanaries() {
+			standIns{s}.refuse(c, why)
 		}
 		return why
 	}

@@ -236,6 +236,8 @@ type Machine struct {
 	Version, KubeletVersion, Architecture string
 	NodeName, Phase                       string
 	NodeReady, NodeHealthy, HealthCheck   Status
+	// NodeIsSilent means that NodeReady is Unknown because the kubelet has stopped reporting, and not because the cluster is unreachable.
+	NodeIsSilent bool
 	// AwaitsRemediation means that a MachineHealthCheck has given it up, and that its node group has yet to delete or keep it.
 	AwaitsRemediation bool
 	// SpecUpToDate means that the machine has its node group's current spec. If it is False, the machine will be replaced. It

@@ -98,6 +98,7 @@ func ParseMachine(u *unstructured.Unstructured) Machine {
 		Phase:          o.text("status", "phase"),
 		NodeReady:      cmp.Or(o.condition("NodeReady"), nodeHealthy),
 		NodeHealthy:    nodeHealthy,
+		NodeIsSilent:   o.findCondition("NodeReady").text("reason") == reasonNodeSilent,
 		HealthCheck:    o.condition("HealthCheckSucceeded"),
 		SpecUpToDate:   o.specUpToDate(),
 		UpToDateSince:  parseTime(o.upToDateTransition()),

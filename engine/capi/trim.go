@@ -275,7 +275,7 @@ func trimConditions(all []any) []any {
 			})
 			continue
 		}
-		if reason == reasonAwaitsRemediation {
+		if reason == reasonAwaitsRemediation || reason == reasonNodeSilent {
 			trimmed = append(trimmed, map[string]any{"type": kind, "status": status, "reason": reason})
 			continue
 		}
@@ -291,7 +291,7 @@ func trimConditions(all []any) []any {
 	return trimmed
 }
 
-const reasonAwaitsRemediation = "WaitingForRemediation"
+const reasonAwaitsRemediation, reasonNodeSilent = "WaitingForRemediation", "NodeReadyUnknown"
 
 type condition struct{ kind, status, reason string }
 

@@ -44,7 +44,7 @@ func withClusterSelector(s *metav1.LabelSelector) func(*fleetv1.MaintenanceCalen
 func policyWithCalendars(names ...string) *fleetv1.RolloutPolicy {
 	return &fleetv1.RolloutPolicy{
 		Namespace: "fleet", Name: "k8s", UID: "uid-k8s",
-		Spec: fleetv1.RolloutPolicySpec{Calendars: names},
+		Spec: fleetv1.RolloutPolicySpec{Calendars: names, Clusters: fleetv1.ClusterSelection{All: new(true)}},
 	}
 }
 

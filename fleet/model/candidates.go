@@ -79,13 +79,29 @@ func (c *converter) addAbsent(in *plan.Input, selected map[string]bool) {
 		in.AbsentCanaries = absentCanaries(spec.Canaries, selected, in.Candidates)
 	}
 	in.AbsentNames = missing(absentNames(spec, selected), set(in.Omitted))
-	if spec.RecoversAutomatically(nil) { // Clusters come and go without an edit of the policy.
-		if len(in.AbsentCanaries) > 0 && !hasCanary(in.Candidates) {
-			in.NoCanaries = true // policy.Decide lets another cluster go first.
-		}
-		in.AbsentCanaries = nil
-		in.AbsentNames = nil
+	if !spec.RecoversAutomatically(nil) {
+		return
 	}
+	// Clusters come and go without an edit of the policy.
+	in.AbsentNames = nil
+	if len(in.AbsentCanaries) > 0 && !hasCanary(in.Candidates) {
+		if isFirstMinorUpgrade(in) && len(spec.PatchedBy) == 0 { // With patchedBy, staging goes first anyway.
+			return
+		}
+		in.NoCanaries = true // policy.Decide lets another cluster go first.
+	}
+	in.AbsentCanaries = nil
+}
+
+// isFirstMinorUpgrade reports whether a plan would take clusters to a minor version that no selected cluster runs.
+func isFirstMinorUpgrade(in *plan.Input) bool {
+	hasMinor := func(minor int) bool {
+		return slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool {
+			return slices.ContainsFunc(c.ControlPlaneVersions, func(v string) bool { return release.MinorNumber(v) == minor })
+		})
+	}
+	target := release.MinorNumber(in.Target.Version)
+	return in.Target.MinorUpgrade && hasMinor(target-1) && !hasMinor(target)
 }
 
 // valuesHash returns plan.Target.Values, through which an approval covers the variables, the images and the values.

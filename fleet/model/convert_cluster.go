@@ -52,6 +52,8 @@ func (c *converter) workload(wc *fleetv1.WorkloadCluster) *release.Workload {
 	if stored.LeftAlone(&wc.Status, w.Declared) {
 		w.LeftAlone = wc.Status.Verified.Artifact
 	}
+	w.VerifiedArtifact = value(wc.Status.Verified).Artifact
+	w.HasNewImage = func() bool { return hasNewImage(wc, c.series.ClusterUpgrades) }
 	w.Unchecked = unchecked(wc, c.series.Policy.Spec.ChecksOf(nil, c.series.Checks))
 	w.Failures = failuresOf(wc, wc.Status.FailedArtifacts)
 	w.MinorUpgrade = minorUpgradeOf(wc.Status.MinorUpgrade)

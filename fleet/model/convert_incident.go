@@ -29,7 +29,7 @@ func Incidents(p *fleetv1.RolloutPolicy) (all []release.Incident) {
 	for i := range p.Status.Incidents {
 		x := &p.Status.Incidents[i]
 		all = append(all, release.Incident{
-			Cluster: x.Cluster, Artifact: x.Artifact, Upgrade: x.Upgrade, Retries: int(x.Retries), Witness: x.Witness,
+			Cluster: x.Cluster, Artifact: x.Artifact, Upgrade: x.Upgrade, Retries: int(x.Retries), Witness: x.Witness, Widespread: x.Widespread,
 			Cause: release.Cause(x.Cause), Message: x.Message, BrokeAt: x.BrokeAt.Time,
 			State: release.IncidentState(x.State), Since: x.Since.Time, Number: x.Number,
 			DueAt: fleetv1.Instant(x.DueAt), ObservedAt: fleetv1.Instant(x.ObservedAt),
@@ -42,7 +42,7 @@ func Incidents(p *fleetv1.RolloutPolicy) (all []release.Incident) {
 
 func storedIncident(x release.Incident) fleetv1.Incident {
 	return fleetv1.Incident{
-		Cluster: x.Cluster, Artifact: x.Artifact, Upgrade: x.Upgrade, Retries: int32(x.Retries), Witness: x.Witness,
+		Cluster: x.Cluster, Artifact: x.Artifact, Upgrade: x.Upgrade, Retries: int32(x.Retries), Witness: x.Witness, Widespread: x.Widespread,
 		Cause: fleetv1.IncidentCause(x.Cause), Message: fleetv1.BoundTo(fleetv1.MaxText, x.Message), BrokeAt: metav1.NewTime(x.BrokeAt.Truncate(time.Second)),
 		State: fleetv1.IncidentState(x.State), Since: metav1.NewTime(x.Since), Number: x.Number,
 		DueAt: fleetv1.WholeSeconds(x.DueAt), ObservedAt: fleetv1.WholeSeconds(x.ObservedAt),

@@ -90,7 +90,8 @@ func statusOf(p *fleetv1.RolloutPolicy) release.Status {
 	}
 	for _, a := range stored.Artifacts {
 		s.Evidence = append(s.Evidence, release.Entry{
-			Target: a.Target, Artifact: a.Name, Lookup: a.Lookup, Evidence: policy.Evidence(a.Evidence), Cluster: a.Cluster, Cancelled: a.Cancelled,
+			Target: a.Target, Artifact: a.Name, Lookup: a.Lookup, Coverage: policy.Coverage(a.Coverage),
+			Evidence: policy.Evidence(a.Evidence), Cluster: a.Cluster, Cancelled: a.Cancelled,
 			Version: a.Version, Number: a.Number,
 		})
 	}

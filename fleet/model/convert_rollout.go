@@ -99,7 +99,8 @@ func artifactStates(ro *fleetv1.Rollout) (all []policy.ArtifactState) {
 	for _, a := range ro.Status.Artifacts {
 		soak := value(a.Soak)
 		all = append(all, policy.ArtifactState{
-			Name: a.Name, Lookup: a.Lookup, Evidence: policy.Evidence(a.Evidence), Cluster: a.Cluster, Cancelled: a.Cancelled,
+			Name: a.Name, Lookup: a.Lookup, Coverage: policy.Coverage(a.Coverage),
+			Evidence: policy.Evidence(a.Evidence), Cluster: a.Cluster, Cancelled: a.Cancelled,
 			SoakClock: clockOf(soak.ElapsedSeconds, soak.Since), SoakUntil: fleetv1.Instant(soak.Until),
 		})
 	}

@@ -46,6 +46,8 @@ func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
 		Details: func() release.Details { return detailsOf(cu) },
 		Checks:  func() []policy.Check { return c.observedResults(cu) },
 	}
+	u.Coverage = policy.Coverage(spec.Coverage)
+	u.EmptyPool, _ = EmptyPool(cu, c.clusters()[spec.WorkloadCluster.Name])
 	if spec.Continues && status.Phase == fleetv1.UpgradeFailed { // A lost hub has written the target, even if this upgrade had nothing left to write.
 		u.Written = true
 	}

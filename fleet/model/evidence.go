@@ -5,12 +5,12 @@ package model
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
@@ -56,30 +56,45 @@ func (s Series) Artifacts() (all []fleetv1.PolicyArtifact) {
 }
 
 func artifactOf(e release.Entry) fleetv1.Artifact {
-	return fleetv1.Artifact{Name: e.Artifact, Lookup: e.Lookup, Evidence: fleetv1.ArtifactEvidence(e.Evidence), Cluster: e.Cluster, Cancelled: e.Cancelled}
+	return fleetv1.Artifact{
+		Name: e.Artifact, Lookup: e.Lookup, Coverage: string(e.Coverage),
+		Evidence: fleetv1.ArtifactEvidence(e.Evidence), Cluster: e.Cluster, Cancelled: e.Cancelled,
+	}
 }
 
 // inheritedArtifacts returns the evidence with which the Rollout starts, for the artifacts of its ClusterUpgrades.
 func (h Hub) inheritedArtifacts(upgrades []*fleetv1.ClusterUpgrade) (all []fleetv1.RolloutArtifact) {
 	state := h.OwnSeries().state()
-	known, target := state.Evidence(), targetID(h.Rollout.Spec.Target)
-	for _, cu := range upgrades {
-		hasName := func(a fleetv1.RolloutArtifact) bool { return a.Name == cu.Spec.Artifact }
-		hasLookup := func(a fleetv1.RolloutArtifact) bool { return hasName(a) && a.Lookup == cu.Spec.Lookup }
-		if slices.ContainsFunc(all, hasLookup) || len(all) == fleetv1.MaxArtifacts {
-			continue
-		}
-		e := known.FindLookup(target, cu.Spec.Artifact, cu.Spec.Lookup)
-		if cu.Spec.Ineligible != nil {
-			// What has stopped any lookup is kept, unless the plan tries the artifact again. Its clusters come before the ineligible ones.
-			if e = known.Find(target, cu.Spec.Artifact); !e.Stopped() || slices.ContainsFunc(all, hasName) {
-				continue
+	target := targetID(h.Rollout.Spec.Target)
+	known := release.Ledger(policy.Filter(state.Evidence(), func(e release.Entry) bool { return e.Target == target }))
+	scopes, names := map[policy.Scope]bool{}, map[string]bool{}
+	add := func(entries ...release.Entry) {
+		for _, e := range entries {
+			if !scopes[e.Scope()] && len(all) < fleetv1.MaxArtifacts {
+				scopes[e.Scope()] = true
+				names[e.Artifact] = true
+				all = append(all, fleetv1.RolloutArtifact{Artifact: artifactOf(e)})
 			}
 		}
-		if state.Policy.OnlyMinorUpgrade {
-			e = release.MinorPolicy{State: state}.InheritedEvidence(e)
+	}
+	for _, cu := range upgrades {
+		scope := policy.Scope{Artifact: cu.Spec.Artifact, Lookup: cu.Spec.Lookup, Coverage: policy.Coverage(cu.Spec.Coverage)}
+		if scopes[scope] {
+			continue
 		}
-		all = append(all, fleetv1.RolloutArtifact{Artifact: artifactOf(e)})
+		if cu.Spec.Ineligible != nil {
+			// What has stopped any scope is kept, unless the plan tries the artifact again. Its clusters come before the ineligible ones.
+			if e := known.Find(target, scope.Artifact); e.Stopped() && !names[scope.Artifact] {
+				add(e)
+			}
+			continue
+		}
+		own := known.FindScope(target, scope)
+		add(known.PassesOf(scope.Artifact, scope.Lookup)...)
+		if state.Policy.OnlyMinorUpgrade {
+			add(release.MinorPolicy{State: state}.InheritedPasses(own)...)
+		}
+		add(own)
 	}
 	return all
 }

@@ -58,6 +58,7 @@ func Fleet(h Hub) policy.Fleet {
 	f.HasCanaries = slices.ContainsFunc(f.Waves, func(w policy.Wave) bool { return w.Canary })
 	f.Trials = b.trials(f.Waves)
 	f.Artifacts = record.Artifacts
+	f.RaisesMinor = record.RaisesMinor
 	f.Stopped, f.StoppedReason, f.StoppedMessage = stoppedPhase(ro)
 	if ro.IsRollback() {
 		b.adaptToRollback(&f, state, record)
@@ -211,10 +212,12 @@ func (b *builder) members() map[string]policy.Member {
 func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others *otherPolicies) ([]policy.Cluster, map[string]policy.Calendar) {
 	list := slices.Grow([]policy.Cluster(nil), len(b.ownUpgrades))
 	calendars, competitors, estimator := newCalendarFinder(b.hub), b.competitors(), b.workEstimator()
+	removeIfUnselected := b.hub.unselectedRemover()
 	for _, cu := range b.ownUpgrades {
 		wc := b.recorded(cu)
 		c := clusterOf(cu, slices.IndexFunc(waves, func(w policy.Wave) bool { return w.Name == cu.Spec.Wave }))
 		c.Repair = cu.Spec.Repair
+		c.Coverage = currentCoverage(b.hub.Rollout, cu, wc)
 		c.Changed = stored.FirstWrite(&cu.Status).Started()
 		c.ByRevision = value(cu.Spec.Snap).ByRevision || b.hub.Rollout.Spec.Target.Revision != nil
 		if !c.ByRevision {
@@ -228,6 +231,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others 
 		}
 		c.Review = reviewOf(b.hub.Repositories, cu, func() bool { return len(c.Work) > 0 && c.Work[0].Whole && !c.Work[0].Pool })
 		c.Health, c.HealthSince = health(wc, b.hub.Members[cu.Spec.ManagementCluster])
+		applyEmptyPools(&c, cu, wc)
 		c.PausedSince, c.UnpausedAt = pause(wc)
 		c.OwnerReason = ownerReason(wc)
 		c.Removed, c.Rival = wc == nil, competitors[cu.Spec.WorkloadCluster]
@@ -239,6 +243,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others 
 		others.apply(&c, cu, wc)
 		applyStoredLoss(&c, b.hub.Rollout, cu, wc)
 		c.Others.Busy = c.Others.Busy || b.awaitsRepair(cu)
+		removeIfUnselected(&c, cu, wc)
 		list = append(list, c)
 	}
 	return list, calendars.all

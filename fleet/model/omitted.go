@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // Flux applies the manifest of eu-1, and no ClusterRepository lets the hub commit to it. If the hub wrote a new version to the objects,
@@ -22,6 +23,16 @@ func (s Series) Omitted() []*fleetv1.WorkloadCluster {
 	return slices.DeleteFunc(match.matching(s), func(wc *fleetv1.WorkloadCluster) bool { return !omits(wc) })
 }
 
+// Canaries are those of a policy.
+type Canaries struct{ Series }
+
+// Exist reports whether the policy selects a canary. It is true for an invalid policy, which has another problem.
+func (s Canaries) Exist() bool {
+	match, err := newMatcher(&s.Policy.Spec, s.Policies)
+	isCanary := func(wc *fleetv1.WorkloadCluster) bool { return match.canary(wc, wc.Path()) }
+	return err != nil || slices.ContainsFunc(match.matching(s.Series), isCanary)
+}
+
 // Selects reports whether a policy selects one cluster of a ManagementCluster. An invalid policy selects none.
 func (s Snapshot) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster) bool {
 	s = s.In(p.Namespace)
@@ -31,6 +42,22 @@ func (s Snapshot) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster,
 	}
 	mayBeOmitted := match.omitsApplied && wc.Status.DeclaredBy.UndoesWrites()
 	return !mayBeOmitted || RepositoryOf(s.Repositories, wc) != nil
+}
+
+// unselectedRemover returns a function that removes a cluster which has not started, and which the policy no longer selects. A plan is fixed,
+// but whoever takes a cluster out of a policy does not expect it to be upgraded days later. A rollback ends by its own rules.
+func (h Hub) unselectedRemover() func(*policy.Cluster, *fleetv1.ClusterUpgrade, *fleetv1.WorkloadCluster) {
+	var match *matcher
+	if h.Policy != nil && !h.Rollout.IsRollback() && h.Rollout.Status.EndedAt == nil && h.Policy.Spec.WhyUnknown() == "" {
+		match, _ = newMatcher(&h.Policy.Spec, h.Policies) // An invalid policy takes no cluster out.
+	}
+	return func(c *policy.Cluster, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) {
+		mc := h.Members[cu.Spec.ManagementCluster]
+		mayLeave := match != nil && wc != nil && mc != nil && awaitsStart(cu)
+		if c.Unselected = cu.Spec.Unselected || mayLeave && !cu.Spec.Skip && !match.selects(wc, mc); c.Unselected {
+			c.Phase, c.Reason = policy.Removed, policy.ReasonUnselected
+		}
+	}
 }
 
 // selected returns the clusters that the policy selects.

@@ -76,7 +76,9 @@ func (s Series) convert() *converter {
 	c.state.InMinorUpgrade = sync.OnceValue(c.inMinorUpgrade)
 	c.state.RunningSince = s.RunningSince
 	for _, f := range s.Followers {
-		c.state.Followers = append(c.state.Followers, followerOf(f))
+		follower := followerOf(f)
+		follower.Kinds = s.kindsOf(f)
+		c.state.Followers = append(c.state.Followers, follower)
 	}
 	for _, ro := range s.OwnRollouts {
 		if ro.Spec.Policy.UID == s.Policy.UID {

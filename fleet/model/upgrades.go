@@ -68,6 +68,7 @@ func Upgrades(h Hub, p plan.Plan) []*fleetv1.ClusterUpgrade {
 		cu.Spec.UsualChanges = families.usualChanges(cu.Spec.Variables)
 		cu.Spec.Artifact = artifact(byID[id], cu.Spec.Repository != nil)
 		cu.Spec.Lookup = lookupOf(cu, byID[id])
+		cu.Spec.Coverage = string(CoverageOf(h.Rollout.Spec.Target, byID[id], policy.Order(cu.Spec.Upgrade.Order)))
 		cu.Spec.Failures = int32(repairs.Failures[id])
 		return cu
 	}

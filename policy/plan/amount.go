@@ -15,7 +15,7 @@ type Amount struct {
 	Value int
 	// Percent is true if Value is a percentage.
 	Percent bool
-	// Least is the lowest result of AtLeastOne, if it is above 1.
+	// Least is the lowest result of AtLeastOne in a wave that has twice as many clusters.
 	Least int
 }
 
@@ -45,10 +45,10 @@ func (a Amount) Of(planned int) int {
 	return planned/100*a.Value + planned%100*a.Value/100
 }
 
-// AtLeastOne returns the amount as a number of clusters that is at least 1 and at least Least, so that a concurrency limit never blocks a
-// wave.
+// AtLeastOne returns the amount as a number of clusters that is at least 1, so that a concurrency limit never blocks a wave. Least never
+// starts more than half of a wave at once.
 func (a Amount) AtLeastOne(planned int) int {
-	return max(1, a.Least, a.Of(planned))
+	return max(1, min(a.Least, planned/2), a.Of(planned))
 }
 
 // inRange reports whether the amount is a non-negative count, or a percentage between least and 100.

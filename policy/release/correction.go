@@ -12,7 +12,7 @@ import (
 // A cluster with a ClusterClass breaks with the image of v1.35.6. Cluster API refuses an earlier version for it, so there is no rollback.
 // A user publishes a corrected image, but as an ordinary release that would leave the cluster broken until minAge has passed.
 //
-// A cluster that cannot go back gets the values that the catalog has now for the same version. That is a rollback with another target: it
+// A broken cluster that is not rolled back gets the values that the catalog has now for the same version. That is a rollback with another target: it
 // does not wait for minAge, and is no evidence for other clusters.
 
 // correction is a release that may repair a cluster.

@@ -42,11 +42,11 @@ func TestRollbacksSeeTheSuspensionsOfTheSameDecision(t *testing.T) {
 		return f
 	}
 	scenarios{
-		"a suspension that has just become due is undone": {func(f *fixture) {
+		"a suspension of staging undoes nothing": {func(f *fixture) {
 			f.lastUpgrade().EndedAt = ago(5)
 			f.becomeUnhealthy("eu-2", 2)
 			f.watch(2, 0.05)
-		}, "suspended by eu-2; eu-2 got " + image + ", and it has become unhealthy"},
+		}, "suspended by eu-2"},
 		"a suspension that has just ended undoes nothing": {func(f *fixture) { f.Status.Suspensions = suspended(image, "eu-2", 3) }, ""},
 	}.run(t, verifiedImage, func(f *fixture) (all []string) {
 		v := f.decide()

@@ -22,8 +22,9 @@ type Entry struct {
 	// Target identifies the target without its values. The same version is another artifact with another ClusterClass.
 	Target   string
 	Artifact string
-	// Lookup is how the providers find the node images. A pass counts only for that lookup, and a failure or a cancellation for all.
+	// Lookup and Coverage limit a pass (see policy.Scope). A failure or a cancellation counts for all clusters.
 	Lookup   string
+	Coverage policy.Coverage
 	Evidence policy.Evidence
 	// Cluster is the path of the cluster that has tried the artifact. If that is still untested, its trial is unfinished.
 	Cluster string
@@ -34,7 +35,12 @@ type Entry struct {
 	Number  int64
 }
 
-// Cleared reports whether any cluster may install the artifact.
+// Scope returns what the entry is about.
+func (e Entry) Scope() policy.Scope {
+	return policy.Scope{Artifact: e.Artifact, Lookup: e.Lookup, Coverage: e.Coverage}
+}
+
+// Cleared reports whether any cluster within its scope may install the artifact.
 func (e Entry) Cleared() bool { return e.Evidence == policy.EvidencePassed && !e.Cancelled }
 
 // Stopped reports whether only a restart installs the artifact again.
@@ -50,17 +56,22 @@ type Report struct {
 	Artifacts       []policy.ArtifactState
 }
 
-// Find returns the worst entry among the lookups of an artifact.
+// Find returns the worst entry among the scopes of an artifact.
 func (l Ledger) Find(target, artifact string) Entry {
 	all := policy.Filter(l, func(e Entry) bool { return e.Target == target && e.Artifact == artifact })
 	unfinished := policy.First(all, func(e Entry) bool { return !e.Cleared() })
 	return cmp.Or(policy.First(all, Entry.Stopped), unfinished, cmp.Or(all...), Entry{Target: target, Artifact: artifact, Evidence: policy.EvidenceUntested})
 }
 
-// FindLookup returns the entry for one lookup of an artifact.
-func (l Ledger) FindLookup(target, artifact, lookup string) Entry {
-	known := policy.First(l, func(e Entry) bool { return e.Target == target && e.Artifact == artifact && e.Lookup == lookup })
-	return cmp.Or(known, Entry{Target: target, Artifact: artifact, Lookup: lookup, Evidence: policy.EvidenceUntested})
+// FindScope returns the entry for one scope of an artifact.
+func (l Ledger) FindScope(target string, scope policy.Scope) Entry {
+	known := policy.First(l, func(e Entry) bool { return e.Target == target && e.Scope() == scope })
+	return cmp.Or(known, Entry{Target: target, Artifact: scope.Artifact, Lookup: scope.Lookup, Coverage: scope.Coverage, Evidence: policy.EvidenceUntested})
+}
+
+// PassesOf returns the entries that clear an artifact with a lookup, whatever they cover.
+func (l Ledger) PassesOf(artifact, lookup string) Ledger {
+	return policy.Filter(l, func(e Entry) bool { return e.Artifact == artifact && e.Lookup == lookup && e.Cleared() })
 }
 
 // With returns the ledger after the reports of some rollouts. Adding the same reports again changes nothing.
@@ -70,10 +81,10 @@ func (l Ledger) With(reports []Report) Ledger {
 		next = slices.DeleteFunc(next, r.outdates)
 		for _, a := range r.Artifacts {
 			known := a.Evidence != policy.EvidenceUntested || a.Cluster != "" || a.Cancelled
-			if known && next.FindLookup(r.Target, a.Name, a.Lookup).Number < r.Number {
+			if known && next.FindScope(r.Target, a.Scope()).Number < r.Number {
 				next = append(next, Entry{
-					Target: r.Target, Artifact: a.Name, Lookup: a.Lookup, Evidence: a.Evidence, Cluster: a.Cluster, Cancelled: a.Cancelled,
-					Version: r.Version, Number: r.Number,
+					Target: r.Target, Artifact: a.Name, Lookup: a.Lookup, Coverage: a.Coverage, Evidence: a.Evidence, Cluster: a.Cluster,
+					Cancelled: a.Cancelled, Version: r.Version, Number: r.Number,
 				})
 			}
 		}
@@ -91,7 +102,7 @@ func (r Report) outdates(e Entry) bool {
 	if !e.Cleared() {
 		return !version.Newer(e.Version, r.Version) // A new image of an older version leaves the newer one on offer.
 	}
-	return e.Target == r.Target && slices.ContainsFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == e.Artifact && a.Lookup == e.Lookup })
+	return e.Target == r.Target && slices.ContainsFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Scope() == e.Scope() })
 }
 
 // bounded drops the oldest passes first, which only costs another trial.

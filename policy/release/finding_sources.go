@@ -29,7 +29,7 @@ func (s *State) allows(use Use, artifact, cluster string) bool {
 	return s.findings(use, releaseOf(artifact)).Allows(use, artifact, cluster)
 }
 
-// MayKeep is false for an artifact that broken clusters give up without a verdict of their own.
+// MayKeep is false for an artifact that a witness has failed. Any cluster that is broken with it then requires action, or gets a correction.
 func (s *State) MayKeep(artifact string) bool { return s.allows(UseKeep, artifact, "") }
 
 // Objection returns why a user should not install an artifact in a cluster, such as "is blocked". It is empty if nothing is known.
@@ -161,11 +161,6 @@ func (c *collector) readLinked() {
 	}
 }
 
-// passOf returns the entry in which a linked policy has passed an artifact with a lookup, or the zero value.
-func (l Link) passOf(artifact, lookup string) Entry {
-	return policy.First(l.Status.Evidence, func(e Entry) bool { return e.Artifact == artifact && e.Lookup == lookup && e.Cleared() })
-}
-
 func (c *collector) readLedger(l Ledger) {
 	for _, e := range l {
 		if e.Evidence == policy.EvidenceFailed {
@@ -200,7 +195,7 @@ func (c *collector) readResult(r *Record, a policy.ArtifactState) {
 		c.add(FoundCancelled, a.Name, a.Cluster, r.Name)
 	}
 	stopped := r.Phase == policy.PhaseHalted || !r.Running
-	isUndone := func(u *Upgrade) bool { return u.RolledBackBy != "" && u.Artifact == a.Name && u.Lookup == a.Lookup }
+	isUndone := func(u *Upgrade) bool { return u.RolledBackBy != "" && u.scope() == a.Scope() }
 	if stopped && a.Evidence != policy.EvidencePassed && slices.ContainsFunc(c.state.upgradesOf(r), isUndone) {
 		c.add(FoundRolledBack, a.Name, a.Cluster, r.Name)
 	}
@@ -279,4 +274,9 @@ func (c *collector) readStage(stage *Stage) {
 	if doubted || len(c.found) > 0 || slices.ContainsFunc(stage.Status.Steps, cancelled) {
 		c.add(FoundSuspended, t.Version, "", "")
 	}
+}
+
+// passesOf returns the entries in which a linked policy has passed an artifact with a lookup.
+func (l Link) passesOf(artifact, lookup string) Ledger {
+	return l.Status.Evidence.PassesOf(artifact, lookup)
 }

@@ -20,7 +20,7 @@ const (
 	UseFinish
 	// UseOvertake starts the release after follow.afterTimeout, although staging has not verified it.
 	UseOvertake
-	// UseKeep leaves the artifact in a broken cluster until that has a verdict of its own.
+	// UseKeep leaves the artifact in a broken cluster without offering it a correction.
 	UseKeep
 	// UseReturnTo makes it the target of a rollback, and UseCorrectWith that of a correction.
 	UseReturnTo

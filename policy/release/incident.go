@@ -14,21 +14,21 @@ import (
 // A Deployment in the canary fails at 14:00, hours after its upgrade. The release may be the cause, or a database that is down, and only
 // the next hours can show which. An incident stores what the hub has seen and done meanwhile, so that its clocks survive a restart.
 //
-// This file has that record. witness.go finds what a cluster shows, sequence.go what follows from that, verdict.go what a rollback has
-// shown, and repeat.go how a release continues afterwards.
+// This file has that record. witness.go finds what a cluster shows, sequence.go what follows from that, rollback_result.go how a
+// rollback has ended, and repeat.go how a release continues afterwards. widespread.go has the rule for faults in many clusters.
 
 const (
 	// SuspendAfter is how long a witness must be broken until its artifact is suspended.
 	SuspendAfter = 30 * time.Minute
-	// undoAfter is how long a cluster must be broken until its upgrade is undone.
+	// undoAfter is how long a cluster must be broken until it is repaired, or requires action.
 	undoAfter = policy.RecoveryPeriod
-	// ObservationPeriod is how long after its upgrade a fault of a cluster may be undone.
+	// ObservationPeriod is how long after its upgrade a fault of a cluster may count against the release.
 	ObservationPeriod = 72 * time.Hour
 	// MaxIncidents limits the incidents of a policy.
 	MaxIncidents = 100
 
-	// lastSuspension does not end by itself. After lastRollback, a cluster does not get the artifact again.
-	lastSuspension, lastRollback = 3, 2
+	// repeatedSuspensions require action at once. After lastRollback, a cluster does not get the artifact again.
+	repeatedSuspensions, lastRollback = 3, 2
 )
 
 // IncidentState is the place of an Incident in the sequence.
@@ -38,7 +38,7 @@ type IncidentState string
 const (
 	// IncidentBroken means that the cluster has been broken for less than SuspendAfter.
 	IncidentBroken IncidentState = "Broken"
-	// IncidentSuspended lasts until the cluster recovers, or a rollback gives a verdict.
+	// IncidentSuspended lasts until the cluster recovers, or is rolled back.
 	IncidentSuspended IncidentState = "Suspended"
 	// IncidentRecovered means that the cluster works again, and waits for another attempt.
 	IncidentRecovered IncidentState = "Recovered"
@@ -72,14 +72,14 @@ const (
 // IsObserved reports whether the hub can see such a fault end.
 func (c Cause) IsObserved() bool { return c == CauseCheck || c == CauseHealth || c == CauseMachine }
 
-// Result is what a rollback has shown.
+// Result is how a rollback has ended.
 type Result string
 
 // These are the results of a rollback.
 const (
 	Healed    Result = "Healed"
 	NotHealed Result = "NotHealed"
-	// Inconclusive means that the cluster works again, but that the artifact need not have been the cause.
+	// Inconclusive follows a Machine without an instance, which may have lacked only quota. Earlier releases have stored it in more cases.
 	Inconclusive Result = "Inconclusive"
 )
 
@@ -88,8 +88,10 @@ type Incident struct {
 	// Cluster is a path. Upgrade and Retries identify the attempt.
 	Cluster, Artifact, Upgrade string
 	Retries                    int
-	// Witness means that the cluster is in staging, or has gone first. Only then does the incident suspend or fail the artifact.
+	// Witness means that the cluster is in staging, or has gone first. Only then does the incident alone suspend or fail the artifact.
 	Witness bool
+	// Widespread means that the incident suspends the artifact because enough other clusters are broken too.
+	Widespread bool
 
 	Cause   Cause
 	Message string
@@ -119,7 +121,7 @@ func (x Incident) isOf(u *Upgrade) bool {
 // IsOpen reports whether the incident has neither ended nor failed its artifact.
 func (x Incident) IsOpen() bool { return x.State != IncidentFailed && x.State != IncidentEnded }
 
-// IsOnlyReported reports whether the fault has no effect until a witness fails the artifact. It then has no clock.
+// IsOnlyReported reports whether the fault has no effect unless it is widespread, or a witness fails the artifact. It then has no clock.
 func (x Incident) IsOnlyReported() bool {
 	return !x.Witness && x.State == IncidentBroken && x.DueAt.IsZero()
 }
@@ -138,14 +140,17 @@ func (x Incident) needsUndo() bool {
 }
 
 func (x Incident) keepsBreaking() bool {
-	return x.Suspensions >= lastSuspension && x.Cause.IsObserved()
+	return x.Suspensions >= repeatedSuspensions && x.Cause.IsObserved()
 }
 
 // hasWaitedUntil reports whether a cluster has required action before its correction came. It keeps doing so, or a correction that
 // waits for its window would call a second time.
 func (x Incident) hasWaitedUntil(t time.Time) bool { return t.Sub(x.DueAt) >= rollbackPatience }
 
-func (x Incident) wasUndoneInVain() bool { return x.Result == NotHealed || x.Result == Inconclusive }
+// wasUndoneInVain reports whether the rollback of a witness has shown nothing against the artifact.
+func (x Incident) wasUndoneInVain() bool {
+	return x.Result == Inconclusive || x.Result == NotHealed && x.Witness
+}
 
 // hasLapsed reports whether the failure of the attempt no longer counts.
 func (x Incident) hasLapsed() bool {
@@ -193,6 +198,8 @@ func (x Incident) Summary() string {
 		return x.Message + "; a rollback has repaired the cluster"
 	case x.Result == NotHealed:
 		return x.Message + "; a rollback has not repaired the cluster"
+	case x.Widespread:
+		return x.Message + "; other clusters with it are broken too"
 	case x.keepsBreaking():
 		return fmt.Sprintf("it has broken %d times; the last time, %s", x.Suspensions, x.Message)
 	}
@@ -200,13 +207,14 @@ func (x Incident) Summary() string {
 }
 
 // suspends reports whether the incident has an entry in the suspensions of its policy, which suspension returns.
-func (x Incident) suspends() bool { return x.Witness && x.State != IncidentEnded }
+func (x Incident) suspends() bool { return (x.Witness || x.Widespread) && x.State != IncidentEnded }
 
 func (x Incident) suspension() Suspension {
 	s := Suspension{Artifact: x.Artifact, Cluster: x.Cluster, State: Suspended, Message: x.Summary(), Since: x.Since}
 	switch {
 	case x.State == IncidentFailed:
 		s.State = Failed
+	case x.Widespread:
 	case x.State == IncidentBroken, x.State == IncidentSoaking && !x.DueAt.IsZero():
 		s.State = OnTrial
 	}

@@ -36,6 +36,7 @@ func (o *observer) incidents() (all []Incident) {
 			all = append(all, x)
 		}
 	}
+	o.markWidespread(all)
 	return o.bounded(all)
 }
 
@@ -54,7 +55,7 @@ func (o *observer) bounded(all []Incident) []Incident {
 		switch {
 		case recent, x.Witness && x.IsOpen():
 			return 0
-		case x.IsOnlyReported(): // Its CheckRun shows the fault too.
+		case x.IsOnlyReported() && !x.Widespread: // Its CheckRun shows the fault too.
 			return 3
 		case x.IsOpen(), x.OwnFault:
 			return 1
@@ -74,7 +75,7 @@ func (o *observer) recheck(all []Incident) (next time.Time) {
 			next = policy.NextAfter(o.now, next, x.DueAt, x.suspendsAt(), x.ObservedAt.Add(heartbeat))
 		}
 	}
-	return next
+	return policy.Earlier(next, o.nextSpread(all))
 }
 
 // ExplainsSuspension reports whether only incidents suspend a release. They end by themselves, or require action for their clusters.

@@ -159,17 +159,15 @@ func (m MinorPolicy) whyNotYet(t Target) policy.Waiting {
 	}
 }
 
-// InheritedEvidence returns the evidence with which a rollout starts for an artifact, given the policy's own. A pass as a patch counts once
-// the minor upgrade itself has passed a trial. Without staging, each release has a trial.
-func (m MinorPolicy) InheritedEvidence(own Entry) Entry {
+// InheritedPasses returns the passes of its patch policies with which a rollout starts, for an artifact that the policy itself has not
+// tested. They count once the minor upgrade has passed a trial. Without staging, each release has a trial.
+func (m MinorPolicy) InheritedPasses(own Entry) (passes Ledger) {
 	hasStaging := slices.ContainsFunc(m.State.Links, func(l Link) bool { return l.After != "" })
 	if own.Evidence != policy.EvidenceUntested || !hasStaging || !m.hasPassedTrial() {
-		return own
+		return nil
 	}
 	for _, l := range m.State.Links {
-		if pass := l.passOf(own.Artifact, own.Lookup); pass.Cleared() {
-			return pass
-		}
+		passes = append(passes, l.passesOf(own.Artifact, own.Lookup)...)
 	}
-	return own
+	return passes
 }

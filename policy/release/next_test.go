@@ -204,7 +204,7 @@ func TestOneStepStartsAtATime(t *testing.T) {
 		"beside one for patches":    {following(progressing, nextMinor, func(p *release.Policy) { p.Sequential = false }), "; Start v1.34.2"},
 		"beside deferred clusters":  {following(progressing, nextMinor, recovers, deferred), "; Start v1.34.2"},
 		"not yet beside a canary":   {following(progressing, nextMinor, recovers, canaryDeferred(time.Hour)), "; WaitingForStep v1.34.2"},
-		"beside a lost canary":      {following(progressing, nextMinor, recovers, canaryDeferred(2*time.Hour)), "; Start v1.34.2"},
+		"beside a lost canary":      {following(progressing, nextMinor, recovers, canaryDeferred(policy.StandInAfter)), "; Start v1.34.2"},
 		"not after a cancelled one": {following(cancelled, nextMinor), "StepCancelled; StepCancelled v1.34.2"},
 		"not while paused":          {following(newPatch, paused), "Paused v1.33.8"},
 		"not on an old inventory":   {following(newPatch, func(p *release.Policy) { p.InventoryLags = true }), "WaitingForStep v1.33.8"},

@@ -59,7 +59,7 @@ func (p *Policy) inStartOrder(steps []*step) []*step {
 // blocksOthers reports whether the other steps of a sequence wait for the rollout of this one.
 func (s *step) blocksOthers() bool {
 	onlyLateLeft := s.Last.onlyDeferredLeft() || !s.Last.SupersedableUntil.IsZero()
-	awaitsCanary := s.Last.Reason == policy.ReasonCanaryDeferred && s.now.Sub(s.Last.WaitingSince) < policy.PassOverAfter
+	awaitsCanary := s.Last.Reason == policy.ReasonCanaryDeferred && s.now.Sub(s.Last.WaitingSince) < policy.StandInAfter
 	idle := s.policy.WhyStopped(s.Last) != "" && onlyLateLeft && !awaitsCanary
 	return s.Last.Running && !idle && !s.Last.lostChannel()
 }

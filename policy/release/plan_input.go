@@ -238,6 +238,7 @@ func (s *State) applyFindings(in *plan.Input, r *Record) {
 		found = s.findings(UseStart, r.Target, FromLedger, FromCluster, FromOtherWitness, FromOwner)
 	}
 	s.omitInherited(in, r)
+	OwnersImages{s}.omit(in, r)
 	id := r.Target.Resolver.ID()
 	trials := slices.DeleteFunc(s.Evidence(), func(e Entry) bool { return e.Target != id || e.Evidence == policy.EvidencePassed })
 	if len(found)+len(trials) == 0 {

@@ -108,7 +108,7 @@ func (r *Record) wasCancelled() bool {
 	return r == nil || r.Phase == policy.PhaseCancelled || r.Deleting
 }
 
-// artifact returns the worst evidence among the lookups of an artifact, or the zero value.
+// artifact returns the worst evidence among the scopes of an artifact, or the zero value.
 func (r *Record) artifact(name string) policy.ArtifactState {
 	with := func(evidence policy.Evidence) policy.ArtifactState {
 		return policy.First(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == name && a.Evidence == evidence })
@@ -116,12 +116,12 @@ func (r *Record) artifact(name string) policy.ArtifactState {
 	return cmp.Or(with(policy.EvidenceFailed), with(policy.EvidenceUntested), with(policy.EvidencePassed))
 }
 
-// artifactOf returns the evidence about the artifact and the lookup of an upgrade, or the zero value.
+// artifactOf returns the evidence about the scope of an upgrade, or the zero value.
 func (r *Record) artifactOf(u *Upgrade) policy.ArtifactState {
-	return policy.First(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == u.Artifact && a.Lookup == u.Lookup })
+	return policy.First(r.Artifacts, func(a policy.ArtifactState) bool { return a.Scope() == u.scope() })
 }
 
-// hasPassedFor reports whether the artifact of an upgrade has passed with its lookup.
+// hasPassedFor reports whether the artifact of an upgrade has passed within its scope.
 func (r *Record) hasPassedFor(u *Upgrade) bool {
 	return r.artifactOf(u).Evidence == policy.EvidencePassed
 }
@@ -144,8 +144,11 @@ type Upgrade struct {
 	// Version is its target, and empty if it has no node group. From are the kubelet versions at planning.
 	Version, Artifact string
 	From              []string
-	// Lookup is how the providers of the cluster find its node images. The artifact needs a trial for each lookup.
-	Lookup string
+	// Lookup and Coverage complete its policy.Scope.
+	Lookup   string
+	Coverage policy.Coverage
+	// EmptyPool keeps the cluster from showing that it works.
+	EmptyPool policy.EmptyPool
 	// WritesVersion means that Cluster API replaces the machines, and Declared that the target is committed to Git.
 	WritesVersion, Declared bool
 	// Ineligible is the reason if the plan omits the cluster.
@@ -221,6 +224,10 @@ type GroupHistory struct {
 
 // Change is the edit of one field. An empty Pool stands for all without a change of their own.
 type Change struct{ Field, Pool, From, To string }
+
+func (u *Upgrade) scope() policy.Scope {
+	return policy.Scope{Artifact: u.Artifact, Lookup: u.Lookup, Coverage: u.Coverage}
+}
 
 func (u *Upgrade) succeeded() bool { return u.Phase == policy.Succeeded }
 

@@ -181,9 +181,10 @@ func (s *State) withVerdicts(report Report) Report {
 	return report
 }
 
-// correct returns the evidence about one lookup of the incident's artifact after its verdict.
+// correct returns the evidence about one scope of the incident's artifact after its verdict.
 func (x Incident) correct(a policy.ArtifactState, s *State) policy.ArtifactState {
-	corrected := policy.ArtifactState{Name: a.Name, Lookup: a.Lookup, Evidence: policy.EvidenceUntested, Cancelled: a.Cancelled}
+	corrected := a.Scope().With(policy.EvidenceUntested, "")
+	corrected.Cancelled = a.Cancelled
 	ownTrial := a.Cluster == x.Cluster && a.Evidence != policy.EvidencePassed
 	switch {
 	case !s.MayKeep(x.Artifact):

@@ -94,13 +94,13 @@ func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback { //nolint:cyclop 
 		return nil
 	}
 	dropped, isFirst := s.nextRollback(x, u)
-	mayStart := isFirst && x.needsUndo() && s.mayUndo(r, u, x)
+	mayStart := isFirst && x.needsUndo() && s.mayRepair(r, u, x)
 	needsCorrection := !isFirst && s.givesWayToCorrection(s.rollbackOf(x))
 	isDue := mayStart || needsCorrection
 	if !isDue || !s.timeline(u.Cluster).endsWith(u) || !slices.Contains(s.Fleet.Selected(), w) {
 		return nil
 	}
-	if previous, whyNot := s.wayBack(s.timeline(u.Cluster).changesBesideRollbacks(u), w, false); mayStart && whyNot == "" {
+	if previous, whyNot := s.wayBack(s.timeline(u.Cluster).changesBesideRollbacks(u), w, false); mayStart && whyNot == "" && mayUndo(r, u, x) {
 		return &Rollback{Of: r, Upgrade: u, Dropped: dropped, To: previous, Reason: x.whyRepaired()}
 	}
 	return s.dueCorrection(x, u, w)
@@ -119,8 +119,8 @@ func (x Incident) whyRepaired() string {
 	return fmt.Sprintf("%s got %s, and %s", x.Cluster, x.Artifact, x.Message)
 }
 
-// mayUndo reports whether the policy allows the rollback of an upgrade. After the soak, only staging has one with rollback: Images.
-func (s *State) mayUndo(r *Record, u *Upgrade, x Incident) bool {
+// mayRepair reports whether the artifact of an upgrade may be the cause of a fault, so that a correction could end it.
+func (s *State) mayRepair(r *Record, u *Upgrade, x Incident) bool {
 	switch {
 	case u.RolledBackBy != "":
 		return false
@@ -128,13 +128,27 @@ func (s *State) mayUndo(r *Record, u *Upgrade, x Incident) bool {
 		return u.MayBlameArtifact()
 	case !u.succeeded(): // It can never finish an artifact that has failed elsewhere.
 		return !s.MayKeep(u.Artifact)
-	case r.soakFailure(u) != "", r.isTrying(u):
-		return true
-	case x.Cause.IsObserved() && !r.hasPassedFor(u) && !x.BrokeAt.After(r.EndedAt): // The end of its rollout has cut the soak short.
-		return true
 	}
-	allowed := s.isStaging() || s.Settings.RollsBackPatches
-	return allowed && !x.isLate(u)
+	return !x.isLate(u) || r.breaksBeforePass(u, x)
+}
+
+// mayUndo is the rule for automatic rollbacks (invariant "Bounded attempts"). A rollback replaces all machines again, so the fault must
+// be evidence against the artifact: a new machine has failed, or a canary or a trial has broken before it has passed.
+func mayUndo(r *Record, u *Upgrade, x Incident) bool {
+	switch {
+	case u.failed() && u.Reason != policy.ReasonCheckFailed:
+		return true
+	case !u.wentFirst(), x.Cause == CauseMachine: // One machine can die with any image.
+		return false
+	}
+	return u.failed() || u.succeeded() && r.breaksBeforePass(u, x)
+}
+
+// breaksBeforePass reports whether the fault of an upgraded cluster has stopped its soak.
+func (r *Record) breaksBeforePass(u *Upgrade, x Incident) bool {
+	// The end of its rollout may have cut the soak short.
+	endedInSoak := x.Cause.IsObserved() && !r.hasPassedFor(u) && !x.BrokeAt.After(r.EndedAt)
+	return r.soakFailure(u) != "" || r.isTrying(u) || endedInSoak
 }
 
 // soakFailure describes the check of a cluster that has failed its artifact or halted the rollout, if there is one.

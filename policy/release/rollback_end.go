@@ -81,14 +81,10 @@ func (s *State) stillAllows(rollback *Record, undone *Upgrade) bool {
 	switch {
 	case rollback.isRequested():
 		return true
-	case !s.Settings.RollsBack, rollback.NoRollback:
+	case !s.Settings.RollsBack, rollback.NoRollback, !slices.Contains(s.Fleet.Selected(), s.workloadOf(undone)):
 		return false
 	case rollback.isCorrection():
 		return s.Settings.RollsBackPatches
-	}
-	x, found := s.incidentOf(undone)
-	if r := s.rollout(undone.Rollout); r != nil && found && x.needsUndo() && undone.succeeded() {
-		return s.mayUndo(r, undone, x)
 	}
 	return true
 }

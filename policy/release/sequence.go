@@ -12,15 +12,15 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// The canary fails a check. Giving up the release at once would let any short outage stop patching, and waiting for a user would leave the
-// cluster broken. The hub therefore acts in steps, which both count from the start of the fault: it suspends the artifact, and later rolls
-// the cluster back, which shows whether the artifact was the cause.
+// The canary fails a check. Giving up the release at once would let any short outage stop patching, and continuing could spread a bad one.
+// The hub therefore acts in steps, which both count from the start of the fault: it suspends the artifact, and later requires action. A
+// canary or a trial that has not passed is rolled back instead (rollback_due.go).
 //
 // This file has every change of an incident's state, in the order in which they happen:
 //
-//	Broken --30 minutes--> Suspended --2 hours--> rollback --it heals--> Failed
-//	  |                      |                      |
-//	  v well                 v well                 v no verdict
+//	Broken --30 minutes--> Suspended --2 hours--> rollback --> Failed
+//	  |                      |
+//	  v well                 v well
 //	Ended <-----soak----- Soaking <--new attempt-- Recovered
 
 // heartbeat is how often the clock of an incident is stored. A gap above maxGap means that no hub was running.
@@ -34,7 +34,7 @@ func (o *observer) open(u *Upgrade) Incident {
 		Suspensions: earlier.Suspensions, Rollbacks: earlier.Rollbacks, // The limits count all attempts with the artifact.
 	}
 	switch {
-	case u.RolledBackBy != "" && x.Witness: // A user has rolled it back, which is a verdict.
+	case u.RolledBackBy != "" && x.Witness: // A user has rolled it back.
 		return o.afterRollback(o.whileBroken(x, u, sighting{cause: CauseFinal, message: "it is rolled back", since: u.EndedAt}), u)
 	case u.RolledBackBy != "":
 		return x
@@ -92,10 +92,8 @@ func (o *observer) next(x Incident) Incident { //nolint:cyclop,funlen // The cas
 		if !x.IsOpen() {
 			return x
 		}
-		// Nothing can clear a suspended artifact any more. Staging keeps stopping one whose fault has outlasted its correction,
-		// since production may still have that release.
-		outlastsCorrection := x.Result == NotHealed && o.rollout(x.Rollback).isCorrection() && !o.isStaging()
-		if x.suspension().State == Suspended && !x.isLate(o.upgrade(x.Upgrade)) && !outlastsCorrection {
+		// The cluster can no longer recover with a suspended artifact.
+		if x.suspension().State == Suspended && !x.isLate(o.upgrade(x.Upgrade)) {
 			return o.fail(x)
 		}
 		return o.enter(x, IncidentEnded)
@@ -153,7 +151,7 @@ func (o *observer) whileInstalled(x Incident, u *Upgrade) Incident { //nolint:cy
 	return x
 }
 
-// whileBroken runs the clock that suspends the artifact, and then makes the rollback due.
+// whileBroken runs the clock that suspends the artifact, and then makes a repair or an action due.
 func (o *observer) whileBroken(x Incident, u *Upgrade, seen sighting) Incident { //nolint:cyclop // See next.
 	isFirst := x.State == ""
 	if x.State != IncidentBroken && x.State != IncidentSuspended {
@@ -190,14 +188,11 @@ func (o *observer) whileBroken(x Incident, u *Upgrade, seen sighting) Incident {
 		x = o.suspend(x)
 	case isFirst && seen.final: // The rollout has already waited.
 		x = o.dueAt(x, o.now)
-	case x.DueAt.IsZero():
+	case x.DueAt.IsZero(): // An earlier release has stopped the clock of a third suspension.
 		x = o.dueAt(x, o.now.Add(undoAfter))
 	}
 	if x = o.tick(x); !o.now.Before(x.suspendsAt()) {
 		x = o.suspend(x)
-	}
-	if x.State == IncidentSuspended && x.Cause.IsObserved() && !x.isDue() && !o.MayKeep(x.Artifact) {
-		x = o.dueAt(x, o.now) // Another witness has given the verdict.
 	}
 	return x
 }
@@ -211,9 +206,6 @@ func (o *observer) whileWell(x Incident, u *Upgrade, seen sighting) Incident {
 		return o.enter(x, IncidentEnded)
 	case x.State == IncidentSuspended && o.isUndoneByOwner(u): // That is a rollback which has healed.
 		return o.fail(x)
-	case x.State == IncidentSuspended && x.keepsBreaking(): // A user decides, so the clock stops.
-		x.DueAt = time.Time{}
-		return x
 	case seen.final && !o.MayKeep(x.Artifact):
 		return o.fail(x)
 	case seen.final: // The rollout has counted a failure, which only another attempt ends.
@@ -229,8 +221,8 @@ func (o *observer) whileWell(x Incident, u *Upgrade, seen sighting) Incident {
 	return x
 }
 
-// afterRollback advances an incident whose rollback has started. If that heals the cluster, the artifact has failed. If not, the release
-// continues once another witness vouches for it, or the cluster has recovered and may try again. The result is taken once, and stored.
+// afterRollback advances an incident whose rollback has started. Replacing all machines heals many faults, so the rollback proves little,
+// and is no experiment: once it has ended, the artifact of a witness has failed. The result is taken once, and stored.
 func (o *observer) afterRollback(x Incident, u *Upgrade) Incident { //nolint:cyclop // See next.
 	if x.Result == "" || x.Rollback != u.RolledBackBy {
 		x.Result = ""
@@ -256,24 +248,29 @@ func (o *observer) afterRollback(x Incident, u *Upgrade) Incident { //nolint:cyc
 		x.RequiresAction = x.OwnFault
 	}
 
-	// Without a verdict, the incident follows the other witnesses and its own cluster.
-	others := o.otherWitnesses(x)
-	mayBeTried := !x.OwnFault || x.Cause == CauseNoInstance // A quota that lasts stops the rollback too, but no other cluster.
 	switch {
 	case x.State == IncidentEnded:
 		return x
-	case x.Result == Healed:
-		return o.fail(x)
-	case !o.MayKeep(x.Artifact):
-	case slices.ContainsFunc(others, func(other *Upgrade) bool { return o.vouches(other, x, u) }):
+	case x.State == IncidentRecovered && x.Cause != CauseNoInstance: // An earlier release has granted a second attempt.
+		return x
+	case x.Cause == CauseNoInstance && x.wasUndoneInVain():
+		return o.afterMissingInstance(x, u)
+	}
+	return o.fail(x)
+}
+
+// afterMissingInstance advances the incident of a witness whose Machine got no instance. The image may not exist, or the cluster may lack
+// quota, so one further cluster tries.
+func (o *observer) afterMissingInstance(x Incident, u *Upgrade) Incident {
+	hasBooted := func(other *Upgrade) bool { return other.Lookup == u.Lookup }
+	switch {
+	case !o.MayKeep(x.Artifact), o.rollout(x.Rollback).isCorrection():
+	case slices.ContainsFunc(o.running(x.Artifact), hasBooted):
 		return o.enter(x, IncidentEnded)
-	case o.rollout(x.Rollback).isCorrection(): // Unlike the previous image, it was not known to work.
-	case !o.hasAttemptLeft(x, u) && len(others) == 0:
-		return o.fail(x)
-	case x.Witness && mayBeTried && o.hasAttemptLeft(x, u):
+	case o.mayTryElsewhere(x, u):
 		return o.enter(x, IncidentRecovered)
 	}
-	return o.enter(x, IncidentSuspended)
+	return o.fail(x)
 }
 
 // dueAt starts a clock.
@@ -315,7 +312,7 @@ func (o *observer) suspend(x Incident) Incident {
 	return o.enter(x, IncidentSuspended)
 }
 
-// fail ends an incident with a verdict against the artifact, which only a witness can give.
+// fail ends an incident. Only that of a witness fails the artifact.
 func (o *observer) fail(x Incident) Incident {
 	if !x.Witness {
 		return o.enter(x, IncidentEnded)

@@ -49,6 +49,9 @@ func witnessed() *fixture {
 	return f
 }
 
+// beforePass takes the pass from the canary.
+func beforePass(f *fixture) { f.Rollouts[1].Artifacts[0].Evidence = policy.EvidenceUntested }
+
 func (f *fixture) canary() *release.Upgrade { return f.upgrades[2] }
 
 func (f *fixture) other() *release.Upgrade { return f.upgrades[3] }
@@ -94,32 +97,34 @@ func sequence(f *fixture) (all []string) {
 	return all
 }
 
-func TestABrokenWitnessIsSuspendedAndThenUndone(t *testing.T) {
+func TestABrokenWitnessSuspendsItsArtifactAndIsUndoneOnlyBeforeItsPass(t *testing.T) {
 	const undone, stuck = "eu-1 Suspended; VersionSuspended; undo eu-1", "eu-1 Suspended, action; VersionSuspended"
+	suspendTwice := func(f *fixture) {
+		for _, from := range []float64{9, 6} {
+			f.outage(f.canary(), from, from-1)
+			f.watch(from-1, from-3)
+		}
+	}
 	scenarios{
-		"all are well":            {unchanged, ""},
-		"broken for 20 minutes":   {func(f *fixture) { f.outage(f.canary(), 1.0/3, 0) }, "eu-1 Broken; WaitingForTrial"},
-		"it has recovered before": {func(f *fixture) { f.outage(f.canary(), 0.4, 0.1) }, ""},
-		"broken for 30 minutes":   {func(f *fixture) { f.outage(f.canary(), 0.5, 0) }, "eu-1 Suspended; VersionSuspended"},
-		"broken for two hours":    {func(f *fixture) { f.outage(f.canary(), 2, 0) }, undone},
-		"unhealthy for two hours": {func(f *fixture) { f.becomeUnhealthy("eu-1", 2); f.watch(2, 0) }, undone},
-		"it soaks again":          {func(f *fixture) { f.outage(f.canary(), 2, 0.9); f.watch(0.9, 0) }, "eu-1 Soaking; WaitingForTrial"},
-		"it has soaked again":     {func(f *fixture) { f.outage(f.canary(), 2, 1); f.watch(1, 0) }, "eu-1 Ended"},
-		"its third suspension": {func(f *fixture) {
-			for _, from := range []float64{9, 6, 3} {
-				f.outage(f.canary(), from, from-1)
-				f.watch(from-1, from-3)
-			}
-		}, stuck},
-		"the hub was away for most of the fault": {func(f *fixture) { f.canary().Checks = checkSince(policy.CheckFailed, 9); f.watch(9, 8) }, "eu-1 Suspended; VersionSuspended"},
-		"the hub was away for most of the soak":  {func(f *fixture) { f.outage(f.canary(), 9, 8) }, "eu-1 Soaking; WaitingForTrial"},
+		"all are well":                             {unchanged, ""},
+		"broken for 20 minutes":                    {func(f *fixture) { f.outage(f.canary(), 1.0/3, 0) }, "eu-1 Broken; WaitingForTrial"},
+		"it has recovered before":                  {func(f *fixture) { f.outage(f.canary(), 0.4, 0.1) }, ""},
+		"broken for 30 minutes":                    {func(f *fixture) { f.outage(f.canary(), 0.5, 0) }, "eu-1 Suspended; VersionSuspended"},
+		"broken for two hours":                     {func(f *fixture) { f.outage(f.canary(), 2, 0) }, stuck},
+		"unhealthy for two hours":                  {func(f *fixture) { f.becomeUnhealthy("eu-1", 2); f.watch(2, 0) }, stuck},
+		"broken before its pass":                   {func(f *fixture) { beforePass(f); f.outage(f.canary(), 2, 0) }, undone},
+		"it soaks again":                           {func(f *fixture) { f.outage(f.canary(), 2, 0.9); f.watch(0.9, 0) }, "eu-1 Soaking; WaitingForTrial"},
+		"it has soaked again":                      {func(f *fixture) { f.outage(f.canary(), 2, 1); f.watch(1, 0) }, "eu-1 Ended"},
+		"its third suspension":                     {func(f *fixture) { suspendTwice(f); f.outage(f.canary(), 0.5, 0) }, stuck},
+		"it has soaked after its third suspension": {func(f *fixture) { suspendTwice(f); f.outage(f.canary(), 3, 2); f.watch(2, 0) }, "eu-1 Ended"},
+		"the hub was away for most of the fault":   {func(f *fixture) { f.canary().Checks = checkSince(policy.CheckFailed, 9); f.watch(9, 8) }, "eu-1 Suspended; VersionSuspended"},
+		"the hub was away for most of the soak":    {func(f *fixture) { f.outage(f.canary(), 9, 8) }, "eu-1 Soaking; WaitingForTrial"},
 		"its check has had no data since": {func(f *fixture) {
 			f.outage(f.canary(), 4, 3.9)
 			f.outage(f.canary(), 3, 2)
 			f.canary().Checks = checkSince(policy.CheckUnknown, 2)
 		}, stuck},
 		"the fault began after three days": {func(f *fixture) { f.canary().EndedAt = ago(75); f.outage(f.canary(), 2, 0) }, stuck},
-		"rollback is Images":               {func(f *fixture) { f.Settings.RollsBackPatches = false; f.outage(f.canary(), 2, 0) }, stuck},
 		"a Freeze holds its rollback": {func(f *fixture) {
 			f.outage(f.canary(), 3, 0)
 			f.undo(f.canary()).Reason = policy.ReasonFrozen
@@ -138,11 +143,12 @@ func TestABrokenWitnessIsSuspendedAndThenUndone(t *testing.T) {
 		"a user has declared an earlier fault unrelated": {func(f *fixture) {
 			f.Settings.Dismissals = []string{release.Incident{Cluster: "eu-1", BrokeAt: ago(8)}.Dismissal()}
 			f.outage(f.canary(), 2, 0)
-		}, undone},
+		}, stuck},
 		"a user promotes the rollout":             {func(f *fixture) { f.becomeUnhealthy("eu-1", 1); f.watch(1, 0); f.Rollouts[1].UserPromotedAt = noon }, "eu-1 Ended"},
 		"another cluster than a witness breaks":   {func(f *fixture) { f.outage(f.other(), 3, 0) }, "eu-2 Broken"},
 		"the upgrade is older than this sequence": {func(f *fixture) { f.Status.ObservedSince = ago(5); f.outage(f.canary(), 3, 0) }, ""},
 		"manual recovery suspends, and undoes nothing": {func(f *fixture) {
+			beforePass(f)
 			f.Policy.Recovers = false
 			f.Settings.RollsBack = false
 			f.outage(f.canary(), 3, 0)
@@ -152,12 +158,12 @@ func TestABrokenWitnessIsSuspendedAndThenUndone(t *testing.T) {
 			f.Status.Suspensions = suspended(imageB, "eu-1", 1.4)
 			f.Status.Suspensions[0].GraceUntil = ago(0.1)
 			f.outage(f.canary(), 0.2, 0)
-		}, undone},
+		}, stuck},
 	}.run(t, witnessed, sequence)
 }
 
-func TestTheRollbackIsTheExperiment(t *testing.T) {
-	const inVain = "eu-1 Suspended NotHealed, action; VersionSuspended"
+func TestAnArtifactHasFailedAfterTheRollbackOfAWitness(t *testing.T) {
+	const inVain = "eu-1 Failed NotHealed, action; VersionSuspended"
 	broken := func() *fixture {
 		f := witnessed()
 		f.outage(f.canary(), 6, 0)
@@ -165,13 +171,12 @@ func TestTheRollbackIsTheExperiment(t *testing.T) {
 		f.Rollouts[1].Reason = policy.ReasonVersionSuspended
 		return f
 	}
-	secondWitness := func(f *fixture) { f.other().Canary = true; f.undoAt(f.canary(), 0, false) }
 	scenarios{
 		"it heals": {func(f *fixture) { f.undoAt(f.canary(), 0, true) }, "eu-1 Failed Healed; VersionSuspended"},
 		"it heals, and another cluster has been broken for 30 minutes": {func(f *fixture) {
 			f.undoAt(f.canary(), 1, true)
 			f.outage(f.other(), 0.5, 0)
-		}, "eu-1 Failed Healed; eu-2 Suspended; VersionSuspended; undo eu-2"},
+		}, "eu-1 Failed Healed; eu-2 Suspended; VersionSuspended"},
 		"it does not heal": {func(f *fixture) { f.undoAt(f.canary(), 0, false) }, inVain},
 		"it passes its own checks, but not the one that has failed": {func(f *fixture) {
 			f.rollBack(f.canary()).EndedAt = ago(0.2)
@@ -179,32 +184,14 @@ func TestTheRollbackIsTheExperiment(t *testing.T) {
 		"it does not heal, and the cluster recovers later": {func(f *fixture) {
 			f.undoAt(f.canary(), 1, false)
 			f.canary().Checks = checkSince(policy.CheckPassed, 0)
-		}, "eu-1 Recovered NotHealed; VersionSuspended; repeat"},
-		"it does not heal, and a machine has yet to join": {func(f *fixture) {
-			f.undoAt(f.canary(), 1, false)
-			f.canary().Checks = checkSince(policy.CheckPassed, 0)
-			f.Workload("eu-1").Ready = false
-		}, inVain},
-		"it does not heal, and another witness is well": {func(f *fixture) {
-			secondWitness(f)
-			f.Rollouts[1].Phase = policy.PhaseProgressing
-			f.Rollouts[1].Reason = ""
-		}, "eu-1 Ended NotHealed, action"},
-		"that witness has not run the image for as long as the first did": {func(f *fixture) { f.other().EndedAt = ago(4); secondWitness(f) }, inVain},
-		"the health of that witness is unknown":                           {func(f *fixture) { f.Workload("eu-2").Health = policy.HealthUnknown; secondWitness(f) }, inVain},
-		"it does not heal for the second time": {func(f *fixture) {
-			f.Status.Incidents[0].Rollbacks = 1
-			f.undoAt(f.canary(), 0, false)
-		}, "eu-1 Failed NotHealed, action; VersionSuspended"},
-		"it replaces a single broken machine": {func(f *fixture) {
-			f.Status.Incidents[0].Cause = release.CauseMachine
+		}, "eu-1 Failed NotHealed; VersionSuspended"},
+		"an earlier hub has found it inconclusive": {func(f *fixture) {
 			f.undoAt(f.canary(), 0, true)
+			f.Status.Incidents[0].State = release.IncidentRecovered
+			f.Status.Incidents[0].Result = release.Inconclusive
+			f.Status.Suspensions = nil
 		}, "eu-1 Recovered Inconclusive; VersionSuspended; repeat"},
-		"it does so for the second time": {func(f *fixture) {
-			f.Status.Incidents[0].Cause = release.CauseMachine
-			f.Status.Incidents[0].Rollbacks = 1
-			f.undoAt(f.canary(), 0, true)
-		}, "eu-1 Failed Healed; VersionSuspended"},
+		"it does not heal, and another witness is well": {func(f *fixture) { f.other().Canary = true; f.undoAt(f.canary(), 0, false) }, inVain},
 	}.run(t, broken, sequence)
 }
 
@@ -223,14 +210,10 @@ func TestAFailureCountsUntilItLapses(t *testing.T) {
 	}
 	recovers := func(f *fixture) { f.other().Checks = checkSince(policy.CheckPassed, 0) }
 	scenarios{
-		"it is still broken":            {unchanged, "eu-2 Suspended; undo eu-2"},
+		"it is still broken":            {unchanged, "eu-2 Suspended, action"},
 		"it is well with the image":     {recovers, "eu-2 Recovered; repeat"},
 		"its rollback heals it":         {func(f *fixture) { f.undoAt(f.other(), 0, true) }, "eu-2 Ended Healed"},
-		"its rollback does not heal it": {func(f *fixture) { f.undoAt(f.other(), 0, false) }, "eu-2 Ended NotHealed, action; repeat"},
-		"nor is the witness known to be well": {func(f *fixture) {
-			f.canary().Checks = checkSince(policy.CheckUnknown, 1)
-			f.undoAt(f.other(), 0, false)
-		}, "eu-2 Suspended NotHealed, action"},
+		"its rollback does not heal it": {func(f *fixture) { f.undoAt(f.other(), 0, false) }, "eu-2 Ended NotHealed, action"},
 		"a Job has failed too": {func(f *fixture) {
 			recovers(f)
 			f.other().FailedJob = func() bool { return true }
@@ -253,7 +236,7 @@ func TestAFailureCountsUntilItLapses(t *testing.T) {
 	}.run(t, halted, sequence)
 }
 
-func TestAMachineWithoutAnInstanceGivesNoVerdictOnce(t *testing.T) {
+func TestASecondClusterTriesAfterAMachineWithoutAnInstance(t *testing.T) {
 	undone := func() *fixture {
 		f := afterBadImage()
 		f.Rollouts[1].StoppedBy = policy.ReasonCanaryFailed
@@ -270,6 +253,34 @@ func TestAMachineWithoutAnInstanceGivesNoVerdictOnce(t *testing.T) {
 			u.NoInstance = true
 			f.reviewAt(ago(50))
 			f.undoAt(u, 40, true)
-		}, "eu-1 Suspended Inconclusive; eu-2 Failed Inconclusive"},
+		}, "eu-1 Failed Inconclusive; eu-2 Failed Inconclusive"},
 	}.run(t, undone, sequence)
+}
+
+func TestFaultsInTwoClustersAndATenthOfAllSuspendTheArtifact(t *testing.T) {
+	// breaks gives eu-b to eu-3 and to some further clusters. eu-2 and eu-3 then break.
+	breaks := func(further int, hours float64) func(*fixture) {
+		return func(f *fixture) {
+			f.upgrade(f.Rollouts[1], "eu-3", policy.Succeeded).Checks = checkSince(policy.CheckFailed, hours)
+			for i := range further {
+				name := fmt.Sprint("eu-", 4+i)
+				f.addCluster(name, v7, "eu-a")
+				f.upgrade(f.Rollouts[1], name, policy.Succeeded)
+			}
+			f.outage(f.other(), hours, 0)
+		}
+	}
+	const reported = "eu-2 Broken; eu-3 Broken"
+	scenarios{
+		"for 20 minutes":       {breaks(0, 1.0/3), reported},
+		"for 30 minutes":       {breaks(0, 0.5), reported + "; VersionSuspended"},
+		"for two hours":        {breaks(0, 2), "eu-2 Broken, action; eu-3 Broken, action; VersionSuspended"},
+		"two of 20 clusters":   {breaks(17, 1), reported + "; VersionSuspended"},
+		"two of 21 clusters":   {breaks(18, 1), reported},
+		"one after three days": {func(f *fixture) { f.other().EndedAt = ago(75); breaks(0, 1)(f) }, "eu-3 Broken"},
+		"one is dismissed": {func(f *fixture) {
+			breaks(0, 1)(f)
+			f.Settings.Dismissals = []string{f.Status.Incidents[0].Dismissal()}
+		}, reported},
+	}.run(t, witnessed, sequence)
 }

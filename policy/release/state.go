@@ -114,6 +114,8 @@ type Follower struct {
 	Minors   []int
 	Verified []Verification
 	Lags     []Lag
+	// Kinds returns the kinds of machines in its clusters that have the minor version of a release. It is costly.
+	Kinds func(version string) []string
 }
 
 // Fleet converts the objects that are too many to convert for each decision. The rules call it only if the result matters.

@@ -123,7 +123,7 @@ func (s *State) ownSuspension(r *Record) (hold policy.Waiting) {
 			}
 		case f.Source == FromCorrection && !r.Restart:
 			hold = refusal(policy.ReasonVersionSuspended, "%s has failed as the correction of %s, in rollout %s", f.Artifact, f.Cluster, f.Rollout)
-		case f.Source == FromWitness && found && s.pauses(x, r):
+		case f.Source == FromWitness && found && (x.Widespread || s.pauses(x, r)):
 			hold = x.waiting(x.Cluster)
 		}
 	}

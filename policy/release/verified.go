@@ -69,7 +69,9 @@ func (r *Record) verification(caveat string) Verification {
 		caveat = cmp.Or(caveat, "a restart accepted its values without upgrading a cluster")
 	}
 	if i := slices.IndexFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Evidence == policy.EvidenceUntested }); i >= 0 {
-		caveat = cmp.Or(caveat, "none of its available clusters had got "+policy.WithLookup(r.Artifacts[i].Name, r.Artifacts[i].Lookup))
+		untested := r.Artifacts[i]
+		kinds, _, _ := untested.Scope().Uncovered(r.Artifacts)
+		caveat = cmp.Or(caveat, "none of its available clusters had got "+policy.WithKinds(policy.WithLookup(untested.Name, untested.Lookup), kinds))
 	}
 	if caveat != "" {
 		v.Rollout = r.Name
@@ -107,6 +109,35 @@ func (r *Record) hasPass(known Ledger) bool {
 	return r.Migrated || len(r.Artifacts) == 0 || slices.ContainsFunc(r.Artifacts, passed) || r.inheritsPass(known)
 }
 
+// incompletePass describes the kinds of machines that a follower without canaries has, and that have not run the release of a rollout.
+// That follower would give them the release all at once. It is empty if there are none.
+func (r *Record) incompletePass(s *State) string {
+	unprotected := policy.Filter(s.Followers, func(f Follower) bool { return !f.HasCanaries })
+	if len(unprotected) == 0 || r.Migrated || len(r.Artifacts) == 0 || isAmong(s.Status.Verified, r.reached()) {
+		return ""
+	}
+	var covered, missing []string
+	for _, e := range s.Evidence() {
+		switch {
+		case !e.Cleared() || !r.Target.has(e.Artifact):
+		case e.Coverage == "":
+			return ""
+		default:
+			covered = append(covered, e.Coverage.Kinds()...)
+		}
+	}
+	if len(covered) == 0 { // It has no pass at all, or one that a later rollout does not inherit.
+		return ""
+	}
+	for _, f := range unprotected {
+		missing = append(missing, policy.Filter(f.Kinds(r.Version), func(kind string) bool { return !slices.Contains(covered, kind) })...)
+	}
+	if len(missing) == 0 {
+		return ""
+	}
+	return "none of its clusters had run it on " + policy.JoinNames(policy.Distinct(missing))
+}
+
 // acceptsValues reports whether a user has restarted a verified version with values that no cluster of the policy needs.
 func (s *State) acceptsValues(r *Record) bool {
 	changesNothing := r.Restart && r.Target.hasValues() && r.Planned && r.Total == 0
@@ -119,7 +150,7 @@ func (s *State) Verified() []Verification {
 	verified := slices.Clone(s.Status.Verified)
 	for _, r := range s.succeeded() {
 		inherited := r.Behind && isAmong(s.Status.Unverified, r.reached()) // A catch-up does not repeat those checks.
-		if !inherited && r.Checks.Overridden == "" && !isAmong(verified, r.reached()) && r.hasPass(s.Evidence()) {
+		if !inherited && r.Checks.Overridden == "" && !isAmong(verified, r.reached()) && r.hasPass(s.Evidence()) && r.incompletePass(s) == "" {
 			verified = append(verified, r.verification(r.Checks.Caveat))
 		}
 	}
@@ -148,12 +179,12 @@ func limitVerified(all []Verification) []Verification {
 	return kept[surplus:]
 }
 
-// Unverified returns the last releases that Verified omits because of their checks.
+// Unverified returns the last releases that Verified omits because of their checks or their coverage.
 func (s *State) Unverified() []Verification {
 	all, verified := slices.Clone(s.Status.Unverified), s.Verified()
 	for _, r := range s.succeeded() {
 		reached := r.reached()
-		why := cmp.Or(r.Checks.Overridden, find(all, reached).Caveat)
+		why := cmp.Or(r.Checks.Overridden, r.incompletePass(s), find(all, reached).Caveat)
 		all = slices.DeleteFunc(all, func(v Verification) bool { return v.Version == reached.Version && v.Values == reached.Fingerprint })
 		if why != "" && !isAmong(verified, reached) {
 			all = append(all, r.verification(why))

@@ -163,7 +163,7 @@ func (u *Upgrade) runsArtifact() bool {
 type sighting struct {
 	cause   Cause
 	message string
-	// since is when the fault started, or since when the state is unknown. It may be zero.
+	// since is when the fault started, or from when an unknown state counts. It may be zero.
 	since time.Time
 	well  bool
 	// final means that the rollout has taken the fault as a failure, so that only another attempt ends that.
@@ -179,6 +179,10 @@ func (o *observer) observe(u *Upgrade) (seen sighting) {
 	seen.well = w.Health == policy.Healthy
 	if w.Health == policy.HealthUnknown {
 		seen.since = w.HealthSince
+	}
+	if seen.well && u.EmptyPool.Name != "" { // Its applications may fail again when the machines return.
+		seen.well = false
+		seen.since = u.EmptyPool.Since.Add(policy.EmptyPoolPatience - undoAfter)
 	}
 	for _, check := range u.Checks() {
 		switch check.Result {

@@ -49,6 +49,10 @@ type Workload struct {
 	// automatic rollout may repeat it.
 	RevertedAt time.Time
 	LeftAlone  string
+	// VerifiedArtifact is that of its last verified upgrade by replacement. HasNewImage reports whether another client has since given it an
+	// image that it never had, which is costly.
+	VerifiedArtifact string
+	HasNewImage      func() bool
 	// Failures are the failed artifacts that its Cluster records. Interrupted means that it has a hold, or machines from before a copy of a
 	// template or a change of variables.
 	Failures    []Failure

@@ -37,7 +37,7 @@ func setCheck(fails bool) func(*simulation, Event) {
 func (rc *rolloutCluster) checksAt(at policy.CheckPoint, reached time.Time) []policy.Check {
 	c := &rc.fleet.Clusters[rc.index]
 	passed := slices.ContainsFunc(rc.fleet.Artifacts, func(a policy.ArtifactState) bool {
-		return a.Name == c.Artifact && a.Lookup == c.Lookup && a.Evidence == policy.EvidencePassed
+		return a.Scope() == c.Scope() && a.Evidence == policy.EvidencePassed
 	})
 	if c.Trial && at != policy.BeforeWave && (at != policy.DuringSoak || !passed) {
 		return rc.checksOfWaves(at, reached, rc.result.Wave, plan.CanaryWave)

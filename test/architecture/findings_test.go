@@ -67,9 +67,9 @@ var privileges = map[string]struct {
 		"policy/release/progress.go",
 		"policy/release/repeat.go",
 		"policy/release/rollback_due.go",
+		"policy/release/rollback_result.go",
 		"policy/release/sequence.go",
 		"policy/release/staging.go",
-		"policy/release/verdict.go",
 		"policy/release/witness.go",
 	}},
 }

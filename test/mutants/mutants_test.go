@@ -98,7 +98,7 @@ func TestEachGuaranteeHasAMutant(t *testing.T) {
 	for _, m := range mutants {
 		guarantees = append(guarantees, m.guarantee)
 	}
-	if diff := cmp.Diff([]int{1, 2, 3, 4, 5, 6, 7, 8}, slices.Compact(guarantees)); diff != "" {
+	if diff := cmp.Diff([]int{1, 2, 3, 4, 5, 6, 7, 8, 9}, slices.Compact(guarantees)); diff != "" {
 		t.Errorf("the guarantees in the order of the table (-want +got):\n%s", diff)
 	}
 }

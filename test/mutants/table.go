@@ -78,6 +78,14 @@ var mutants = []mutant{
 		file: "fleet/model/stops.go", after: "ofFrozenPolicy := ", old: "stage != nil", new: "false",
 	},
 	{
+		name: "unselected", guarantee: 1, pkg: "test/virtual", test: "TestAClusterThatLeavesThePolicyLeavesItsRollout",
+		file: "fleet/model/omitted.go", after: "!cu.Spec.Skip && ", old: "!match.selects(wc, mc)", new: "false",
+	},
+	{
+		name: "pruned-repository", guarantee: 1, pkg: "test/virtual", test: "TestAPrunedRepositoryStaysUntilItsCommitIsReverted",
+		file: "fleet/controller/upgrade/repository_finalizer.go", old: "model.PendingCommit(cu)", new: "model.PendingCommit(cu) && stored.DeletionTimestamp == nil",
+	},
+	{
 		name: "canaries-first", guarantee: 2, pkg: gates, test: rules + "canaries-first",
 		file: "policy/waves.go", after: "return ", old: "complete", new: "complete || w.Canary",
 	},
@@ -122,6 +130,22 @@ var mutants = []mutant{
 		file: "fleet/model/changed_in_soak.go", after: "spec.ArtifactLost = ", old: "true", new: "false",
 	},
 	{
+		name: "coverage", guarantee: 2, pkg: "test/virtual", test: "TestACanaryWithoutWorkersClearsOnlyControlPlanes",
+		file: "policy/coverage.go", old: `pass.Coverage == ""`, new: "true",
+	},
+	{
+		name: "mistyped-canary", guarantee: 2, pkg: "test/virtual", test: "TestAMistypedCanaryPreventsThePlan",
+		file: "fleet/model/outcome/cluster_names.go", old: "!hasCanary", new: "false",
+	},
+	{
+		name: "minor-stand-in", guarantee: 2, pkg: "test/virtual", test: "TestNoClusterStandsInForTheCanaryOfAMinorUpgrade",
+		file: "policy/pass_over.go", old: "f.RaisesMinor", new: "false",
+	},
+	{
+		name: "widespread", guarantee: 2, pkg: "test/virtual", test: "TestFaultsInSeveralClustersSuspendTheRelease",
+		file: "policy/release/widespread.go", old: "len(group) < needed", new: "len(group) <= needed",
+	},
+	{
 		name: "undone-artifact", guarantee: 2, pkg: "policy/release", test: "TestOnlyAUserTriesAStoppedImageAgain",
 		file: "policy/release/finding_sources.go", after: "if ", old: "c.staysUndone(u)", new: "false",
 	},
@@ -138,8 +162,16 @@ var mutants = []mutant{
 		file: "policy/cluster/guard.go", old: "!o.AnyPatch && version.Downgrades(current, o.Version)", new: "false",
 	},
 	{
-		name: "healthy-rollback", guarantee: 4, pkg: "policy/release", test: "TestABrokenWitnessIsSuspendedAndThenUndone",
+		name: "healthy-rollback", guarantee: 4, pkg: "policy/release", test: "TestABrokenWitnessSuspendsItsArtifactAndIsUndoneOnlyBeforeItsPass",
 		file: "policy/release/incident.go", old: "x.State == IncidentSuspended && x.isDue()", new: "true",
+	},
+	{
+		name: "unread-tool", guarantee: 4, pkg: "test/virtual", test: "TestACommitOnItsWayToAnUnreadToolIsNotReverted",
+		file: "fleet/controller/upgrade/replace/commit_revert.go", old: "r.Guarded && tool.FollowsEachPush()", new: "r.Guarded",
+	},
+	{
+		name: "stale-commit", guarantee: 4, pkg: "test/virtual", test: "TestTheGuardRefusesACommitThatTheHubHasReverted",
+		file: "fleet/controller/upgrade/reverted_version.go", old: "s.reach.guarded", new: "false",
 	},
 	{
 		name: "minor-fix", guarantee: 4, pkg: gates, test: rules + "minor-fix",
@@ -184,5 +216,17 @@ var mutants = []mutant{
 	{
 		name: "later-cluster", guarantee: 8, pkg: gates, test: rules + "later-cluster",
 		file: "policy/release/rules.go", old: "s.policy.UpgradesBehind && last.completed()", new: "false",
+	},
+	{
+		name: "rollback-after-pass", guarantee: 9, pkg: "test/virtual", test: "TestAFaultAfterThePassReplacesNoMachine",
+		file: "policy/release/rollback_due.go", old: "u.succeeded() && r.breaksBeforePass(u, x)", new: "u.succeeded()",
+	},
+	{
+		name: "rollback-in-production", guarantee: 9, pkg: "test/virtual", test: "TestAnOutageDuringAnUpgradeInProductionCausesNoRollback",
+		file: "policy/release/rollback_due.go", old: "!u.wentFirst()", new: "false",
+	},
+	{
+		name: "owners-image", guarantee: 9, pkg: "test/virtual", test: "TestAnOwnersImageStaysUntilTheNextRelease",
+		file: "policy/release/owners_image.go", old: "!w.HasNewImage()", new: "true",
 	},
 }

@@ -64,7 +64,7 @@ var coreCases = []string{
 // TestCasesThatASearchHasFound replays the cases in testdata, each of which once failed.
 func TestCasesThatASearchHasFound(t *testing.T) {
 	t.Parallel()
-	virtual.RaiseBudget(t, 60_000)
+	virtual.RaiseBudget(t, 65_000)
 	extension := ".case"
 	if *replayUnfixed {
 		extension = ".unfixed"

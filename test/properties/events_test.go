@@ -279,7 +279,13 @@ func (f *randomFleet) ownerEvents() []fleetEvent {
 		{"scale a pool", 2, withPool(func(o virtual.Owner, kind, pool string) {
 			replicas := oneOf(f, "replicas", 0, 1, 2, 3)
 			f.note("  to %d", replicas)
-			o.ScalePool(kind, pool, replicas)
+			if o.ScalePool(kind, pool, replicas); replicas == 0 {
+				f.refills = append(f.refills, func() {
+					if u := f.Object(mgmt, kind, pool); u != nil && u.GetDeletionTimestamp() == nil {
+						o.ScalePool(kind, pool, 1)
+					}
+				})
+			}
 		})},
 		{"delete a pool", 4, withPool(virtual.Owner.DeletePool)},
 		{"pause or unpause a cluster", 3, f.with(f.clusters, func(name string) {

@@ -56,6 +56,8 @@ type randomFleet struct {
 	jobKeepers []*virtual.Hub
 	// failedAt is when each ClusterUpgrade failed last, and movedAt when the move of a cluster ends.
 	failedAt, movedAt map[string]time.Time
+	// refills give machines to the pools that have been scaled to zero. A soak waits days for them.
+	refills []func()
 	// failedAtObstacle has the ClusterUpgrades whose cluster had an obstacle when they failed last. A rollback may have removed that since.
 	failedAtObstacle map[string]bool
 	// replacedImages has the versions whose image the operator has replaced for all clusters, because it did not fit one.
@@ -323,6 +325,10 @@ func (f *randomFleet) repair() {
 		f.EditNode(name, func(n *virtual.Node) { n.Outcomes, n.NotReady, n.DisruptionBudget = nil, false, "" })
 		f.SwitchOn(name)
 	}
+	for _, refill := range f.refills {
+		refill()
+	}
+	f.refills = nil
 	for _, name := range f.names("Machine") {
 		f.Annotate(mgmt, "Machine", name, nil, capi.PausedAnnotation)
 	}

@@ -415,7 +415,7 @@ func TestMinorActionForARolloutWithoutItsStagingCluster(t *testing.T) {
 		u.Run(time.Minute)
 		u.RemoveCluster(mgmt, "s1")
 		u.clusters = u.clusters[1:]
-		u.take(u.expect(time.Hour, "NotPassedInStaging: cancel annotate")["cancel"])
+		u.take(u.expect(time.Hour, "CanaryRemoved: cancel")["cancel"])
 		u.want("restart minor-1-34 --reason=advised")
 		u.finish()
 	})

@@ -353,7 +353,7 @@ func TestADraftHasTheDefaultWaveOfEachPatchPolicy(t *testing.T) {
 	t.Parallel()
 	onRoute(t, withImages, func(f *stagedFleet) {
 		f.editBoth(func(s *fleetv1.RolloutPolicySpec) { s.Waves = nil })
-		f.drafted("v1.34", "name: production-rest names: - mgmt/shop/p2 - mgmt/shop/p3 maxConcurrency: 2", "name: new rest: true maxConcurrency: 2")
+		f.drafted("v1.34", "name: production-rest names: - mgmt/shop/p2 - mgmt/shop/p3 maxConcurrency: 1", "name: new rest: true maxConcurrency: 1")
 	})
 }
 

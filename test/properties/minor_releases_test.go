@@ -210,7 +210,7 @@ func TestAnotherStagingClusterGoesFirstIfTheMinorCanaryIsDeleted(t *testing.T) {
 		f.RemoveCluster(mgmt, "s1")
 		f.clusters = f.clusters[1:]
 		f.wantOnly(2*longSoak, nextMinor)
-		f.want("status", "^1 action required", "NotPassedInStaging")
+		f.want("status", "^1 action required", "s1 was deleted")
 		f.actOnMinor("cancel")
 		f.actOnMinor("restart")
 		f.wantOnly(time.Hour, nextMinor, "s2")

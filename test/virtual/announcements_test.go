@@ -191,7 +191,7 @@ func TestStatusWarnsOfAnUpgradeThatAUserHasTriedToPrevent(t *testing.T) {
 	noCanaries(&own.Spec)
 	f.Create(own)
 	f.Run(2 * time.Minute)
-	f.wantStatus(`eu2: policy \S+ no longer selects it, .* windlass skip \S+ mgmt/shop/eu2`,
+	f.wantStatus("!eu2: policy",
 		"eu3: .* "+policyName+" upgrades it first, without the windows and approvals of payments.* kubectl edit rolloutpolicy "+policyName)
 }
 

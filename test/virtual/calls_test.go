@@ -159,6 +159,8 @@ func TestAnOwnersStopCallsWhenTheLagIsOverdue(t *testing.T) {
 		"a paused canary": {stop: func(f *fixture) {
 			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Canaries.Names = []string{path("eu2")} })
 			pause(f)
+			f.Run(time.Minute)
+			f.Jump(f.Clock.Now().Add(day)) // Another cluster then stands in at once.
 		}, names: "the cluster is paused"},
 		"a paused pool": {stop: pausePool, names: "eu2-md is paused"},
 		"a deferral": {stop: func(f *fixture) {

@@ -51,7 +51,7 @@ func TestAMisspelledNameDoesNotRemoveAnApproval(t *testing.T) {
 func TestAMisspelledNameWithoutAGateRequiresActionAndStopsNothing(t *testing.T) {
 	t.Parallel()
 	for name, misspell := range map[string]func(*fleetv1.RolloutPolicySpec){
-		"a canary": func(s *fleetv1.RolloutPolicySpec) { s.Canaries.Names = []string{path("ue")} },
+		"a second canary": func(s *fleetv1.RolloutPolicySpec) { s.Canaries.Names = []string{path("eu"), path("su")} },
 		"a selected cluster": func(s *fleetv1.RolloutPolicySpec) {
 			s.Clusters = fleetv1.ClusterSelection{Names: []string{path("eu"), path("bank"), path("us"), path("su")}}
 		},

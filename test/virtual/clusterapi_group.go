@@ -268,7 +268,7 @@ func (g *group) machineStatus(m *unstructured.Unstructured) fields {
 		for _, name := range []string{"NodeReady", "NodeHealthy"} {
 			c := condition(name, node.Ready, "", "")
 			if g.env.nodes[m.GetName()].isUnknown(g.env.Clock.Now().Add(-g.env.StatusLag)) {
-				c["status"] = "Unknown"
+				c["status"], c["reason"] = "Unknown", name+"Unknown"
 			}
 			conditions = append(conditions, c)
 		}

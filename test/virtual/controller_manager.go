@@ -105,14 +105,18 @@ func (c workloadClient) List(ctx context.Context, into client.ObjectList, opts .
 		pods.Items = c.readyPods()
 		return nil
 	}
-	kind := fakeapi.KindOf(into)
+	kind, reader := fakeapi.KindOf(into), c.Client
 	isWorkload := kind == "DeploymentList" || kind == "DaemonSetList"
 	if outage, active := c.outage(); active && isWorkload {
 		frozen := c.hooks
 		frozen.cache = outage.workloads
-		return newClient(frozen).List(ctx, into, opts...)
+		reader = newClient(frozen)
 	}
-	return c.Client.List(ctx, into, opts...)
+	if err := reader.List(ctx, into, opts...); err != nil {
+		return err
+	}
+	c.addLife(into, (&client.ListOptions{}).ApplyOptions(opts))
+	return nil
 }
 
 // readyPods returns the Pods that the test has given to the workloads, whether or not their status shows that yet.
@@ -132,6 +136,10 @@ func (c workloadClient) readyPods() (all []corev1.Pod) {
 	for _, o := range objects["DaemonSet"] {
 		add(o, o.(*appsv1.DaemonSet).Status.NumberAvailable)
 	}
+	nodes := c.nodes()
+	network, dns := nodes.network(), nodes.dns()
+	add(&network, network.Status.NumberAvailable)
+	add(&dns, dns.Status.AvailableReplicas)
 	return all
 }
 

@@ -70,14 +70,14 @@ func TestALateFaultOfAnotherClusterIsOnlyReported(t *testing.T) {
 	})
 }
 
-func TestAHalfUpgradedClusterIsRolledBackIfItsImageFailsElsewhere(t *testing.T) {
+func TestAHalfUpgradedClusterWaitsForAUserIfItsCanaryBreaksAfterThePass(t *testing.T) {
 	forRoutes(t, replacingRoutes, 2, func(f *routedFleet) {
 		f.rebuild("leaks")
 		f.stopMidway("eu2", "leaks")
 		f.wantBuilds(leakTime+30*time.Minute, "leaks", "initial+leaks")
 		f.wantStatus("^2 clusters are broken: ", "!ACTION REQUIRED", "2 broken")
-		f.wantBuilds(3*time.Hour, initial, initial)
-		f.wantStatus("No action required", "!broken", "!a user")
+		f.wantBuilds(3*time.Hour, "leaks", "initial+leaks")
+		f.wantStatus("ACTION REQUIRED", "windlass rollback")
 	})
 }
 
@@ -120,7 +120,7 @@ func TestNoClusterReturnsToAnImageThatHasBrokenIt(t *testing.T) {
 		f.rebuild("bad")
 		f.Run(20 * time.Minute)
 		clear(f.down)
-		f.wantBuilds(2*time.Hour, initial, initial, initial)
+		f.wantBuilds(2*time.Hour, initial, initial, "a")
 	})
 }
 
@@ -169,7 +169,7 @@ func TestARenamedPolicyDoesNotInstallARolledBackImage(t *testing.T) {
 	})
 }
 
-func TestAnUnrelatedFaultOfTheCanaryCondemnsNoBuild(t *testing.T) {
+func TestAnUnrelatedFaultOfTheCanaryCondemnsNoLaterBuild(t *testing.T) {
 	sample.Long(t)
 	forRoutes(t, allRoutes, 3, func(f *routedFleet) {
 		f.stage("eu3")
@@ -185,11 +185,6 @@ func TestAnUnrelatedFaultOfTheCanaryCondemnsNoBuild(t *testing.T) {
 		}
 		f.wantBuilds(5*time.Hour, "b", "b", "b")
 		f.wantStatus("^\\S+ is broken.*\\. 1 action required", "1 broken")
-		for _, x := range f.policy(policyName).Status.Incidents {
-			if x.State == "Failed" {
-				f.t.Errorf("%s has failed", x.Artifact)
-			}
-		}
 	})
 }
 

@@ -173,6 +173,8 @@ type Image struct {
 	NeverReady bool
 	// Kubelet is the version that its machines run, regardless of their spec. Defaults to the version in their spec.
 	Kubelet string
+	// BreaksWorkloads means that the Deployment shop/web fails while a worker runs it. It applies only to an image of PublishImage.
+	BreaksWorkloads bool
 	// BrokenClass means that its ClusterClass cannot be reconciled.
 	BrokenClass bool
 }

@@ -24,10 +24,13 @@ func (h *history) judgeAdmission(u *seenUpgrade) {
 	if !u.changed {
 		u.before = h.env.view(u.server, u.cluster).nodeSpecs()
 		u.first = h.goesFirst(u)
+		u.kinds = h.kindsOfMachines(u)
 		u.exceededLimit = cmp.Or(h.joinsReplacement(u), h.joinsProposal(u))
 		h.report(u, "starts", guarantee(1, h.lacksCheck(u, fleetv1.BeforeWave)), guarantee(1, h.freezeOf(u, fleetv1.FreezeNoNewClusters)))
 		h.report(u, "starts", guarantee(2, h.overtakesCanary(u)), guarantee(3, h.overtakesStaging(u)))
 		h.report(u, "starts", guarantee(4, h.lacksFix(u)), guarantee(4, h.rollsBackUnasked(u)))
+		h.report(u, "starts", guarantee(1, h.isUnselected(u)), guarantee(2, h.standsInTooEarly(u)))
+		h.report(u, "starts", guarantee(9, h.undoesWithoutEvidence(u)), guarantee(9, h.replacesOwnersImage(u)))
 	}
 	u.missingApproval = h.lacksApprovals(u)
 }
@@ -54,7 +57,7 @@ func (h *history) judgeStart(holder claim, isProposal bool) {
 		return
 	}
 	h.report(u, "is changed", guarantee(1, h.lacksCheck(u, fleetv1.BeforeCluster)), guarantee(2, h.joinsTrial(u)), guarantee(5, h.exceedsLimit(u)))
-	h.report(u, "is changed", guarantee(2, h.joinsLookupTrial(u)))
+	h.report(u, "is changed", guarantee(2, h.joinsLookupTrial(u)), guarantee(2, h.joinsUncoveredTrial(u)))
 	h.report(u, "is changed", invariant(28, h.lacksMinorRecord(u)), invariant(28, h.continuesMinorUpgrade(u)))
 	if !isProposal {
 		h.observeChange(u)
@@ -378,7 +381,8 @@ func (h *history) catchesUp(u *seenUpgrade) bool {
 func (h *history) concurrency(u *seenUpgrade, w fleetv1.Wave) int {
 	planned := slices.DeleteFunc(slices.Clone(h.upgrades), func(other *seenUpgrade) bool { return other.rollout != u.rollout })
 	most, _ := intstr.GetScaledValueFromIntOrPercent(w.MaxConcurrency, len(planned), false) // An absent value is an error, and 0.
-	return max(most, 1, w.MinConcurrency)
+	others := slices.DeleteFunc(planned, func(other *seenUpgrade) bool { return other.wave != w.Name && !h.catchesUp(u) || !other.isEligible })
+	return max(most, 1, min(w.MinConcurrency, len(others)/2))
 }
 
 // unnoticedDeath is how long before a refresh another node may have been switched off: it renews its Lease only now and then.

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -101,12 +100,18 @@ func TestTheJudgeFindsAHostThatIsNotDetected(t *testing.T) {
 func TestAHostStandsInForNoCanary(t *testing.T) {
 	t.Parallel()
 	f := fleetWithHost(t, hostMarks["detected"])
-	f.apply(to("v1.34.2"), automatic, func(s *fleetv1.RolloutPolicySpec) {
-		s.Canaries.Names, s.Waves = []string{path("gone")}, append([]fleetv1.Wave{{Name: "early", Names: []string{path("admin")}}}, s.Waves...)
+	f.apply(inPlace(), automatic, func(s *fleetv1.RolloutPolicySpec) {
+		s.Canaries.Names, s.Waves = []string{path("us")}, []fleetv1.Wave{{Name: "early", Names: []string{path("admin")}}} // No wave has eu yet.
 	})
+	f.Run(time.Minute)
+	f.RemoveCluster(mgmt, "us")
+	f.edit(func(s *fleetv1.RolloutPolicySpec) {
+		s.Waves = append(s.Waves, fleetv1.Wave{Name: "rest", Rest: new(true)})
+	})
+	f.Run(time.Minute)
 	f.wantSuccess()
-	if diff := cmp.Diff(path("eu"), f.rollout().Status.Artifacts[0].Cluster); diff != "" {
-		t.Errorf("stand-in (-want +got):\n%s", diff)
+	if other, host := f.upgrade("eu").Status, f.upgrade("admin").Status; host.StartedAt.Before(other.EndedAt) {
+		t.Errorf("the host has started at %s, before the other cluster had finished at %s", host.StartedAt, other.EndedAt)
 	}
 }
 

@@ -102,6 +102,22 @@ func leaves(path string, value any) fields {
 // AddTemplate creates another machine template in the shape of the Infrastructure of the cluster.
 func (o Owner) AddTemplate(name, image string) { o.addTemplate(name, name, image) }
 
+// InstallImage gives all machines of the cluster an image: by a commit, by the variable of its ClusterClass, or by new templates.
+func (o Owner) InstallImage(image string) {
+	switch field := text(o.object(), "spec", "imageVariable"); {
+	case o.IsDeclared():
+		o.Commit("image", image)
+	case field != "":
+		o.SetVariable("", field, image)
+	default:
+		for _, g := range o.env.groupsOf(o.cluster) {
+			name := g.object.GetName() + "-" + image
+			o.addTemplate(name, g.object.GetName(), image)
+			g.setSpec(g.version(), name)
+		}
+	}
+}
+
 func (o Owner) addTemplate(name, groupName, image string) {
 	in, scalar := o.env.infrastructures[o.cluster.name], strconv.Quote(image)
 	if _, err := strconv.Atoi(image); err == nil {

@@ -78,9 +78,13 @@ type seenUpgrade struct {
 	// onlyCommitted means that its version was pushed to Git, and has never been in a spec of its cluster.
 	onlyCommitted bool
 	// first means that it is no canary, and that its artifact had not passed when it started.
-	first       bool
-	succeededAt time.Time
-	soak        soak
+	first bool
+	// kinds are the kinds of machines that it had at its start.
+	kinds []string
+	// hadBadMachine means that a machine was missing, not ready or not at the target when the upgrade failed.
+	hadBadMachine bool
+	succeededAt   time.Time
+	soak          soak
 }
 
 // checkKey identifies the runs of a check. upgrade is empty if it needs no cluster.
@@ -243,6 +247,9 @@ func (h *history) observeUpgrade(previous, cu *fleetv1.ClusterUpgrade) {
 		u.admission = h.env.Revision()
 		u.admittedWith = h.policyOf(u)
 		h.judgeAdmission(u)
+	}
+	if cu.Status.Phase == fleetv1.UpgradeFailed && previous.Status.Phase != cu.Status.Phase {
+		u.hadBadMachine = h.hasBadMachine(u)
 	}
 	if cu.Status.Phase == fleetv1.UpgradeSucceeded && previous.Status.Phase != cu.Status.Phase {
 		h.judgeSuccess(u)

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -33,16 +34,24 @@ func (f *fixture) runUnattended(d time.Duration) {
 	}
 }
 
+// runPastStandIn lets an hour pass without a required action, and then most of the day for which a patch waits for its canary. Another
+// cluster stands in two hours after the deferral, by the time that is run.
+func (f *fixture) runPastStandIn(d time.Duration) {
+	f.t.Helper()
+	f.runUnattended(time.Hour)
+	f.Jump(f.Clock.Now().Add(policy.StandInAfter - 2*time.Hour))
+	f.Run(d - time.Hour)
+}
+
 // drainScenarios start with the canary eu1, and the clusters eu2, us1 and us2.
 var drainScenarios = map[string]func(*fixture){
 	"the canary misses releases alone, until its drain ends": func(f *fixture) {
 		f.setBudget("web", "eu1-md-1")
 		f.setImages("a")
-		f.runUnattended(6 * time.Hour)
+		f.runPastStandIn(6 * time.Hour)
 		f.wantFleet(0, 1, halfA, "a", "a", "a")
 		f.setImages("b")
-		f.runUnattended(18 * time.Hour)
-		f.wantFleet(time.Hour, 2, halfA, "b", "b", "b")
+		f.wantFleet(6*time.Hour, 2, halfA, "b", "b", "b")
 		f.wantAdvice("^DrainBlocked; .*disruption budget web")
 		f.setBudget("", "eu1-md-1")
 		f.wantFleet(time.Hour, 2, "b", "b", "b", "b")
@@ -74,7 +83,8 @@ var drainScenarios = map[string]func(*fixture){
 		f.Annotate(mgmt, "Cluster", "eu1", map[string]string{fleetv1.HoldAnnotation: "sale"})
 		f.Owner(mgmt, "us2").SetPaused(true)
 		f.setImages("a")
-		f.wantFleet(6*time.Hour, 1, initial, "a", "a", initial)
+		f.runPastStandIn(6 * time.Hour)
+		f.wantFleet(0, 1, initial, "a", "a", initial)
 		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1} })
 		f.Owner(mgmt, "us2").SetPaused(false)
 		f.Run(10 * time.Minute)
@@ -93,7 +103,7 @@ var drainScenarios = map[string]func(*fixture){
 	"only one further cluster tries, and either continues the trial": func(f *fixture) {
 		f.setBudget("web", "eu1-md-1", "eu2-md-1")
 		f.setImages("a")
-		f.runUnattended(8 * time.Hour)
+		f.runPastStandIn(8 * time.Hour)
 		f.setBudget("", "eu1-md-1")
 		f.wantFleet(time.Hour, 1, "a", halfA, initial, initial)
 		f.wantFleet(2*time.Hour, 1, "a", halfA, "a", "a")
@@ -114,8 +124,9 @@ var drainScenarios = map[string]func(*fixture){
 		f.RevokeWorkloadAccess(mgmt)
 		f.setBudget("web", "eu1-md-1", "eu2-md-1")
 		f.setImages("a")
-		f.wantFleet(6*time.Hour, 1, halfA, halfA, initial, initial)
-		f.wantAdvice("^CanaryFailed; mgmt/shop/eu2 tried")
+		f.runPastStandIn(6 * time.Hour)
+		f.wantFleet(0, 1, halfA, halfA, initial, initial)
+		f.wantAdvice("CanaryFailed; mgmt/shop/eu2 tried")
 	},
 	"drains within their own timeout are waits, also without automatic recovery": func(f *fixture) {
 		f.edit(manual)
@@ -146,7 +157,8 @@ var drainScenarios = map[string]func(*fixture){
 		f.follow(policyName, fleetv1.Follow{Catalog: "upstream", After: "staging"}, edit, "eu2", "us2")
 		f.setBudget("web", "eu1-md-1")
 		f.setImages("b us", "a")
-		f.wantFleet(4*time.Hour, 2, halfA, "a", "b", "b")
+		f.runPastStandIn(7 * time.Hour)
+		f.wantFleet(0, 2, halfA, "a", "b", "b")
 		f.setImages("d us", "c")
 		f.wantFleet(time.Hour, 4, halfA, "c", "d", "d")
 		f.setImages("d us", "e")
@@ -178,11 +190,11 @@ func TestLocalStoreOutagesAreRetriedWithBackoff(t *testing.T) {
 	f.script("eu-md-1", virtual.Refused)
 	f.apply(inPlace(), automatic)
 	f.runUnattended(24 * time.Hour)
-	f.await(time.Second, "us", "^Succeeded")
 	if got := f.upgrade("eu").Status.LocalFailure.Count; got != 8 {
 		t.Errorf("got %d attempts in a day, want 8", got)
 	}
 	f.Run(time.Hour)
+	f.await(time.Second, "us", "^Succeeded")
 	f.wantAdvice("^RefreshNotStarted; .*snap store is unreachable.* retry")
 	f.script("eu-md-1")
 	f.request("again", fleetv1.VerbRetry, "eu")
@@ -195,9 +207,9 @@ func TestLocalDrainsInPlace(t *testing.T) {
 	f.setBudget("web", "eu-md-1")
 	f.apply(inPlace(), automatic, func(s *fleetv1.RolloutPolicySpec) { s.Upgrade.Drain = &fleetv1.Drain{Timeout: minutes(1)} })
 	f.await(time.Hour, "eu", "^Deferred DrainBlocked .*budget web")
-	f.await(3*time.Hour, "us", "^Succeeded")
+	f.await(policy.StandInAfter+time.Hour, "us", "^Succeeded")
 	f.setBudget("", "eu-md-1")
-	f.await(3*time.Hour, "eu", "^Succeeded Proven")
+	f.await(day, "eu", "^Succeeded Proven")
 }
 
 func TestLocalDenials(t *testing.T) {
@@ -215,7 +227,7 @@ func TestLocalDenials(t *testing.T) {
 				if target.Channel != nil && denial.Kind == "" { // The hub cannot revoke its request, so the permission must expire.
 					f.await(70*time.Minute, "eu", "^Deferred WriteDenied")
 				}
-				f.runUnattended(4 * time.Hour)
+				f.runPastStandIn(4 * time.Hour)
 				f.await(time.Second, "us", "^Succeeded")
 				f.await(time.Hour, "eu", "^Deferred WriteDenied .*"+virtual.DenialText)
 				f.Deny(mgmt, virtual.Denial{})

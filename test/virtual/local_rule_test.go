@@ -49,7 +49,7 @@ func TestARefreshThatInstallsNothingIsLocal(t *testing.T) {
 			f.StartFault(mgmt, "eu", fault)
 			f.apply(inPlace(), automatic)
 			f.await(time.Hour, "eu", want)
-			f.runUnattended(3 * time.Hour)
+			f.runPastStandIn(3 * time.Hour)
 			f.await(time.Second, "us", "^Succeeded")
 			f.wantNoFailedArtifact()
 			f.EndFault(mgmt, "eu", fault)
@@ -84,7 +84,7 @@ func TestAnOldMachineThatCannotBeDeletedIsLocal(t *testing.T) {
 			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Rollback = fleetv1.RollbackImages })
 			f.StartFault(mgmt, "eu1", fault)
 			f.setImages("a")
-			f.runUnattended(6 * time.Hour)
+			f.runPastStandIn(6 * time.Hour)
 			f.await(time.Second, "eu1", "^Deferred DeletionBlocked .*eu1-cp-1 is still being deleted: Waiting for")
 			f.wantFleet(0, 1, halfA, "a", "a")
 			f.EndFault(mgmt, "eu1", fault)
@@ -119,7 +119,8 @@ var localRuleScenarios = map[string]func(*fixture){
 		f.StartFault(mgmt, "eu1", virtual.DisruptionBudget)
 		f.setImages("a")
 		f.await(time.Hour, "eu1", "^Deferred DrainBlocked")
-		f.wantFleet(6*time.Hour, 1, halfA, "a", "a")
+		f.runPastStandIn(6 * time.Hour)
+		f.wantFleet(0, 1, halfA, "a", "a")
 		f.setImages("b")
 		f.Run(time.Hour)
 		f.setBudget("web", "eu1-md-2")
@@ -136,7 +137,7 @@ var localRuleScenarios = map[string]func(*fixture){
 	},
 	"an old manifest stops only its cluster, until a retry": func(f *fixture) {
 		f.revertCanary()
-		f.wantFleet(8*time.Hour, 1, initial, "a", "a")
+		f.wantFleet(day+6*time.Hour, 1, initial, "a", "a")
 		f.wantNoFailedArtifact()
 		f.wantAdvice("^WriteReverted; .*set variable amiID.* retry")
 		f.request("again", fleetv1.VerbRetry, "eu1")
@@ -145,7 +146,7 @@ var localRuleScenarios = map[string]func(*fixture){
 	},
 	"an old manifest is not overwritten by a later rollout of the same image": func(f *fixture) {
 		f.revertCanary()
-		f.Run(6 * time.Hour)
+		f.Run(day + 4*time.Hour)
 		f.setImages("b us", "a")
 		f.wantFleet(8*time.Hour, 2, initial, "a", "b")
 		f.wantAdvice("^WriteReverted")
@@ -198,7 +199,7 @@ func TestAnOldManifestWithoutAClusterClassIsLocal(t *testing.T) {
 			if err := apply(); err != nil {
 				t.Fatal(err)
 			}
-			f.await(4*time.Hour, "us", "^Succeeded")
+			f.await(policy.StandInAfter+2*time.Hour, "us", "^Succeeded")
 			f.await(time.Second, "eu", "^Deferred WriteReverted")
 			f.wantNoFailedArtifact()
 			f.request("again", fleetv1.VerbRetry, "eu")
@@ -222,7 +223,7 @@ func TestARevertInGitIsLocal(t *testing.T) {
 			f.eu().Revert()
 			f.Run(2 * time.Minute)
 			f.SuspendSync(false)
-			f.await(4*time.Hour, "us", "^Succeeded")
+			f.await(policy.StandInAfter+2*time.Hour, "us", "^Succeeded")
 			f.await(time.Second, "eu", "^Deferred WriteReverted .*was changed in Git")
 			f.wantAuthorNamed(true)
 			f.wantCommits(2)

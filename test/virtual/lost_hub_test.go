@@ -251,14 +251,14 @@ var lostClassScenarios = map[string]func(*fixture){
 		f.wantFleet(2*time.Hour, 1, initial, initial)
 		f.wantAdvice("^$")
 	},
-	"a rollback that has not healed leaves no record": func(f *fixture) {
+	"a rollback that has not healed keeps the record": func(f *fixture) {
 		f.setImages("crashes")
 		f.awaitRollback(fleetv1.RolloutProgressing)
 		f.wantRecorded("eu1", virtual.InitialVersion+" with image=crashes")
 		f.OnChange = func(_, _ client.Object) {}
 		f.Run(4 * time.Hour)
 		f.wantAdvice("a rollback has not repaired the cluster")
-		f.wantRecorded("eu1")
+		f.wantRecorded("eu1", virtual.InitialVersion+" with image=crashes")
 	},
 	"production does not try what staging waits with": func(f *fixture) {
 		f.edit(func(s *fleetv1.RolloutPolicySpec) {

@@ -154,10 +154,15 @@ func TestAnotherClusterStandsInForACanaryThatHasNotStarted(t *testing.T) {
 	t.Parallel()
 	soak := func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration = minutes(600) }
 	for name, lose := range map[string]func(*fixture){
-		"deleted before the plan": func(f *fixture) { f.RemoveCluster(mgmt, "eu") },
-		"deleted after the plan":  func(f *fixture) { gitFixture{fixture: f}.planFrozen(func() { f.RemoveCluster(mgmt, "eu") }) },
-		"overtaken":               func(f *fixture) { gitFixture{fixture: f}.planFrozen(func() { f.overtake("eu") }) },
-		"unhealthy":               func(f *fixture) { f.breakNode("eu-md-1") },
+		"deleted before the plan": func(f *fixture) {
+			f.setValues(virtual.InitialVersion)
+			f.Run(time.Minute)
+			f.RemoveCluster(mgmt, "eu")
+			f.setValues(virtual.InitialVersion, "good")
+		},
+		"deleted after the plan": func(f *fixture) { gitFixture{fixture: f}.planFrozen(func() { f.RemoveCluster(mgmt, "eu") }) },
+		"overtaken":              func(f *fixture) { gitFixture{fixture: f}.planFrozen(func() { f.overtake("eu") }) },
+		"unhealthy":              func(f *fixture) { f.breakNode("eu-md-1"); f.Run(policy.StandInAfter - time.Hour) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := recoveringFleet(t, "good", automatic, soak)

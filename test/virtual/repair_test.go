@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -94,12 +95,13 @@ func TestEachFormOfImageIsRepairedDespiteAHealthCheck(t *testing.T) {
 }
 
 func TestAVersionIsFinishedWithAnImageThatIsCorrectedAfterANewerPatch(t *testing.T) {
+	virtual.RaiseBudget(t, 10_000) // The other cluster waits a day for the canary.
 	t.Parallel()
 	f := repairFleet(t, "variable", newVersion, "bad")
 	f.AddHealthCheck(mgmt, "eu")
 	f.await(time.Hour, "eu", "^Failed")
 	f.setValues(fixedVersion, "newer")
-	f.wantFleet(3*time.Hour, 2, "bad+initial", "newer")
+	f.wantFleet(policy.StandInAfter+time.Hour, 2, "bad+initial", "newer")
 	f.wantAdvice("ControlPlaneStuck")
 	f.setValues(newVersion, "good")
 	f.wantRepaired(time.Hour, fixedVersion, "newer")
@@ -114,12 +116,12 @@ func TestHeldWorkersFinishTheirVersionAfterTheOthersHaveANewerOne(t *testing.T) 
 			f.SetField(mgmt, "Cluster", "eu", true, "spec", "paused")
 			f.Run(27 * time.Hour) // A paused canary holds the others for a day.
 			f.setValues(fixedVersion, "newer")
-			rollouts := 3
+			rollouts, wait := 3, 3*time.Hour
 			if blocked {
 				f.block(newVersion)
-				rollouts = 2
+				rollouts, wait = 2, policy.StandInAfter+time.Hour
 			}
-			f.wantFleet(3*time.Hour, rollouts, "good+initial", "newer")
+			f.wantFleet(wait, rollouts, "good+initial", "newer")
 			f.SetField(mgmt, "Cluster", "eu", false, "spec", "paused")
 			if blocked {
 				f.wantFleet(2*time.Hour, rollouts, "good+initial", "newer")
@@ -135,7 +137,7 @@ func TestADrainThatStaysBlockedAcrossReleasesDelaysNoOtherCluster(t *testing.T) 
 	t.Parallel()
 	f := repairFleet(t, "variable", newVersion, "good")
 	f.EditNode("eu-md-1", func(n *virtual.Node) { n.DisruptionBudget = "web" })
-	f.wantFleet(4*time.Hour, 1, "good+initial", "good")
+	f.wantFleet(policy.StandInAfter+2*time.Hour, 1, "good+initial", "good")
 	f.setValues(fixedVersion, "newer")
 	f.wantFleet(2*time.Hour, 3, "good+initial", "newer")
 	f.setValues(fixedVersion, "newest")

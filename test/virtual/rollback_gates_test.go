@@ -193,23 +193,6 @@ func TestAWaitingRollbackFollowsThePolicy(t *testing.T) {
 	}
 }
 
-func TestAWaitingRollbackAfterTheSoakNeedsPatches(t *testing.T) {
-	sample.Long(t)
-	t.Parallel()
-	a := draftedFleet(t, "eu1", "eu2")
-	a.Owner(mgmt, "eu2").SetPaused(true)
-	a.setImages("leaks")
-	a.Run(4 * time.Hour)
-	freeze := a.freeze()
-	a.wantFleet(4*time.Hour, 2, "leaks", initial)
-	a.edit(rollsBack)
-	a.Delete(freeze)
-	a.wantFleet(time.Hour, 2, "leaks", initial)
-	a.wantAdvice("ClusterBroken")
-	a.edit(func(s *fleetv1.RolloutPolicySpec) { s.Rollback = fleetv1.RollbackPatches })
-	a.wantFleet(time.Hour, 3, initial, initial)
-}
-
 func TestARollbackThatHasStartedFinishes(t *testing.T) {
 	t.Parallel()
 	f := trialFleet(t, "eu1", "us1")

@@ -268,7 +268,7 @@ func TestEachFormOfRollback(t *testing.T) {
 	}
 }
 
-func TestStagingIsRolledBackIfItBreaksAfterItsSoak(t *testing.T) {
+func TestStagingThatBreaksAfterItsSoakWaitsForAnotherImage(t *testing.T) {
 	sample.Long(t)
 	t.Parallel()
 	f := trialFleet(t, "eu1", "us1", "us2")
@@ -277,10 +277,11 @@ func TestStagingIsRolledBackIfItBreaksAfterItsSoak(t *testing.T) {
 	f.setImages("leaks")
 	f.wantFleet(3*time.Hour, 1, "leaks", initial, initial)
 	f.SetWorkloads(mgmt, "eu1", virtual.WorkloadsBroken)
-	f.wantFleet(4*time.Hour, 2, initial, initial, initial)
-	f.wantAdvice("^$")
+	f.wantFleet(4*time.Hour, 1, "leaks", initial, initial)
+	f.wantAdvice("^ClusterBroken")
 	f.setImages("good")
-	f.wantFleet(8*time.Hour, 4, "good", "good", "good")
+	f.SetWorkloads(mgmt, "eu1", virtual.WorkloadsAvailable)
+	f.wantFleet(8*time.Hour, 3, "good", "good", "good")
 }
 
 func TestWorkersThatAreRebuiltForEverFailTheirSoak(t *testing.T) {

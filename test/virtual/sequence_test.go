@@ -151,33 +151,26 @@ var sequenceScenarios = map[string]func(*applications){
 		a.wantAdvice("^$")
 		a.wantFleet(time.Hour, 1, "a", "a", "a")
 	},
-	"the third suspension lasts until a user declares the fault unrelated": func(a *applications) {
+	"the third suspension requires action, and ends with a soak": func(a *applications) {
 		a.outageInSoak(40 * time.Minute)
 		for range 2 {
 			a.runQuietly(time.Hour)
 			a.outage("eu1", 40*time.Minute)
 		}
-		a.wantFleet(5*time.Hour, 1, "a", initial, initial)
-		a.wantAdvice("it has broken 3 times")
-		a.declareUnrelated()
+		a.wantFleet(38*time.Minute, 1, "a", initial, initial)
+		a.wantAdvice("^ClusterBroken")
 		a.wantFleet(3*time.Hour, 1, "a", "a", "a")
 		a.wantAdvice("^$")
 	},
-	"an image that breaks the canary after its soak is stopped, and undone everywhere": func(a *applications) {
+	"an image that breaks the canary after its soak is stopped until the next one": func(a *applications) {
 		a.Owner(mgmt, "eu3").SetPaused(true)
 		a.setImages("leaks")
 		a.wantFleet(330*time.Minute, 1, "leaks", "leaks", initial)
 		a.Owner(mgmt, "eu3").SetPaused(false)
-		a.runQuietly(4 * time.Hour)
-		a.wantFleet(0, 3, initial, initial, initial)
+		a.wantFleet(4*time.Hour, 1, "leaks", "leaks", initial)
+		a.wantAdvice("^ClusterBroken")
 		a.setImages("good")
 		a.wantFleet(4*time.Hour, 4, "good", "good", "good")
-	},
-	"with rollback: Images, a canary that breaks after its soak requires action": func(a *applications) {
-		a.edit(rollsBack)
-		a.setImages("leaks")
-		a.wantFleet(450*time.Minute, 1, "leaks", "leaks", "leaks")
-		a.wantAdvice("^ClusterBroken; check workloads fails")
 	},
 	"a Freeze holds the rollback of a broken canary": func(a *applications) {
 		a.setImages("crashes")
@@ -206,13 +199,16 @@ var sequenceScenarios = map[string]func(*applications){
 			a.t.Errorf("the rollback is %s with %d upgrades, want none", ro.Status.Phase, ro.Status.Done)
 		}
 	},
-	"the canary tries again after an outage that its rollback has not ended": func(a *applications) {
+	"after an outage that its rollback has not ended, a user decides": func(a *applications) {
 		a.outageInSoak(4 * time.Hour)
 		a.wantFleet(230*time.Minute, 2, initial, initial, initial)
 		a.wantAdvice("^ClusterBroken; [^;]*; a rollback has not repaired the cluster; kubectl [^;]*; kubectl annotate[^;]*$")
-		a.Run(15 * time.Minute)
-		a.runQuietly(4 * time.Hour)
-		a.wantFleet(0, 3, "a", "a", "a")
+		a.wantFleet(time.Hour, 2, initial, initial, initial)
+		a.wantAdvice("^PatchOverdue.*windlass cancel.*windlass restart")
+		a.cancel()
+		a.Run(time.Minute)
+		a.request("again", fleetv1.VerbRestart)
+		a.wantFleet(4*time.Hour, 3, "a", "a", "a")
 	},
 	"damage that survives the rollback spreads no further, and another cluster tries the next image": func(a *applications) {
 		a.setImages("corrupts")
@@ -244,28 +240,11 @@ var sequenceScenarios = map[string]func(*applications){
 		a.runQuietly(3 * time.Hour)
 		a.wantFleet(0, 2, "a", "a", "a")
 	},
-	"a cluster that is no witness counts until its rollback has not healed it": func(a *applications) {
-		a.outageAfterUpgrade("eu2", 5*time.Hour)
-		a.runQuietly(2 * time.Hour)
-		a.wantFleet(2*time.Hour, 3, "a", initial, "a")
-		a.wantAdvice("^ClusterBroken; [^;]*; a rollback has not repaired the cluster; kubectl [^;]*; kubectl annotate[^;]*$")
-		a.wantFleet(2*time.Hour, 4, "a", "a", "a")
-		a.wantAdvice("^$")
-	},
 	"a cluster that is no witness counts until it is well": func(a *applications) {
-		a.edit(neverRollsBack)
 		a.outageAfterUpgrade("eu2", 5*time.Hour)
 		a.wantFleet(295*time.Minute, 1, "a", "a", initial)
 		a.wantFleet(time.Hour, 2, "a", "a", "a")
 		a.wantAdvice("^$")
-	},
-	"a cluster that is no witness keeps counting if its rollback heals it": func(a *applications) {
-		a.setImages("a")
-		a.await(5*time.Hour, "eu2", "^Verifying")
-		a.byImage["eu2"] = true
-		a.apply("eu2")
-		a.wantFleet(5*time.Hour, 2, "a", initial, initial)
-		a.wantAdvice("^FailureBudgetExceeded")
 	},
 	"a day without the hub counts toward no limit": func(a *applications) {
 		a.outageInSoak(day)
@@ -301,27 +280,26 @@ var sequenceScenarios = map[string]func(*applications){
 		a.wantFleet(0, 2, "a", initial, "a")
 		a.wantFleet(time.Hour, 2, "a", "a", "a")
 	},
-	"an outage in one of two staging clusters costs production no image": func(a *applications) {
+	"an outage in staging holds production until a user declares it unrelated": func(a *applications) {
 		a.stage("eu2", "eu3")
 		a.outageAfterUpgrade("eu3", 4*week)
-		a.wantFleet(11*time.Hour, 4, "a", "a", initial)
-		a.setImages("b")
-		a.wantFleet(10*time.Hour, 6, "b", "b", "b")
-		a.wantAdvice("^ClusterBroken; [^;]*; a rollback has not repaired the cluster; kubectl [^;]*; kubectl annotate[^;]*$")
+		a.wantFleet(11*time.Hour, 1, initial, "a", "a")
+		a.declareUnrelated()
+		a.wantFleet(8*time.Hour, 3, "a", "a", "a")
 	},
-	"the only staging cluster tries again after a long outage": func(a *applications) {
+	"the only staging cluster soaks again after a long outage": func(a *applications) {
 		a.stage("eu3")
 		a.setImages("a")
 		a.Run(3 * time.Hour)
 		a.outage("eu3", 6*time.Hour)
-		a.wantFleet(355*time.Minute, 2, initial, initial, initial)
+		a.wantFleet(355*time.Minute, 1, initial, initial, "a")
 		a.Run(10 * time.Minute)
 		a.runQuietly(5 * time.Hour)
-		a.wantFleet(0, 4, "a", "a", "a")
+		a.wantFleet(0, 2, "a", "a", "a")
 	},
 }
 
-func TestAVerdictFollowsTheEvidence(t *testing.T) {
+func TestWhatFollowsAFault(t *testing.T) {
 	sample.Long(t)
 	t.Parallel()
 	names := slices.Sorted(maps.Keys(sequenceScenarios))
@@ -340,9 +318,12 @@ func TestOneDeadWorkerOfACanaryCostsNoImage(t *testing.T) {
 	a.Run(30 * time.Minute)
 	a.setImages("a")
 	a.await(time.Hour, "eu1", "^Succeeded")
-	a.breakNode(a.Nodes()[slices.IndexFunc(a.Nodes(), func(name string) bool { return strings.HasPrefix(name, "eu1-md") && a.Node(name).Image == "a" })])
-	a.runQuietly(6 * time.Hour)
-	a.wantFleet(0, 3, "a", "a")
+	worker := a.workerOf("eu1")
+	a.SwitchOff(worker)
+	a.wantFleet(3*time.Hour, 1, "a", initial)
+	a.wantAdvice("^ClusterBroken")
+	a.SwitchOn(worker)
+	a.wantFleet(3*time.Hour, 1, "a", "a")
 }
 
 func TestObservationEndsAfterThreeDays(t *testing.T) {

@@ -67,13 +67,13 @@ var shortestPolicyScenarios = map[string]func(*fixture){
 		f.release(newVersion, "node-v1.33.9")
 		f.wantFleet(12*time.Hour, 2, "node-v1.33.9", "node-v1.33.9", "node-v1.33.9", "node-v1.33.9")
 	},
-	"guarantee 5: two clusters follow the canary at once": func(f *fixture) {
+	"guarantee 5: three clusters follow the canary one at a time": func(f *fixture) {
 		f.release(newVersion, "new")
 		f.wantFleet(4*time.Hour, 1, "new", initial, initial, initial)
 		f.RunUntil(time.Hour, func() bool { return f.rollout().Status.Active > 0 })
 		f.Run(time.Minute)
-		if active := f.rollout().Status.Active; active != 2 {
-			f.t.Errorf("%d clusters are in progress, want 2", active)
+		if active := f.rollout().Status.Active; active != 1 {
+			f.t.Errorf("%d clusters are in progress, want 1", active)
 		}
 		f.wantFleet(2*time.Hour, 1, "new", "new", "new", "new")
 	},

@@ -191,7 +191,7 @@ var trialScenarios = map[string]func(*fixture){
 		f.SetWorkloads(mgmt, "eu2", virtual.WorkloadsBroken)
 		f.Owner(mgmt, "eu1").SetPaused(true)
 		f.setImages("good")
-		f.wantFleet(4*time.Hour, 1, initial, initial, initial, initial)
+		f.wantFleet(day+2*time.Hour, 1, initial, initial, initial, initial)
 		f.wantAdvice("^WaitingForCheck")
 	},
 	"a trial has the check before the canaries": func(f *fixture) {
@@ -205,7 +205,7 @@ var trialScenarios = map[string]func(*fixture){
 		f.edit(checkIn(fleetv1.WaveCanaries, fleetv1.BeforeCluster, "smoke"))
 		f.SetWorkloads(mgmt, "eu1", virtual.WorkloadsBroken)
 		f.setImages("good")
-		f.wantFleet(7*time.Hour, 1, initial, "good", "good", "good")
+		f.wantFleet(day+8*time.Hour, 1, initial, "good", "good", "good")
 		f.SetWorkloads(mgmt, "eu1", virtual.WorkloadsAvailable)
 		f.wantFleet(2*time.Hour, 1, "good", "good", "good", "good")
 	},

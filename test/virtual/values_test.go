@@ -217,12 +217,14 @@ var valueScenarios = map[string]func(*fixture){
 		f.setValues(newVersion, "b")
 		f.wantFleet(time.Hour, 1, "b", "b")
 	},
-	"an old image is behind": func(f *fixture) {
+	"another image is behind until a restart": func(f *fixture) {
 		f.wantFleet(time.Hour, 1, "a", "a")
 		f.Owner(mgmt, "us").SetVariable("", "amiID", "old")
 		f.wantFleet(15*time.Minute, 1, "a", "old")
 		f.wantAdvice("^LeftBehind; windlass restart")
 		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade} })
+		f.wantFleet(time.Hour, 1, "a", "old")
+		f.request("again", fleetv1.VerbRestart)
 		f.wantFleet(time.Hour, 2, "a", "a")
 	},
 	"removed values are neither restarted nor caught up": func(f *fixture) {

@@ -19,8 +19,8 @@ import (
 //
 //   - A bad release stops. The season fails if: A cluster starts an image while a staging cluster, a canary or a trial has been broken
 //     with it for ten minutes. An image whose fault shows within the soak breaks a second cluster of a tier, or a third if it gets no
-//     instance. A broken cluster is not back when the first window closes after its two hours or, if it cannot go back, after a good
-//     image of its version. It stays broken for 30 hours without a call.
+//     instance. A broken cluster is not back when the first window closes after its two hours or, if it cannot or must not go back,
+//     after a good image of its version. It stays broken for 30 hours without a call.
 //   - A good release arrives. The season fails if: A cluster gets it more than two of its windows later than in the calm run, or waits
 //     more than eight windows in the calm run (eleven with several images a week).
 //   - status is true. The season fails if: It lists an action whose cause has been over for an hour, shows a cluster with a dead node
@@ -29,8 +29,8 @@ import (
 //   - One call for each cause. The season fails if: A cause has a second call, or any call although it ended by itself in time. The
 //     benchmark counts these instead of failing.
 //
-// A call is a new item in windlass status. Its cause is a fault, the damage of an image in one cluster, or a week beyond minAge in which
-// bad images have kept a tier unpatched. selfHealing in causes_test.go has the time after which each may require action, such as
+// A call is a new item in windlass status. Its cause is a fault, the damage of an image in one cluster, a bad image without a successor for a day,
+// or a week beyond minAge in which bad images have kept a tier unpatched. selfHealing in causes_test.go has the time after which each may require action, such as
 // two hours for an outage, a day for a blocked drain and a week for a pause.
 //
 // Windows in a Freeze, or during the cluster's own fault, do not count. The other clusters may be later by the length of a sudden Freeze
@@ -212,12 +212,20 @@ func (s *season) recordUnpatched() {
 	}
 }
 
-// lacksGoodBuild reports whether a cluster lags by a week more than its minAges, and has missed a bad build.
+// lacksGoodBuild reports whether a cluster lacks a build while the newest one has broken a cluster a day ago, or lags by a week more
+// than its minAges and has missed a bad build.
 func (s *season) lacksGoodBuild() bool {
+	isUncorrected := func(x *cause) bool { return x.build == s.builds[len(s.builds)-1] && s.Clock.Since(x.from) >= day }
 	grace := map[string]time.Duration{staging: week + day, production: week + 4*day}
 	return slices.ContainsFunc(s.usable(""), func(c *cluster) bool {
 		n := len(c.reached)
-		if n == len(s.builds) || s.Clock.Since(s.builds[n].listedAt) < grace[c.tier] {
+		if n == len(s.builds) {
+			return false
+		}
+		if slices.ContainsFunc(s.causes, isUncorrected) {
+			return true
+		}
+		if s.Clock.Since(s.builds[n].listedAt) < grace[c.tier] {
 			return false
 		}
 		return slices.ContainsFunc(s.builds[n:], func(b *build) bool { return len(b.broken) > 0 })

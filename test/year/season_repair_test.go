@@ -77,6 +77,9 @@ func (s *season) recordRepair(c *cluster) {
 	}
 	s.note("  %s is back", c.name)
 	kind, since := s.expectedRepair(c)
+	if build, _ := s.buildsIn(c); kind == corrected && build < slices.Index(s.builds, c.brokenBy) {
+		s.object("%s was rolled back without evidence against its image", c.name)
+	}
 	if build, _ := s.buildsIn(c); build >= 0 && s.builds[build].at.After(c.brokenBy.at) {
 		for n := len(c.reached) - 1; n >= 0 && c.reached[n].After(c.brokenAt); n-- {
 			c.corrected[n] = true
@@ -94,7 +97,7 @@ func (s *season) recordRepair(c *cluster) {
 // is published.
 func (s *season) expectedRepair(c *cluster) (repairKind, time.Time) {
 	switch {
-	case c.brokeFrom == c.brokenBy.version:
+	case c.brokeFrom == c.brokenBy.version && s.isEvidence(c):
 		return undone, c.brokenAt
 	case s.canAbort(c):
 		return aborted, c.brokenAt
@@ -105,6 +108,16 @@ func (s *season) expectedRepair(c *cluster) (repairKind, time.Time) {
 		}
 	}
 	return corrected, time.Time{}
+}
+
+// isEvidence reports whether the damage allows a rollback: a new machine has failed, or the application of a canary or a trial has broken
+// before its pass.
+func (s *season) isEvidence(c *cluster) bool {
+	b := c.brokenBy
+	if b.damage == breaksApplication || b.damage == corruptsData {
+		return c.wentFirst[slices.Index(s.builds, b)] && b.delay < afterSoak
+	}
+	return b.delay == 0
 }
 
 // canAbort reports whether no Node has got the new patch of a broken cluster, and its control plane can lose the stuck machine.

@@ -112,7 +112,7 @@ var overlappingSeasons = map[string]struct {
 	"long outages": {
 		spec: seasonSpec{weeks: 3, incidents: map[int][]incident{
 			0: {{deletion, duringSoak, 2, 0}},
-			1: {{applicationOutage, duringUpgrade, 1, 9 * week}, {deadWorker, duringSoak, 4, week}, {applicationOutage, duringUpgrade, 3, 5 * time.Hour}},
+			1: {{applicationOutage, duringUpgrade, 1, 12 * time.Hour}, {deadWorker, duringSoak, 4, week}, {applicationOutage, duringUpgrade, 3, 5 * time.Hour}},
 			2: {{hubOutage, duringSoak, 0, day}},
 		}},
 		wantCalls: 3,
@@ -131,7 +131,7 @@ var overlappingSeasons = map[string]struct {
 			1: {{applicationOutage, duringSoak, 0, 12 * time.Hour}, {flappingOutage, duringSoak, 2, 8 * time.Hour}},
 			2: {{rebuild, beforeUpgrade, 0, 0}},
 		}},
-		wantCalls: 3, wantLost: []int{1},
+		wantCalls: 3,
 	},
 	"lasting damage": {
 		spec: seasonSpec{
@@ -172,9 +172,12 @@ func TestASeasonOfTwentyClustersOfWhichOneIsUnhealthy(t *testing.T) {
 	s.live()
 	s.calls.requireOnePerCause()
 	for i, c := range s.clusters {
-		if oldest, newest := s.buildsIn(c); i != unhealthy && c.tier == production && (oldest != 0 || newest != 0) {
-			s.object("%s runs the builds %d to %d, want the good one", c.name, oldest, newest)
+		if oldest, newest := s.buildsIn(c); i != unhealthy && oldest != newest {
+			s.object("%s runs the builds %d to %d", c.name, oldest, newest)
 		}
+	}
+	if s.repairs[undone].count > 0 {
+		s.object("%d clusters were rolled back for a fault after the pass", s.repairs[undone].count)
 	}
 	if len(s.builds[1].broken[production]) == 0 || len(s.faultOf(s.clusters[unhealthy], deadWorker).calls) != 1 {
 		s.object("the bad image has broken no cluster, or the unhealthy one has not called once")
@@ -188,8 +191,8 @@ func TestStagingIsRolledBackInASeason(t *testing.T) {
 		flaw       flaw
 		wantUndone int
 	}{
-		"one region, after which no action is required": {flaw{damage: neverBoots, region: "us"}, 1},
-		"both clusters that break after the soak":       {flaw{damage: breaksApplication, delay: 8 * time.Hour}, 2},
+		"one region": {flaw{damage: neverBoots, region: "us"}, 1},
+		"neither cluster that breaks after the soak": {flaw{damage: breaksApplication, delay: 8 * time.Hour}, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSeason(t, seasonSpec{

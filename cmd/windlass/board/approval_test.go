@@ -35,7 +35,7 @@ func TestThePageOfAnApprovalHasTheFindingsAndTheStarts(t *testing.T) {
 	b := unapprovedBoard(t)
 	visit(t, b, "/agenda").expect(t, map[string][]string{"[aria-labelledby=approvals] a@href": {"/approval/fleet/prod-1?wave=rest"}})
 	want := map[string][]string{
-		"h1": {"Approval of wave rest"}, ".findings li": canaryFindings, ".names a": {"waiting", "held"}, "[data-dialog]": {"Approve", "Reject"},
+		"h1": {"Approval of wave rest"}, ".findings li": canaryFindings, ".names a": {"waiting", "held"}, "[data-dialog]": {"Thaw", "Approve", "Reject"},
 		".next li:first-child code": {`windlass approve prod-1 rest --digest=0123456789ab -n fleet --reason="…"`},
 	}
 	visit(t, b, "/approval/fleet/prod-1").expect(t, want)

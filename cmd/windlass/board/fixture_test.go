@@ -93,6 +93,7 @@ func sample() (snapshot.Hub, []client.Object) {
 func samplePolicy() ([]fleetv1.RolloutPolicy, []fleetv1.Rollout) {
 	p := fleetv1.RolloutPolicy{ObjectMeta: named("prod"), Spec: fleetv1.RolloutPolicySpec{
 		Target: fleetv1.Target{Channel: new("new"), Version: "v1.33.9"}, Calendars: []string{"days"},
+		Clusters: fleetv1.ClusterSelection{Names: []string{"mgmt-a/shop/done", "mgmt-a/shop/failed", "mgmt-a/shop/running", "mgmt-a/shop/waiting", "mgmt-a/shop/held"}},
 		Canaries: fleetv1.Canaries{SoakDuration: &metav1.Duration{Duration: 2 * time.Hour}},
 		Waves:    []fleetv1.Wave{{Name: "rest", Rest: new(true), MaxFailures: new(intstr.FromInt32(1)), SoakDuration: &metav1.Duration{Duration: time.Hour}}},
 		Checks:   []fleetv1.PolicyCheck{{Name: "budgets", At: fleetv1.BeforeCluster}, {Name: "errors", At: fleetv1.Soak, Waves: []string{"rest"}}},

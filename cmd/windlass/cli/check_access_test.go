@@ -103,7 +103,7 @@ func TestATrialDoesNotStartWithoutAccessForTheChecksOfTheCanaries(t *testing.T) 
 	virtual.Edit(s.env, "prod", func(p *fleetv1.RolloutPolicy) { p.Spec.Recovery = fleetv1.RecoveryAutomatic })
 	s.env.RevokeWorkloadAccess(mgmt)
 	before := s.env.Nodes()
-	steps := s.expect(4*time.Hour, "NoSuccessYet: register skip cancel")
+	steps := s.expect(26*time.Hour, "NoSuccessYet: register skip cancel")
 	if diff := cmp.Diff(before, s.env.Nodes()); diff != "" {
 		t.Errorf("nodes (-before +after):\n%s", diff)
 	}

@@ -144,11 +144,17 @@ var policyCases = map[string]findingCase{
 	},
 	"AbsentCanary": {
 		waves: "canaries: {selector: {matchLabels: {tier: lab}}}, waves: [{name: rest, rest: true}]", more: "recovery: Automatic",
-		want: "no selected cluster matches selector tier=lab", fix: labelCluster("tier", "lab"),
+		to: "v1.33.9", want: "no selected cluster matches selector tier=lab", fix: labelCluster("tier", "lab"),
 	},
 	"AnyTimeBesideCalendars": {
-		setup: inOrder(addCalendar("eu", atNoon+inRegion), labelCluster("region", "eu")),
-		want:  "replace anyTime with calendarsByCluster: [eu]", later: skipTime(220 * time.Minute),
+		setup: inOrder(addCalendar("eu", atNoon+inRegion), addNeighbor("us"), labelCluster("region", "eu")),
+		want:  "mgmt/shop/us, which no calendar selects", later: skipTime(220 * time.Minute),
+		fix: patchPolicy("anyTime: null, calendarsByCluster: [eu]"),
+	},
+	"AnyTimeBesideCalendars while each cluster has one": {
+		severity: findings.Note,
+		setup:    inOrder(addCalendar("eu", atNoon+inRegion), labelCluster("region", "eu")),
+		want:     "replace anyTime with calendarsByCluster: [eu]", later: skipTime(220 * time.Minute),
 		fix: patchPolicy("anyTime: null, calendarsByCluster: [eu]"),
 	},
 	"SlowRollout": {

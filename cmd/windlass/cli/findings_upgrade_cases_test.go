@@ -18,13 +18,6 @@ var upgradeCases = map[string]findingCase{
 		setup: annotateCluster(fleetv1.DeferUntilAnnotation, "2027-01-21"), more: "deferral: {max: 24h}", then: runHub(time.Minute),
 		want: "because deferral.max is 24h", later: skipTime(24 * time.Hour),
 	},
-	"Unselected": {
-		setup: inOrder(addCalendar("noon", atNoon), addNeighbor("us"), labelCluster("tier", "prod"), func(f *findingsFleet) {
-			f.env.Owner(mgmt, "us").SetLabel("tier", "prod")
-		}),
-		clusters: "selector: {matchLabels: {tier: prod}}", windows: "calendars: [noon]",
-		then: inOrder(runHub(time.Minute), labelCluster("tier", "lab"), runHub(time.Minute)), want: "no longer selects it",
-	},
 	"Overlap": {
 		setup: inOrder(addNeighbor("us"), addCalendar("noon", atNoon), addCalendar("night", `windows: [{schedule: "0 22 * * *", duration: 8h}]`),
 			addOtherPolicy("team", "target: {version: v1.34.1, minorUpgrade: Allow, clusterAPI: {}}, clusters: {names: [mgmt/shop/eu]}, calendars: [night], priority: 10", noCanary)),

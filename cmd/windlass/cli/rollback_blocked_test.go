@@ -4,7 +4,6 @@
 package cli
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -95,7 +94,7 @@ func TestABlockRefusesAnAutomaticRollback(t *testing.T) {
 			s := secondImageSession(t, true, virtual.Image{}, repairsPatches)
 			s.quietly(blockNodeB)
 			s.env.Run(time.Hour)
-			s.breakWorker()
+			s.breakWorkers()
 			s.env.Run(4 * time.Hour)
 			s.wantNodes("cp node-c", "md node-c")
 			c.answer(s, s.wantSteps("catalog unblock", "catalog add", "!rollback"))
@@ -105,10 +104,13 @@ func TestABlockRefusesAnAutomaticRollback(t *testing.T) {
 	}
 }
 
-func (s *session) breakWorker() {
-	nodes := s.env.Nodes()
-	worker := nodes[slices.IndexFunc(nodes, func(node string) bool { return strings.HasPrefix(node, "eu-1-md") })]
-	s.env.EditNode(worker, func(n *virtual.Node) { n.NotReady = true })
+// breakWorkers breaks both of eu-1, since one unhealthy machine causes no rollback.
+func (s *session) breakWorkers() {
+	for _, node := range s.env.Nodes() {
+		if strings.HasPrefix(node, "eu-1-md") {
+			s.env.EditNode(node, func(n *virtual.Node) { n.NotReady = true })
+		}
+	}
 }
 
 func TestABlockHaltsARunningRollback(t *testing.T) {

@@ -81,11 +81,7 @@ func TestASimulationShowsARollback(t *testing.T) {
 		},
 		"the canary breaks after its soak": {
 			policy: strings.Replace(stagingPolicy, "rollback: Images", "rollback: Patches", 1), events: badImage + lateFault,
-			want: []string{"the hub may halt the release of mgmt/shop/test-eu", "the hub may roll back mgmt/shop/test-eu"},
-		},
-		"the canary breaks after its soak, with rollback: Images": {
-			events: badImage + lateFault,
-			want:   []string{"the hub may halt the release of mgmt/shop/test-eu"}, lacks: "may roll back",
+			want: []string{"the hub may halt the release of mgmt/shop/test-eu"}, lacks: "may roll back",
 		},
 		"rollback: Patches": {
 			policy: strings.Replace(stagingPolicy, "rollback: Images", "rollback: Patches", 1), events: badImage + canaryFails,
@@ -93,11 +89,11 @@ func TestASimulationShowsARollback(t *testing.T) {
 		},
 		"a rollback does not repair the canary": {
 			events: badImage + soakFails,
-			want:   []string{"its rollback to ami-eu0 has not repaired it", "staging: 2 rollouts"}, lacks: "next release starts",
+			want:   []string{"its rollback to ami-eu0 has not repaired it", "staging: 2 rollouts"},
 		},
 		"the canary recovers after its rollback": {
 			events: badImage + soakFails + checkPasses,
-			want:   []string{"staging: 3 rollouts", "bad 2 of 2 Fri 4 Sep 00:00"},
+			want:   []string{"staging: 2 rollouts", "the next release starts as usual"},
 		},
 		"without a rollback, the canary stays broken": {
 			policy: neverRollsBack, events: badImage + soakFails,

@@ -90,7 +90,7 @@ func TestPlanSaysWhatAnEditChanges(t *testing.T) {
 	}
 	s.wantText(plan("4h", "2h", "all: true", "selector: {matchLabels: {region: eu}}"), "Applies now: canaries.soakDuration",
 		"Applies from the next rollout on: clusters.all, clusters.selector", "Voids the approval of wave rest", "soakDuration 2h, was 4h",
-		"mgmt/shop/us: policy prod no longer selects it")
+		"omits 2 clusters that the policy no longer selects")
 	s.wantText(plan("count: 1", "count: 2"), "Applies now: waves[rest].approval")
 	s.wantText(plan(", approval: {count: 1}", ""), "Applies from the next rollout on: waves[rest].approval")
 	s.wantText(plan("v1.33.9", "v1.33.10"), "Supersedes rollout", "Voids the approval")

@@ -58,15 +58,27 @@ func withoutHosts(clusters []*fleetv1.WorkloadCluster, objects *model.Snapshot) 
 	return slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return hosts.Role(wc) != "" })
 }
 
-// leastCritical prefers a cluster that the draft can upgrade, then a healthy one, and then the least important one.
+// leastCritical prefers a cluster that the draft can upgrade, then a healthy one, then the least important one, and then one whose
+// workers run the most images. A canary shows nothing about an image that none of its machines has.
 func leastCritical(clusters []*fleetv1.WorkloadCluster) *fleetv1.WorkloadCluster {
 	healthy := func(wc *fleetv1.WorkloadCluster) bool {
 		return meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
 	}
 	return slices.MaxFunc(clusters, func(a, b *fleetv1.WorkloadCluster) int {
 		return cmp.Or(policy.CompareBools(hasFixedKubelet(b), hasFixedKubelet(a)), policy.CompareBools(healthy(a), healthy(b)),
-			cmp.Compare(importance(b), importance(a)))
+			cmp.Compare(importance(b), importance(a)), cmp.Compare(workerImages(a), workerImages(b)))
 	})
+}
+
+// workerImages counts the distinct node images of the pools that have machines. Those whose image is not known count as one.
+func workerImages(wc *fleetv1.WorkloadCluster) int {
+	var images []string
+	for _, pool := range wc.Status.Pools {
+		if pool.Replicas > 0 {
+			images = append(images, cmp.Or(pool.KubeletSource, &fleetv1.KubeletSource{}).Image())
+		}
+	}
+	return len(policy.Distinct(images))
 }
 
 func byLabel(label valueCount) string { return "selector: {matchLabels: {" + label.name + "}}" }

@@ -166,6 +166,7 @@ func (d *drafter) planStage(s *minorStage, v string) error {
 	}
 	if s.plan, err = plan.Make(in); err != nil { // The canary cannot get the version, so the first other cluster takes its place.
 		in.NoCanaries = true
+		in.AbsentCanaries = nil
 		s.plan, err = plan.Make(in)
 	}
 	for _, c := range s.plan.Ineligible {

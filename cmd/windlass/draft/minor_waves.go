@@ -173,9 +173,9 @@ func (s *minorStage) waveLike(own fleetv1.Wave) *wave {
 	}
 	if own.MinConcurrency > 0 { // No policy can write the rule of the default wave, so the draft has its result.
 		planned := slices.IndexFunc(s.plan.Waves, func(w plan.Wave) bool { return w.Name == own.Name })
-		w.MaxConcurrency = new(intstr.FromInt(own.MinConcurrency))
+		w.MaxConcurrency = new(intstr.FromInt(1))
 		if planned >= 0 {
-			w.MaxConcurrency = new(intstr.FromInt(max(own.MinConcurrency, s.plan.Waves[planned].MaxConcurrency)))
+			w.MaxConcurrency = new(intstr.FromInt(s.plan.Waves[planned].MaxConcurrency))
 		}
 	}
 	if ptr.Deref(own.MaxFailures, intstr.FromInt(0)) == intstr.FromInt(0) {

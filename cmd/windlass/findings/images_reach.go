@@ -162,9 +162,9 @@ func (u ImageUsage) unreached(name, release string) List {
 	namesShadows := len(all) > 0
 	for i := range values {
 		switch r := u.Reach(release, i); {
-		case r.cause == shadowed && !namesShadows:
+		case r.cause == shadowed && !namesShadows, r.cause == unmatched:
 			all = append(all, about(name, r.String())...)
-		case r.cause == unused, r.cause == unmatched: // It may be for a policy or for clusters that the input lacks.
+		case r.cause == unused: // It may be for a policy that the input lacks.
 			all = append(all, Finding{Severity: Note, Object: name, Message: r.String()})
 		}
 		all = append(all, about(name, u.Unstaged(release, i))...)

@@ -136,7 +136,8 @@ func calendarForAll(in *Input, s model.Series) []string {
 		"To apply each only to its own clusters, write calendarsByCluster: [%s] instead", s.Policy.Name, strings.Join(overridden, ", "))}
 }
 
-func anyTimeBesideCalendars(in *Input, s model.Series) []string {
+func anyTimeBesideCalendars(in *Input, p *fleetv1.RolloutPolicy) List {
+	s := in.Series(p)
 	if s.Policy.Spec.AnyTime == nil {
 		return nil
 	}
@@ -150,12 +151,15 @@ func anyTimeBesideCalendars(in *Input, s model.Series) []string {
 	if slices.Sort(used); len(used) == 0 {
 		return nil
 	}
-	which := "a cluster that no calendar selects, as after a mistyped label,"
-	if slices.Sort(uncovered); len(uncovered) > 0 {
-		which = policy.JoinNames(uncovered) + ", which no calendar selects,"
+	f := Finding{Object: in.name("policy", p)}
+	which := policy.JoinNames(slices.Sorted(slices.Values(uncovered))) + ", which no calendar selects,"
+	if len(uncovered) == 0 {
+		f.Severity = Note
+		which = "a cluster that no calendar selects, as after a mistyped label,"
 	}
-	return []string{fmt.Sprintf("policy %s upgrades %s at any time. To let such a cluster wait, replace anyTime with calendarsByCluster: [%s]",
-		s.Policy.Name, which, strings.Join(slices.Compact(used), ", "))}
+	f.Message = fmt.Sprintf("policy %s upgrades %s at any time. To let such a cluster wait, replace anyTime with calendarsByCluster: [%s]",
+		p.Name, which, strings.Join(slices.Compact(used), ", "))
+	return List{f}
 }
 
 func rollbackAccess(in *Input, policies []*fleetv1.RolloutPolicy) (all List) {

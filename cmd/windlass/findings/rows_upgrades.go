@@ -41,14 +41,6 @@ func overruledDeferral(in *Input, u next.Planned) List {
 	})
 }
 
-func unselected(_ *Input, u next.Planned) List {
-	if !u.Unselected {
-		return nil
-	}
-	message := "policy " + u.Policy.Name + " no longer selects it, but rollout " + u.Rollout.Name + " was planned with it, and still upgrades it"
-	return withSteps(u.Cluster.Path(), message, skip("To prevent that:", u.Cluster, u.Rollout.Name))
-}
-
 func skip(when string, wc *fleetv1.WorkloadCluster, rollout string) advice.Step {
 	return advice.Step{When: when, Verb: "skip", Args: []string{rollout}, Clusters: []string{wc.Path()}, Namespace: wc.Namespace}
 }

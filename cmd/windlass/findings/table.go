@@ -80,7 +80,7 @@ var rows = []Row{
 	// The policy and its catalog.
 	{"DoubtfulSelection", Warning, Plan | Doctor | Status, ofPolicy(doubtfulSelection), "A name or an excepted label in the policy matches no cluster"},
 	{"UnmatchedEntry", Warning, Plan | Doctor, ofPolicy(unmatchedEntries), "An image or a variable of the policy names a pool or a kind that no cluster has"},
-	{"UnreachedValue", Warning, Plan | Doctor, unreachedValues, "A value of a catalog is shadowed, omits staging, or blocks nothing. It is a note if no cluster uses it"},
+	{"UnreachedValue", Warning, Plan | Doctor, unreachedValues, "A value of a catalog matches no cluster, is shadowed, omits staging, or blocks nothing. It is a note if no policy uses it"},
 	{"UnmatchedAcceptance", Warning, Status, ofPolicy(unmatchedAcceptances), "An entry of `accept-unverified` matches no release"},
 	{"SharedTemplate", Warning, Plan | Doctor, ofPolicy(sharedTemplates), "Clusters with different machine templates would get the same one"},
 	{"CalendarForAll", Warning, Plan | Doctor, ofPolicy(calendarForAll), "A calendar with a selector applies to all clusters of the policy"},
@@ -91,7 +91,7 @@ var rows = []Row{
 	{"RevertedByTool", Warning, Plan | Doctor, eachPolicy(revertedByTool), "The policy includes a cluster whose version a tool keeps applying"},
 	{PossibleRollback, Warning, Doctor | Status, ofPolicy(possibleRollbacks), "A restored catalog may give clusters an older node image"},
 	{"AbsentCanary", Note, Plan, absentCanaries, "No cluster matches the canaries, so another one goes first"},
-	{"AnyTimeBesideCalendars", Note, Plan | Doctor, ofPolicy(anyTimeBesideCalendars), "A cluster that no calendar selects is upgraded at any time"},
+	{"AnyTimeBesideCalendars", Warning, Plan | Doctor, eachPolicy(anyTimeBesideCalendars), "A cluster that no calendar selects is upgraded at any time. It is a note while each cluster has a calendar"},
 	{"SlowRollout", Note, Plan, slowRollouts, "A rollout takes longer than the interval of its releases"},
 	{"OutrunByChannel", Note, Plan, ofPolicy(outrunByChannel), "A snap channel may move before a minor upgrade has finished"},
 	{"PartialUpgrade", Note, Plan, ofPolicy(partialUpgrades), "An in-place upgrade may stay between its first and its last node"},
@@ -100,7 +100,6 @@ var rows = []Row{
 
 	// One upgrade.
 	{"OverruledDeferral", Note, Plan | Doctor | NextUpgrade, eachUpgrade(overruledDeferral), "`deferral.max` ends before the request of the cluster owner"},
-	{"Unselected", Note, Plan | Doctor | NextUpgrade, eachUpgrade(unselected), "A running rollout upgrades a cluster that has left its policy"},
 	{"Overlap", Note, Plan | Doctor | NextUpgrade, overlaps, "Two policies select the cluster"},
 	{"PausedPools", Note, Plan | Doctor | NextUpgrade, ofUpgrade(pausedPools), "The pools stay paused between two maintenance windows"},
 	{"UnpublishedImage", Note, Preflight, eachUpgrade(unpublishedImage), "The catalog lacks the node image of the next minor version"},

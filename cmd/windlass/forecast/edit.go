@@ -13,7 +13,9 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // describeEdit returns what applying the chosen policy over a stored one does. It must be called before Simulate, and is empty if
@@ -44,6 +46,9 @@ func describeEdit(s *Series, stored *fleetv1.RolloutPolicy) string {
 func effectOn(s *Series, ro *fleetv1.Rollout) (lines []string) {
 	var causes []string
 	if i := slices.IndexFunc(s.steps, func(step *seriesStep) bool { return step.continued && step.Hub.Rollout.UID == ro.UID }); i >= 0 {
+		if left := policy.Filter(s.steps[i].Fleet.Clusters, func(c policy.Cluster) bool { return c.Unselected }); len(left) > 0 {
+			lines = append(lines, fmt.Sprintf("Rollout %s omits %s that the policy no longer selects", ro.Name, text.Count(len(left), "cluster")))
+		}
 		if approved, err := plan.ParseSettings(ro.Status.Settings); err == nil && s.steps[i].Fleet.Digest != ro.Status.Digest {
 			causes = plan.Wider(approved, model.Settings(s.steps[i].Hub, s.steps[i].Fleet))
 		}

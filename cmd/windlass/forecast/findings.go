@@ -51,10 +51,7 @@ func (s *Series) addFindings(o *SeriesSummary, committed map[string]findings.Com
 	objects := in.Snapshot
 	selected := model.ByName(objects.Series(s.given[len(s.given)-1]).Selected())
 	for _, step := range s.steps {
-		for _, u := range step.Upgrades(step.simulation) {
-			u.Unselected = step.continued && step.Policy == s.chosen() && !u.Start.Before(s.in.From) && selected[u.Cluster.Name] == nil
-			in.Upgrades = append(in.Upgrades, u)
-		}
+		in.Upgrades = append(in.Upgrades, step.Upgrades(step.simulation)...)
 		if end := step.simulation.wavesComplete(); s.in.Quiet && !end.IsZero() && step.Plan.Minor == 0 { // A minor upgrade does not recur.
 			in.Durations[step.Hub.Rollout] = end.Sub(step.At)
 		}

@@ -12,7 +12,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -66,10 +65,10 @@ func (s *Series) omittedDamage(step *seriesStep) (all []string) {
 		if !breaks {
 			continue
 		}
-		if s.isWitness(step, c) {
+		if s.isStaging(step.Policy) || step.wentFirst(c) {
 			all = append(all, "the forecast omits that the hub may halt the release of "+c.Path+" if that breaks after its upgrade")
 		}
-		if s.mayRollBack(step, c, e) {
+		if rollsBack(step.Policy) && step.wentFirst(c) && !afterSoak {
 			all = append(all, "the forecast omits that the hub may roll back "+c.Path+" if it stays broken after its upgrade")
 		}
 	}
@@ -84,25 +83,9 @@ func (s *Series) isStaging(p *fleetv1.RolloutPolicy) bool {
 	return len(model.Followers(p.Name, s.state.Policies)) > 0
 }
 
-// isWitness reports whether a fault of an upgraded cluster would suspend its release.
-func (s *Series) isWitness(step *seriesStep, c simulate.ClusterResult) bool {
-	if s.isStaging(step.Policy) {
-		return true
-	}
-	isCanary := slices.ContainsFunc(step.Hub.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Canary && cu.Path() == c.Path })
-	return isCanary || c.Trial
-}
-
-// mayRollBack reports whether the policy allows the rollback of an upgraded cluster that an event breaks.
-func (s *Series) mayRollBack(step *seriesStep, c simulate.ClusterResult, e simulate.Event) bool {
-	switch {
-	case !rollsBack(step.Policy):
-		return false
-	case e.Kind == simulate.ClusterSick && step.runsAt(e.At):
-		return true
-	}
-	undoesAfterSoak := s.isStaging(step.Policy) || step.Policy.Spec.RollbackOf(step.Hub.Rollout) == fleetv1.RollbackPatches
-	return undoesAfterSoak && s.isWitness(step, c) && e.At.Sub(c.Ended) <= release.ObservationPeriod
+// wentFirst reports whether a cluster was a canary or a trial.
+func (s *seriesStep) wentFirst(c simulate.ClusterResult) bool {
+	return c.Trial || slices.ContainsFunc(s.Hub.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Canary && cu.Path() == c.Path })
 }
 
 // omittedIncidents is about faults from before the simulation that are left at its end.

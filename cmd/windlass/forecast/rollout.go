@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/term"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
+	"github.com/windlass-dev/windlass/fleet/model/outcome"
 	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -44,6 +45,9 @@ func planned(hub model.Hub, at time.Time) (*Rollout, error) {
 	hub, result, err := next.Plan(hub, at)
 	if err == nil {
 		err = result.CheckUseful()
+	}
+	if unmatched := outcome.UnmatchedNames(hub.OwnSeries()); err == nil && unmatched.LacksCanary && !hub.Rollout.IsRollback() {
+		err = &plan.Error{Reason: policy.ReasonClusterNotFound, Message: strings.Join(unmatched.Never, "; ")}
 	}
 	if problem := (*plan.Error)(nil); errors.As(err, &problem) {
 		return nil, fmt.Errorf("RolloutPolicy %s cannot be planned: %s: %w", p.Name, problem.Reason, problem)

@@ -68,6 +68,7 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 		p.UID = cmp.Or(p.UID, types.UID(p.Name))
 		p.Status = fleetv1.RolloutPolicyStatus{
 			Excluded: p.Status.Excluded, Verified: p.Status.Verified, Unverified: p.Status.Unverified, Expedited: p.Status.Expedited, Fixes: p.Status.Fixes,
+			ClusterNames: p.Status.ClusterNames,
 		}
 		return nil
 	}

@@ -17,9 +17,11 @@ type Trial struct {
 	// Artifact is the version with the values that apply to the cluster.
 	Artifact string `json:"artifact"`
 	// Lookup is how providers find its node images. It is set if another cluster with the artifact has another lookup.
-	Lookup  string `json:"lookup,omitempty"`
-	Cluster string `json:"cluster"`
-	Wave    string `json:"wave"`
+	Lookup string `json:"lookup,omitempty"`
+	// Machines are the kinds of machines that it is the first to try, if the artifact has been tried on others.
+	Machines []string `json:"machines,omitempty"`
+	Cluster  string   `json:"cluster"`
+	Wave     string   `json:"wave"`
 	// Approvals and Soak are its gates. It also has the checks of the canaries.
 	Approvals int    `json:"approvals,omitempty"`
 	Soak      string `json:"soakDuration,omitempty"`
@@ -27,6 +29,7 @@ type Trial struct {
 
 // trials returns the clusters that have gone first in a simulation, in plan order.
 func (r *Rollout) trials(t *Simulation) (all []Trial) {
+	passes := slices.Clone(r.Fleet.Artifacts)
 	for i, result := range t.Clusters {
 		c := &r.Fleet.Clusters[i]
 		first := slices.ContainsFunc(t.Artifacts, func(a policy.ArtifactState) bool { return a.Cluster == c.Path })
@@ -34,8 +37,10 @@ func (r *Rollout) trials(t *Simulation) (all []Trial) {
 			continue
 		}
 		if wave := &r.Fleet.Waves[c.Wave]; result.Trial || wave.Canary {
+			uncovered, _, _ := c.Scope().Uncovered(passes)
+			passes = append(passes, c.Scope().With(policy.EvidencePassed, c.Path))
 			all = append(all, Trial{
-				Artifact: c.Artifact, Lookup: r.distinctLookup(c), Cluster: c.Path, Wave: wave.Name,
+				Artifact: c.Artifact, Lookup: r.distinctLookup(c), Machines: uncovered, Cluster: c.Path, Wave: wave.Name,
 				Approvals: max(wave.ApprovalsNeeded(), r.Fleet.Trials.Approvals), Soak: term.Duration(r.Fleet.Expedite.Shorten(r.Fleet.Trials.Soak)),
 			})
 		}
@@ -54,7 +59,7 @@ func (r *Rollout) distinctLookup(c *policy.Cluster) string {
 // trials prints who goes first. It omits canaries that only try the version, which the waves show.
 func (p *printer) trials(h Overview) {
 	for _, t := range h.Trials {
-		switch tried := policy.WithLookup(t.Artifact, t.Lookup); {
+		switch tried := policy.WithKinds(policy.WithLookup(t.Artifact, t.Lookup), t.Machines); {
 		case t.Wave != fleetv1.WaveCanaries:
 			p.wrapped("  ", "    ", term.Line(fmt.Sprintf("%s tries %s first, in wave %s%s.", t.Cluster, tried, t.Wave, t.gates(h.Checks))))
 		case tried != h.Version:

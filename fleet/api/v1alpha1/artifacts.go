@@ -12,6 +12,9 @@ import (
 // MaxArtifacts limits status.artifacts of a Rollout.
 const MaxArtifacts = 300
 
+// MaxCoverage limits the length of Artifact.Coverage.
+const MaxCoverage = 2048
+
 // ArtifactEvidence is what a policy knows about an artifact.
 // +kubebuilder:validation:Enum=Untested;Passed;Failed
 type ArtifactEvidence string
@@ -37,6 +40,10 @@ type Artifact struct {
 	// +kubebuilder:validation:MaxLength=512
 	Lookup string `json:"lookup,omitempty"`
 
+	// coverage is their spec.coverage. A pass counts only for these kinds of machines, or for all if it is absent.
+	// +optional
+	// +kubebuilder:validation:MaxLength=2048
+	Coverage string `json:"coverage,omitempty"`
 	// evidence is Passed once a cluster that the hub has upgraded to it has passed its checks and its soak.
 	// +required
 	Evidence ArtifactEvidence `json:"evidence"`
@@ -95,8 +102,8 @@ type Suspension struct {
 	// +kubebuilder:validation:MaxLength=360
 	Cluster string `json:"cluster"`
 
-	// state is OnTrial while the cluster is upgraded, has just broken or soaks again, and Suspended until it recovers. It is Failed if a
-	// rollback has healed the cluster, or if that got another artifact or was deleted first.
+	// state is OnTrial while the cluster is upgraded, has just broken or soaks again, and Suspended until it recovers. It is Failed if the
+	// cluster was rolled back, or if it got another artifact or was deleted first.
 	// +required
 	State SuspensionState `json:"state"`
 
@@ -116,7 +123,7 @@ type Suspension struct {
 	GraceUntil *metav1.Time `json:"graceUntil,omitempty"`
 }
 
-// Artifact returns the worst result among the lookups of an artifact, or the zero value.
+// Artifact returns the worst result among the entries of an artifact, or the zero value.
 func (s *RolloutStatus) Artifact(name string) Artifact {
 	for _, evidence := range [...]ArtifactEvidence{ArtifactFailed, ArtifactUntested, ArtifactPassed} {
 		if i := slices.IndexFunc(s.Artifacts, func(a RolloutArtifact) bool { return a.Name == name && a.Evidence == evidence }); i >= 0 {
@@ -126,10 +133,10 @@ func (s *RolloutStatus) Artifact(name string) Artifact {
 	return Artifact{}
 }
 
-// ArtifactOf returns the entry with the artifact and the lookup of an upgrade, or the zero value.
+// ArtifactOf returns the entry with the artifact, the lookup and the coverage of an upgrade, or the zero value.
 func (s *RolloutStatus) ArtifactOf(cu *ClusterUpgrade) RolloutArtifact {
 	for _, a := range s.Artifacts {
-		if a.Name == cu.Spec.Artifact && a.Lookup == cu.Spec.Lookup {
+		if a.Name == cu.Spec.Artifact && a.Lookup == cu.Spec.Lookup && a.Coverage == cu.Spec.Coverage {
 			return a
 		}
 	}

@@ -113,7 +113,7 @@ const (
 	UpgradeIneligible UpgradePhase = "Ineligible"
 	// UpgradeSkipped means that a user skipped the cluster, or that its upgrade was withdrawn.
 	UpgradeSkipped UpgradePhase = "Skipped"
-	// UpgradeRemoved means that the cluster no longer exists.
+	// UpgradeRemoved means that the cluster no longer exists, or has left the policy before its start.
 	UpgradeRemoved UpgradePhase = "Removed"
 )
 
@@ -161,6 +161,17 @@ type ClusterUpgradeSpec struct {
 	// +kubebuilder:validation:MaxLength=512
 	Lookup string `json:"lookup,omitempty"`
 
+	// coverage lists the kinds of machines that the cluster has, such as "control plane; workers". It no longer changes once the cluster
+	// has started. The artifact needs a pass for each kind.
+	// +optional
+	// +kubebuilder:validation:MaxLength=2048
+	Coverage string `json:"coverage,omitempty"`
+	// activePools names the pools that had machines at the start. While one of them is scaled to zero, the soak is paused.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	// +kubebuilder:validation:items:MaxLength=253
+	ActivePools []string `json:"activePools,omitempty"`
 	// snap has the revisions of that artifact, if the policy follows revisions.
 	// +optional
 	Snap *SnapTarget `json:"snap,omitempty"`
@@ -290,6 +301,9 @@ type ClusterUpgradeSpec struct {
 	// skip is true if a user skipped the cluster.
 	// +optional
 	Skip bool `json:"skip,omitempty"`
+	// unselected is true if the cluster has left the policy before its start. The upgrade then ends as Removed.
+	// +optional
+	Unselected bool `json:"unselected,omitempty"`
 	// rolledBackBy is the name of the Rollout that undoes this upgrade. It is not retried afterwards.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253

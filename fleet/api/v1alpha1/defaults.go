@@ -93,7 +93,7 @@ func (s *RolloutPolicySpec) MinAge(catalog *VersionCatalog) time.Duration {
 	return 0
 }
 
-// defaultWaves upgrades a tenth of the clusters at a time, and at least two.
+// defaultWaves upgrades a tenth of the clusters at a time, and at least two if there are four.
 var defaultWaves = []Wave{{Name: WaveRest, Rest: new(true), MaxConcurrency: new(intstr.FromString("10%")), MinConcurrency: 2}}
 
 // WavesOrDefault returns the waves after the canaries. The result must not be modified.

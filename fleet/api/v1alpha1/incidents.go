@@ -17,7 +17,7 @@ type IncidentState string
 // +kubebuilder:validation:Enum=Check;Health;Machine;Attempt;NoInstance;Final
 type IncidentCause string
 
-// RollbackResult is what a rollback has shown.
+// RollbackResult is how a rollback has ended.
 // +kubebuilder:validation:Enum=Healed;NotHealed;Inconclusive
 type RollbackResult string
 
@@ -38,9 +38,12 @@ type Incident struct {
 	// retries is the number of retries of that upgrade.
 	// +optional
 	Retries int32 `json:"retries,omitempty"`
-	// witness is true for a staging cluster, a canary or a trial. Only these suspend or fail an artifact.
+	// witness is true for a staging cluster, a canary or a trial. One of these is enough to suspend or fail an artifact.
 	// +optional
 	Witness bool `json:"witness,omitempty"`
+	// widespread is true while another cluster suspends the artifact, because a tenth of those that run it, and at least two, are broken.
+	// +optional
+	Widespread bool `json:"widespread,omitempty"`
 	// cause is a read-only Check, ill Health, one unhealthy Machine, a failed Attempt, a Machine with NoInstance, or a Final failure
 	// such as that of a Job.
 	// +required
@@ -53,7 +56,7 @@ type Incident struct {
 	// +required
 	BrokeAt metav1.Time `json:"brokeAt"`
 	// state is Broken for 30 minutes, and then Suspended. A cluster that works again is Recovered until it has another attempt, and then
-	// Soaking. Failed is a verdict against the artifact, and Ended no longer stops it.
+	// Soaking. Failed stops the artifact until a restart, and Ended no longer stops it.
 	// +required
 	State IncidentState `json:"state"`
 	// since is when it got this state.
@@ -78,7 +81,7 @@ type Incident struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Rollback string `json:"rollback,omitempty"`
-	// result of that rollback. Inconclusive means that the cluster works again, but that the artifact need not have been the cause.
+	// result of that rollback. NotHealed means that the fault has outlasted it, and Inconclusive that a quota may have been the cause.
 	// +optional
 	Result RollbackResult `json:"result,omitempty"`
 	// ownFault is true while the cluster has a fault that a rollback has not healed, or that a user has declared unrelated. It is then

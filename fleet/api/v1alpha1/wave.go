@@ -96,6 +96,6 @@ type Wave struct {
 	// +optional
 	Approval *ApprovalGate `json:"approval,omitempty"`
 
-	// MinConcurrency is the lowest number to which a percentage in MaxConcurrency resolves. Only the default wave has it.
+	// MinConcurrency is the lowest number to which a percentage in MaxConcurrency resolves, up to half of the wave. Only the default wave has it.
 	MinConcurrency int `json:"-"`
 }

@@ -347,6 +347,16 @@ type OwnerStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Ready int32 `json:"ready,omitempty"`
+	// emptySince is set while a pool is scaled to zero, and afterwards until all its machines are ready.
+	// +optional
+	EmptySince *metav1.Time `json:"emptySince,omitempty"`
+	// refilledAt is when that last ended.
+	// +optional
+	RefilledAt *metav1.Time `json:"refilledAt,omitempty"`
+	// topologyName is the name of a pool in spec.topology of its Cluster.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	TopologyName string `json:"topologyName,omitempty"`
 	// version is the version of new machines.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128

@@ -38,6 +38,8 @@ type BuiltinRequest struct {
 	Passing bool
 	// CountsPods means that the status of workloads may be frozen, so that Workloads also counts their ready Pods.
 	CountsPods bool
+	// LacksWorkers means that a pool was scaled to zero since the upgrade has started, so that Workloads excuses Pods without a Node.
+	LacksWorkers bool
 	// APIServers are the samples of the previous evaluation.
 	APIServers []fleetv1.APIServerSample
 	// ExemptBudgets are the patterns of the Check.

@@ -6,7 +6,6 @@ package check
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -42,10 +41,9 @@ func readControllerLease(ctx context.Context, c client.Reader) (controllerLease,
 // limitToReadyPods corrects each workload whose status counts more Pods than are ready. Kubelets keep the conditions of Pods current
 // while kube-controller-manager is down.
 func limitToReadyPods(ctx context.Context, c client.Reader, workloads []judgedWorkload) error {
-	isReady := func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue }
 	readyPods := map[string][]labels.Set{}
 	err := kube.Each(ctx, c, &corev1.PodList{}, func(p *corev1.Pod) error {
-		if p.DeletionTimestamp == nil && slices.ContainsFunc(p.Status.Conditions, isReady) {
+		if p.DeletionTimestamp == nil && isPodReady(p) {
 			readyPods[p.Namespace] = append(readyPods[p.Namespace], p.Labels)
 		}
 		return nil

@@ -55,6 +55,9 @@ func TestWorkloads(t *testing.T) {
 			"apiVersion": "k8sd.io/v1alpha", "kind": "Upgrade", "metadata": map[string]any{"name": "up"}, "status": map[string]any{"phase": "FeatureUpgrade"},
 		}}
 	}
+	drained := node("a", "2", true)
+	drained.SetAnnotations(map[string]string{"windlass.dev/cordoned": "true"})
+	dead := &corev1.Node{Name: "b", Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionUnknown}}}}
 	later := set(0)
 	later.SetCreationTimestamp(metav1.NewTime(start.Add(time.Second)))
 	type all = []client.Object
@@ -67,7 +70,10 @@ func TestWorkloads(t *testing.T) {
 		"available without Pod":  {all{deployment(1, 1, "True")}, all{deployment(1, 0, "True")}, "Failed: Deployment shop/web has 0 of 1 Pod available"},
 		"broken before":          {all{set(0), daemons(3), node("a", "1", true)}, all{set(0), daemons(3), node("a", "2", true)}, "Passed: 1 workload available, 1 incomplete but no worse than before"},
 		"created meanwhile":      {all{daemons(3)}, all{daemons(3), later}, "Passed: 1 workload available, 1 incomplete but no worse than before"},
-		"a new cordoned node":    {all{node("a", "1", true)}, all{node("b", "2", true)}, "Failed: Node b is cordoned"},
+		"the cordon of a user":   {all{node("a", "1", false)}, all{node("a", "2", true)}, "Passed: the cluster has no workloads to check"},
+		"the cordon of a drain":  {all{node("a", "1", false)}, all{drained}, "Failed: Node a is cordoned"},
+		"a dead Node":            {all{daemons(3)}, all{daemons(2), dead}, "Passed: 0 workloads available, 1 incomplete but no worse than before"},
+		"a dead Node and a Pod":  {all{daemons(3)}, all{daemons(1), dead}, "Failed: DaemonSet shop/cni has 1 of 3 Pods available"},
 		"features of k8sd":       {nil, all{node("a", "2", false), features()}, `Failed: Upgrade up of k8sd is in phase "FeatureUpgrade"`},
 		"only the control plane": {nil, all{node("a", "2", false), node("b", "1", false), features()}, "Passed: the cluster has no workloads to check"},
 	} {

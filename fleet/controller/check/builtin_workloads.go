@@ -21,8 +21,8 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/kube"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -35,8 +35,10 @@ type judgedWorkload struct {
 	created   time.Time
 	namespace string
 	selector  *metav1.LabelSelector
-	// starting counts the Pods that count as available for now.
-	starting int32
+	// excused counts the Pods that count as available for now: they are starting, or their Node is missing or not Ready.
+	excused int32
+	// isUnready is true for a Node that is not Ready.
+	isNode, isUnready bool
 }
 
 func (s judgedWorkload) hash() string {
@@ -52,7 +54,11 @@ func workloads(ctx context.Context, c *Cluster, r BuiltinRequest) (Result, error
 		return Result{}, err
 	}
 	if r.Spec.At == fleetv1.AfterMachine && !r.Spec.RecordsBaseline { // Nodes and k8sd are still being upgraded.
-		return newBaseline(r.Baseline, subjects).withDamage().compare(subjects), nil
+		before := newBaseline(r.Baseline, subjects).withDamage()
+		if err := excusePods(ctx, c, r, before, subjects); err != nil {
+			return Result{}, err
+		}
+		return before.compare(subjects), nil
 	}
 	return workloadsAndNodes(ctx, c, r, subjects)
 }
@@ -67,13 +73,8 @@ func workloadsAndNodes(ctx context.Context, c *Cluster, r BuiltinRequest, subjec
 	if r.Spec.RecordsBaseline {
 		return before.next(subjects, r.Unchecked)
 	}
-	for i, s := range subjects {
-		// Only a soak that has passed tolerates new Pods. Directly after an upgrade all are new.
-		if r.Spec.At == fleetv1.Soak && r.Passing && s.pods.Available > 0 && before.regression(s) != "" {
-			if subjects[i].starting, err = startingPods(ctx, c, s, r.Now); err != nil {
-				return Result{}, err
-			}
-		}
+	if err := excusePods(ctx, c, r, before, subjects); err != nil {
+		return Result{}, err
 	}
 	result := before.compare(subjects)
 	if !r.KeepsBaseline {
@@ -131,31 +132,6 @@ func missingPods(w fleetv1.WorkloadPods) string {
 	return fmt.Sprintf("has %d of %s available", w.Available, text.Count(w.Desired, "Pod"))
 }
 
-// startupTime is how long a new Pod may be unavailable during a soak.
-const startupTime = 5 * time.Minute
-
-// startingPods counts the new Pods of a workload that have not failed, up to a tenth of the desired ones, or one.
-func startingPods(ctx context.Context, c client.Reader, s judgedWorkload, now time.Time) (n int32, err error) {
-	selector, err := metav1.LabelSelectorAsSelector(s.selector)
-	if err != nil {
-		return 0, fmt.Errorf("reading the selector of %s: %w", s.Object, err)
-	}
-	restarted := func(c corev1.ContainerStatus) bool { return c.RestartCount > 0 }
-	err = kube.Each(ctx, c, &corev1.PodList{}, func(p *corev1.Pod) error {
-		failed := p.Status.Phase == corev1.PodFailed || slices.ContainsFunc(slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses), restarted)
-		if now.Sub(p.CreationTimestamp.Time) < startupTime && !failed {
-			n++
-		}
-		return nil
-	}, client.InNamespace(s.namespace), client.MatchingLabelsSelector{Selector: selector})
-	return min(n, max(1, s.pods.Desired/10)), err
-}
-
-// removedByAutoscaler reports whether a taint marks a node that Cluster Autoscaler or Karpenter is removing.
-func removedByAutoscaler(t corev1.Taint) bool {
-	return t.Key == "ToBeDeletedByClusterAutoscaler" || t.Key == "karpenter.sh/disrupted"
-}
-
 // k8sdUpgrades track the upgrade of the features of Canonical Kubernetes, such as its network, which follows that of the last node.
 var k8sdUpgrades = schema.GroupVersionKind{Group: "k8sd.io", Version: "v1alpha", Kind: "UpgradeList"}
 
@@ -163,8 +139,15 @@ func readNodes(ctx context.Context, c client.Reader, ignoresK8sd bool) ([]judged
 	versions := map[string]bool{}
 	nodes, err := all(ctx, c, &corev1.NodeList{}, func(n *corev1.Node) (s judgedWorkload) {
 		versions[n.Status.NodeInfo.KubeletVersion] = true
-		if s.Object = builtinName("Node", n); n.Spec.Unschedulable && !slices.ContainsFunc(n.Spec.Taints, removedByAutoscaler) {
-			s.Problem, s.Fix = "is cordoned", "kubectl --context=… uncordon "+n.Name
+		s.Object = builtinName("Node", n)
+		s.isNode = true
+		s.isUnready = slices.ContainsFunc(n.Status.Conditions, func(c corev1.NodeCondition) bool {
+			return c.Type == corev1.NodeReady && c.Status != corev1.ConditionTrue
+		})
+		// Administrators and autoscalers cordon Nodes too, which no release has caused.
+		if n.Spec.Unschedulable && n.Annotations[protocol.CordonedKey] != "" {
+			s.Problem = "is cordoned"
+			s.Fix = "kubectl --context=… uncordon " + n.Name
 		}
 		return s
 	})

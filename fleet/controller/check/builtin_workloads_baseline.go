@@ -67,8 +67,8 @@ func objectOf(w fleetv1.WorkloadPods) string { return w.Kind + " " + w.Name }
 // lacks more, so that scaling it up or down alone changes nothing.
 func (b baseline) regression(s judgedWorkload) string {
 	previous, known := b.pods[s.Object]
-	switch available := s.pods.Available + s.starting; {
-	case !known && b.exempts(s), s.starting > 0 && available >= s.pods.Desired:
+	switch available := s.pods.Available + s.excused; {
+	case !known && b.exempts(s), s.excused > 0 && available >= s.pods.Desired:
 		return ""
 	case !known:
 		return s.Problem

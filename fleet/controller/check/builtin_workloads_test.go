@@ -68,7 +68,7 @@ func TestAWorkloadMustBeNoWorseThanInItsLastGoodState(t *testing.T) {
 		first := evaluateWorkload(t, c.before, BuiltinRequest{Spec: recording}).Baseline
 		restarted := evaluateWorkload(t, c.after, BuiltinRequest{Spec: recording, Baseline: first, Unchecked: true}).Baseline
 		for rollout, b := range []*fleetv1.Baseline{first, restarted} {
-			got := evaluateWorkload(t, c.after, BuiltinRequest{Baseline: b})
+			got := evaluateWorkload(t, c.after, BuiltinRequest{Baseline: b}, &corev1.Node{Name: "a"})
 			if diff := cmp.Diff(c.want, fmt.Sprintf("%s: %s", got.Result, got.Message)); diff != "" {
 				t.Errorf("%s, rollout %d (-want +got):\n%s", name, rollout, diff)
 			}

@@ -46,6 +46,9 @@ func (r *Reconciler) evaluate(ctx context.Context, s subject, now time.Time) (re
 	default:
 		result, err = r.evaluateBuiltin(ctx, s, now)
 	}
+	if err == nil {
+		result, err = s.withoutMissingWorkers(ctx, r.Hub, result, now)
+	}
 	if err != nil {
 		return result, err
 	}
@@ -107,6 +110,9 @@ func (s subject) builtinRequest(ctx context.Context, hub client.Reader, now time
 		return request, err
 	}
 	if request.KeepsBaseline, err = s.keepsBaseline(ctx, hub); err != nil {
+		return request, err
+	}
+	if request.LacksWorkers, err = s.lacksWorkers(ctx, hub, now); err != nil {
 		return request, err
 	}
 	request.Baseline, request.Unchecked, err = s.lastGoodState(ctx, hub)

@@ -189,6 +189,7 @@ func (r *Reconciler) record(
 	AddSourceHistory(&status, stored, upgrades)
 	r.addVerified(&status, &wc.Status, &w, upgrades, read)
 	now := r.Clock.Now()
+	addEmptyPools(&status, &wc.Status, now)
 	status.ShortPools = shortPools(&w, wc.Status.ShortPools, now)
 	kubeconfig.addTo(&status, &wc.Status, ref.Key(), now)
 	status.Conditions = append(status.Conditions, reached...)

@@ -213,7 +213,7 @@ func groupStatus(w *workload.ClusterState, o workload.NodeGroup) fleetv1.OwnerSt
 		Pinned: fleetv1.BoundTo(maxPinned, o.Pinned), RestartsInPlace: o.RestartsInPlace,
 		PreviousTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.PreviousTemplate()),
 		ByRelease:        counts(release), ByKubelet: counts(kubelet), ByArchitecture: counts(architecture),
-		Snap: snapStatus(w, o),
+		Snap: snapStatus(w, o), TopologyName: w.Cluster.Pool(o.Meta).Name,
 	})
 }
 

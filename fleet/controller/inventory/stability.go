@@ -31,7 +31,11 @@ type scaling struct {
 // addStability adds the condition Stable to the next status of a cluster, and returns when that changes without an event; zero for never.
 func addStability(next, last *fleetv1.WorkloadClusterStatus, w workload.ClusterState, now time.Time) time.Time {
 	s := scaling{last: last, now: now}
-	c := healthy(s.without(w.WithoutDeletedPools()))
+	settled := s.without(w.WithoutDeletedPools())
+	c := healthy(settled)
+	if c.Status == metav1.ConditionUnknown && slices.ContainsFunc(settled.Machines, func(m capi.Machine) bool { return m.NodeIsSilent }) {
+		c.Status, c.Reason = metav1.ConditionFalse, fleetv1.UnhealthyReason // A dead machine is a fault.
+	}
 	if c.Status == metav1.ConditionTrue && s.awaitsReplacement(w.WithoutDeletedPools()) {
 		c = *s.lastStable()
 	}

@@ -78,11 +78,11 @@ func TestPolicyEditsApplyImmediatelyOrToTheNextRollout(t *testing.T) {
 		"a canary waits for the next rollout": {
 			func(s *fleetv1.RolloutPolicySpec) { s.Canaries = fleetv1.Canaries{Names: []string{"mgmt-a/shop/e"}} }, inProgress, next,
 		},
-		"a cluster that is not selected any more stays planned": {
+		"a cluster that is not selected any more finishes, but does not start": {
 			func(s *fleetv1.RolloutPolicySpec) {
 				s.Clusters = fleetv1.ClusterSelection{Names: []string{"mgmt-a/shop/a"}}
 			},
-			inProgress, next,
+			inProgress, inProgress,
 		},
 	}
 	for name, c := range cases {

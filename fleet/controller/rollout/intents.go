@@ -25,7 +25,7 @@ func intents(h model.Hub, f policy.Fleet, d policy.Decision, now time.Time) (sto
 	byName, changed := model.ByName(h.ClusterUpgrades), map[string]bool{}
 	behindAtStart, outsideWindow := lagsAtStart(h, d, byName, now), workOutsideWindows(h, f, now)
 	starts := &outcome.StartRecorder{Hub: h, Fleet: f, Decision: d, Now: now}
-	reverted := revertedClusters(f)
+	clusters, inventory := clustersByID(f), model.ByName(h.WorkloadClusters)
 	var wants []desiredSpec
 	for _, change := range d.Intents {
 		changed[change.ID] = true
@@ -42,6 +42,7 @@ func intents(h model.Hub, f policy.Fleet, d policy.Decision, now time.Time) (sto
 		}
 		spec.OutsideWindow = outsideWindow(cu, spec)
 		spec.Start = starts.WithIntent(cu, spec)
+		spec = model.WithCoverage(spec, cu, inventory[spec.WorkloadCluster.Name], clusters[cu.Name])
 		wants = append(wants, desiredSpec{cu, spec})
 	}
 	for _, cu := range h.ClusterUpgrades {
@@ -55,8 +56,8 @@ func intents(h model.Hub, f policy.Fleet, d policy.Decision, now time.Time) (sto
 		spec.AnyTime = anyTime(cu, spec.Intent)
 		spec.OutsideWindow = outsideWindow(cu, spec)
 		spec.Start = starts.WithoutIntent(cu, spec)
-		if c := reverted[cu.Name]; c != nil {
-			spec = model.WithLoss(spec, h.Rollout, cu, c, now)
+		if c := clusters[cu.Name]; c != nil {
+			spec = model.WithLoss(withMembership(spec, c), h.Rollout, cu, c, now)
 		}
 		if mayDiffer(&spec, &cu.Spec) {
 			wants = append(wants, desiredSpec{cu, spec})
@@ -65,15 +66,20 @@ func intents(h model.Hub, f policy.Fleet, d policy.Decision, now time.Time) (sto
 	return changedSpecs(wants)
 }
 
-// revertedClusters returns the clusters that have lost their artifact, by the name of their upgrade.
-func revertedClusters(f policy.Fleet) map[string]*policy.Cluster {
-	reverted := map[string]*policy.Cluster{}
+// withMembership returns the spec of an upgrade with what its cluster covers, and whether that has left the policy.
+func withMembership(spec fleetv1.ClusterUpgradeSpec, c *policy.Cluster) fleetv1.ClusterUpgradeSpec {
+	spec.Coverage = string(c.Coverage)
+	spec.Unselected = c.Unselected
+	return spec
+}
+
+// clustersByID returns the clusters of a decision by the name of their upgrade.
+func clustersByID(f policy.Fleet) map[string]*policy.Cluster {
+	all := make(map[string]*policy.Cluster, len(f.Clusters))
 	for i := range f.Clusters {
-		if c := &f.Clusters[i]; c.Reverted {
-			reverted[c.ID] = c
-		}
+		all[f.Clusters[i].ID] = &f.Clusters[i]
 	}
-	return reverted
+	return all
 }
 
 // changedSpecs drops the specs that are stored already, and separates those that stop a cluster.
@@ -93,7 +99,8 @@ func changedSpecs(wants []desiredSpec) (stops, others []desiredSpec) {
 // mayDiffer compares the fields that change without the intent. Most upgrades have no hold, and need no deep comparison.
 func mayDiffer(a, b *fleetv1.ClusterUpgradeSpec) bool {
 	return a.Trial != b.Trial || a.AnyTime != b.AnyTime || a.Hold != b.Hold || a.NotAfterFor != b.NotAfterFor || a.NotAfterPool != b.NotAfterPool ||
-		a.WindowEnd != b.WindowEnd || a.OutsideWindow != b.OutsideWindow || a.Start != b.Start || a.ArtifactLost != b.ArtifactLost
+		a.WindowEnd != b.WindowEnd || a.OutsideWindow != b.OutsideWindow || a.Start != b.Start || a.ArtifactLost != b.ArtifactLost ||
+		a.Coverage != b.Coverage || a.Unselected != b.Unselected
 }
 
 func isTrial(cu *fleetv1.ClusterUpgrade, d policy.Decision) bool {

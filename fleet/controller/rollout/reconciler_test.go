@@ -84,6 +84,7 @@ func TestAClusterUpgradeIsCreatedWithThePlannedSpec(t *testing.T) {
 		WorkloadCluster: fleetv1.LocalRef{Name: "mgmt-a-b-b", UID: "uid-b"}, ManagementCluster: "mgmt-a",
 		Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: "b", UID: "c-b"}, Wave: "rest", Position: 2,
 		Intent: fleetv1.IntentWait, From: []string{"v1.33.4"}, Artifact: "v1.33.9", BehindSince: &ro.CreationTimestamp,
+		Coverage: "the control plane; workers",
 		Owners: []fleetv1.UpgradeOwner{
 			{
 				Kind: "CK8sControlPlane", Name: "b-cp", Role: fleetv1.RoleControlPlane,

@@ -101,8 +101,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	switch wait := firstStatusAt(cu).Sub(r.Clock.Now()); {
 	case wait > 0:
 		return reconcile.Result{RequeueAfter: wait}, nil
-	case cu.Spec.Ineligible != nil:
-		l := outcome.Input{Step: ineligibleStep(cu.Spec.Ineligible)}
+	case cu.Spec.Ineligible != nil, cu.Spec.Unselected:
+		l := outcome.Input{Step: omittedStep(&cu.Spec)}
 		return reconcile.Result{}, r.statusWriter(known).write(ctx, cu, outcome.Upgrade(cu, l, r.Clock.Now()))
 	case cu.Spec.Unreadable != "" && cu.Spec.Intent == fleetv1.IntentWait:
 		return reconcile.Result{}, nil // The Rollout is paused and reports the reason.
@@ -295,10 +295,14 @@ func (s *clusterSnapshot) decide(now time.Time) outcome.Input {
 	return l
 }
 
-// ineligibleStep ends the upgrade of a cluster that is not eligible.
-func ineligibleStep(why *fleetv1.Ineligible) cluster.Step {
+// omittedStep ends the upgrade of a cluster that is not eligible, or has left the policy.
+func omittedStep(spec *fleetv1.ClusterUpgradeSpec) cluster.Step {
+	if why := spec.Ineligible; why != nil {
+		return cluster.Step{Action: cluster.None, Phase: policy.Ineligible, Reason: why.Reason, Message: why.Message, Settled: true}
+	}
 	return cluster.Step{
-		Action: cluster.None, Phase: policy.Ineligible, Reason: why.Reason, Message: why.Message, Settled: true,
+		Action: cluster.None, Phase: policy.Removed, Reason: policy.ReasonUnselected, Settled: true,
+		Message: "the policy stopped selecting the cluster before its start",
 	}
 }
 

@@ -51,7 +51,10 @@ func Acted(ro *fleetv1.Rollout, a *fleetv1.RolloutAction, o policy.Outcome, now 
 		}
 	}
 	for _, trial := range o.Trials {
-		if i := slices.IndexFunc(s.Artifacts, func(a fleetv1.RolloutArtifact) bool { return a.Name == trial.Name && a.Lookup == trial.Lookup }); i >= 0 {
+		hasScope := func(a fleetv1.RolloutArtifact) bool {
+			return policy.Scope{Artifact: a.Name, Lookup: a.Lookup, Coverage: policy.Coverage(a.Coverage)} == trial.Scope()
+		}
+		if i := slices.IndexFunc(s.Artifacts, hasScope); i >= 0 {
 			s.Artifacts[i].Artifact = artifactOf(trial)
 		}
 	}

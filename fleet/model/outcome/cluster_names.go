@@ -25,6 +25,8 @@ type field struct {
 	// harm is what a misspelled name would do to the cluster that was meant, such as "lack the approval of wave early". It is empty
 	// if that cluster would lose no protection.
 	harm string
+	// needsSelection means that the harm is the same if the name is that of a cluster which the policy does not select.
+	needsSelection bool
 }
 
 // exceptField lists clusters that the policy must not select, so it has its own history.
@@ -36,10 +38,15 @@ func exceptionsOf(spec *fleetv1.RolloutPolicySpec) fleetv1.ClusterExceptions {
 	return ptr.Deref(spec.Clusters.Except, fleetv1.ClusterExceptions{})
 }
 
-// fieldsOf returns the lists of selected clusters. A typo does harm only in waves: a cluster that spec.clusters omits is not upgraded,
-// and whichever cluster goes first has the gates of the canaries.
-func fieldsOf(spec *fleetv1.RolloutPolicySpec) []field {
-	fields := []field{{path: "spec.clusters.names", names: spec.Clusters.Names}, {path: "spec.canaries.names", names: spec.Canaries.Names}}
+// fieldsOf returns the lists of selected clusters. A typo in spec.clusters does no harm, since that cluster is not upgraded. One in the
+// canaries does unless the policy has another canary.
+func fieldsOf(spec *fleetv1.RolloutPolicySpec, hasCanary bool) []field {
+	canaries := field{path: "spec.canaries.names", names: spec.Canaries.Names}
+	if !hasCanary {
+		canaries.harm = "not go first"
+		canaries.needsSelection = true
+	}
+	fields := []field{{path: "spec.clusters.names", names: spec.Clusters.Names}, canaries}
 	for i, w := range spec.Waves {
 		f := field{path: fmt.Sprintf("spec.waves[%d].names", i), names: w.Names}
 		switch {
@@ -56,7 +63,7 @@ func fieldsOf(spec *fleetv1.RolloutPolicySpec) []field {
 // RecordClusterNames returns status.clusterNames of a policy. It is never nil, because only an earlier release writes a status without it.
 func RecordClusterNames(s model.Series) *fleetv1.ClusterNames {
 	status, named := &s.Policy.Status, sets.New[string]()
-	for _, f := range fieldsOf(&s.Policy.Spec) {
+	for _, f := range fieldsOf(&s.Policy.Spec, true) {
 		named.Insert(f.names...)
 	}
 	record := &fleetv1.ClusterNames{Except: recordExceptions(s)}

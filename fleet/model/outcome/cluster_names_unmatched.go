@@ -23,9 +23,11 @@ const maxDescribed = 5
 type Unmatched struct {
 	// Never has a message for each name that has never matched, and Unknown for each that may be that of a deleted cluster.
 	Never, Unknown []string
-	// Blocks means that no rollout is planned, because the cluster that was meant would lose an approval or a check
+	// Blocks means that no rollout is planned, because the cluster that was meant would lose its place as a canary, an approval or a check
 	// (invariant "Canaries go first"), or its exception (invariant "No implicit widening").
 	Blocks bool
+	// LacksCanary means that such a name is why the policy has no canary.
+	LacksCanary bool
 }
 
 // entry is one name in a field.
@@ -48,7 +50,7 @@ func UnmatchedNames(s model.Series) Unmatched {
 			case matched.Has(name), unread.Has(managementCluster):
 			case wasUnknown.Has(name):
 				unknown = append(unknown, entry{f, name})
-			case f.harm != "" && !existing.Has(name): // A cluster that is not selected is not upgraded.
+			case f.needsSelection, f.harm != "" && !existing.Has(name): // A cluster that is not selected is not upgraded.
 				harmful = append(harmful, entry{f, name})
 			default:
 				others = append(others, entry{f, name})
@@ -58,13 +60,17 @@ func UnmatchedNames(s model.Series) Unmatched {
 	if except := record.Except; except != nil {
 		add(exceptField(spec), sets.New(except.Matched...), sets.New(except.Unknown...))
 	}
+	hasCanary := model.Canaries{Series: s}.Exist()
 	if s.Policy.Spec.RecoversAutomatically(nil) {
 		matched, wasUnknown := sets.New(record.Matched...), sets.New(record.Unknown...)
-		for _, f := range fieldsOf(spec) {
+		for _, f := range fieldsOf(spec, hasCanary) {
 			add(f, matched, wasUnknown)
 		}
 	}
-	return Unmatched{Never: describeAll(slices.Concat(harmful, others), existing), Unknown: describeAll(unknown, existing), Blocks: len(harmful) > 0}
+	return Unmatched{
+		Never: describeAll(slices.Concat(harmful, others), existing), Unknown: describeAll(unknown, existing),
+		Blocks: len(harmful) > 0, LacksCanary: slices.ContainsFunc(harmful, func(e entry) bool { return e.needsSelection }),
+	}
 }
 
 // unreadManagementClusters returns the management clusters that may have clusters which the inventory lacks (invariant "Isolated outages").

@@ -90,7 +90,10 @@ func Artifacts(states []policy.ArtifactState) (all []fleetv1.RolloutArtifact) {
 }
 
 func artifactOf(a policy.ArtifactState) fleetv1.Artifact {
-	return fleetv1.Artifact{Name: a.Name, Lookup: a.Lookup, Evidence: fleetv1.ArtifactEvidence(a.Evidence), Cluster: a.Cluster, Cancelled: a.Cancelled}
+	return fleetv1.Artifact{
+		Name: a.Name, Lookup: a.Lookup, Coverage: string(a.Coverage),
+		Evidence: fleetv1.ArtifactEvidence(a.Evidence), Cluster: a.Cluster, Cancelled: a.Cancelled,
+	}
 }
 
 // requesters returns the users who have requested a rollout, up to a limit.

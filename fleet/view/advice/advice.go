@@ -102,6 +102,7 @@ func (a advisor) problems() []Item {
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.broken(wc, listed) })...)
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.leftBroken(p, listed) })...)
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.withoutCalendar(p, listed) })...)
+	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return stoppedRelease{a.subjectOf(p)}.failedItems(listed) })...)
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
 	names := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.unmatchedNames(p, listed) })
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.rejectedSync(wc, listed) })...)

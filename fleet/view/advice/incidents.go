@@ -205,7 +205,13 @@ func dismissal(p *fleetv1.RolloutPolicy, x release.Incident, all []release.Incid
 			own = other
 		}
 	}
-	return fleetv1.UnrelatedFaultsAnnotation + "=" + strings.Join(append(entries, own.Dismissal()), " ")
+	entries = append(entries, own.Dismissal())
+	for _, other := range all { // They share an item, and probably a cause.
+		if x.Widespread && other.Widespread && other.Artifact == x.Artifact && !slices.Contains(entries, other.Dismissal()) {
+			entries = append(entries, other.Dismissal())
+		}
+	}
+	return fleetv1.UnrelatedFaultsAnnotation + "=" + strings.Join(entries, " ")
 }
 
 // inspectBroken does not promise that a cancelled rollout continues.
@@ -329,4 +335,9 @@ func (a advisor) addSuspendedPolicies(items []Item) {
 
 func hasFailedIn(p *fleetv1.RolloutPolicy, version string) bool {
 	return model.LinkTo(p).HasFaultOf(version)
+}
+
+// failedIncidents returns those with which an artifact has failed.
+func failedIncidents(p *fleetv1.RolloutPolicy) []release.Incident {
+	return policy.Filter(model.Incidents(p), func(x release.Incident) bool { return x.State == release.IncidentFailed })
 }

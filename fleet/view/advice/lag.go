@@ -31,7 +31,7 @@ func isIntended(reason string) bool {
 // owner's pause has lasted too long.
 func (a advisor) overdue(p *fleetv1.RolloutPolicy, listed []Item) (items []Item) {
 	s := a.subjectOf(p)
-	var outpaced, unexplained, leftOut []model.ClusterLag
+	var outpaced, unexplained, leftOut, replaced []model.ClusterLag
 	var reasons []Cause
 	explained := slices.ContainsFunc(listed, s.isStoppedBy)
 	for _, l := range s.longLags(listed) {
@@ -45,6 +45,8 @@ func (a advisor) overdue(p *fleetv1.RolloutPolicy, listed []Item) (items []Item)
 		}
 		switch cause, cu := l.Overdue(s.circumstances(l), a.now), a.upgradeIn(stepOf(p, l).Rollout, l.Cluster); {
 		case cause == "":
+		case (model.OwnersImages{Series: s.Series(p)}).Keeps(l.Cluster, policy.ParseArtifact(l.Wants).Version):
+			replaced = append(replaced, l)
 		case cause == release.Outpaced && len(p.Spec.Target.ClusterAPI.ValueNames()) > 0:
 			outpaced = append(outpaced, l)
 		case isLeftOut(cu):
@@ -54,7 +56,9 @@ func (a advisor) overdue(p *fleetv1.RolloutPolicy, listed []Item) (items []Item)
 			unexplained = append(unexplained, l)
 		}
 	}
-	return slices.Concat(s.overdueItems(imagesTooFrequent, outpaced), s.overdueItems(patchOverdue, unexplained), s.leftOutItems(leftOut, reasons))
+	return slices.Concat(
+		s.overdueItems(imagesTooFrequent, outpaced), s.overdueItems(patchOverdue, unexplained), s.leftOutItems(leftOut, reasons),
+		stoppedRelease{s}.ownersImageItems(replaced))
 }
 
 // getsMinorUpgradeSoon reports whether a minor upgrade is expected to start a cluster within a week. It ends the lag too, and the old

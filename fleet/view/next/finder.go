@@ -95,7 +95,7 @@ func (f *Finder) first(wc *fleetv1.WorkloadCluster, counts func(*Upgrade) bool) 
 	first.ValidUntil = validUntil
 	first.Planned.Policy = owner.RolloutPolicy
 	if !first.Planned.Started {
-		f.addSelection(first, owner, wc)
+		f.addOverlap(first, owner, wc)
 	}
 	return first
 }

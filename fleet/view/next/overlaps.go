@@ -19,13 +19,9 @@ type Overlap struct {
 	Undecided bool
 }
 
-// addSelection notes if a user has tried to take a cluster from the policy that upgrades it.
-func (f *Finder) addSelection(u *Upgrade, owner *policyView, wc *fleetv1.WorkloadCluster) {
-	if owner.selected()[wc.Name] == nil {
-		u.Planned.Unselected = u.Rollout != "" && !u.Planned.Rollout.IsRollback()
-		return
-	}
-	if u.Release == model.OldestKubelet(wc) { // The other policy may have been first.
+// addOverlap notes if a user has tried to take a cluster from the policy that upgrades it, with one of a higher priority.
+func (f *Finder) addOverlap(u *Upgrade, owner *policyView, wc *fleetv1.WorkloadCluster) {
+	if owner.selected()[wc.Name] == nil || u.Release == model.OldestKubelet(wc) { // The other policy may have been first.
 		return
 	}
 	for _, p := range f.policies {

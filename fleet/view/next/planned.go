@@ -23,8 +23,8 @@ type Planned struct {
 	// Assumed is the version that Assume was asked about, or empty. MissingValues names the values that it has made up.
 	Assumed       string
 	MissingValues []string
-	// Started means that the hub has already changed the cluster. Unselected means that its policy no longer selects it.
-	Started, Unselected bool
+	// Started means that the hub has already changed the cluster.
+	Started bool
 	// Start is its expected start. SkipsUntil is the first window that is long enough for it, if it skips shorter ones. PausedUntil is
 	// when it continues, if it needs several windows. Each is zero if it is unknown or does not apply.
 	Start, SkipsUntil, PausedUntil time.Time

@@ -13,6 +13,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // Fault is why a cluster is not healthy.
@@ -148,7 +149,8 @@ func (c *Cluster) isObservedAfter(cu *fleetv1.ClusterUpgrade) bool {
 		return false
 	}
 	for _, x := range model.Incidents(p) {
-		if x.Upgrade == cu.Name && x.Cause.IsObserved() {
+		hasOutlasted := x.Rollback == cu.Spec.Rollout.Name && x.Result == release.NotHealed
+		if (x.Upgrade == cu.Name || hasOutlasted) && x.Cause.IsObserved() {
 			return true
 		}
 	}

@@ -4,7 +4,6 @@
 package status
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -20,10 +19,12 @@ func (f *Fleet) outlook(p *fleetv1.RolloutPolicy, incident release.Incident, com
 	switch {
 	case incident.OwnFault:
 		return ownFaultOutlook(incident, repairKind(rollback)), at
+	case incident.Widespread:
+		return "other clusters are broken too, so no further one gets " + incident.Artifact + " until they recover", at
 	case incident.IsOnlyReported():
-		return "that delays no upgrade; the hub repairs it only if " + incident.Artifact + " fails in a canary or in staging", at
+		return "that delays no upgrade, unless more clusters break", at
 	case !incident.IsBroken():
-		return recoveryOutlook(incident, repairKind(rollback))
+		return recoveryOutlook(incident)
 	case !incident.IsOpen():
 		return "a later release has not repaired it yet", at
 	case rollback != nil && rollback.IsRollback():
@@ -109,18 +110,14 @@ func repairKind(ro *fleetv1.Rollout) string {
 }
 
 func ownFaultOutlook(x release.Incident, repair string) string {
-	switch {
-	case x.Dismissed:
+	if x.Dismissed {
 		return "a user has declared that unrelated; other clusters go first until it recovers"
-	case x.IsOpen() && x.Witness:
-		return "a " + repair + " has not repaired it; " + x.Artifact + " is halted until it recovers, " +
-			"or until that passes in another canary or staging cluster"
 	}
 	return "a " + repair + " has not repaired it; other clusters go first until it recovers"
 }
 
 // recoveryOutlook is outlook for a cluster whose fault has ended.
-func recoveryOutlook(x release.Incident, repair string) (outlook string, at time.Time) {
+func recoveryOutlook(x release.Incident) (outlook string, at time.Time) {
 	switch {
 	case x.State == release.IncidentRecovered:
 		return "it has recovered, and waits for another attempt with " + x.Artifact, at
@@ -128,8 +125,6 @@ func recoveryOutlook(x release.Incident, repair string) (outlook string, at time
 		return "it is trying " + x.Artifact + " again", at
 	case x.State == release.IncidentSoaking:
 		return "it has recovered, and soaks again with " + x.Artifact, x.DueAt
-	case x.Result == "":
-		return fmt.Sprintf("it has recovered, but has broken %d times, so %s stays halted", x.Suspensions, x.Artifact), at
 	}
-	return "it works again after its " + repair + ", and waits until " + x.Artifact + " passes in a canary or in staging", at
+	return "it has recovered", at
 }

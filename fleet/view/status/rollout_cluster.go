@@ -28,7 +28,7 @@ func (f *Fleet) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *advice.Why) Roll
 	if cu.Spec.Ineligible != nil {
 		c.Phase = string(fleetv1.UpgradeIneligible)
 	}
-	c.Deleted = s.Phase == fleetv1.UpgradeRemoved || wc == nil && policy.ClusterPhase(c.Phase).Ended()
+	c.Deleted = isDeleted(cu, wc, policy.ClusterPhase(c.Phase))
 	c.setRepair(f.State.Rollout(cu.Namespace, cu.Spec.RolledBackBy))
 	c.Attempts, c.MaxAttempts = int(s.Attempts), int(cu.Spec.Upgrade.Machine.MaxAttempts)
 	c.Machine, c.LastError = s.CurrentMachine, s.LastError
@@ -258,4 +258,9 @@ func ConditionOf(list []metav1.Condition, kind string) (string, *advice.Why) {
 		return string(c.Status), nil
 	}
 	return string(c.Status), &advice.Why{Reason: c.Reason, Message: c.Message, Since: &c.LastTransitionTime}
+}
+
+// isDeleted reports whether the cluster of an upgrade that has ended no longer exists. wc may be nil.
+func isDeleted(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, phase policy.ClusterPhase) bool {
+	return phase == policy.Removed && !cu.Spec.Unselected || wc == nil && phase.Ended()
 }

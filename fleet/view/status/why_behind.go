@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/model"
 	"github.com/windlass-dev/windlass/fleet/view/next"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -73,6 +74,12 @@ func (c wording) whyUnplanned() string {
 	}
 	if c.Release.AwaitsCorrection {
 		return c.withoutFix()
+	}
+	keepsImage := func(p *fleetv1.RolloutPolicy) bool {
+		return model.OwnersImages{Series: c.fleet.State.Series(p)}.Keeps(c.Object, versionOf(c.Release.Wants))
+	}
+	if c.Object.Status.Verified != nil && slices.ContainsFunc(c.Policies, keepsImage) {
+		return "its owner has installed another image, which stays until the next release"
 	}
 	for _, r := range c.Progress.Pending {
 		if r.gain != release.GainsMinor {

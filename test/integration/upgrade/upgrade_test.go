@@ -80,7 +80,7 @@ var releases = map[string]struct {
 		expedited: true, minor: true, defaults: true, rollback: true, backup: true,
 	},
 	"986f4f29": {
-		install: installation.withHelm, clusterAPI: true, values: true, waits: true, incident: true, proposal: true,
+		install: installation.withHelm, oldCRD: "rolloutpolicies", clusterAPI: true, values: true, waits: true, incident: true, proposal: true,
 		expedited: true, minor: true, defaults: true, rollback: true, backup: true, defaulted: true, guard: true,
 	},
 }

@@ -101,6 +101,15 @@ spec:
                   may be used again.
                 maxLength: 128
                 type: string
+              activePools:
+                description: activePools names the pools that had machines at the
+                  start. While one of them is scaled to zero, the soak is paused.
+                items:
+                  maxLength: 253
+                  type: string
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
               anyTime:
                 description: anyTime means that an Expedite action has let it work
                   outside its maintenance windows. That lasts while it is in progress.
@@ -338,6 +347,12 @@ spec:
                 description: continues is true if variables includes changes that
                   a lost hub has already written.
                 type: boolean
+              coverage:
+                description: |-
+                  coverage lists the kinds of machines that the cluster has, such as "control plane; workers". It no longer changes once the cluster
+                  has started. The artifact needs a pass for each kind.
+                maxLength: 2048
+                type: string
               failures:
                 description: failures counts the failures of the cluster in earlier
                   rollouts of the policy since its last success.
@@ -974,6 +989,10 @@ spec:
                 description: |-
                   unreadyFirst is true for a repair in place after a failure. A machine whose Node is NotReady after an
                   earlier refresh is the first of its node group, and is not drained.
+                type: boolean
+              unselected:
+                description: unselected is true if the cluster has left the policy
+                  before its start. The upgrade then ends as Removed.
                 type: boolean
               upgrade:
                 description: upgrade settings of the policy, with every default filled

@@ -1948,6 +1948,11 @@ spec:
                         cluster>/<namespace>/<name>.
                       maxLength: 360
                       type: string
+                    coverage:
+                      description: coverage is their spec.coverage. A pass counts
+                        only for these kinds of machines, or for all if it is absent.
+                      maxLength: 2048
+                      type: string
                     evidence:
                       description: evidence is Passed once a cluster that the hub
                         has upgraded to it has passed its checks and its soak.
@@ -2388,9 +2393,9 @@ spec:
                         the cluster, or something holds its rollback.
                       type: boolean
                     result:
-                      description: result of that rollback. Inconclusive means that
-                        the cluster works again, but that the artifact need not have
-                        been the cause.
+                      description: result of that rollback. NotHealed means that the
+                        fault has outlasted it, and Inconclusive that a quota may
+                        have been the cause.
                       enum:
                       - Healed
                       - NotHealed
@@ -2417,7 +2422,7 @@ spec:
                     state:
                       description: |-
                         state is Broken for 30 minutes, and then Suspended. A cluster that works again is Recovered until it has another attempt, and then
-                        Soaking. Failed is a verdict against the artifact, and Ended no longer stops it.
+                        Soaking. Failed stops the artifact until a restart, and Ended no longer stops it.
                       enum:
                       - Broken
                       - Suspended
@@ -2436,9 +2441,14 @@ spec:
                         has installed it.
                       maxLength: 253
                       type: string
+                    widespread:
+                      description: widespread is true while another cluster suspends
+                        the artifact, because a tenth of those that run it, and at
+                        least two, are broken.
+                      type: boolean
                     witness:
                       description: witness is true for a staging cluster, a canary
-                        or a trial. Only these suspend or fail an artifact.
+                        or a trial. One of these is enough to suspend or fail an artifact.
                       type: boolean
                   required:
                   - artifact
@@ -2709,8 +2719,8 @@ spec:
                       type: string
                     state:
                       description: |-
-                        state is OnTrial while the cluster is upgraded, has just broken or soaks again, and Suspended until it recovers. It is Failed if a
-                        rollback has healed the cluster, or if that got another artifact or was deleted first.
+                        state is OnTrial while the cluster is upgraded, has just broken or soaks again, and Suspended until it recovers. It is Failed if the
+                        cluster was rolled back, or if it got another artifact or was deleted first.
                       enum:
                       - OnTrial
                       - Suspended

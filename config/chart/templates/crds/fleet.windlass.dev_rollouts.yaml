@@ -1043,6 +1043,11 @@ spec:
                         cluster>/<namespace>/<name>.
                       maxLength: 360
                       type: string
+                    coverage:
+                      description: coverage is their spec.coverage. A pass counts
+                        only for these kinds of machines, or for all if it is absent.
+                      maxLength: 2048
+                      type: string
                     evidence:
                       description: evidence is Passed once a cluster that the hub
                         has upgraded to it has passed its checks and its soak.

@@ -313,6 +313,11 @@ spec:
                     format: int64
                     minimum: 0
                     type: integer
+                  emptySince:
+                    description: emptySince is set while a pool is scaled to zero,
+                      and afterwards until all its machines are ready.
+                    format: date-time
+                    type: string
                   flagsFromClass:
                     description: flagsFromClass is set if it has removedFlags or an
                       etcdTag from a ClusterClass that generates them regardless of
@@ -542,6 +547,10 @@ spec:
                     format: int32
                     minimum: 0
                     type: integer
+                  refilledAt:
+                    description: refilledAt is when that last ended.
+                    format: date-time
+                    type: string
                   removedFlags:
                     description: removedFlags are the flags, feature gates and admission
                       plugins in its configuration that a later version rejects, the
@@ -705,6 +714,11 @@ spec:
                     maxItems: 20
                     type: array
                     x-kubernetes-list-type: atomic
+                  topologyName:
+                    description: topologyName is the name of a pool in spec.topology
+                      of its Cluster.
+                    maxLength: 63
+                    type: string
                   uncheckedBootstrap:
                     description: uncheckedBootstrap is the kind of its bootstrap configuration,
                       if Windlass does not read the flags of that kind.
@@ -1122,6 +1136,11 @@ spec:
                       format: int64
                       minimum: 0
                       type: integer
+                    emptySince:
+                      description: emptySince is set while a pool is scaled to zero,
+                        and afterwards until all its machines are ready.
+                      format: date-time
+                      type: string
                     flagsFromClass:
                       description: flagsFromClass is set if it has removedFlags or
                         an etcdTag from a ClusterClass that generates them regardless
@@ -1352,6 +1371,10 @@ spec:
                       format: int32
                       minimum: 0
                       type: integer
+                    refilledAt:
+                      description: refilledAt is when that last ended.
+                      format: date-time
+                      type: string
                     removedFlags:
                       description: removedFlags are the flags, feature gates and admission
                         plugins in its configuration that a later version rejects,
@@ -1517,6 +1540,11 @@ spec:
                       maxItems: 20
                       type: array
                       x-kubernetes-list-type: atomic
+                    topologyName:
+                      description: topologyName is the name of a pool in spec.topology
+                        of its Cluster.
+                      maxLength: 63
+                      type: string
                     uncheckedBootstrap:
                       description: uncheckedBootstrap is the kind of its bootstrap
                         configuration, if Windlass does not read the flags of that

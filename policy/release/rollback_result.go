@@ -11,16 +11,13 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// The canary fails a check after its upgrade, and is rolled back. That is an experiment. If the check passes again, the artifact was the
-// cause. If it still fails, the cause probably lies elsewhere, and failing the artifact could keep a good patch from the fleet, so other
-// witnesses have to show whether it works. This file reads the result of a rollback, finds those witnesses, and recognizes a verdict that
-// a user has given instead.
+// The canary fails a check after its upgrade, and is rolled back. If the check still fails, the fault is the cluster's own, and a user has to
+// know. This file reads the result of a rollback, and recognizes a decision that a user has made instead.
 
 // rollbackPatience is how long a rollback may take to start, and the checks that observe its cluster to pass after its end.
 const rollbackPatience = 10 * time.Minute
 
-// resultOf is empty until a rollback has one. Replacing a single broken machine would have helped with any image, and a Machine
-// without an instance may lack only quota.
+// resultOf is empty until a rollback has one.
 func (o *observer) resultOf(rollback *Record, x Incident, u *Upgrade) Result {
 	// A Job that blocks the rollback, or a source that still shows the undone version, says nothing about the artifact.
 	isIncomplete := func(u *Upgrade) bool { return u.Reason == policy.ReasonCheckBlocked || u.Contradicted }
@@ -39,7 +36,7 @@ func (o *observer) resultOf(rollback *Record, x Incident, u *Upgrade) Result {
 		}
 		return NotHealed
 	case rollback.isCorrection(), rollback.isRequested():
-	case x.Cause == CauseMachine && x.Rollbacks == 0, x.Cause == CauseNoInstance && x.Witness:
+	case x.Cause == CauseNoInstance && x.Witness:
 		return Inconclusive
 	}
 	return Healed
@@ -60,47 +57,20 @@ func (o *observer) isUnderWay(rollback *Record) bool {
 	return o.now.Sub(rollback.CreatedAt) < rollbackPatience || started && !isHeld && !rollback.RequiresAction
 }
 
-// hasAttemptLeft reports whether the artifact gets a further attempt. After a Machine without an instance, that needs another cluster.
-func (o *observer) hasAttemptLeft(x Incident, u *Upgrade) bool {
-	if x.Rollbacks >= lastRollback || x.Cause != CauseNoInstance {
-		return x.Rollbacks < lastRollback
-	}
+// mayTryElsewhere reports whether another cluster may try an artifact after a Machine without an instance.
+func (o *observer) mayTryElsewhere(x Incident, u *Upgrade) bool {
 	noInstanceBefore := func(other Incident) bool {
 		return other.Artifact == x.Artifact && other.Cause == CauseNoInstance && other.Witness && other.BrokeAt.Before(x.BrokeAt)
 	}
 	mayTry := func(w *Workload) bool {
 		return w.ID != u.Cluster && o.rollout(u.Rollout).Target.artifact(w) == x.Artifact
 	}
-	return !slices.ContainsFunc(o.Status.Incidents, noInstanceBefore) && slices.ContainsFunc(o.Fleet.Selected(), mayTry)
-}
-
-// otherWitnesses returns the upgrades of the witnesses that run the artifact of an incident, and have none of their own. Those of
-// another policy do not count: the artifact may break only this one's clusters. Nor do those with another lookup, which have another image.
-func (o *observer) otherWitnesses(x Incident) []*Upgrade {
-	broken := o.upgrade(x.Upgrade)
-	return policy.Filter(o.running(x.Artifact), func(u *Upgrade) bool {
-		if broken != nil && broken.Lookup != "" && u.Lookup != broken.Lookup {
-			return false
-		}
-		own, found := o.incidentOf(u)
-		hasRecovered := own.State == IncidentEnded && !own.OwnFault
-		return (!found || hasRecovered) && o.isWitness(u)
-	})
+	return x.Rollbacks < lastRollback && !slices.ContainsFunc(o.Status.Incidents, noInstanceBefore) && slices.ContainsFunc(o.Fleet.Selected(), mayTry)
 }
 
 // running returns the upgrades of the clusters that run an artifact.
 func (o *observer) running(artifact string) []*Upgrade {
 	return policy.Filter(slices.Collect(maps.Values(o.last)), func(u *Upgrade) bool { return u.Artifact == artifact && u.succeeded() && u.RolledBackBy == "" })
-}
-
-// vouches reports whether a witness has soaked with an artifact and is well. It must have run that for longer than the cluster
-// of the incident did until it broke, or a fault that appears late would pass.
-func (o *observer) vouches(witness *Upgrade, x Incident, broken *Upgrade) bool {
-	needed := o.Settings.Soak
-	if x.Witness && broken.succeeded() {
-		needed = max(needed, x.BrokeAt.Sub(broken.EndedAt)+SuspendAfter)
-	}
-	return o.now.Sub(witness.EndedAt) >= needed && o.observe(witness).well
 }
 
 // hasWorkedSince reports whether a user has let a cluster try a failed artifact again, with success.
