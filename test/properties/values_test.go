@@ -232,6 +232,7 @@ func (f *randomFleet) variableEvents() []fleetEvent {
 	}
 	return []fleetEvent{
 		{"revert a variable", 7, f.with(clusters, func(name string) { f.Owner(mgmt, name).SetVariable("", field, f.pipeline.initial) })},
+		{"install a hotfix", 7, f.with(clusters, func(name string) { f.Owner(mgmt, name).InstallImage("hotfix") })},
 		{"take a release back for a while", 7, f.with(clusters, func(name string) {
 			succeeded := f.successes
 			f.RunUntil(time.Hour, func() bool { return f.successes > succeeded })

@@ -44,16 +44,16 @@ var reasonsOf = map[causeKind][]string{
 // These are the faults that builds cause. The others are in season_incidents_test.go and season_reviews_test.go.
 const (
 	badImage  causeKind = "a bad image"
-	unpatched causeKind = "no patch for a week after minAge because of bad images"
+	unpatched causeKind = "no patch because of bad images"
 )
 
 // selfHealing is how long each fault may last without a person. No person is ever needed for the other faults.
 var selfHealing = map[causeKind]time.Duration{
 	oldManifest: 0, unpatched: 0, noReview: 0, deletedProposal: 0, mergeInStop: 0,
-	unreachable: 15 * time.Minute, noQuota: 30 * time.Minute,
+	unreachable: 15 * time.Minute, lateCommits: 15 * time.Minute, noQuota: 30 * time.Minute,
 	applicationOutage: 2 * time.Hour, deadWorker: 2 * time.Hour, badImage: 3 * time.Hour, flappingOutage: 2 * flapPeriod,
 	blockedDrain: day, unreadyPod: day, attachedVolume: day, storeDown: day, snapConflict: day, failingDownloads: day,
-	pausedCluster: week,
+	pausedCluster: week, hotfix: week,
 }
 
 // staleAfter is how long status may still list a cause that has ended.

@@ -15,7 +15,9 @@
 // Env.Jump, and no version nears its end of life.
 //
 // A season (season_*_test.go) runs the drafted policies for weeks without that user, but with bad releases and unrelated faults. It has
-// the same fleet, clock, ledger and judge of calls.
+// the same fleet, clock, ledger and judge of calls. An ordinary season has only good releases, and clusters with a life of their own:
+//
+//	go test ./test/year -run '^$' -bench OrdinaryYear -benchtime 1x -v
 package year_test
 
 import (
