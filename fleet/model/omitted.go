@@ -55,7 +55,7 @@ func (h Hub) unselectedRemover() func(*policy.Cluster, *fleetv1.ClusterUpgrade, 
 		mc := h.Members[cu.Spec.ManagementCluster]
 		mayLeave := match != nil && wc != nil && mc != nil && awaitsStart(cu)
 		if c.Unselected = cu.Spec.Unselected || mayLeave && !cu.Spec.Skip && !match.selects(wc, mc); c.Unselected {
-			c.Phase, c.Reason = policy.Removed, policy.ReasonUnselected
+			c.Phase = policy.Removed
 		}
 	}
 }

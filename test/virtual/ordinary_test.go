@@ -299,3 +299,19 @@ func TestAPatchWaitsADayForAHeldCanaryAndAPairStartsOneByOne(t *testing.T) {
 	}
 	f.wantFleet(time.Hour, 1, "new", "new", "new")
 }
+
+func TestARolloutEndsOnlyAfterItsLastClusterShowsThatItHasLeft(t *testing.T) {
+	t.Parallel()
+	f := ordinaryFleet(t, regional("a"), regional("b"))
+	f.Owner(mgmt, "b").SetPaused(true)
+	f.Create(f.shortestPolicy(policyName))
+	f.setImages("new")
+	f.wantFleet(5*time.Hour, 1, "new", initial)
+	f.edit(func(s *fleetv1.RolloutPolicySpec) {
+		s.Clusters.Except = &fleetv1.ClusterExceptions{Names: []string{path("b")}}
+	})
+	if !f.RunUntil(time.Hour, func() bool { return f.rollout().Status.EndedAt != nil }) {
+		t.Fatalf("the rollout has not ended: %+v", f.rollout().Status.Waiting)
+	}
+	f.await(0, "b", "^Removed Unselected")
+}
